@@ -138,6 +138,7 @@ export const appChunks = {
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/hostScript.ts',
+    'src/practice/session/scripts/',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',

@@ -51,6 +51,21 @@ export interface AttemptTag {
   evidence?: string[];
 }
 
+/** What a lab's script changed in the user's shell. */
+export interface ShellChange {
+  cwd?: string;
+  /** Variables, aliases and functions, in the session's format. */
+  memory?: Readonly<Record<string, unknown>>;
+}
+
+/** Where the user's terminals start in a lab that chooses this. The simulation does not read it. */
+export interface TerminalLogin {
+  host: string;
+  user: string;
+  /** Oldest first. Each terminal applies the ones that it has not seen. */
+  changes: ShellChange[];
+}
+
 export interface ClusterState {
   profile: ProfileName;
   seed: string;
@@ -86,6 +101,9 @@ export interface ClusterState {
   /** The etcd members that own `etcd`, and the other databases on disk. */
   data?: EtcdDataDirectories;
   attempt?: AttemptTag;
+  login?: TerminalLogin;
+  /** Third-party scripts have run on the hosts, so any command there may run their code or print their text. */
+  isUntrusted?: true;
 }
 
 /** Returns the host that has the user's files and kubeconfig. */

@@ -8,11 +8,12 @@ import { kubeadm } from './kubeadm.ts';
 import { nocni } from './nocni.ts';
 import { old } from './old.ts';
 import { plain } from './plain.ts';
+import { playground1, playground2 } from './playground.ts';
 import type { ClusterProfile } from './profile.ts';
 import { solo } from './solo.ts';
 import { standard } from './standard.ts';
 
-export const profiles = { standard, gw, ing, kubeadm, gateway, ha, solo, old, nocni, bare, plain };
+export const profiles = { standard, gw, ing, kubeadm, gateway, ha, solo, old, nocni, bare, plain, playground1, playground2 };
 
 export type ProfileName = keyof typeof profiles;
 

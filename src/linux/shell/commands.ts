@@ -197,7 +197,7 @@ export class SimpleCommandRunner {
     const { shell } = this;
     const [name = '', ...args] = argv;
     shell.standard = io;
-    const wait = shell.machine.beforeCommand?.(argv);
+    const wait = shell.machine.beforeCommand?.(argv) ?? shell.tasks.observer?.onCommand(shell, argv);
     if (wait) yield wait;
     const restore = shell.variables.remember(changes.map((change) => change.name));
     for (const change of changes) {

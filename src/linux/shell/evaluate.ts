@@ -133,15 +133,16 @@ export class ShellEvaluator implements LoopEvaluator {
       } else status = yield* this.node(statement.command, io);
       this.shell.status = status;
       if (hasSignals(this.shell)) yield* handlePendingSignals(this.shell, io);
-      if (statement.command.type !== 'AndOr' && !isNegated(statement.command)) yield* this.failed(status, io);
+      if (statement.command.type !== 'AndOr' && !isNegated(statement.command)) yield* this.failed(statement.pos, status, io);
     }
     return status;
   }
 
   /** Handles a failure outside any condition: runs the ERR trap and applies `set -e`. */
-  private *failed(status: number, io: ShellIo): ShellProgram<void> {
+  private *failed(place: number, status: number, io: ShellIo): ShellProgram<void> {
     const { shell } = this;
     if (status === 0 || this.checked > 0) return;
+    shell.tasks.observer?.onFailure(shell, place, status);
     yield* runTrap(shell, 'ERR', io);
     if (shell.options.has('errexit')) throw new ShellExit(status);
   }
@@ -193,7 +194,7 @@ export class ShellEvaluator implements LoopEvaluator {
       }
       this.shell.status = status;
       if (hasSignals(this.shell)) yield* handlePendingSignals(this.shell, io);
-      if (last && !isNegated(command)) yield* this.failed(status, io);
+      if (last && !isNegated(command)) yield* this.failed(command.pos, status, io);
     }
     return status;
   }

@@ -44,6 +44,8 @@ export type {
   DriverProgram,
   DriverWait,
   PagerWait,
+  ShellObserver,
+  ShellPosition,
   ShellProgram,
 } from './program.ts';
 export { ShellInterrupted, ShellSuspended, ShellTask } from './tasks.ts';

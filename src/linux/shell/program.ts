@@ -65,3 +65,22 @@ export type ShellProgram<Result> = Generator<ShellWait, Result, ShellWaitResult>
 
 /** A shell program that yields only the waits that the driver handles. */
 export type DriverProgram<Result> = Generator<DriverWait, Result, ShellWaitResult>;
+
+/** The command that a shell is running. */
+export interface ShellPosition {
+  /** The source text. `place` is the offset of the command in it. */
+  readonly source: string;
+  readonly place: number;
+  /** 1 outside substitutions, `eval` and traps. */
+  readonly indirection: number;
+  /** The call stack, which is empty unless the command is in a script file or a function. */
+  readonly calls: readonly unknown[];
+}
+
+/** Follows the commands of a shell and of all the shells that it starts. */
+export interface ShellObserver {
+  /** Called before each command. Returns a wait that must complete before the command runs. */
+  onCommand(shell: ShellPosition, argv: readonly string[]): Wait | undefined;
+  /** Called when the command at the offset `place` fails outside any condition, as the ERR trap is. */
+  onFailure(shell: ShellPosition, place: number, status: number): void;
+}

@@ -279,6 +279,14 @@ export class ShellInterpreter implements Shell {
     return this.status;
   }
 
+  /** Runs a script as the last thing that this shell does, and then its EXIT trap. */
+  *runToExit(text: string, io: ShellIo): DriverProgram<number> {
+    function* program(shell: Shell): ShellProgram<number> {
+      return yield* new ShellEvaluator(shell).exitTrap(yield* shell.guarded(text, io), io);
+    }
+    return yield* this.tasks.until(new ShellTask(program(this)));
+  }
+
   *rest(): DriverProgram<void> {
     if (this.tasks.background.length > 0) yield* this.tasks.until(new ShellTask(waitFor(this.tasks.background)));
   }

@@ -3,7 +3,7 @@ import { deliver, type SignalScope } from './delivery.ts';
 import { DeferredControlFlow, ExpansionError, Signaled } from './flow.ts';
 import { BrokenPipe, sigpipe } from './streams.ts';
 import { type Instant, interruptKey, type ServeWait, type Wait } from '#lib/sim/index.ts';
-import type { DriverWait, ShellWait, ShellWaitResult, ShellProgram, DriverProgram } from './program.ts';
+import type { DriverWait, ShellObserver, ShellWait, ShellWaitResult, ShellProgram, DriverProgram } from './program.ts';
 
 export type { ShellProgram } from './program.ts';
 
@@ -123,6 +123,7 @@ export class TaskScheduler<Call> {
    * The running programs in start order, each with its task. Builtins are not included because they are not processes.
    */
   readonly programs = new Map<Call, ShellTask | undefined>();
+  observer: ShellObserver | undefined;
   /** The task that is currently executing. */
   private moving: ShellTask | undefined;
 

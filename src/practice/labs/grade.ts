@@ -18,7 +18,14 @@ export function gradeLab(
   readUserFile: (path: string) => string | undefined,
 ): LabScore {
   world.advance(world.now);
-  const scene: CheckContext = { world, before, files: lab.files, readFile: createCheckFileReader(world, readUserFile) };
+  const outputs = new Map<string, string>();
+  const scene: CheckContext = {
+    world,
+    before,
+    files: lab.files,
+    readFile: createCheckFileReader(world, readUserFile),
+    onOutput: (id, output) => outputs.set(id, output),
+  };
   // Checks that only observe the cluster share one copy, so that the time they wait for is simulated once.
   const observers = lab.checks.filter((spec) => isWaiting(spec) && canGradeOnRealCluster(spec));
   const followed = observers.length > 0 ? pollChecksTogether(observers, { ...scene, world: world.fork() }) : undefined;
@@ -28,7 +35,10 @@ export function gradeLab(
         spec,
         findings: followed?.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, scene)),
       })),
-    ),
+    ).map((result) => {
+      const output = outputs.get(result.id);
+      return output ? { ...result, output } : result;
+    }),
   );
 }
 

@@ -51,7 +51,7 @@ export {
 } from './pages/page.ts';
 export { type FoundPage, bestMatchingLines, searchPages } from './pages/search.ts';
 export { LabError } from './positionedYaml.ts';
-export { PreparationError, prepareLab } from './prepare.ts';
+export { maxSettleMs, PreparationError, prepareLab } from './prepare.ts';
 export {
   dailyMinutesRange,
   experienceLevels,
@@ -77,6 +77,21 @@ export { labSchema } from './schema.ts';
 export { type CheckResult, maxPointsOf, type LabScore, checkStatusOf } from './score.ts';
 export type { LabSnapshot } from './snapshot.ts';
 export { loadSkills, type Skill } from './skills.ts';
+export { stepLabDefaults } from './steps/load.ts';
+export { formatBlockLabel, type ParsedPage, parsePage, renderPage, type RunnableBlock } from './steps/markup.ts';
+export { firstPageOf, labAtPage, labPageAt, playedLabPrefix } from './steps/pages.ts';
+export { fileModePattern } from './steps/schema.ts';
+export type {
+  LabHostFile,
+  LabPage,
+  LabSource,
+  LabStep,
+  MissingRequirement,
+  SetupProblem,
+  SetupReport,
+  StepPosition,
+} from './steps/types.ts';
+export { isScriptCheck } from './checks/script.ts';
 export { isDomain, createLabTemplate } from './template.ts';
 export { loadTutorial } from './tutorials/load.ts';
 export {
@@ -100,4 +115,4 @@ export {
 export { taskHosts, withLocalPaths } from './task.ts';
 export { drawValues, allLabVariants, fillPlaceholders, withValues } from './values.ts';
 export { splitCommandLine } from './splitCommandLine.ts';
-export type { LabCommandResult, LabCluster } from './labCluster.ts';
+export type { LabCommandResult, LabCluster, LabScript } from './labCluster.ts';

@@ -2,6 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import type { IncidentPlan } from './incidents/types.ts';
+import type { LabHostFile, LabPage, LabSource, LabStep } from './steps/types.ts';
 
 export const domains = {
   'cluster-architecture': 'Cluster Architecture, Installation & Configuration',
@@ -85,6 +86,17 @@ export interface Lab {
   values?: ValueLists;
   /** Set for a generated incident: the faults to inject after the setup. */
   incident?: IncidentPlan;
+  /** The host on which the user starts, as root. By default, the user is `candidate` on the base host. */
+  login?: string;
+  hostFiles?: readonly LabHostFile[];
+  /** If set, `task`, `hints`, `checks` and the solutions are empty until `labAtPage` selects a step. */
+  steps?: readonly LabStep[];
+  intro?: LabPage;
+  finish?: LabPage;
+  /** The directory in which the output of background scripts is stored on the host. */
+  logDirectory?: string;
+  /** Set if `cka-lab play` opened the lab. Such a lab is untrusted, and does not count toward progress. */
+  source?: LabSource;
 }
 
 export type LabOutline = Pick<Lab, 'id' | 'title' | 'domain' | 'competency' | 'skills' | 'difficulty' | 'minutes'>;

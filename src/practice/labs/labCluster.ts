@@ -12,6 +12,14 @@ export interface LabCommandResult {
   givenUp?: string;
 }
 
+export interface LabScript {
+  /** The name in error messages. */
+  name: string;
+  text: string;
+  /** Defaults to the host on which the user starts. */
+  host?: string | undefined;
+}
+
 export interface LabCluster {
   readonly now: Instant;
   /** An API client with administrator credentials. Throws if no API server is reachable. */
@@ -35,6 +43,8 @@ export interface LabCluster {
   kubectl(argv: readonly string[], files: Readonly<Record<string, string>>): LabCommandResult;
   /** Runs a command line on a host as root. */
   shell(host: string, text: string): LabCommandResult;
+  /** Runs a script as root. The status is undefined if it is still running after `timeout` milliseconds. */
+  script(script: LabScript, timeout: number): { status: number | undefined; output: string };
   /** Reboots a host, which stays down for a while. */
   reboot(host: string): void;
   /** Returns an independent copy of the cluster. */

@@ -7,8 +7,9 @@ import { canGradeOnRealCluster } from './grade.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
 import { LabError, PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, setupCommands } from './prepare.ts';
-import { checkSchema, labFields, checkKindNames, requiredLabFields } from './schema.ts';
+import { checkSchema, checkKindNames, outerLabSchema } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
+import { defaultsForFolder, listRawPages, validateReferences, withCheckDefaults } from './steps/load.ts';
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
@@ -32,9 +33,17 @@ export function loadLab(folder: string, texts: LabFiles, pages?: readonly string
   ].map((fault) => document.describeViolation(fault));
   const errors = [
     ...(own.length > 0 ? own : validatePlaceholders(document.value, folder, texts, document)),
-    ...validateLabFiles(folder, texts),
+    ...(hasSteps(document.value) ? [] : validateLabFiles(folder, texts)),
   ];
   if (errors.length > 0) throw new LabError(errors);
+  if (hasSteps(document.value))
+    return {
+      profile: 'standard',
+      ...defaultsForFolder(folder),
+      ...document.value,
+      steps: document.value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
+      files: filesUnder(texts, 'files/'),
+    };
   return {
     profile: 'standard',
     prepare: [],
@@ -46,6 +55,8 @@ export function loadLab(folder: string, texts: LabFiles, pages?: readonly string
     also: filesUnder(texts, 'also/'),
   };
 }
+
+const hasSteps = (value: Json): boolean => value?.steps !== undefined;
 
 const filesUnder = (texts: LabFiles, prefix: string): Record<string, string> =>
   Object.fromEntries(
@@ -74,25 +85,24 @@ function validateLabFiles(folder: string, texts: LabFiles): string[] {
 }
 
 function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
-  const outside = validateAgainstSchema(
-    {
-      type: 'object',
-      properties: { ...labFields, checks: { type: 'array', minItems: 1, items: { type: 'object' } } },
-      required: requiredLabFields,
-      additionalProperties: false,
-    },
-    value,
-  );
+  const outside = validateAgainstSchema(outerLabSchema(hasSteps(value)), value);
   if (outside.length > 0) return outside;
-  const checks: SchemaViolation[] = value.checks.flatMap((check: Json, i: number) =>
-    validateCheck(check, ['checks', i], value),
+  const pages = listRawPages(value);
+  const checkLists: [Json[], SchemaValuePath][] = hasSteps(value)
+    ? pages.flatMap(([{ checks }, path]) => (checks ? [[withCheckDefaults(checks), [...path, 'checks']]] : []))
+    : [[value.checks, ['checks']]];
+  const checks = checkLists.flatMap(([list, path]) =>
+    list.flatMap((check, i) => validateCheck(check, [...path, i], value)),
   );
   return checks.length > 0
     ? checks
     : [
-        ...validateLabConsistency(value),
+        ...validateAnywhere(value),
+        ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
         ...validateNames(value, folder, texts),
+        ...validateReferences(value, texts),
         ...validateSetupSteps(value.prepare, ['prepare']),
+        ...pages.flatMap(([page, path]) => validateSetupSteps(page.prepare, [...path, 'prepare'])),
       ];
 }
 
@@ -144,19 +154,24 @@ function pathTo(value: Json, text: string): SchemaValuePath {
   return [];
 }
 
-function validateLabConsistency({ checks, anywhere, host, prepare = [] }: Json): SchemaViolation[] {
+function validateAnywhere({ checks, anywhere, host, login, hostFiles, prepare = [] }: Json): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
-  const needsMachine = host !== undefined || prepare.some((line: string) => line.startsWith('ssh '));
+  const needsMachine = (host ?? login ?? hostFiles) !== undefined || prepare.some((line: string) => line.startsWith('ssh '));
   if (anywhere && (needsMachine || !checks.some(canGradeOnRealCluster)))
     errors.push({
       path: ['anywhere'],
       message: `the lab cannot run on a real cluster: ${needsMachine ? 'it needs access to a host' : 'none of its checks can be graded there'}`,
     });
+  return errors;
+}
+
+function validateCheckList(checks: readonly Json[], path: SchemaValuePath): SchemaViolation[] {
+  const errors: SchemaViolation[] = [];
   const sum = checks.reduce((total: number, { weight }: Json) => total + weight, 0);
-  if (sum !== 100) errors.push({ path: ['checks'], message: `the weights add up to ${sum}, but must add up to 100` });
+  if (sum !== 100) errors.push({ path, message: `the weights add up to ${sum}, but must add up to 100` });
   const ids: string[] = checks.map(({ id }: Json) => id);
   ids.forEach((id, i) => {
-    if (ids.indexOf(id) !== i) errors.push({ path: ['checks', i, 'id'], message: `duplicate check id "${id}"` });
+    if (ids.indexOf(id) !== i) errors.push({ path: [...path, i, 'id'], message: `duplicate check id "${id}"` });
   });
   return errors;
 }
@@ -187,8 +202,8 @@ function formatPosition(text: string, at: number): string {
 function validateNames(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
   const [domain, id] = folder.split('/').slice(-2);
-  if (value.id !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
-  if (value.domain !== domain)
+  if ((value.id ?? id) !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
+  if ((value.domain ?? domain) !== domain)
     errors.push({ path: ['domain'], message: `must match the parent directory name "${domain}"` });
   (value.given ?? []).forEach((name: string, i: number) => {
     if (texts[`files/${name}`] === undefined)
@@ -211,7 +226,7 @@ export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaVa
   });
 
 /** Formats the error of a failed setup step with its position in lab.yaml. */
-export function formatSetupError({ index, message }: PreparationError, folder: string, texts: LabFiles): string {
+export function formatSetupError({ index, owner = [], message }: PreparationError, folder: string, texts: LabFiles): string {
   const document = new PositionedYaml(`${folder}/lab.yaml`, texts['lab.yaml'] as string);
-  return document.describeViolation({ path: index === undefined ? ['prepare'] : ['prepare', index], message });
+  return document.describeViolation({ path: [...owner, 'prepare', ...(index === undefined ? [] : [index])], message });
 }

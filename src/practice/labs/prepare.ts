@@ -5,7 +5,7 @@ import { splitCommandLine } from './splitCommandLine.ts';
 import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 
 /** The maximum time for a cluster to settle, in milliseconds. */
-const maxSettleMs = 5 * 60_000;
+export const maxSettleMs = 5 * 60_000;
 
 /** The commands that a setup step may start with. */
 export const setupCommands = ['kubectl', 'ssh', 'sleep', 'rest'];
@@ -15,6 +15,8 @@ export const invalidSetupStepMessage = `a setup step must start with one of: ${s
 export class PreparationError extends Error {
   /** The zero-based index of the step. */
   index?: number;
+  /** The path in lab.yaml of the page whose `prepare` failed. Undefined for the lab's own. */
+  owner?: readonly (string | number)[];
 
   constructor(
     readonly line: string,

@@ -7,6 +7,7 @@ import type { ExamRecord } from './exams/record.ts';
 import { mergeMistakes } from './mistakes.ts';
 import { domains, type PlaceholderValues } from './lab.ts';
 import type { LabSnapshot } from './snapshot.ts';
+import type { StepPosition } from './steps/types.ts';
 import { validateAgainstSchema } from './validate.ts';
 import { mergeTutorialRecords, type SavedTutorials } from './tutorials/progress.ts';
 import type { LabAttempt } from './attempt.ts';
@@ -97,6 +98,8 @@ export interface Opened {
    * progress. `hostnames` and `host` are those of an exam task.
    */
   retry?: { attempt: number; command: number; hostnames?: Hostnames; host?: string };
+  /** Set for a lab that has steps. `hints` and `before` then belong to the current step. */
+  position?: StepPosition;
 }
 
 export const experienceLevels = ['new', 'some', 'exam-soon'] as const;
@@ -121,6 +124,8 @@ export interface UserProgress extends SavedTutorials {
   drills: DrillRun[];
   exams: ExamRecord[];
   goal?: StudyGoal;
+  /** The directories of the scenarios that the user has completed with `cka-lab play`. */
+  played?: string[];
   /** The terminal state on the user's own cluster. */
   terminal?: SavedTerminalState;
 }

@@ -5,6 +5,7 @@ import type { JsonSchema } from './checks/kind.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
 import { domains } from './lab.ts';
 import { skillsField } from './skills.ts';
+import { hostFilesField, pageSchema, stepsSchema } from './steps/schema.ts';
 import { valuesField } from './valueLists.ts';
 
 export const stringField = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
@@ -47,14 +48,14 @@ const common: Readonly<Record<string, JsonSchema>> = {
 };
 
 /** The schema of a check of the given kind, or undefined for an unknown kind. */
-export function checkSchema(kind: string): JsonSchema | undefined {
+export function checkSchema(kind: string, required = ['id', 'title', 'weight']): JsonSchema | undefined {
   const found = checkKinds.find((candidate) => candidate.kind === kind);
   if (!found) return undefined;
   return {
     type: 'object',
     description: found.description,
     properties: { kind: { type: 'string', enum: [kind] }, ...common, ...found.fields },
-    required: ['kind', 'id', 'title', 'weight', ...found.required],
+    required: ['kind', ...required, ...found.required],
     additionalProperties: false,
   };
 }
@@ -62,7 +63,7 @@ export function checkSchema(kind: string): JsonSchema | undefined {
 export const checkKindNames = (): string[] => checkKinds.map(({ kind }) => kind);
 
 /** All fields except the checks, whose schema depends on their kind. */
-export const labFields: Readonly<Record<string, JsonSchema>> = {
+const labFields: Readonly<Record<string, JsonSchema>> = {
   id: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: "The name of the lab's directory" },
   title: stringField('One line for the list of labs'),
   domain: {
@@ -95,11 +96,13 @@ export const labFields: Readonly<Record<string, JsonSchema>> = {
     'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `rest`',
   ),
   given: stringListField('Files in files/ that are copied to the home and working directories'),
+  hostFiles: hostFilesField,
+  login: stringField('The host on which the user starts, as root; by default, the user is candidate on the base host'),
   values: valuesField,
   explanation: stringField('Why the solution works, in Markdown; shown with the solution'),
 };
 
-export const requiredLabFields = [
+const requiredLabFields = [
   'id',
   'title',
   'domain',
@@ -112,6 +115,39 @@ export const requiredLabFields = [
   'explanation',
 ];
 
+/** `checks` is the schema of a step's list of checks. */
+const stepLabFields = (checks: JsonSchema): Readonly<Record<string, JsonSchema>> => ({
+  intro: pageSchema('The page before the first step'),
+  steps: stepsSchema(checks),
+  finish: pageSchema('The page after the last step'),
+  logDirectory: {
+    type: 'string',
+    pattern: '^/',
+    description: 'The directory on the host for the output of background scripts; by default, it is not stored',
+  },
+});
+
+const requiredStepLabFields = ['title', 'steps'];
+const fieldsOfSingleTask = ['task', 'hints', 'checks', 'anywhere'];
+
+/** The schema that the loader applies first. It validates the checks afterward, each by its kind. */
+export function outerLabSchema(hasSteps: boolean): JsonSchema {
+  const checks: JsonSchema = { type: 'array', minItems: 1, items: { type: 'object' } };
+  const shared = Object.entries(labFields).filter(([name]) => !fieldsOfSingleTask.includes(name));
+  return {
+    type: 'object',
+    properties: hasSteps ? { ...Object.fromEntries(shared), ...stepLabFields(checks) } : { ...labFields, checks },
+    required: hasSteps ? requiredStepLabFields : requiredLabFields,
+    additionalProperties: false,
+  };
+}
+
+/** A list of checks for editors. `required` names the fields that every check in it must have. */
+const checkListSchema = (description: string, required: readonly string[]): JsonSchema => {
+  const items = { $ref: '#/definitions/check' };
+  return { type: 'array', minItems: 1, description, items: { allOf: [items, { required }] } as JsonSchema };
+};
+
 /** The complete schema as a document for editors. */
 export const labSchema = (): Record<string, unknown> => ({
   $schema: 'http://json-schema.org/draft-07/schema#',
@@ -119,22 +155,24 @@ export const labSchema = (): Record<string, unknown> => ({
   type: 'object',
   properties: {
     ...labFields,
-    checks: {
-      type: 'array',
-      minItems: 1,
-      description: 'The checks that grade the final state',
-      items: {
-        type: 'object',
-        properties: { kind: { enum: checkKindNames() } },
-        required: ['kind'],
-        allOf: checkKindNames().map((kind) => ({
-          if: { properties: { kind: { const: kind } } },
-          // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
-          then: checkSchema(kind),
-        })),
-      },
+    checks: checkListSchema('The checks that grade the final state', ['id', 'title', 'weight']),
+    ...stepLabFields(checkListSchema('The checks of the step; without weights, they count equally', ['kind'])),
+  },
+  if: { required: ['steps'] },
+  // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
+  then: { required: requiredStepLabFields, propertyNames: { not: { enum: fieldsOfSingleTask } } },
+  else: { required: requiredLabFields, propertyNames: { not: { enum: Object.keys(stepLabFields({})) } } },
+  additionalProperties: false,
+  definitions: {
+    check: {
+      type: 'object',
+      properties: { kind: { enum: checkKindNames() } },
+      required: ['kind'],
+      allOf: checkKindNames().map((kind) => ({
+        if: { properties: { kind: { const: kind } } },
+        // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
+        then: checkSchema(kind, []),
+      })),
     },
   },
-  required: requiredLabFields,
-  additionalProperties: false,
 });

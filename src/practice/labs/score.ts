@@ -14,6 +14,8 @@ export interface CheckResult {
   notScored?: true;
   /** The reasons that the check failed. Empty if it passed. */
   findings: readonly Finding[];
+  /** What the check's script printed, without control characters. */
+  output?: string;
 }
 
 export type CheckStatus = 'passed' | 'failed' | 'not scored';
@@ -40,6 +42,7 @@ export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
   left.reduce((most, { weight }) => most - weight, 100);
 
 export function computeScore(results: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
-  const points = results.reduce((sum, result) => sum + result.points, 0);
+  // A step without checks always passes.
+  const points = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);
   return { points, passed: points === maxPointsOf({ left }), results, ...(left.length > 0 ? { left } : {}) };
 }

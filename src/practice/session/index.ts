@@ -2,12 +2,14 @@
 // stop.
 import {
   type PlaceholderValues,
-  classifyMistakes,
   createEmptyProgress,
   givenFilesOf,
   type Lab,
   type LabRecord,
-  recordAttempt,
+  firstPageOf,
+  labAtPage,
+  playedLabPrefix,
+  type SetupReport,
   type Opened,
   type UserProgress,
   ensureLabRecord,
@@ -16,17 +18,19 @@ import {
 } from '../labs/index.ts';
 import { dueLabs } from '../study/index.ts';
 import type { LabSummary } from './labFilter.ts';
-import { requireLabById, drawNextAttemptValues, fillOpenedLab } from './labSelection.ts';
+import { requireLabById, drawNextAttemptValues, fillOpenedLab, labStateOf } from './labSelection.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 import { DrillRunner } from './drills.ts';
 import { ExamRunner } from './exam.ts';
 import { DocsCatalog } from './docsCatalog.ts';
 import { revealIncidentHint } from './incidentHints.ts';
+import { recordScore } from './labResults.ts';
 import { prepareNewLabCluster } from './prepare.ts';
 import { ProgressTracker } from './progress.ts';
 import { AttemptReviews } from './review/index.ts';
 import { startRecording } from './review/start.ts';
 import { scoreLab } from './score.ts';
+import { openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { TutorialRunner } from './tutorial.ts';
 import type { TerminalState } from './terminal.ts';
 
@@ -119,6 +123,7 @@ export { EndlessWait } from './runToCompletion.ts';
 
 /** The lab in progress. */
 export interface OpenLab {
+  /** In a lab with steps, it has the task, hints and checks of the current step. */
   lab: Lab;
   /** The directory with the user's files for this lab. */
   directory: string;
@@ -129,6 +134,7 @@ export interface OpenLab {
   solved: boolean;
   record: LabRecord;
   retry?: Opened['retry'];
+  steps?: StepView | undefined;
 }
 
 export class Session {
@@ -156,7 +162,7 @@ export class Session {
     const due = new Set(dueLabs(this.desk.labs(), progress, this.desk.now()));
     return this.desk
       .labs()
-      .map((lab) => ({ lab, state: stateOf(lab, opened, labs[lab.id], due.has(lab)), record: labs[lab.id] }));
+      .map((lab) => ({ lab, state: labStateOf(lab, opened, labs[lab.id], due.has(lab)), record: labs[lab.id] }));
   }
 
   get isOpen(): boolean {
@@ -169,7 +175,9 @@ export class Session {
     const { opened } = progress;
     const found = opened && this.desk.labInUse(opened.lab);
     if (!found) return undefined;
-    const lab = fillOpenedLab(found, opened);
+    const whole = fillOpenedLab(found, opened);
+    const steps = opened.position && viewSteps(whole, opened.position);
+    const lab = steps ? labAtPage(whole, steps.page) : whole;
     const until = opened.solvedAt ?? this.desk.now();
     return {
       lab,
@@ -180,13 +188,14 @@ export class Session {
       solved: opened.solvedAt !== undefined,
       record: progress.labs[lab.id] ?? ensureLabRecord(createEmptyProgress(), lab.id),
       retry: opened.retry,
+      steps,
     };
   }
 
-  /** Starts a lab on a new cluster that has been prepared and has settled. Any lab in progress is stopped. */
-  start(id: string): OpenLab {
+  /** Starts a lab, or the bundled lab with this ID, on a new, prepared cluster. Any lab in progress is stopped. */
+  start(lab: Lab | string): OpenLab {
     this.refuseInExam();
-    this.prepare(requireLabById(this.desk, id));
+    this.prepare(typeof lab === 'string' ? requireLabById(this.desk, lab) : lab);
     return this.opened();
   }
 
@@ -198,13 +207,20 @@ export class Session {
     });
   }
 
-  /** Grades the current state of the cluster and files. Pass a grading function for a lab on a real cluster. */
+  /**
+   * Grades the current state of the cluster and files. If a step passes, the next one opens. Pass a grading function
+   * for a lab on a real cluster.
+   */
   check(graded: (lab: Lab, opened: Opened) => LabScore = (lab, opened) => this.graded(lab, opened)): LabScore {
-    const { lab } = this.opened();
+    this.leaveIntro();
+    const { lab, steps } = this.opened();
     const opened = this.desk.readProgress().opened as Opened;
     const score = graded(lab, opened);
     if (opened.attempt !== undefined) this.desk.attempts?.append(opened.attempt, { type: 'check' });
-    this.note(score);
+    if (steps?.isFinished) return score;
+    const now = this.desk.now();
+    this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
+    if (steps && score.passed) openNextPage(this.desk);
     return score;
   }
 
@@ -214,42 +230,22 @@ export class Session {
     );
   }
 
-  /** Records a score. Once the lab is solved, later checks no longer change the attempt. */
-  private note(score: LabScore): void {
-    const now = this.desk.now();
-    this.change((opened, record, draft) => {
-      record.checks += 1;
-      record.best = Math.max(record.best, score.points);
-      if (opened.solvedAt !== undefined) return;
-      const time = now - (opened.shownAt ?? now);
-      const { lab, hints, helped, values, startedAt, real } = opened;
-      const faults = classifyMistakes(score.results);
-      const about = {
-        ...(helped ? { helped } : {}),
-        ...(values ? { values } : {}),
-        ...(faults.length > 0 ? { faults } : {}),
-        ...(real ? { real: true as const } : {}),
-      };
-      recordAttempt(draft, {
-        lab,
-        startedAt: startedAt ?? opened.shownAt ?? now,
-        at: now,
-        points: score.points,
-        time,
-        hints,
-        ...about,
-      });
-      if (!score.passed) return;
-      opened.solvedAt = now;
-      record.fastest = Math.min(record.fastest ?? time, time);
-    });
+  /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
+  leaveIntro(): SetupReport | undefined {
+    return this.opened().steps?.page === 0 ? openNextPage(this.desk) : undefined;
+  }
+
+  /** Moves to the next step although the current one has not passed. */
+  skipStep(): void {
+    this.leaveIntro();
+    if (!openNextPage(this.desk, true)) throw new SessionError('There are no more steps.');
   }
 
   /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
   hint(): { text: string; number: number; of?: number } {
     const { lab, hintsLeft } = this.opened();
     if (lab.incident) return revealIncidentHint(this.desk, lab.incident);
-    if (lab.hints.length === 0) throw new SessionError(`The lab ${lab.id} has no hints.`);
+    if (lab.hints.length === 0) throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
     const number = lab.hints.length - Math.max(0, hintsLeft - 1);
     this.change((opened, record) => {
       if (hintsLeft === 0) return;
@@ -262,6 +258,7 @@ export class Session {
   /** Returns the bash script that solves the lab and its explanation in Markdown. */
   solution(): { script: string; explanation: string } {
     const { lab } = this.opened();
+    if (lab.solution === '') throw new SessionError('This step has no separate solution. Run `cka-lab hint` to see its hints.');
     this.change((opened, record) => {
       record.solutionSeen = true;
       opened.helped = true;
@@ -347,11 +344,13 @@ export class Session {
     const lab = withValues(labTemplate, values);
     let before: Opened['before'];
     let attempt: Opened['attempt'];
+    let setup: SetupReport | undefined;
     const make = (): ReturnType<SessionStore['createCluster']> => {
       const made = prepareNewLabCluster(this.desk, lab);
-      before = made.before;
+      ({ before, setup } = made);
       this.desk.writeWorkDirectory(lab.id, givenFilesOf(lab));
-      attempt = startRecording(this.desk, made.state, { template: labTemplate, values, before }, lab.id);
+      // A review grades every state with the same checks, so it cannot follow steps.
+      if (!lab.steps && !lab.source) attempt = startRecording(this.desk, made.state, { template: labTemplate, values, before }, lab.id);
       return made.state;
     };
     const note = (draft: UserProgress): void => {
@@ -360,10 +359,11 @@ export class Session {
         startedAt: this.desk.now(),
         ...(labTemplate.values ? { values } : {}),
         ...(attempt === undefined ? {} : { attempt }),
+        ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
         hints: 0,
         before,
       };
-      ensureLabRecord(draft, lab.id).attempts += 1;
+      if (!lab.source) ensureLabRecord(draft, lab.id).attempts += 1;
     };
     this.desk.enter(make, () => {
       this.desk.saveLabs([labTemplate]);
@@ -373,8 +373,9 @@ export class Session {
 
   private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {
     this.desk.changeProgress((draft) => {
-      // A retry is practice, so its results are discarded.
-      const results = draft.opened?.retry ? createEmptyProgress() : draft;
+      // The results of a retry and of a third-party lab are discarded.
+      const isPractice = draft.opened?.retry || draft.opened?.lab.startsWith(playedLabPrefix);
+      const results = isPractice ? createEmptyProgress() : draft;
       if (draft.opened) change(draft.opened, ensureLabRecord(results, draft.opened.lab), results);
     });
   }
@@ -382,14 +383,3 @@ export class Session {
 
 const noLabInProgressError = (): SessionError =>
   new SessionError('No lab is in progress. Run `cka-lab labs` to list the labs, and `cka-lab start LAB` to start one.');
-
-function stateOf(
-  lab: Lab,
-  opened: Opened | undefined,
-  record: LabRecord | undefined,
-  isDue: boolean,
-): LabSummary['state'] {
-  if (opened?.lab === lab.id) return 'open';
-  if (record?.best === 100) return isDue ? 'due' : 'solved';
-  return record ? 'tried' : 'new';
-}

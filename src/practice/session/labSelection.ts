@@ -6,10 +6,12 @@ import {
   generateIncident,
   type IncidentOptions,
   type Lab,
+  type LabRecord,
   type Opened,
   parseIncidentId,
 } from '../labs/index.ts';
 import { labForTask } from './examHosts.ts';
+import type { LabSummary } from './labFilter.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 
 function requireIncident(desk: SessionStore, options: IncidentOptions): Lab {
@@ -38,4 +40,15 @@ export function fillOpenedLab(template: Lab, { values = {}, retry }: Opened): La
 export function drawNextAttemptValues(desk: SessionStore, labTemplate: Lab): PlaceholderValues {
   const attempt = desk.readProgress().labs[labTemplate.id]?.attempts ?? 0;
   return drawValues(labTemplate, attempt);
+}
+
+export function labStateOf(
+  lab: Lab,
+  opened: Opened | undefined,
+  record: LabRecord | undefined,
+  isDue: boolean,
+): LabSummary['state'] {
+  if (opened?.lab === lab.id) return 'open';
+  if (record?.best === 100) return isDue ? 'due' : 'solved';
+  return record ? 'tried' : 'new';
 }

@@ -237,9 +237,9 @@ export class ProgressTracker {
     });
   }
 
-  /** Serializes all progress for export, except for the open lab and the terminal state. */
+  /** Serializes all progress for export, except for what only applies to this computer, such as the open lab. */
   exported(): string {
-    const { opened: _, openedReal: __, terminal: ___, ...progress } = this.desk.readProgress();
+    const { opened: _, openedReal: __, terminal: ___, played: ____, ...progress } = this.desk.readProgress();
     const file: ProgressExportFile = {
       'cka-lab': 'progress',
       format: exportFormatVersion,

@@ -1,6 +1,7 @@
 // Saves and restores a shell's variables, aliases, functions and options as a diff against a new shell on the same
 // host.
-import { CallbackSink, type Shell, TextSource } from '#linux/shell/index.ts';
+import type { Shell } from '#linux/shell/index.ts';
+import { runInstantly } from './scripts/unattended.ts';
 
 /** Keyed by type and name, such as `alias k`. null marks an entry that was removed from the defaults. */
 export type ShellStateDiff = Readonly<Record<string, unknown>>;
@@ -47,23 +48,12 @@ function setVariable(
   variables.mark(name, marks);
 }
 
-/** Defining a function never waits, so the script runs synchronously. */
-function defineFunction(shell: Shell, name: string, body: string): void {
-  const silent = {
-    input: new TextSource(),
-    out: new CallbackSink(() => {}),
-    err: new CallbackSink(() => {}),
-    more: new Map(),
-  };
-  for (const step of shell.run(`function ${name} ${body}`, silent)) void step;
-}
-
 /** Applies a saved diff to a new shell. */
 export function restoreShellState(shell: Shell, memory: ShellStateDiff): void {
   for (const [key, value] of Object.entries(memory)) {
     const [what, name] = [key.slice(0, key.indexOf(' ')), key.slice(key.indexOf(' ') + 1)];
     if (what === 'variable') setVariable(shell, name, value as Parameters<typeof setVariable>[2]);
-    else if (what === 'function' && value !== null) defineFunction(shell, name, value as string);
+    else if (what === 'function' && value !== null) runInstantly(shell, `function ${name} ${value}`);
     else if (what === 'function') shell.functions.delete(name);
     else if (what === 'alias' && value !== null) shell.aliases.set(name, value as string);
     else if (what === 'alias') shell.aliases.delete(name);

@@ -36,6 +36,8 @@ import { type HistoryExpansionResult, expandHistory } from './historyExpansion.t
 import { expandPrompt } from './prompt.ts';
 import { createCommandEnvironment } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
+import { applyShellChanges, loginOf } from './login.ts';
+import { runInstantly } from './scripts/unattended.ts';
 import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
 import { diffShellState, restoreShellState, type ShellStateDiff, snapshotShell } from './shellState.ts';
 
@@ -61,6 +63,8 @@ export interface TerminalState {
   history?: string[];
   /** The most recent screen output. */
   screen?: string;
+  /** How many of the changes in the cluster's `login` the first shell has applied. */
+  appliedChanges?: number;
   /** The app's second and later tabs. */
   otherTabs?: TerminalState[];
 }
@@ -101,11 +105,8 @@ export class UserTerminal {
       follow: (task) => surroundings.follow?.(task) ?? false,
     });
     const installed = { ...hostCommands, ...surroundings.programs };
-    const first = {
-      host: (land.hosts()[0] as HostState).name,
-      user: 'candidate',
-      cwd: getUserAccount('candidate').home,
-    };
+    const login = loginOf(this.cluster().state);
+    const first = { host: login.host, user: login.user, cwd: getUserAccount(login.user).home };
     const { history: common, ...state } = kept;
     this.state = state;
     for (const { host, user, cwd, boot, memory, history = common, typed = history?.length ?? 0 } of state.shells
@@ -123,6 +124,19 @@ export class UserTerminal {
       if (history) this.shell.history.splice(0, Number.POSITIVE_INFINITY, ...history);
       this.typed.resume(this.shell, typed);
       this.shell.status = 0;
+    }
+    if (state.shells.length === 0) delete state.appliedChanges;
+    this.applyLoginChanges();
+  }
+
+  /** Applies to the first shell what the lab's foreground scripts have changed since the last call. */
+  applyLoginChanges(): void {
+    const { host, user, changes } = loginOf(this.cluster().state);
+    const [shell] = this.shells;
+    const isLogin = shell?.machine.hostname === host && shell.machine.user === user && !this.surroundings.files;
+    if (isLogin && changes.length > 0) {
+      applyShellChanges(shell, changes.slice(this.state.appliedChanges ?? 0));
+      this.state.appliedChanges = changes.length;
     }
     this.saveState();
   }
@@ -271,16 +285,8 @@ export class UserTerminal {
       this.shells[0]?.tasks,
     );
     this.shells.push(shell);
-    // The startup script neither waits nor prints, so it runs synchronously. It is skipped on the user's own computer,
-    // where it has already run.
-    if (!this.surroundings.files)
-      for (const step of shell.run(startupScript(machine, isLogin), {
-        input: new TextSource(),
-        out: new CallbackSink(() => {}),
-        err: new CallbackSink(() => {}),
-        more: new Map(),
-      }))
-        void step;
+    // The startup script is skipped on the user's own computer, where it has already run.
+    if (!this.surroundings.files) runInstantly(shell, startupScript(machine, isLogin));
     shell.status = 0;
     const fresh = snapshotShell(shell);
     for (const name of Object.keys(inherited)) fresh.delete(`variable ${name}`);

@@ -10,6 +10,7 @@ import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProgramInputSource, EndlessWait, runToCompletion, type ProgramClock } from './runToCompletion.ts';
 import { runScriptOnHost } from './hostScript.ts';
+import { runCheckScript } from './scripts/run.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
 const quietPeriod = 30_000;
@@ -58,6 +59,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     rest: (limit) => rest(cluster, limit),
     kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),
     shell: (host, text) => runScriptOnHost(cluster, host, text),
+    script: (script, timeout) => runCheckScript(cluster, script, timeout),
     reboot: (host) => cluster.reboot(host),
     fork: () => createLabWorld(new Cluster(copyClusterState(cluster.state), false)),
   };

@@ -11,6 +11,7 @@ import type { CheckKind } from './kind.ts';
 import { object } from './object.ts';
 import { probe } from './probe.ts';
 import { reboot } from './reboot.ts';
+import { script } from './script.ts';
 import { unchanged } from './unchanged.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each kind has a different spec type
@@ -26,6 +27,7 @@ export const checkKinds: readonly CheckKind<any>[] = [
   host,
   reboot,
   history,
+  script,
 ];
 
 export function getCheckKind(name: string): CheckKind {

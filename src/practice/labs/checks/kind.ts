@@ -42,6 +42,8 @@ export interface CheckContext {
   readFile(path: string, host?: string): string | undefined;
   /** The lab's files, for commands that a check runs on a copy of the cluster. */
   files: Readonly<Record<string, string>>;
+  /** Receives text that is shown with the result of the check with this ID. */
+  onOutput?(id: string, output: string): void;
 }
 
 /** One reason that a check failed: the expected and the actual state. */

@@ -97,6 +97,7 @@ export function realWorld(
     },
     kubectl: (argv, files) => runKubectlAsAdmin({ kubeconfig, connect: () => transport, time }, argv, files),
     shell: (host) => ({ status: 1, stdout: '', stderr: `cannot access host ${host} on a real cluster` }),
+    script: ({ name }) => ({ status: 1, output: `cannot run ${name} on a real cluster` }),
     reboot: () => {},
     fork: () => world,
   };

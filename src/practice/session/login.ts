@@ -1,0 +1,16 @@
+// Where the user's terminals start, and the changes that a lab's foreground scripts made to their shells.
+import type { ClusterState, ShellChange, TerminalLogin } from '#cluster/state.ts';
+import type { Shell } from '#linux/shell/index.ts';
+import { restoreShellState } from './shellState.ts';
+
+export const loginOf = ({ login, bastion, base }: ClusterState): TerminalLogin =>
+  login ?? { host: (bastion?.host ?? base).name, user: 'candidate', changes: [] };
+
+export function applyShellChanges(shell: Shell, changes: readonly ShellChange[]): void {
+  for (const { cwd, memory } of changes) {
+    if (memory) restoreShellState(shell, memory);
+    if (cwd === undefined || !shell.machine.files.stat(cwd)?.directory) continue;
+    shell.cwd = cwd;
+    shell.variables.set('PWD', cwd);
+  }
+}

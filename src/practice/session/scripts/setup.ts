@@ -1,0 +1,109 @@
+// Copies a lab's files to its hosts, and runs the background and foreground scripts of a page.
+import type { Cluster } from '#cluster/index.ts';
+import type { ShellChange } from '#cluster/state.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { printable } from '#lib/formats/printable.ts';
+import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
+import { getOwn } from '#lib/json.ts';
+import { FileError, type ShellFileSystem } from '#linux/shell/index.ts';
+import { type HostMachine, startupScript } from '#node/commands/index.ts';
+import type { Lab, LabPage, LabScript, SetupProblem, SetupReport } from '../../labs/index.ts';
+import { withFileWatch } from '../hostFileWatcher.ts';
+import { applyShellChanges, loginOf } from '../login.ts';
+import { diffShellState, snapshotShell } from '../shellState.ts';
+import type { TerminalState } from '../terminal.ts';
+import { ScriptProcess } from './process.ts';
+import { openScriptShell, runScripts } from './run.ts';
+import { runInstantly } from './unattended.ts';
+
+const minute = 60_000;
+const setupLimits = { total: 120 * minute, withoutProgress: 10 * minute };
+
+/** Creates the parent directories too. Returns the reason if the file cannot be written. */
+function writeWithParents(files: ShellFileSystem, path: string, text: string): string | undefined {
+  try {
+    for (const { index } of path.matchAll(/(?<!^)\//g))
+      if (!files.stat(path.slice(0, index))) files.makeDirectory(path.slice(0, index));
+    files.write(path, text);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return error.message;
+  }
+}
+
+export function copyHostFiles(cluster: Cluster, { hostFiles = [], files }: Lab): SetupProblem[] {
+  const copy = ({ file, host, path, mode }: (typeof hostFiles)[number]): SetupProblem[] => {
+    const shell = openScriptShell(cluster, { name: file, host });
+    const error = writeWithParents(shell.machine.files, shell.resolve(path), getOwn(files, file) ?? '');
+    if (error !== undefined) return [{ file, reason: printable(`cannot copy it to ${path}: ${error}`), output: '' }];
+    if (mode !== undefined) runInstantly(shell, `chmod -- ${singleQuoted(mode)} ${singleQuoted(path)}`);
+    return [];
+  };
+  return withFileWatch(
+    () => cluster,
+    () => hostFiles.flatMap(copy),
+  );
+}
+
+/** Starts a script in a shell like the user's. `finish` returns what the script has changed in that shell. */
+function startForegroundScript(
+  cluster: Cluster,
+  script: LabScript,
+  terminal: TerminalState | undefined,
+): { running: ScriptProcess; finish(): ShellChange } {
+  const { user, changes } = loginOf(cluster.state);
+  const shell = openScriptShell(cluster, script, user);
+  shell.options.add('expand_aliases');
+  runInstantly(shell, startupScript(shell.machine as HostMachine, true));
+  applyShellChanges(shell, [...(terminal?.shells.slice(0, 1) ?? []), ...changes.slice(terminal?.appliedChanges ?? 0)]);
+  const { cwd } = shell;
+  const before = snapshotShell(shell);
+  const finish = (): ShellChange => {
+    // Options such as `set -e` would close the user's shell at the first mistake.
+    const kept = Object.entries(diffShellState(shell, before) ?? {}).filter(([key]) => !key.startsWith('option '));
+    return { ...(shell.cwd === cwd ? {} : { cwd: shell.cwd }), memory: Object.fromEntries(kept) };
+  };
+  return { running: new ScriptProcess(cluster, shell, script), finish };
+}
+
+function listProblemsOf({ trace, status, isDone, script }: ScriptProcess): SetupProblem[] {
+  const reason = 'the script left background jobs running, which were stopped';
+  const jobs = isDone || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
+  return [...trace.listProblems(status), ...jobs];
+}
+
+/** Runs the scripts of the page with this number. `terminal` is the saved state of the user's terminal. */
+export function runPageScripts(
+  cluster: Cluster,
+  { files, logDirectory }: Lab,
+  page: LabPage & { number: number },
+  terminal?: TerminalState,
+): SetupReport {
+  const [hidden, shown] = [page.background, page.foreground].map((name) =>
+    name === undefined ? undefined : { name, text: getOwn(files, name) ?? '' },
+  );
+  const background = hidden && new ScriptProcess(cluster, openScriptShell(cluster, hidden), hidden);
+  const foreground = shown && startForegroundScript(cluster, shown, terminal);
+  const writeLogs = (): void => {
+    if (!background || logDirectory === undefined) return;
+    for (const stream of ['stdout', 'stderr'] as const) {
+      const path = `${logDirectory}/background${page.number}_${stream}.log`;
+      const { files } = background.shell.machine;
+      // The script may have redirected its output to the same file.
+      if (!files.stat(path)?.size) writeWithParents(files, path, background.trace[stream]);
+    }
+  };
+  const scripts = [background, foreground?.running].filter((script) => script !== undefined);
+  writeLogs();
+  runScripts(cluster, scripts, setupLimits);
+  writeLogs();
+  if (foreground) {
+    const login = loginOf(cluster.state);
+    cluster.state.login = { ...login, changes: [...login.changes, foreground.finish()] };
+  }
+  return {
+    output: toPlainOutput(foreground?.running.trace.output ?? '').trimEnd(),
+    problems: scripts.flatMap(listProblemsOf),
+  };
+}

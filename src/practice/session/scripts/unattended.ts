@@ -1,0 +1,61 @@
+// Answers the requests of a program that no user attends. None of them reaches the real computer.
+import type { ListenResult, ListenWait } from '#lib/sim/index.ts';
+import { CallbackSink, type DriverWait, type Shell, type ShellIo, TextSource } from '#linux/shell/index.ts';
+
+const needsTerminal = 'an editor can be opened only from an interactive terminal';
+
+/** The port that a program gets if it requests any free one. */
+const ephemeralPort = 40_000;
+
+/** Opens a port that only clients on the simulated host can connect to. */
+export const listenInSimulation = ({ port }: ListenWait): ListenResult => ({ port: port || ephemeralPort });
+
+export function answerUnattended(wait: DriverWait): unknown {
+  switch (wait.for) {
+    case 'editor':
+      return { text: wait.text, path: `/tmp/${wait.prefix}${wait.extension}`, error: needsTerminal };
+    case 'editing':
+      return { status: 1, complaints: [needsTerminal] };
+    case 'listen':
+      return listenInSimulation(wait);
+    case 'program':
+      return { status: 126, error: 'operation not permitted' };
+    case 'input':
+      return '';
+    default:
+      return undefined;
+  }
+}
+
+export const createSilentIo = (): ShellIo => ({
+  input: new TextSource(),
+  out: new CallbackSink(() => {}),
+  err: new CallbackSink(() => {}),
+  more: new Map(),
+});
+
+const maxInstantWaits = 100;
+const maxInstantCommands = 5_000;
+
+/**
+ * Runs commands without output and without letting time pass, as a new shell runs its startup files. They are stopped
+ * if they keep waiting or looping.
+ */
+export function runInstantly(shell: Shell, text: string): void {
+  const { tasks } = shell;
+  const { observer } = tasks;
+  let commands = 0;
+  tasks.observer = {
+    onCommand: () => (++commands > maxInstantCommands ? { for: 'change' } : undefined),
+    onFailure: () => {},
+  };
+  try {
+    const program = shell.run(text, createSilentIo());
+    let step = program.next();
+    for (let waits = 0; !step.done && waits < maxInstantWaits; waits++)
+      step = program.next(answerUnattended(step.value));
+    program.return(0);
+  } finally {
+    tasks.observer = observer;
+  }
+}
