@@ -10,6 +10,7 @@ import {
 } from '../cobra/index.ts';
 import { synopsisOf } from '../cobra/help.ts';
 import type { KubectlEnvironment } from '../kubectl/index.ts';
+import { withLimitNotices } from '../kubectl/limitNotices.ts';
 import type { WaitResult, Program, Wait } from '#lib/sim/index.ts';
 import type { HelmCommand } from './call.ts';
 import { commands } from './commands/index.ts';
@@ -72,7 +73,10 @@ const createHelmApp = (environment: KubectlEnvironment): CobraApp<HelmCaller, Wa
 });
 
 /** Runs `helm` with the given arguments and returns the exit status. The caller must drive the returned generator. */
-export function* run(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
+export const run = (argv: readonly string[], environment: KubectlEnvironment): Program<number> =>
+  withLimitNotices(environment, (noting) => runHelm(argv, noting));
+
+function* runHelm(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
   if (argv[0]?.startsWith('__complete')) return runHelmCompletion(createHelmApp(environment).facts, environment, argv);
   return yield* runProgram(createHelmApp(environment), {
     args: argv,

@@ -1,4 +1,5 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
+import type { Download } from '#lib/wire/index.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 
 export interface FileStat {
@@ -71,7 +72,9 @@ export interface KubectlEnvironment {
   /** Whether a hostname resolves, for environments with name resolution beyond /etc/hosts. */
   knowsName?(name: string): boolean;
   /** Fetches a URL, as for `-f https://...`. Returns undefined if the server is unreachable. */
-  fetch?(url: string): { code: number; text: string } | undefined;
+  fetch?(url: string): Download | undefined;
+  /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */
+  noteLimit?(notice: string | undefined): void;
   /**
    * Enables the discovery cache in `~/.kube/cache`. `list` caches only the group list to save space; the other
    * documents are fetched each time.

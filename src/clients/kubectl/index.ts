@@ -1,4 +1,5 @@
 // The entry point of kubectl: parses the command line, runs the command and reports errors.
+import { explainMissingKubectlPlugin } from '#lib/unsimulated/index.ts';
 import { toJson } from '#lib/go/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ProgramWait } from '#lib/sim/index.ts';
@@ -12,6 +13,7 @@ import { checkRequiredFlags, requiredFlags } from './grammar/required.ts';
 import { runGroup } from './help/groups.ts';
 import { helpText } from './help/index.ts';
 import { checkKubeconfigSelection } from './kubeconfig/checkSelection.ts';
+import { withLimitNotices } from './limitNotices.ts';
 import { logLine } from './log.ts';
 import { findSubcommandPlugin, findCommandPlugin, runPlugin } from './plugins.ts';
 import { dryRunDeprecationWarning } from './printers/index.ts';
@@ -29,7 +31,10 @@ export { runRemoteSession } from './verbs/exec/remote.ts';
 /**
  * Runs `kubectl` with the given arguments and returns the exit status. The caller must drive the returned generator.
  */
-export function* run(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
+export const run = (argv: readonly string[], environment: KubectlEnvironment): Program<number> =>
+  withLimitNotices(environment, (noting) => runAndReportErrors(argv, noting));
+
+function* runAndReportErrors(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
   let failureStatus = 1;
   try {
     const preferred = findUnlessPlugin(argv, environment);
@@ -43,6 +48,7 @@ export function* run(argv: readonly string[], environment: KubectlEnvironment): 
       environment.stderr(logLine('F', environment.now(), thrown.where, thrown.message));
       return 1;
     }
+    if (thrown instanceof UnknownCommand) environment.noteLimit?.(explainMissingKubectlPlugin(argv[0] ?? ''));
     const { text, code } = explainFailure(thrown);
     environment.stderr(text);
     return code === 1 ? failureStatus : code;

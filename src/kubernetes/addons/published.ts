@@ -1,8 +1,9 @@
 // Serves manifests at their commonly used URLs, without any real network access. To support another project, add an
 // entry to `projects`.
+import { explainUnresolvedHost, formatLimitNotice, isKnownSite } from '#lib/unsimulated/index.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import type { WebResponse } from '#lib/wire/index.ts';
+import type { Download, WebResponse } from '#lib/wire/index.ts';
 import { calico, addCommentedPoolCidr } from './calico/manifest.ts';
 import { serveChartUrl } from './charts/index.ts';
 import { customResources, hasSeparateCrdManifest, tigeraDefinitions, tigeraOperator } from './calico/operator.ts';
@@ -196,8 +197,7 @@ const keyOf = (url: string): string =>
       .match(/.{1,64}/g) ?? []
   ).join('\n')}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
-/** Returns the response for the URL of a manifest, chart or signing key, or undefined for any other URL. */
-export function servePublishedUrl(address: string): WebResponse | undefined {
+function findPublishedResponse(address: string): WebResponse | undefined {
   const url = address.replace(/^http:/, 'https:').replace(/[?#].*$/, '');
   if (keys.test(url)) return file(keyOf(url));
   const example = findExample(url);
@@ -209,9 +209,38 @@ export function servePublishedUrl(address: string): WebResponse | undefined {
   return serveChartUrl(address.replace(/^https?:\/\//, ''));
 }
 
+/** Names what the lab serves in place of a URL. */
+function describeAlternatives(address: string): string {
+  const project = projects.find(({ repository }) => address.includes(`/${repository}/`));
+  if (project) {
+    const names = new Set(Object.keys({ ...project.attached, ...project.files }));
+    return `From ${project.repository}, the lab serves ${[...names].join(', ')}, up to ${project.newest}.`;
+  }
+  if (/\/examples\//.test(address)) return 'Copy the manifest from the documentation page instead.';
+  if (/\/index\.yaml$|\.tgz$|\/v2\//.test(address)) return 'Run "helm search hub" to list the simulated charts.';
+  const names = projects.map(({ repository }) => repository.replace(/^.*\//, '')).sort();
+  return `The lab is offline, but serves k8s.io/examples and the releases of ${names.join(', ')}.`;
+}
+
+/**
+ * Returns the response for the URL of a manifest, chart or signing key. Any other file on a known site gets a 404 with
+ * a notice. Returns undefined for home pages and for other sites.
+ */
+export function servePublishedUrl(address: string): WebResponse | undefined {
+  const response = findPublishedResponse(address);
+  const [, host = '', path = ''] = /^https?:\/\/([^/:?#]*)[^/?#]*([^?#]*)/.exec(address) ?? [];
+  if ((response && response.status !== 404) || !isKnownSite(host)) return response;
+  // Hosts such as get.k3s.io serve an installation script in place of a home page.
+  if (path.length <= 1 && !host.startsWith('get.')) return undefined;
+  const notice = explainUnresolvedHost(host) ?? formatLimitNotice('this URL', describeAlternatives(address));
+  return { ...file(undefined), notice };
+}
+
 /** Like `servePublishedUrl`, but follows redirects. */
-export function download(address: string): { code: number; text: string } | undefined {
+export function download(address: string): Download | undefined {
   const response = servePublishedUrl(address);
   const next = response?.headers?.Location;
-  return next === undefined ? response && { code: response.status, text: response.body } : download(next);
+  return next === undefined
+    ? response && { code: response.status, text: response.body, notice: response.notice }
+    : download(next);
 }

@@ -1,20 +1,15 @@
-// The simulated internet: its DNS servers, and one default page served by all external hosts.
+// The simulated internet: its DNS servers, and a home page that all external hosts serve for connectivity tests.
+import { releaseServer } from '#lib/unsimulated/index.ts';
 import type { DnsMessage, DnsQuery, ResourceRecord } from '#lib/wire/dns.ts';
 import type { PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
 
 const size = 512;
 const resolvableName =
-  /^([a-z0-9-]+\.)+(com|org|net|info|io|dev|edu|gov|int|app|ai|cloud|ch|cn|co|de|es|eu|fr|jp|nl|pl|uk|us|local\.test)\.$/;
-
-/**
- * The Kubernetes release server does not resolve, so a client that looks up the latest version falls back to its local
- * one.
- */
-const releaseServerName = 'dl.k8s.io.';
+  /^([a-z0-9-]+\.)+(com|org|net|info|io|dev|edu|gov|int|app|ai|cloud|ch|cn|co|de|es|eu|fr|jp|ly|me|nl|pl|sh|uk|us|local\.test)\.$/;
 
 /** External names resolve to addresses in a range reserved for documentation. */
 function resolveExternalName(name: string, type: string): DnsMessage {
-  if (!resolvableName.test(name) || name === releaseServerName)
+  if (!resolvableName.test(name) || name === `${releaseServer}.`)
     return { status: 'NXDOMAIN', recursive: true, answers: [], size };
   const hash = [...name.slice(0, -1)].reduce((sum, c) => (sum * 31 + c.charCodeAt(0)) >>> 0, 7);
   const answers: ResourceRecord[] =
@@ -30,14 +25,15 @@ const dnsServer: PortListener = {
   },
 };
 
-const defaultPage = '<!doctype html><html><head><title>Example</title></head><body><h1>It works</h1></body></html>\n';
+const homePage = '<!doctype html><html><head><title>Example</title></head><body><h1>It works</h1></body></html>\n';
 
-/** Returns the response for an external URL; undefined to serve the default page. */
+/** Returns the response for an external URL; undefined if nothing is known about it. */
 export type ExternalPageLookup = (address: string) => WebResponse | undefined;
 
 const webServer = (pages: ExternalPageLookup): PortListener => ({
   respond: ({ tls, headers, path }) =>
-    pages(`${tls ? 'https' : 'http'}://${headers.Host ?? ''}${path}`) ?? { status: 200, body: defaultPage },
+    pages(`${tls ? 'https' : 'http'}://${headers.Host ?? ''}${path}`) ??
+    (/^\/(\?|$)/.test(path) ? { status: 200, body: homePage } : { status: 404, body: '404: Not Found' }),
 });
 
 const privateBlocks = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|127\.)/;

@@ -2,7 +2,7 @@
 import type { IcmpEcho, NetworkFlow } from './flow.ts';
 import type { WebResponse, WebRequest } from './web.ts';
 
-export type { WebResponse, WebRequest } from './web.ts';
+export type { Download, WebResponse, WebRequest } from './web.ts';
 
 /** A server listening on a port. */
 export interface PortListener {

@@ -30,6 +30,17 @@ export interface WebResponse {
   took?: number;
   /** The lines that the server logs for this request. */
   logs?: readonly { text: string; stream: 'stdout' | 'stderr' }[];
+  /** A `cka-lab:` line for the client to print, if the response is an error only because of a limit of the lab. */
+  notice?: string | undefined;
   /** For streaming responses: returns the data added since the last call, or undefined when the stream has ended. */
   more?(): string | undefined;
+}
+
+/** The final response to a GET request, after redirects. */
+export interface Download {
+  code: number;
+  text: string;
+  /** Go's description of the failure, if there was no response. */
+  error?: string;
+  notice?: WebResponse['notice'];
 }

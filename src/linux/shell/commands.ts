@@ -217,6 +217,7 @@ export class SimpleCommandRunner {
       if (typeof command === 'function')
         return yield* this.program(command, callOf(shell, name, args, io, declared), builtin === undefined);
       io.err.push(shell.formatError(command.problem));
+      if (command.notice) io.err.push(command.notice);
       return command.status;
     } finally {
       restore();

@@ -77,7 +77,13 @@ export { dnsResponseLength, questionLength } from './tools/names/lengths.ts';
 export type { CaptureHandle, PingResult, ConnectResult } from './networkTypes.ts';
 export { toConnectResult, networkEnvironmentOf } from './networkEnvironment.ts';
 export { cipherOf, negotiateTls, checkServerCertificate } from './tools/web/handshake.ts';
-export { fetchHttpUrl, parseUrl, httpReasonPhrase, serializeHttpRequest } from './tools/web/request.ts';
+export {
+  fetchHttpUrl,
+  getRedirectTarget,
+  parseUrl,
+  httpReasonPhrase,
+  serializeHttpRequest,
+} from './tools/web/request.ts';
 export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
 export { findBestRoute } from './tools/network/ip.ts';
 export { runChildProgram as runProgram } from './tools/runner.ts';

@@ -1,4 +1,5 @@
 // Resolves a command name that is not a builtin or function to a program on the PATH or an executable file.
+import { explainMissingProgram } from '#lib/unsimulated/index.ts';
 import type { CommandCall, ShellCommand } from './machine.ts';
 import { parseExecutableName } from '../host/index.ts';
 import type { Shell } from './types.ts';
@@ -54,6 +55,8 @@ function programAt({ machine }: Shell, path: string): ShellCommand | undefined {
 export interface CommandLookupFailure {
   problem: string;
   status: number;
+  /** A `cka-lab:` line to print after the error. */
+  notice?: string | undefined;
 }
 
 /** The command that runs an executable file, which is either a copy of a program or a script. */
@@ -96,6 +99,12 @@ export function runScript(
   );
 }
 
+function commandNotFound({ machine }: Shell, name: string): CommandLookupFailure {
+  // An installed program is not found only if the PATH is wrong. Only containers have their own error formatter.
+  const notice = machine.program(name) ? undefined : explainMissingProgram(name, machine.voice ? 'container' : 'host');
+  return { problem: `${name}: command not found`, status: 127, notice };
+}
+
 /** Returns the named program, or the error and exit status if it cannot be run. */
 export function findProgram(shell: Shell, name: string): ShellCommand | CommandLookupFailure {
   const { files } = shell.machine;
@@ -107,7 +116,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
     if (found?.directory) return { problem: `${name}: Is a directory`, status: 126 };
     if (path === undefined) return { problem: `${name}: Permission denied`, status: 126 };
   }
-  if (path === undefined) return { problem: `${name}: command not found`, status: 127 };
+  if (path === undefined) return commandNotFound(shell, name);
   const text =
     files.stat(shell.resolve(path)) !== undefined && files.allows(shell.resolve(path), 'r') ? shell.readFile(path) : '';
   const isScript = text.startsWith('#!');

@@ -16,13 +16,14 @@ export const helm: ShellCommand = (call) => runApiClient(call, runHelm, '/usr/bi
 function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<number> {
   const { shell, out } = call;
   const machine = shell.machine as HostMachine;
+  const own = createKubectlEnvironment(call);
   const environment: KubectlEnvironment = {
-    ...createKubectlEnvironment(call),
+    ...own,
     user: machine.user,
     program: path,
     width: machine.columns,
     connect: (server) => machine.connect(server),
-    fetch: (address) => machine.land.download(address),
+    fetch: (address) => machine.land.download(address) ?? own.fetch?.(address),
     now: () => machine.now(),
     keepsDiscovery: 'list',
   };

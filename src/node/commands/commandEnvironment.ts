@@ -1,4 +1,5 @@
 // The hosts that a user can log in to, and the environment available to shell commands on them.
+import type { Download } from '#lib/wire/index.ts';
 import type { ExecResponse, Transport } from '#kubernetes/client/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { ContainerRuntimeServices, CriStreamTarget } from '../runtime/index.ts';
@@ -43,7 +44,7 @@ export interface CommandEnvironment {
   /** Connects to the API server at a URL. */
   connect(server: string): Transport | undefined;
   /** Returns the final response from an external URL; undefined if it is unreachable. */
-  download(address: string): { code: number; text: string } | undefined;
+  download(address: string): Download | undefined;
   /** Returns a host's container runtime. */
   runtime(host: string): HostContainerRuntime | undefined;
   /**

@@ -1,5 +1,6 @@
 // docker: reports the version and state of the Docker Engine. Containers and images of Docker are not simulated, so
 // there are none.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type CommandCall, type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 
@@ -50,7 +51,7 @@ export const docker: ShellCommand = syncCommand((call) => {
   const output = outputOf(call, machine);
   const error = output
     ? connectionError(machine)
-    : 'docker: cka-lab simulates only these commands: version, info, ps, images';
+    : formatLimitNotice('this docker command', 'Use docker version, info, ps or images, or use nerdctl.').trimEnd();
   out.push((output?.client ?? '') + (error ? '' : output?.server));
   if (error) err.push(`${error}\n`);
   return error ? 1 : 0;

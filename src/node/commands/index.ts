@@ -10,6 +10,7 @@ import { ctr } from './ctr/index.ts';
 import { dmesg } from './dmesg.ts';
 import { editor, pager } from './editors.ts';
 import { hostnamectl } from './hostnamectl.ts';
+import { withImageNotice } from './imageNotice.ts';
 import { iptables, iptablesSave } from './iptables/index.ts';
 import { ipvsadm } from './ipvsadm.ts';
 import { journalctl } from './journalctl.ts';
@@ -51,9 +52,9 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   'apt-mark': aptMark,
   bash: createInteractiveBash(logins, tools.bash as ShellCommand),
   containerd,
-  crictl,
+  crictl: withImageNotice(crictl),
   crontab,
-  ctr,
+  ctr: withImageNotice(ctr),
   dmesg,
   dpkg,
   'dpkg-query': dpkgQuery,
@@ -78,7 +79,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   modprobe,
   more: pager,
   nano: editor,
-  nerdctl,
+  nerdctl: withImageNotice(nerdctl),
   openssl,
   reboot,
   scp,

@@ -289,7 +289,7 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     command[0] as string,
   );
   if (typeof found !== 'function') {
-    err.push(`sudo: ${found.problem}\n`);
+    err.push(`sudo: ${found.problem}\n${found.notice ?? ''}`);
     return 1;
   }
   return yield* runInNewShell(

@@ -181,10 +181,16 @@ export function withNetworkReplay(reach: NetworkClient, memory: ReplayLog): Netw
         memory.recall(() => {
           if (!['GET', 'HEAD', 'dns'].includes(request.method)) memory.acts();
           const found = make();
-          const { status, body, headers, took } = (found.outcome === 'open'
+          const { status, body, headers, took, notice } = (found.outcome === 'open'
             ? found.listener[way]?.(request)
             : undefined) ?? { status: 502, body: '' };
-          return { status, body, ...(headers ? { headers } : {}), ...(took ? { took } : {}) };
+          return {
+            status,
+            body,
+            ...(headers ? { headers } : {}),
+            ...(took ? { took } : {}),
+            ...(notice ? { notice } : {}),
+          };
         });
     return {
       outcome: 'open',

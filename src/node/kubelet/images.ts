@@ -1,4 +1,5 @@
 // Ensures that container images are present: uses a local copy, pulls the image, or reports a pull error.
+import { explainMissingImage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
@@ -108,6 +109,8 @@ function reportPullFailure(work: PodSyncContext, container: Container, slot: Con
     container,
   });
   recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
+  const notice = 'error' in lookUpImage(container.image!) && explainMissingImage(container.image!);
+  if (notice) recordPodEvent(work, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
   return false;
 }
 

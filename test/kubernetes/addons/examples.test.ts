@@ -23,6 +23,7 @@ candidate@base:~$ kubectl get deploy nginx-deployment -o jsonpath="{.spec.templa
 nginx:1.16.1
 candidate@base:~$ kubectl apply -f https://k8s.io/examples/nowhere.yaml
 error: unable to read URL "https://k8s.io/examples/nowhere.yaml", server reported 404 Not Found, status code=404
+cka-lab: this URL is not simulated. This is a limit of the lab. Copy the manifest from the documentation page instead.
 `);
 });
 

@@ -42,7 +42,7 @@ it('installs and removes programs with their packages', async () => {
     ),
   ).toBe('jq: /usr/bin/jq\n');
   expect(await run('tmux; apt-get install -y tmux > /dev/null; tmux')).toBe(
-    '-bash: tmux: command not found\ntmux: this program is not simulated by cka-lab\n',
+    `-bash: tmux: command not found\n${'cka-lab: tmux is not simulated. This is a limit of the lab. Open another terminal.\n'.repeat(2)}`,
   );
 });
 

@@ -107,7 +107,7 @@ it('kube-proxy reports ipvs mode, and ipvsadm lists the Services', async () => {
 it('docker exists once it is installed', async () => {
   const run = await rootShell('bare', 'n2');
   expect(await run('docker; apt-get install -y docker-ce > /dev/null; docker --version')).toBe(
-    '-bash: docker: command not found\nDocker version 29.1.3, build f52814d\n',
+    '-bash: docker: command not found\ncka-lab: docker is not simulated. This is a limit of the lab. Use crictl, ctr or nerdctl on a node. Images cannot be built.\nDocker version 29.1.3, build f52814d\n',
   );
   expect(await run('docker ps -q; systemctl stop docker; docker ps')).toBe(
     'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n',

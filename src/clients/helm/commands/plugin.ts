@@ -1,4 +1,5 @@
 // helm plugin: stubs, since no plugins are available in the simulator.
+import { formatLimitNotice, isKnownSite } from '#lib/unsimulated/index.ts';
 import { atLeast, exactly, type HelmCommand } from '../call.ts';
 import { formatUiTable } from '../output.ts';
 
@@ -11,7 +12,8 @@ const list: HelmCommand = {
 const install: HelmCommand = {
   path: 'plugin install',
   takes: exactly(1),
-  run({ args: [source = ''] }) {
+  run({ args: [source = ''], environment }) {
+    if (isKnownSite(source.split('/')[2] ?? '')) environment.noteLimit?.(formatLimitNotice('installing a Helm plugin'));
     throw new Error(
       `cannot get information about plugin source ${JSON.stringify(source)} (if it's a local directory, does it exist?), last error was: Cannot detect VCS`,
     );

@@ -1,4 +1,5 @@
 // helm search: searches the configured repositories or Artifact Hub.
+import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
@@ -62,6 +63,9 @@ function searchRepositories(call: HelmCall): RepoSearchResult[] {
     : sorted.filter(({ name }, i) => sorted.findIndex((each) => each.name === name) === i);
 }
 
+const noteMissingChart = ({ environment, args }: HelmCall): void =>
+  environment.noteLimit?.(explainMissingChart(args.join(' ').replace(/^.*\//, '')));
+
 const repo: HelmCommand = {
   path: 'search repo',
   takes: atLeast(0),
@@ -73,6 +77,7 @@ const repo: HelmCommand = {
       app_version: chart.appVersion ?? '',
       description: chart.description ?? '',
     }));
+    if (rows.length === 0) noteMissingChart(call);
     if (rows.length === 0 && call.flags.bool('fail-on-no-result')) throw new Error('no results found');
     printOutput(call, rows, () => {
       if (rows.length === 0) return 'No results found\n';
@@ -124,6 +129,7 @@ const hub: HelmCommand = {
     const { flags } = call;
     parseOutputFormat(call);
     const hits = searchHub(call, flags.string('endpoint'));
+    if (hits.length === 0) noteMissingChart(call);
     if (hits.length === 0 && flags.bool('fail-on-no-result')) throw new Error('no results found');
     printOutput(call, hits as Json, () => {
       if (hits.length === 0) return 'No results found\n';

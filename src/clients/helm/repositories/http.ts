@@ -1,4 +1,5 @@
 // HTTP downloads for Helm, with its error messages.
+import { toBytes } from '#lib/formats/bytes.ts';
 import { statusLine } from '../../kubectl/log.ts';
 import type { KubectlEnvironment } from '../call.ts';
 
@@ -15,16 +16,16 @@ function formatDialError(url: string): string {
   return `dial tcp ${hostname.replace('localhost', '127.0.0.1')}:${port || (protocol === 'https:' ? 443 : 80)}: connect: connection refused`;
 }
 
-/** Returns the response body. For binary content, each character represents one byte. */
+/** Returns the response body. */
 export function fetchText(web: FetchEnvironment, url: string): string {
   const response = web.fetch?.(url);
-  if (!response) throw new Error(`Get ${JSON.stringify(url)}: ${formatDialError(url)}`);
+  if (!response || response.error)
+    throw new Error(`Get ${JSON.stringify(url)}: ${response?.error ?? formatDialError(url)}`);
   if (response.code !== 200) throw new Error(`failed to fetch ${url} : ${statusLine(response.code)}`);
   return response.text;
 }
 
-export const fetchBytes = (web: FetchEnvironment, url: string): Uint8Array =>
-  Buffer.from(fetchText(web, url), 'latin1');
+export const fetchBytes = (web: FetchEnvironment, url: string): Uint8Array => toBytes(fetchText(web, url));
 
 /** Resolves a URL against the repository URL. An absolute URL is returned unchanged. */
 export function resolveRepositoryUrl(repository: string, address: string): string {

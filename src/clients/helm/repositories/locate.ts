@@ -1,10 +1,11 @@
 // Resolves a chart reference: a local directory or archive, a chart in a repository, or a URL.
+import { explainMissingChart, isKnownSite } from '#lib/unsimulated/index.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
 import { loadChartArchive, loadChart } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import type { HelmCall } from '../call.ts';
 import { log, createLogger } from '../log.ts';
-import { findVersion, readIndex } from './index.ts';
+import { findVersion, type HelmRepositoryIndex, readIndex } from './index.ts';
 import { withRepositoryError, fetchIndexText, readCachedIndex, loadRepositories } from './repositoryConfig.ts';
 import { isOciReference, pullFromRegistry } from './registry.ts';
 import { fetchBytes, resolveRepositoryUrl } from './http.ts';
@@ -25,6 +26,11 @@ const createFallbackWarning =
       selected: version,
     });
 
+function noteMissingChart({ environment }: HelmCall, url: string, index: HelmRepositoryIndex, name: string): void {
+  if (!Object.hasOwn(index.entries, name) && isKnownSite(url.split('/')[2] ?? ''))
+    environment.noteLimit?.(explainMissingChart(name));
+}
+
 /** Resolves a chart URL in the repository given with --repo, which need not have been added. */
 function findChartUrlInRepository(call: HelmCall, repository: string, name: string, version: string): string {
   const description = `chart ${JSON.stringify(name)}${version ? ` version ${JSON.stringify(version)}` : ''}`;
@@ -33,6 +39,7 @@ function findChartUrlInRepository(call: HelmCall, repository: string, name: stri
   try {
     ({ urls } = findVersion(index, name, version, createFallbackWarning(call, name, version)));
   } catch {
+    noteMissingChart(call, repository, index, name);
     throw new Error(`${description} not found in ${repository} repository`);
   }
   if (!urls[0]) throw new Error(`${description} has no downloadable URLs`);
@@ -57,6 +64,7 @@ function findChartUrlInCache(call: HelmCall, reference: string, version: string)
     if (!url) throw new Error(`chart ${JSON.stringify(reference)} has no downloadable URLs`);
     return resolveRepositoryUrl(repository.url, url);
   } catch (error) {
+    noteMissingChart(call, repository.url, index, name);
     throw new Error(
       `chart ${JSON.stringify(name)} matching ${version} not found in ${owner} index. (try 'helm repo update'): ${(error as Error).message}`,
     );

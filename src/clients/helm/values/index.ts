@@ -17,6 +17,7 @@ function* readValuesSource(path: string, environment: KubectlEnvironment): Progr
   if (!/^https?:\/\//.test(path)) return readManifestText(environment, path);
   const response = environment.fetch?.(path);
   if (!response) throw new Error(`Get "${path}": dial tcp: lookup ${new URL(path).hostname}: no such host`);
+  if (response.error) throw new Error(`Get "${path}": ${response.error}`);
   if (response.code !== 200) throw new Error(`failed to fetch ${path} : ${response.code}`);
   return response.text;
 }

@@ -111,6 +111,7 @@ function download(environment: KubectlEnvironment, url: string): string {
   const response = environment.fetch?.(url);
   const { host } = new URL(url);
   if (!response) throw new CommandError(`Get ${goQuote(url)}: dial tcp: lookup ${host}: no such host`);
+  if (response.error) throw new CommandError(`Get ${goQuote(url)}: ${response.error}`);
   if (response.code >= 400) throw new CommandError(`unexpected response code ${response.code} from ${goQuote(url)}`);
   return response.text;
 }

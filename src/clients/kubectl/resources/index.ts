@@ -133,6 +133,8 @@ function urlSource(context: ResourceBuilderContext, options: ResourceBuilderOpti
     const response = context.environment.fetch?.(url);
     const host = url.replace(/^https?:\/\//, '').split('/')[0] as string;
     if (!response) yield { error: new Unreachable(host, dnsLookupError(context.environment, host)) };
+    else if (response.error)
+      yield { error: new Unreachable(host, response.error.endsWith('refused') ? undefined : response.error) };
     else if (response.code !== 200)
       yield {
         error: new CommandError(

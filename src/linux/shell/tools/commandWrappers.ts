@@ -226,7 +226,9 @@ export const bash = defineTool(
         ? printToolError(call, '-c: option requires an argument', 2)
         : yield* execute(text, name, args);
     }
-    const [path, ...args] = options.words;
+    // A single dash ends the options, as in `curl URL | sh -`.
+    const words = options.words.slice(options.words[0] === '-' ? 1 : 0);
+    const [path, ...args] = words;
     if (path !== undefined && !options.has('s')) {
       const found = call.shell.machine.files.stat(call.shell.resolve(path));
       if (!found && !path.startsWith('/dev/fd/'))
@@ -235,7 +237,7 @@ export const bash = defineTool(
       return yield* execute(call.shell.readFile(path), path, args, path);
     }
     if (call.input.terminal) return yield* call.shell.machine.program('bash -i')?.(call) ?? exitSuccessfully();
-    return yield* execute(yield* readAll(call.input), call.name, options.words);
+    return yield* execute(yield* readAll(call.input), call.name, words);
   },
   { inOrder: true },
 );

@@ -31,7 +31,7 @@ export function* runChildProgram(
   const program = findProgram(child, name);
   if (typeof program !== 'function') {
     const why = program.status === 126 ? program.problem.replace(/^.*: /, '') : 'No such file or directory';
-    call.err.push(`${missing?.(name, why) ?? `${call.name}: ‘${name}’: ${why}`}\n`);
+    call.err.push(`${missing?.(name, why) ?? `${call.name}: ‘${name}’: ${why}`}\n${program.notice ?? ''}`);
     return program.status;
   }
   const wait = child.machine.beforeCommand?.(argv);

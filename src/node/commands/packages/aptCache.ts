@@ -1,4 +1,5 @@
 // apt-cache: shows a package's available versions and its install candidate.
+import { explainMissingPackage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
@@ -38,13 +39,13 @@ const requireKnownPackage =
   (call: CommandCall, name: string): string => {
     const machine = machineOf(call);
     if (isKnownPackage(machine, name)) return format(machine, name);
-    call.err.push(`N: Unable to locate package ${name}\n`);
+    call.err.push(`N: Unable to locate package ${name}\n${explainMissingPackage(name) ?? ''}`);
     return '';
   };
 
 const search = (_: CommandCall, text: string): string =>
   Object.entries(packageDescriptions)
-    .filter((entry) => entry.some((each) => each.includes(text)))
+    .filter((entry) => entry.some((each) => text === '.' || each.includes(text)))
     .map(([name, about]) => `${name} - ${about}\n`)
     .join('');
 

@@ -1,4 +1,5 @@
 // apt-get and apt: install, upgrade and remove packages.
+import { explainMissingPackage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand, ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
@@ -20,7 +21,13 @@ import {
 } from './repositories.ts';
 import { runPostInstall, runPackageRemoval } from './maintainerScripts.ts';
 
-class AptError extends Error {}
+class AptError extends Error {
+  /** A `cka-lab:` line to print after the error. */
+  notice: string | undefined;
+}
+
+const unknownPackageError = (name: string): AptError =>
+  Object.assign(new AptError(`Unable to locate package ${name}`), { notice: explainMissingPackage(name) });
 
 const printLines = ({ out }: CommandCall, ...lines: readonly string[]): void =>
   out.push(lines.map((line) => `${line}\n`).join(''));
@@ -64,7 +71,7 @@ function selectPackage(
   const machine = machineOf(call);
   if (/^\.{0,2}\//.test(word)) return fromFile(call, word);
   const [, name = '', wanted] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-  if (!isKnownPackage(machine, name)) throw new AptError(`Unable to locate package ${name}`);
+  if (!isKnownPackage(machine, name)) throw unknownPackageError(name);
   const offers = listAvailableVersions(machine, name);
   const own = getOwn(getAllInstalledPackages(machine), name);
   if (onlyUpgrades && !own) {
@@ -199,7 +206,7 @@ function* remove(
   const machine = machineOf(call);
   const packages = getAllInstalledPackages(machine);
   const unknown = words.find((name) => !isKnownPackage(machine, name));
-  if (unknown) throw new AptError(`Unable to locate package ${unknown}`);
+  if (unknown) throw unknownPackageError(unknown);
   for (const name of words) if (!packages[name]) printLines(call, `Package '${name}' is not installed, so not removed`);
   const installed = words.filter((name) => packages[name]);
   // kubeadm depends on kubelet and cri-tools, so it is removed with them.
@@ -331,7 +338,7 @@ export const aptGet: ShellCommand = function* (call) {
     return 0;
   } catch (error) {
     if (!(error instanceof AptError)) throw error;
-    call.err.push(`E: ${error.message}\n`);
+    call.err.push(`E: ${error.message}\n${error.notice ?? ''}`);
     return 100;
   }
 };

@@ -1,4 +1,5 @@
 // Programs that exist on a host only after their package has been installed.
+import { explainMissingProgram, formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
 import { docker } from '../docker.ts';
 import { installable } from './catalog.ts';
@@ -10,7 +11,7 @@ const simulated: Readonly<Record<string, ShellCommand>> = {
 
 /** Installing such a package succeeds, so that a guide can be followed. Running its program reports the limitation. */
 const notSimulated = syncCommand(({ name, err }) => {
-  err.push(`${name}: this program is not simulated by cka-lab\n`);
+  err.push(explainMissingProgram(name) ?? formatLimitNotice(name));
   return 1;
 });
 
@@ -24,3 +25,6 @@ export function packagedPrograms(): Readonly<Record<string, ShellCommand>> {
   );
   return programsByName;
 }
+
+/** Whether a program can be installed, but only reports that it is not simulated. */
+export const isPlaceholderProgram = (name: string): boolean => packagedPrograms()[name] === notSimulated;

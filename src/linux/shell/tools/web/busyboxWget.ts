@@ -10,6 +10,7 @@ import {
   type HttpFetchResult,
   parseUrl,
   httpReasonPhrase,
+  getLimitNotice,
   getRedirectTarget,
   type ParsedHttpUrl,
 } from './request.ts';
@@ -75,7 +76,12 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
     ...(post === undefined ? {} : { body: post }),
   };
   const result = yield* fetchWithRedirects(call, url, request, quiet);
-  const failed = (why: string): number => printToolError(call, why);
+  const failed = (why: string): number => {
+    const status = printToolError(call, why);
+    const notice = getLimitNotice(url, result);
+    if (notice) err.push(notice);
+    return status;
+  };
   if (result.sort === 'unresolved') return failed(`bad address '${/^(?:\w+:\/\/)?([^/]*)/.exec(address)?.[1]}'`);
   if (result.sort === 'failed')
     return failed(

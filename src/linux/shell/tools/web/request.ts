@@ -1,5 +1,6 @@
 // The HTTP client behind curl and wget: parses the URL, resolves the host, connects, and returns the response or the
 // failure.
+import { explainUnresolvedHost } from '#lib/unsimulated/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
@@ -63,6 +64,14 @@ export type HttpFetchResult =
       tlsVersion?: string | undefined;
       isLate?: true;
     };
+
+/** Returns the `cka-lab:` line for a request that failed only because of a limit of the lab. */
+export const getLimitNotice = ({ host }: ParsedHttpUrl, result: HttpFetchResult): string | undefined =>
+  result.sort === 'answer'
+    ? result.answer.notice
+    : result.sort === 'unresolved'
+      ? explainUnresolvedHost(host)
+      : undefined;
 
 /** Hosts trust the CAs of public servers, but no CA that signs for private or loopback addresses. */
 const isPrivateAddress = (address: string): boolean =>

@@ -14,6 +14,7 @@ import {
   fetchHttpUrl,
   parseUrl,
   httpReasonPhrase,
+  getLimitNotice,
   getRedirectTarget,
   guessContentType,
   type ParsedHttpUrl,
@@ -166,17 +167,32 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
     ...(authorities === undefined ? {} : { authorities }),
     ...(body === undefined ? {} : { body }),
   });
-  if (result.sort !== 'answer') return exitStatuses[result.sort];
-  const { status } = result.answer;
-  if (status >= 400) {
-    log(`${stamp(call.shell.machine.now())} ERROR ${status}: ${httpReasonPhrase(status)}.\n\n`);
-    return exitStatuses.answer;
+  if (result.sort !== 'answer' || result.answer.status >= 400) {
+    const status = result.sort === 'answer' && result.answer.status;
+    if (status) log(`${stamp(call.shell.machine.now())} ERROR ${status}: ${httpReasonPhrase(status)}.\n\n`);
+    // With -q, only a terminal gets the notice: a script expects no output, and has the exit status.
+    const notice = getLimitNotice(url, result);
+    if (notice && (!options.has('q') || call.err.terminal)) call.err.push(notice);
+    return exitStatuses[result.sort];
   }
   if (!options.has('spider')) return save(call, options, url, result.answer.body, log);
   log(
     `Length: ${Buffer.byteLength(result.answer.body)} [${guessContentType(result.answer.body)}]\nRemote file exists.\n\n`,
   );
   return 0;
+}
+
+/** wget opens the file of `-O` before the first request, so a failed download leaves it empty. */
+function truncateOutputDocument({ shell, err }: CommandCall, path: string | undefined): boolean {
+  if (path === undefined || path === '-' || path.startsWith('/dev/')) return true;
+  try {
+    shell.machine.files.write(shell.resolve(path), '');
+    return true;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    err.push(`${path}: ${error.message}\n`);
+    return false;
+  }
 }
 
 const gnu: ShellCommand = defineTool(
@@ -186,6 +202,7 @@ const gnu: ShellCommand = defineTool(
       call.err.push("wget: missing URL\nUsage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.\n");
       return 1;
     }
+    if (!truncateOutputDocument(call, options.value('O'))) return 1;
     let status = 0;
     for (const word of options.words) status = (yield* download(call, options, word)) || status;
     return status;

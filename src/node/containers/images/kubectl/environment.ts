@@ -2,6 +2,7 @@
 // of the host or container.
 import type { KubectlEnvironment, KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { type CommandCall, FileError, fromBytes, toBytes } from '#linux/shell/index.ts';
+import { fetchOverNetwork } from './fetch.ts';
 
 /** Go's error strings for file system error codes. */
 const goErrorStrings: Readonly<Record<string, string>> = {
@@ -83,7 +84,7 @@ function createFileSystem({ shell }: CommandCall): KubectlFileSystem {
 /** Builds the part of kubectl's environment that comes from the calling shell. */
 export const createKubectlEnvironment = (
   call: CommandCall,
-): Pick<KubectlEnvironment, 'stdout' | 'stderr' | 'files' | 'env' | 'cwd' | 'home' | 'terminal'> => ({
+): Pick<KubectlEnvironment, 'stdout' | 'stderr' | 'files' | 'env' | 'cwd' | 'home' | 'terminal' | 'fetch'> => ({
   stdout: (text) => call.out.push(text),
   stderr: (text) => call.err.push(text),
   files: createFileSystem(call),
@@ -91,4 +92,5 @@ export const createKubectlEnvironment = (
   cwd: call.shell.cwd,
   home: call.env.HOME ?? '/',
   terminal: call.out.terminal,
+  fetch: (url) => fetchOverNetwork(call, url),
 });

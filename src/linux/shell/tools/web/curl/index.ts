@@ -5,7 +5,14 @@ import { networkEnvironmentOf } from '../../../networkEnvironment.ts';
 import { readAll } from '../../../streams.ts';
 import type { ShellProgram } from '../../../tasks.ts';
 import type { ToolOptions } from '../../options.ts';
-import { type HttpFetchOptions, fetchHttpUrl, parseUrl, getRedirectTarget, type ParsedHttpUrl } from '../request.ts';
+import {
+  type HttpFetchOptions,
+  fetchHttpUrl,
+  getLimitNotice,
+  parseUrl,
+  getRedirectTarget,
+  type ParsedHttpUrl,
+} from '../request.ts';
 import { CookieJar } from './cookies.ts';
 import { Failure, failureOf, readFile, versionAlert } from './failures.ts';
 import { allOptions, help, millisecondsOf, parseOptions, UsageError, usage, warning } from './options.ts';
@@ -41,6 +48,7 @@ const unsupported = (scheme: string): Failure =>
 /** One attempt to transfer a URL. */
 class Transfer {
   readonly info: TransferInfo;
+  private notice: string | undefined;
 
   constructor(
     private readonly call: CommandCall,
@@ -67,6 +75,8 @@ class Transfer {
       if (!options.has('s') || options.has('S')) call.err.push(`curl: (${error.code}) ${error.message}\n`);
       info.failure = error;
     }
+    // Printed even with -s, because curl exits with 0 after saving the body of a 404.
+    if (this.notice) call.err.push(this.notice);
   }
 
   private *download(): ShellProgram<void> {
@@ -130,6 +140,7 @@ class Transfer {
     };
     Object.assign(info, { url, method: request.method });
     const result = yield* fetchHttpUrl(call, url, request);
+    this.notice = getLimitNotice(url, result);
     if (options.has('v') && 'address' in result)
       call.err.push(
         result.sort === 'failed'

@@ -1,0 +1,49 @@
+// The notice that follows a real tool's error when the cause is a limit of the lab. Each `explain` function takes a name
+// that was not found, and returns undefined if a real system would not find it either. cluster/coverage.ts combines
+// these with what is simulated.
+import { basePrograms, charts, hostPrograms, images, kubectlPlugins, packages, sites } from './names.ts';
+
+/** Formats a notice as one line, including the newline. `subject` is the thing that is not simulated. */
+export const formatLimitNotice = (subject: string, alternative = ''): string =>
+  `cka-lab: ${subject} is not simulated. This is a limit of the lab.${alternative && ` ${alternative}`}\n`;
+
+/** Most real images lack the programs that are installed separately, so in a container they get no notice. */
+export function explainMissingProgram(name: string, place: 'host' | 'container' = 'host'): string | undefined {
+  if (basePrograms.includes(name)) return formatLimitNotice(name);
+  const found = place === 'host' ? hostPrograms.find(([names]) => names.includes(name)) : undefined;
+  return found && formatLimitNotice(name, found[1]);
+}
+
+export const explainMissingKubectlPlugin = (name: string): string | undefined =>
+  kubectlPlugins.includes(name)
+    ? formatLimitNotice(`the kubectl plugin ${name}`, 'Run "kubectl --help" to list the built-in commands.')
+    : undefined;
+
+export const explainMissingPackage = (name: string): string | undefined =>
+  packages.includes(name)
+    ? formatLimitNotice(`the package ${name}`, 'Run "apt-cache search ." to list the simulated packages.')
+    : undefined;
+
+export const explainMissingChart = (name: string): string | undefined =>
+  charts.includes(name)
+    ? formatLimitNotice(`the chart ${name}`, 'Run "helm search hub" to list the simulated charts.')
+    : undefined;
+
+export function explainMissingImage(reference: string): string | undefined {
+  const repository = reference.replace(/(:[^/@]*)?(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '');
+  return images.includes(repository)
+    ? formatLimitNotice(`the image ${repository}`, 'Use a common image such as nginx, httpd, redis or busybox.')
+    : undefined;
+}
+
+/** Whether a hostname belongs to a real site that guides download from. */
+export const isKnownSite = (host: string): boolean => sites.some((site) => host === site || host.endsWith(`.${site}`));
+
+/**
+ * The Kubernetes release server. It does not resolve, so a client that looks up the latest version falls back to its
+ * local one.
+ */
+export const releaseServer = 'dl.k8s.io';
+
+export const explainUnresolvedHost = (host: string): string | undefined =>
+  host === releaseServer ? formatLimitNotice(host, 'Install kubeadm, kubelet and kubectl with apt-get.') : undefined;

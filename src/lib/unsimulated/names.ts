@@ -1,0 +1,93 @@
+// Real programs, packages, charts, images and sites that the lab does not simulate, or simulates only in part. A name is
+// looked up here only after a command has failed, so a name that is not listed is treated as the user's mistake.
+
+const words = (text: string): string[] => text.trim().split(/\s+/);
+
+/** Programs that are installed separately on a host, grouped by what the lab offers instead. */
+export const hostPrograms: readonly (readonly [names: readonly string[], alternative: string])[] = [
+  [
+    words('docker docker-compose dockerd podman buildah buildctl skopeo crane'),
+    'Use crictl, ctr or nerdctl on a node. Images cannot be built.',
+  ],
+  [
+    words('kind minikube k3s k3d k0s microk8s kops eksctl clusterctl talosctl vagrant'),
+    'Use the cluster that is already running, or kubeadm.',
+  ],
+  [words('kustomize'), 'Use "kubectl kustomize" or "kubectl apply -k".'],
+  [words('kubectx kubens'), 'Use "kubectl config use-context" or "kubectl config set-context --current --namespace".'],
+  [words('k9s stern kubetail kubecolor oc'), 'Use kubectl.'],
+  [words('argocd calicoctl cilium cmctl flux hubble istioctl kyverno linkerd velero'), 'Use kubectl or helm.'],
+  [words('cfssl cfssljson easyrsa mkcert step'), 'Use openssl.'],
+  [words('git gh'), 'Download files with curl, or pass a URL to "kubectl apply -f" or "kubectl apply -k".'],
+  [words('brew dnf snap yum'), 'Use apt-get.'],
+  [words('emacs nvim'), 'Use vim or nano.'],
+  [words('screen tmux'), 'Open another terminal.'],
+  [words('htop iostat mpstat'), 'Use top, ps or vmstat.'],
+  [words('ab hey siege wrk'), 'Run curl or wget in a loop.'],
+  [words('nmap socat'), 'Use nc.'],
+  [words('unzip zip'), 'Use tar or gzip.'],
+  [words('rsync'), 'Use scp or cp.'],
+  [words('firewall-cmd ip6tables iptables-restore nft ufw'), 'Use iptables.'],
+  [
+    words(`aa-status ansible ansible-playbook apparmor_parser aws az brctl chronyc conftest conntrack cosign dos2unix
+      ebtables ethtool falco gcc gcloud go grype helmfile htpasswd ipset iscsiadm java kube-bench kube-score kubeconform
+      kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id ssh-keygen strace syft terraform
+      trivy update-ca-certificates`),
+    '',
+  ],
+];
+
+/** Programs of the base system, which nearly every host and image has. */
+export const basePrograms: readonly string[] = words(`addgroup adduser blkid chpasswd chroot flock groupadd ionice
+  logger losetup mkfifo mknod mkswap nsenter passwd pager renice shred stty taskset unshare useradd userdel usermod`);
+
+export const kubectlPlugins: readonly string[] = words(
+  'argo cert-manager convert ctx ingress-nginx krew neat node-shell ns stern tree view-secret who-can',
+);
+
+/** Packages of Debian and of vendors' repositories. */
+export const packages: readonly string[] = words(`acl ansible apache2 apparmor apparmor-utils aptitude at auditd awscli
+  bat buildah btop cmake cri-o default-jdk default-jre default-mysql-client dnsmasq docker-buildx-plugin docker-compose
+  docker-compose-plugin emacs etcd etcd-server fail2ban falco fd-find firewalld fish fzf g++ gcc gh golang golang-cfssl
+  golang-go helm httpie iftop iotop iperf iperf3 iptables-persistent iputils-arping iputils-tracepath keepalived kubectx
+  libnss3-tools lvm2 lynx mariadb-client mariadb-server mkcert moreutils mtr mysql-client mysql-server ncat ncdu neovim
+  nfs-kernel-server nftables nginx nodejs npm ntp parted pipx podman postgresql postgresql-client python3-venv
+  python3-yaml redis redis-server redis-tools ripgrep ruby shellcheck siege skopeo snapd sqlite3 sshpass stress stress-ng
+  terraform trivy tshark ufw uuid-runtime whois wireguard wrk xfsprogs yamllint zsh`);
+
+/** Charts that the real counterparts of the simulated chart repositories have. */
+export const charts: readonly string[] = words(`airflow alertmanager alloy argo-events argo-rollouts argo-workflows
+  argocd-apps argocd-image-updater cassandra cert-manager-csi-driver consul contour drupal elasticsearch etcd external-dns
+  fluent-bit fluentd ghost harbor jenkins joomla kafka keycloak kibana kube-prometheus kube-state-metrics loki loki-stack
+  mariadb mariadb-galera memcached mimir-distributed minio mongodb moodle nats nginx-ingress-controller node-exporter
+  phpmyadmin postgresql-ha prometheus-adapter prometheus-blackbox-exporter prometheus-node-exporter prometheus-pushgateway
+  promtail rabbitmq redis-cluster sealed-secrets tempo thanos tomcat traefik-crds trust-manager valkey vault zookeeper`);
+
+/** Image repositories, without `docker.io/` and `library/`. */
+export const images: readonly string[] = words(`amazon/aws-cli amazoncorretto aquasec/kube-bench aquasec/trivy
+  bitnami/kafka bitnami/mariadb bitnami/mongodb bitnami/mysql bitnami/rabbitmq bitnami/redis bitnami/wordpress clickhouse
+  couchbase couchdb dexidp/dex eclipse-mosquitto elixir erlang falcosecurity/falco gcc gcr.io/distroless/base
+  gcr.io/distroless/static gcr.io/distroless/static-debian12 gcr.io/kaniko-project/executor ghcr.io/dexidp/dex
+  ghcr.io/fluxcd/source-controller ghcr.io/kedacore/keda ghcr.io/kyverno/kyverno gitea/gitea gitlab/gitlab-ce
+  google/cloud-sdk gradle grafana/alloy grafana/k6 grafana/loki grafana/promtail grafana/tempo influxdb istio/pilot
+  istio/proxyv2 jaegertracing/all-in-one jetty jimmidyson/configmap-reload kong logstash maven
+  mcr.microsoft.com/dotnet/aspnet mcr.microsoft.com/dotnet/sdk mcr.microsoft.com/mssql/server mediawiki neo4j
+  nginx/nginx-ingress nvidia/cuda odoo ollama/ollama openresty/openresty oraclelinux otel/opentelemetry-collector
+  otel/opentelemetry-collector-contrib percona prom/alertmanager prom/blackbox-exporter prom/pushgateway pytorch/pytorch
+  quay.io/cilium/cilium quay.io/keycloak/keycloak quay.io/prometheus/alertmanager redmine
+  registry.access.redhat.com/ubi8/ubi registry.access.redhat.com/ubi9/ubi registry.k8s.io/autoscaling/cluster-autoscaler
+  registry.k8s.io/descheduler/descheduler registry.k8s.io/dns/k8s-dns-node-cache
+  registry.k8s.io/e2e-test-images/resource-consumer registry.k8s.io/external-dns/external-dns
+  registry.k8s.io/git-sync/git-sync registry.k8s.io/kube-state-metrics/kube-state-metrics
+  registry.k8s.io/sig-storage/nfs-subdir-external-provisioner rust solr telegraf tensorflow/tensorflow valkey/valkey
+  varnish velero/velero`);
+
+/** Domains that guides download from. Each includes its subdomains. */
+export const sites: readonly string[] =
+  words(`amazonaws.com artifacthub.io bit.ly bitbucket.org bitnami.com cert-manager.io
+  cilium.io crossplane.io debian.org docker.com docker.io elastic.co external-secrets.io falco.org filippo.io fluxcd.io
+  gcr.io ghcr.io git.io github.com github.io githubusercontent.com gitlab.com gitlab.io go.dev golang.org googleapis.com
+  grafana.com hashicorp.com helm.sh httpbin.org ifconfig.me istio.io jenkins.io jetstack.io k0s.sh k3s.io k8s.io
+  killercoda.com knative.dev konghq.com kubernetes.io kyverno.io linkerd.io longhorn.io microsoft.com min.io nginx.com
+  nginx.org npmjs.org projectcalico.org projectcontour.io pypi.org quay.io rancher.com rancher.io rke2.io rook.io
+  strimzi.io tigera.io traefik.io ubuntu.com`);
