@@ -135,6 +135,8 @@ export const sharedChunks = {
 export const appChunks = {
   /** Labs on real clusters. */
   real: ['src/practice/session/real/'],
+  /** The importer of Killercoda scenarios. */
+  scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/hostScript.ts',

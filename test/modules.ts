@@ -26,6 +26,7 @@ const computerRule: ModuleRule = {
     'node/commands',
     'cluster',
     'practice/session',
+    'practice/scenarios',
     'practice/i18n',
     'practice/dashboard',
     'practice/trace',
@@ -142,6 +143,10 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto'],
   },
   'practice/study': { imports: ['practice/labs'], packages: ['ts-fsrs'] },
+  'practice/scenarios': {
+    imports: ['practice/labs', 'cluster', 'linux/shell', 'node/commands'],
+    packages: ['unbash'],
+  },
   'practice/trace': {
     imports: [
       ...api,
@@ -179,6 +184,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     imports: [
       ...computer,
       'practice/session',
+      'practice/scenarios',
       'practice/i18n',
       'practice/dashboard',
       'practice/study',

@@ -115,6 +115,26 @@ work:
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
     reset the cluster, run `cka-lab cluster new` outside this app.
 
+# Scenarios, and labs that have steps.
+steps:
+  intro: Introduction
+  position: 'Step {n} of {of}'
+  earlier: 'Step {n} of {of} (earlier step)'
+  finished: Finished
+  done: You have reached the end of this scenario.
+  folded: (Ctrl-G h to unfold)
+  opening: Preparing the next step...
+  skip: Skip this step? Later steps may depend on it.
+  noHints: This page has no more hints.
+  setupFailed: The setup reported errors. Press Ctrl-G d to see them.
+  continued: Continuing where you left off. Press Ctrl-G r to start over.
+  preflight: You can start anyway. If a step cannot pass, press Ctrl-G s to skip it.
+  course:
+    note: '{count} of {total} completed'
+    completed: completed
+    open: in progress
+    invalid: invalid
+
 # Questions and messages about labs.
 lab:
   preparing: 'Preparing "{title}"...'
@@ -189,6 +209,40 @@ actions:
   components:
     label: Components
     help: Watch the cluster components respond to your commands
+  steps:
+    start:
+      label: Start
+      help: Start the scenario anyway
+    check:
+      label: Check
+      help: Check the step, and continue if it passes
+    next:
+      label: Next
+      help: Go to the next page
+    previous:
+      label: Previous
+      help: Reread the previous page
+    type:
+      label: Type command
+      help: Type the next numbered command into the terminal
+    typePrevious:
+      label: Type previous
+      help: Type the previous numbered command into the terminal
+    unfold:
+      label: Unfold
+      help: Unfold the next hint or solution
+    fold:
+      label: Fold
+      help: Fold the hints and solutions again
+    skip:
+      label: Skip step
+      help: Continue although the step has not passed
+    warnings:
+      label: Warnings
+      help: Show what is not simulated, and the errors of the setup
+    course:
+      label: Course
+      help: Go to the list of scenarios
   tutorial:
     label: Tutorial
     help: Start or continue the tutorial
@@ -516,6 +570,9 @@ help:
     ✓ marks a command with which a check started to pass, ✗ one with which a check stopped passing, and ! a slip or a
     failed command. The points are the score after the command and before your next change.
   home: The shortcuts below work on every screen that has a terminal.
+  steps: >-
+    A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
+    replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
   baseHost: >-
     The terminal starts on the host `base`, which has `kubectl` (alias `k`) and common shell tools. Run `ssh node01` to
     connect to a node, and `sudo -i` to become root.

@@ -116,6 +116,25 @@ lab:
   unsolved: 먼저 이 랩을 해결하거나 Ctrl-G l 키로 다른 랩을 선택하세요.
   inExam: 시험 중에는 랩을 사용할 수 없습니다.
 
+steps:
+  intro: 소개
+  position: '{n}/{of}단계'
+  earlier: '{n}/{of}단계 (이전 단계)'
+  finished: 완료
+  done: 시나리오를 끝까지 진행했습니다.
+  folded: (Ctrl-G h로 펼치기)
+  opening: 다음 단계를 준비하는 중...
+  skip: 이 단계를 건너뛸까요? 이후 단계에 영향을 줄 수 있습니다.
+  noHints: 이 페이지에는 힌트가 더 없습니다.
+  setupFailed: 설정 중 오류가 발생했습니다. Ctrl-G d를 눌러 확인하세요.
+  continued: 중단한 곳부터 계속합니다. 처음부터 하려면 Ctrl-G r을 누르세요.
+  preflight: 그대로 시작할 수 있습니다. 통과할 수 없는 단계는 Ctrl-G s로 건너뛰세요.
+  course:
+    note: '{total}개 중 {count}개 완료'
+    completed: 완료
+    open: 진행 중
+    invalid: 오류
+
 review:
   title: '리뷰: {title}'
   attempt: '시도 {id}'
@@ -173,6 +192,40 @@ actions:
   components:
     label: 컴포넌트
     help: 명령에 반응하는 클러스터 컴포넌트 보기
+  steps:
+    start:
+      label: 시작
+      help: 그래도 시나리오 시작
+    check:
+      label: 채점
+      help: 단계를 채점하고 통과하면 계속 진행
+    next:
+      label: 다음
+      help: 다음 페이지로 이동
+    previous:
+      label: 이전
+      help: 이전 페이지 다시 읽기
+    type:
+      label: 명령 입력
+      help: 번호가 붙은 다음 명령을 터미널에 입력
+    typePrevious:
+      label: 이전 명령 입력
+      help: 번호가 붙은 이전 명령을 터미널에 입력
+    unfold:
+      label: 펼치기
+      help: 다음 힌트나 풀이 펼치기
+    fold:
+      label: 접기
+      help: 힌트와 풀이 다시 접기
+    skip:
+      label: 단계 건너뛰기
+      help: 단계를 통과하지 않고 계속 진행
+    warnings:
+      label: 경고
+      help: 시뮬레이션되지 않는 항목과 설정 오류 보기
+    course:
+      label: 코스
+      help: 시나리오 목록으로 이동
   tutorial:
     label: 튜토리얼
     help: 튜토리얼 시작 또는 계속
@@ -499,6 +552,9 @@ help:
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
   home: 아래 단축키는 터미널이 있는 모든 화면에서 동작합니다.
+  steps: >-
+    [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
+    실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
   baseHost: >-
     터미널은 `kubectl`(별칭 `k`)과 일반적인 셸 도구가 있는 `base` 호스트에서 시작합니다. 노드에 접속하려면 `ssh node01`, root가 되려면 `sudo -i` 명령을 실행하세요.
 

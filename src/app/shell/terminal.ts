@@ -75,6 +75,10 @@ export class InteractiveShell {
   /** The cluster that the terminal is attached to. Undefined if it follows whichever cluster is in use. */
   private attachedTo: string | undefined;
   private recoveryMessages = '';
+  /** Whether the output may come from a third party's scripts. */
+  readonly isUntrusted: boolean;
+  /** Where a lab has the user start, if that is not the base host. */
+  readonly login: { host: string; user: string } | undefined;
   prompt = '';
   innerPrompt = '';
 
@@ -118,7 +122,20 @@ export class InteractiveShell {
       },
       onEnd: () => this.note(),
     });
-    this.held(() => this.notePrompts());
+    const { isUntrusted = false, login } = this.held(() => {
+      this.notePrompts();
+      return lease.cluster.state;
+    });
+    this.isUntrusted = isUntrusted;
+    this.login = login?.user === 'root' ? login : undefined;
+  }
+
+  /** Call after a lab's foreground script has run. */
+  applyLoginChanges(): void {
+    this.held(() => {
+      this.terminal.applyLoginChanges();
+      this.note();
+    });
   }
 
   /** Ties the terminal to the current cluster, and recovers the files of editors that did not exit normally. */
@@ -213,7 +230,7 @@ export class InteractiveShell {
   get remoteHost(): string | undefined {
     const { shells } = this.terminal.state;
     const host = shells.at(-1)?.host;
-    return host === shells[0]?.host ? undefined : host;
+    return host === shells[0]?.host && !this.login ? undefined : host;
   }
 
   get hasExited(): boolean {

@@ -2,6 +2,7 @@
 // request, served concurrently with other commands, and closed when the program exits.
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult, ListenWait, ServeWait } from '#lib/sim/index.ts';
+import { listenInSimulation } from '#practice/session/scripts/unattended.ts';
 import type { SharedLease } from './sharedLease.ts';
 
 type Ports = import('../serve/ports.ts').Ports;
@@ -28,6 +29,8 @@ export class TerminalPorts {
   constructor(private readonly lease: SharedLease) {}
 
   async open(wait: ListenWait): Promise<ListenResult> {
+    // A scenario can replace any command with its own, so none of them may open a real port.
+    if (this.lease.cluster.state.isUntrusted) return listenInSimulation(wait);
     const { Ports } = await import('../serve/ports.ts');
     this.opened ??= new Ports();
     // The socket's path is on the simulated host, so it must not be created on the real disk.

@@ -5,6 +5,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { Cluster } from '#cluster/index.ts';
 import { parseIncidentId, type SessionStore, Session, SessionError } from '#practice/session/index.ts';
+import { playedLabPrefix } from '#practice/session/steps.ts';
 import {
   deleteSandboxBackup,
   markSwitchFinished,
@@ -216,7 +217,8 @@ export function createDiskSessionStore(
   return {
     labs: () => readLabs(),
     findLab: readLab,
-    labInUse: (id) => (parseIncidentId(id) ? undefined : readLab(id)) ?? kept.read()?.[id],
+    labInUse: (id) =>
+      (parseIncidentId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)) ?? kept.read()?.[id],
     saveLabs: (labs) => kept.change(() => Object.fromEntries(labs.map((lab) => [lab.id, lab]))),
     exams: () => readExams(),
     drills: () => readDrills(),

@@ -3,6 +3,7 @@ import { sep } from 'node:path';
 import { download } from '#kubernetes/addons/published.ts';
 import { fromOutside } from '#cluster/externalTraffic.ts';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
+import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import type { Program, Wait } from '#lib/sim/index.ts';
 import { formatLocalCommand, recordEnvironment, recordWaits } from './attempts/localCommand.ts';
 import { recordStep } from './attempts/stepRecorder.ts';
@@ -13,7 +14,7 @@ import { fetchFromLoopback } from './loopback.ts';
 import { connectThroughLease, type LabLease, openLab, type LabProfile } from './lab.ts';
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from './report.ts';
-import { isStdoutTerminal, brokenPipeExitStatus } from './stdio.ts';
+import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from './stdio.ts';
 
 const userName = (): string =>
   process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
@@ -34,9 +35,11 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
   const home = userHomeDirectory();
   const cwd = process.cwd();
   const terminal = isStdoutTerminal();
+  const restrict = (text: string, isTerminal: () => boolean): string =>
+    lease.cluster.state.isUntrusted && isTerminal() ? restrictEscapes(text) : text;
   return {
-    stdout: output.out,
-    stderr: output.error,
+    stdout: (text) => output.out(restrict(text, () => terminal)),
+    stderr: (text) => output.error(restrict(text, isStderrTerminal)),
     // A pipe may be fed by another kubectl, which needs the lease to produce its output.
     files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.folder, process.env), (read) =>
       withoutLease(lease, read),

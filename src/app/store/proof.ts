@@ -1,91 +1,21 @@
 // Verifies a lab without bash: the untouched lab must score 0, each solution 100, and each wrong answer less than 100,
 // for every value in its lists.
-import { Cluster } from '#cluster/index.ts';
-import {
-  EndlessWait,
-  allLabVariants,
-  givenFilesOf,
-  type Lab,
-  prepareLabCluster,
-  type PreparedLabCluster,
-  scoreLab,
-  checkStatusOf,
-} from '#practice/session/index.ts';
+import type { ClusterState } from '#cluster/index.ts';
+import { allLabVariants, type Lab, prepareLabCluster } from '#practice/session/index.ts';
 import { createClusterState } from './lab.ts';
-import { runScript } from './script.ts';
+import { type LabProofResult, proveScript, scriptsOf } from './scriptProof.ts';
+import { proveSteps } from './stepProof.ts';
 
-/** The result of running and grading one of a lab's scripts. */
-export interface LabProofResult {
-  /**
-   * `untouched`, `solution.sh`, `also/patch.sh` or `wrong/other.sh`, followed by the number of the value set if there
-   * are several.
-   */
-  name: string;
-  points: number;
-  good: boolean;
-  /** The expected score, as text. */
-  wanted: string;
-  /** The findings of the checks that caused the unexpected score, and the script's stderr. */
-  why: readonly string[];
-}
-
-type CreateClusterState = (profile: Lab['profile']) => ConstructorParameters<typeof Cluster>[0];
-
-/** Runs a script and returns its stderr, or the error message if it waits forever. */
-async function runForStderr(cluster: Cluster, script: string): Promise<string> {
-  try {
-    return (await runScript(cluster, script)).stderr;
-  } catch (error) {
-    if (error instanceof EndlessWait) return error.message;
-    throw error;
-  }
-}
-
-async function runAndGrade(lab: Lab, { state, before }: PreparedLabCluster, script: string) {
-  const cluster = new Cluster(state, false);
-  const stderr = script === '' ? '' : await runForStderr(cluster, script);
-  return { score: scoreLab(lab, cluster, before, (path) => givenFilesOf(lab)[path]), stderr };
-}
-
-/** The required score for each kind of script. */
-const expectations = {
-  untouched: { wanted: '0 points', good: (points: number) => points === 0 },
-  right: { wanted: '100 points', good: (points: number) => points === 100 },
-  wrong: { wanted: 'less than 100 points', good: (points: number) => points < 100 },
-};
-
-function* scriptsOf(lab: Lab): Generator<[name: string, script: string, demand: keyof typeof expectations]> {
-  yield ['untouched', '', 'untouched'];
-  yield ['solution.sh', lab.solution, 'right'];
-  for (const [name, script] of Object.entries(lab.also)) yield [`also/${name}`, script, 'right'];
-  for (const [name, script] of Object.entries(lab.wrong)) yield [`wrong/${name}`, script, 'wrong'];
-}
+type CreateClusterState = (profile: Lab['profile']) => ClusterState;
 
 /** Runs every script of a lab whose values have been substituted. */
 async function* proveScripts(
   lab: Lab,
   createState: CreateClusterState = (profile) => createClusterState(profile, Date.now()),
 ): AsyncGenerator<LabProofResult> {
-  for (const [name, script, expectation] of scriptsOf(lab)) {
-    const { score, stderr } = await runAndGrade(lab, prepareLabCluster(lab, createState(lab.profile)), script);
-    const { wanted, good } = expectations[expectation];
-    const right = good(score.points);
-    const relevantResults = score.results.filter(
-      (result) => checkStatusOf(result) === (expectation === 'right' ? 'failed' : 'passed'),
-    );
-    const found = relevantResults.flatMap(({ title, findings }) =>
-      findings.length === 0
-        ? [`passed: ${title}`]
-        : findings.map(({ expected, found }) => `${title}: Expected: ${expected}. Found: ${found}`),
-    );
-    yield {
-      name,
-      points: score.points,
-      good: right,
-      wanted,
-      why: right ? [] : [...found, ...stderr.trim().split('\n').filter(Boolean)],
-    };
-  }
+  const prepare = () => prepareLabCluster(lab, createState(lab.profile));
+  if (lab.steps) yield* proveSteps(lab, prepare());
+  else for (const script of scriptsOf(lab, 'solution.sh')) yield await proveScript(lab, prepare(), script);
 }
 
 /** Runs every script of a lab, using each value in its lists at least once. */

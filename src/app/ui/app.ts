@@ -108,6 +108,7 @@ export class AppController implements App {
   tick(): void {
     this.exam.tick();
     this.leaveReplacedCluster();
+    this.screen.tick?.();
     if (this.screen.ticks || this.exam.view) this.changed();
   }
 

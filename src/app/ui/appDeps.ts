@@ -27,6 +27,10 @@ export interface AppShell {
   readonly hasExited: boolean;
   /** Whether another window has replaced the cluster that this shell was opened on. */
   readonly isReplaced?: boolean;
+  /** Whether the output may come from a third party's scripts. */
+  readonly isUntrusted?: boolean;
+  /** Applies what a lab's foreground script has changed, such as the directory. */
+  applyLoginChanges?(): void;
   /** The command history, oldest first. */
   readonly history: readonly string[];
   /** Whether the text is an incomplete command. */

@@ -45,6 +45,8 @@ export interface AppScreen extends InputScope {
   readonly isOfExam?: boolean;
   /** Whether the screen shows the open lab. */
   readonly isOfLab?: boolean;
+  /** Called once per second while the screen is shown. */
+  tick?(): void;
   /** Called each time the screen becomes visible. */
   shown?(): void;
   /** Called when another screen replaces this one or the app exits. */

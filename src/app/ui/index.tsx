@@ -7,7 +7,7 @@ import type { ScreenName, TerminalSize } from './context.ts';
 import { handleJobControl } from './screen/jobControl.ts';
 import { Keyboard } from './screen/keyboard.ts';
 import { AlternateScreen } from './screen/screen.ts';
-import { type EntryPoint, entryPoints } from './screens/home/entryPoints.ts';
+import { type EntryPoint, entryPoints, type EntrySubject } from './screens/home/entryPoints.ts';
 import { themeFromEnv } from './text/theme.ts';
 
 export type { AppDeps } from './appDeps.ts';
@@ -66,7 +66,7 @@ export function firstFrame(machine: AppDeps): string {
 }
 
 /** Runs the app, starting at the home screen or at `first`, and then goes to `entry`. Resolves when the user quits. */
-export const runApp = (machine: AppDeps, first?: ScreenName, entry?: EntryPoint, id?: string): Promise<void> =>
+export const runApp = (machine: AppDeps, first?: ScreenName, entry?: EntryPoint, id?: EntrySubject): Promise<void> =>
   new Promise((resolve, reject) => new AppWindow(machine, resolve, reject, first).open(entry, id));
 
 /** Sends OSC 52, which copies the text to the clipboard of the computer that displays the terminal. */
@@ -128,7 +128,7 @@ class AppWindow {
     return { columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 };
   }
 
-  open(entry?: EntryPoint, id?: string): void {
+  open(entry?: EntryPoint, id?: EntrySubject): void {
     process.on('exit', this.leave).on('uncaughtException', this.fail).on('unhandledRejection', this.fail);
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', () => {});

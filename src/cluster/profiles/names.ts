@@ -13,7 +13,21 @@ import type { ClusterProfile } from './profile.ts';
 import { solo } from './solo.ts';
 import { standard } from './standard.ts';
 
-export const profiles = { standard, gw, ing, kubeadm, gateway, ha, solo, old, nocni, bare, plain, playground1, playground2 };
+export const profiles = {
+  standard,
+  gw,
+  ing,
+  kubeadm,
+  gateway,
+  ha,
+  solo,
+  old,
+  nocni,
+  bare,
+  plain,
+  playground1,
+  playground2,
+};
 
 export type ProfileName = keyof typeof profiles;
 

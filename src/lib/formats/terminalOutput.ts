@@ -17,7 +17,7 @@ export const toPlainOutput = (output: string): string =>
   );
 
 /** Colors, cursor movement, erasing and the alternate screen, which programs such as clear and watch need. */
-const harmlessOrControl = /(\x1b\[(?:[\d;]*[A-HJKm]|\?(?:25|1049)[hl])|[\r\b])|[^\n\t -~]/gu;
+const harmlessOrControl = /(\x1b\[(?:[\d;]*[A-HJKm]|\?(?:25|1049)[hl])|\x1b\(B|[\r\b])|[^\n\t -~]/gu;
 
 /** Keeps the sequences that only draw on the screen, and shows all other control characters as escapes. */
 export const restrictEscapes = (output: string): string =>

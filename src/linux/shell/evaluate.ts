@@ -133,7 +133,8 @@ export class ShellEvaluator implements LoopEvaluator {
       } else status = yield* this.node(statement.command, io);
       this.shell.status = status;
       if (hasSignals(this.shell)) yield* handlePendingSignals(this.shell, io);
-      if (statement.command.type !== 'AndOr' && !isNegated(statement.command)) yield* this.failed(statement.pos, status, io);
+      if (statement.command.type !== 'AndOr' && !isNegated(statement.command))
+        yield* this.failed(statement.pos, status, io);
     }
     return status;
   }

@@ -156,7 +156,8 @@ function pathTo(value: Json, text: string): SchemaValuePath {
 
 function validateAnywhere({ checks, anywhere, host, login, hostFiles, prepare = [] }: Json): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
-  const needsMachine = (host ?? login ?? hostFiles) !== undefined || prepare.some((line: string) => line.startsWith('ssh '));
+  const needsMachine =
+    (host ?? login ?? hostFiles) !== undefined || prepare.some((line: string) => line.startsWith('ssh '));
   if (anywhere && (needsMachine || !checks.some(canGradeOnRealCluster)))
     errors.push({
       path: ['anywhere'],
@@ -226,7 +227,11 @@ export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaVa
   });
 
 /** Formats the error of a failed setup step with its position in lab.yaml. */
-export function formatSetupError({ index, owner = [], message }: PreparationError, folder: string, texts: LabFiles): string {
+export function formatSetupError(
+  { index, owner = [], message }: PreparationError,
+  folder: string,
+  texts: LabFiles,
+): string {
   const document = new PositionedYaml(`${folder}/lab.yaml`, texts['lab.yaml'] as string);
   return document.describeViolation({ path: [...owner, 'prepare', ...(index === undefined ? [] : [index])], message });
 }

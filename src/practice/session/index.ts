@@ -1,12 +1,9 @@
 // The user's actions on labs: list them, start one, read its task, get the score, a hint or the solution, reset, and
 // stop.
 import {
-  type PlaceholderValues,
   createEmptyProgress,
-  givenFilesOf,
   type Lab,
   type LabRecord,
-  firstPageOf,
   labAtPage,
   playedLabPrefix,
   type SetupReport,
@@ -14,21 +11,19 @@ import {
   type UserProgress,
   ensureLabRecord,
   type LabScore,
-  withValues,
 } from '../labs/index.ts';
 import { dueLabs } from '../study/index.ts';
 import type { LabSummary } from './labFilter.ts';
-import { requireLabById, drawNextAttemptValues, fillOpenedLab, labStateOf } from './labSelection.ts';
+import { requireLabById, fillOpenedLab, labStateOf } from './labSelection.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 import { DrillRunner } from './drills.ts';
+import { enterLab } from './enterLab.ts';
 import { ExamRunner } from './exam.ts';
 import { DocsCatalog } from './docsCatalog.ts';
 import { revealIncidentHint } from './incidentHints.ts';
 import { recordScore } from './labResults.ts';
-import { prepareNewLabCluster } from './prepare.ts';
 import { ProgressTracker } from './progress.ts';
 import { AttemptReviews } from './review/index.ts';
-import { startRecording } from './review/start.ts';
 import { scoreLab } from './score.ts';
 import { openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { TutorialRunner } from './tutorial.ts';
@@ -192,10 +187,16 @@ export class Session {
     };
   }
 
-  /** Starts a lab, or the bundled lab with this ID, on a new, prepared cluster. Any lab in progress is stopped. */
-  start(lab: Lab | string): OpenLab {
+  /** Starts a lab on a new cluster that has been prepared and has settled. Any lab in progress is stopped. */
+  start(id: string): OpenLab {
     this.refuseInExam();
-    this.prepare(typeof lab === 'string' ? requireLabById(this.desk, lab) : lab);
+    return this.play(requireLabById(this.desk, id));
+  }
+
+  /** Like `start`, for a lab that need not be bundled. */
+  play(lab: Lab): OpenLab {
+    this.refuseInExam();
+    enterLab(this.desk, lab);
     return this.opened();
   }
 
@@ -245,7 +246,8 @@ export class Session {
   hint(): { text: string; number: number; of?: number } {
     const { lab, hintsLeft } = this.opened();
     if (lab.incident) return revealIncidentHint(this.desk, lab.incident);
-    if (lab.hints.length === 0) throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
+    if (lab.hints.length === 0)
+      throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
     const number = lab.hints.length - Math.max(0, hintsLeft - 1);
     this.change((opened, record) => {
       if (hintsLeft === 0) return;
@@ -258,7 +260,8 @@ export class Session {
   /** Returns the bash script that solves the lab and its explanation in Markdown. */
   solution(): { script: string; explanation: string } {
     const { lab } = this.opened();
-    if (lab.solution === '') throw new SessionError('This step has no separate solution. Run `cka-lab hint` to see its hints.');
+    if (lab.solution === '')
+      throw new SessionError('This step has no separate solution. Run `cka-lab hint` to see its hints.');
     this.change((opened, record) => {
       record.solutionSeen = true;
       opened.helped = true;
@@ -269,7 +272,7 @@ export class Session {
   /** Restarts the current lab, resetting its cluster, files, hints and timer. */
   reset(): OpenLab {
     const { lab } = this.opened();
-    this.prepare(this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values);
+    enterLab(this.desk, this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values);
     return this.opened();
   }
 
@@ -332,43 +335,16 @@ export class Session {
       );
   }
 
-  private refuseInExam(): void {
+  /** The directories of the scenarios that the user has completed. */
+  completedScenarios(): readonly string[] {
+    return this.desk.readProgress().played ?? [];
+  }
+
+  refuseInExam(): void {
     if (this.exam.isRunning)
       throw new SessionError(
         'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.',
       );
-  }
-
-  private prepare(labTemplate: Lab, kept?: PlaceholderValues): void {
-    const values = kept ?? drawNextAttemptValues(this.desk, labTemplate);
-    const lab = withValues(labTemplate, values);
-    let before: Opened['before'];
-    let attempt: Opened['attempt'];
-    let setup: SetupReport | undefined;
-    const make = (): ReturnType<SessionStore['createCluster']> => {
-      const made = prepareNewLabCluster(this.desk, lab);
-      ({ before, setup } = made);
-      this.desk.writeWorkDirectory(lab.id, givenFilesOf(lab));
-      // A review grades every state with the same checks, so it cannot follow steps.
-      if (!lab.steps && !lab.source) attempt = startRecording(this.desk, made.state, { template: labTemplate, values, before }, lab.id);
-      return made.state;
-    };
-    const note = (draft: UserProgress): void => {
-      draft.opened = {
-        lab: lab.id,
-        startedAt: this.desk.now(),
-        ...(labTemplate.values ? { values } : {}),
-        ...(attempt === undefined ? {} : { attempt }),
-        ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
-        hints: 0,
-        before,
-      };
-      if (!lab.source) ensureLabRecord(draft, lab.id).attempts += 1;
-    };
-    this.desk.enter(make, () => {
-      this.desk.saveLabs([labTemplate]);
-      this.desk.changeProgress(note);
-    });
   }
 
   private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {

@@ -1,7 +1,16 @@
 // Brings a new cluster into a lab's starting state.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
-import { firstPageOf, givenFilesOf, type Lab, PreparationError, prepareLab, captureLabSnapshot, type LabSnapshot, type SetupReport } from '../labs/index.ts';
+import {
+  firstPageOf,
+  givenFilesOf,
+  type Lab,
+  PreparationError,
+  prepareLab,
+  captureLabSnapshot,
+  type LabSnapshot,
+  type SetupReport,
+} from '../labs/index.ts';
 import { deployApplication, deploymentKeyOf } from './incidentApplication.ts';
 import { injectIncident } from './incidentInjection.ts';
 import { mergeSetupReports, openLabPage } from './labPages.ts';
@@ -44,5 +53,9 @@ function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
   if (lab.incident) injectIncident(cluster.state, lab.incident, lab.namespace);
   // Clear the write log so that observers see the user's activity, not the lab's setup.
   delete cluster.state.server.writes;
-  return { state: cluster.state, before, ...(page && { setup: mergeSetupReports({ output: '', problems }, page.setup) }) };
+  return {
+    state: cluster.state,
+    before,
+    ...(page && { setup: mergeSetupReports({ output: '', problems }, page.setup) }),
+  };
 }

@@ -1,9 +1,35 @@
 // Moves through the pages of the open lab, if it has steps.
-import type { Lab, LabScore, Opened, SetupReport, StepPosition } from '../labs/index.ts';
-import { openLabPage } from './labPages.ts';
+import {
+  isScriptCheck,
+  type Lab,
+  type LabScore,
+  type Opened,
+  type SetupReport,
+  type StepPosition,
+} from '../labs/index.ts';
+import { mergeSetupReports, openLabPage } from './labPages.ts';
 import { fillOpenedLab } from './labSelection.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 import type { TerminalState } from './terminal.ts';
+
+export {
+  firstPageOf,
+  formatBlockLabel,
+  labAtPage,
+  type LabPage,
+  labPageAt,
+  type LabSource,
+  type MissingRequirement,
+  type ParsedPage,
+  parsePage,
+  playedLabPrefix,
+  renderPage,
+  type RunnableBlock,
+  type SetupProblem,
+  type SetupReport,
+} from '../labs/index.ts';
+
+export const checkScriptsOf = ({ checks }: Lab): string[] => checks.filter(isScriptCheck).map(({ file }) => file);
 
 /** The position in the open lab. */
 export interface StepView extends StepPosition {
@@ -41,7 +67,8 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     page: page + 1,
     skipped: isSkipped ? [...skipped, page] : skipped,
     earlierHints: earlierHints + opened.hints,
-    setup,
+    // The command line shows the introduction together with the first step.
+    setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
   };
   store.changeProgress((draft) => {
     // Another window may have opened a different lab in the meantime.

@@ -11,7 +11,8 @@ import {
   type PreparationError,
   formatSetupError,
 } from '#practice/labs/index.ts';
-import { type LabProofResult, proveLab } from '#app/store/proof.ts';
+import { proveLab } from '#app/store/proof.ts';
+import type { LabProofResult } from '#app/store/scriptProof.ts';
 import { bornOnce } from './learner.ts';
 
 const guide = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'writing-labs.md'), 'utf8');

@@ -13,6 +13,7 @@ import { formatRelatedPages } from '../text/docsText.ts';
 import { scoreJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatLabScore } from '../text/scoreText.ts';
+import { formatSetupReport, formatStepCheck } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';
 
 interface CheckOptions extends ClusterSelection {
@@ -30,6 +31,17 @@ function printScore(session: Session, score: LabScore, { json }: CheckOptions): 
   process.exitCode = score.passed ? 0 : 1;
 }
 
+function checkStep(session: Session, { json }: CheckOptions): void {
+  const look = detectOutputStyle();
+  const setup = session.leaveIntro();
+  if (!json) writeOut(formatSetupReport(setup, look));
+  const before = session.opened();
+  const score = session.check();
+  const after = session.opened();
+  writeOut(json ? scoreJson(score, before, after) : formatStepCheck(score, before, after, look));
+  process.exitCode = score.passed ? 0 : 1;
+}
+
 function checkOnRealCluster(options: CheckOptions): void {
   const { session, labs } = openRealLabs();
   const writeProgress = options.json ? writeError : writeOut;
@@ -42,13 +54,14 @@ function checkOnRealCluster(options: CheckOptions): void {
 export const check: AddCommand = (program) => {
   program
     .command('check')
-    .description('grade the current lab (exits with 0 only if all checks pass)')
+    .description('grade the current lab or step (exits with 0 only if all checks pass)')
     .option('--kubeconfig <file>', 'grade the lab on the real cluster in this kubeconfig')
     .option('--context <name>', 'context to use from the kubeconfig')
     .option('--json', 'print the result as JSON')
     .action((options: CheckOptions) => {
       if (options.kubeconfig !== undefined || isRealLabActive()) return checkOnRealCluster(options);
       const session = openSession();
-      printScore(session, session.check(), options);
+      if (session.opened().steps) checkStep(session, options);
+      else printScore(session, session.check(), options);
     });
 };

@@ -13,6 +13,7 @@ export const hint: AddCommand = (program) => {
     .description('show the next hint for the current lab')
     .action(() => {
       const session = openActiveSession();
+      session.leaveIntro();
       const { text, number, of } = session.hint();
       const { theme, width } = detectOutputStyle();
       writeOut(

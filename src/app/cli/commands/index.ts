@@ -21,6 +21,7 @@ import { next } from './next.ts';
 import { components, parts } from './components.ts';
 import { open, sandbox } from './open.ts';
 import { plan } from './plan.ts';
+import { play } from './play.ts';
 import { progress } from './progress.ts';
 import { readiness } from './readiness.ts';
 import { report } from './report.ts';
@@ -29,6 +30,7 @@ import { review } from './review.ts';
 import { scp } from './scp.ts';
 import { serve } from './serve.ts';
 import { shell } from './shell.ts';
+import { skip } from './skip.ts';
 import { solution } from './solution.ts';
 import { ssh } from './ssh.ts';
 import { start } from './start.ts';
@@ -44,8 +46,10 @@ export const commands: readonly AddCommand[] = [
   next,
   start,
   incident,
+  play,
   task,
   check,
+  skip,
   hint,
   solution,
   review,

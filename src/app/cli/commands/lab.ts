@@ -70,18 +70,25 @@ function readLabDirectory(folder: string): { texts: LabFiles; lab?: Lab } {
 
 function validate(folder: string): void {
   const { lab } = readLabDirectory(folder);
-  if (lab)
-    writeOut(
-      `${folder}: ${formatCount(lab.checks.length, 'check')}, ${formatCount(Object.keys(lab.wrong).length, 'wrong answer')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${folder}\` to test its grading.\n`,
-    );
+  if (!lab) return;
+  const tasks = lab.steps ?? [lab];
+  const counts = [
+    ...(lab.steps ? [formatCount(lab.steps.length, 'step')] : []),
+    formatCount(tasks.flatMap(({ checks }) => checks).length, 'check'),
+    formatCount(tasks.flatMap(({ wrong = {} }) => Object.keys(wrong)).length, 'wrong answer'),
+  ];
+  writeOut(
+    `${folder}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${folder}\` to test its grading.\n`,
+  );
 }
 
 async function runLabTests(lab: Lab): Promise<void> {
   const { theme } = detectOutputStyle();
   let bad = 0;
   for await (const { name, points, good, wanted, why } of proveLab(lab)) {
+    const result = [...(points === undefined ? [] : [`${points} points`]), ...(good ? [] : [`expected ${wanted}`])];
     writeOut(
-      `${good ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${points} points${good ? '' : `, expected ${wanted}`}\n${why.map((line) => `    ${line}\n`).join('')}`,
+      `${good ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${result.join(', ')}\n${why.map((line) => `    ${line}\n`).join('')}`,
     );
     if (!good) bad += 1;
   }

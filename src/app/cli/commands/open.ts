@@ -4,7 +4,7 @@ import { SessionError } from '#practice/session/index.ts';
 import { isRealLabActive } from '../../remote/labs.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
 import { deferWarningsUntilExit, writeError } from '../../store/index.ts';
-import type { EntryPoint } from '../../ui/screens/home/entryPoints.ts';
+import type { EntryPoint, EntrySubject } from '../../ui/screens/home/entryPoints.ts';
 import { createAppEnvironment } from './app.ts';
 import type { AddCommand } from './types.ts';
 
@@ -20,11 +20,13 @@ function rejectUnavailable(entry: EntryPoint): void {
 }
 
 /** `id` names the item to open at the entry point. */
-export async function openAppAt(entry: EntryPoint, command: Command, id?: string): Promise<void> {
+export async function openAppAt(entry: EntryPoint, command: Command, id?: EntrySubject): Promise<void> {
   rejectUnavailable(entry);
   const { hasTerminal, runApp } = await import('../../ui/index.tsx');
   if (!hasTerminal()) {
-    writeError(`cka-lab ${command.name()} requires an interactive terminal\n`);
+    writeError(
+      `cka-lab ${command.name()} requires an interactive terminal${entry === 'play' ? ', or --no-app' : ''}\n`,
+    );
     process.exitCode = 1;
     return;
   }

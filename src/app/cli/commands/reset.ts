@@ -1,6 +1,8 @@
 // cka-lab reset: restarts the current lab from its initial state.
 import { openSession } from '../../store/diskSessionStore.ts';
 import { writeOut } from '../../store/stdio.ts';
+import { detectOutputStyle } from '../text/outputStyle.ts';
+import { formatSetupReport } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';
 
 export const reset: AddCommand = (program) => {
@@ -10,7 +12,9 @@ export const reset: AddCommand = (program) => {
     .action(() => {
       const session = openSession();
       const { lab } = session.reset();
+      session.leaveIntro();
       session.taskShown();
+      writeOut(formatSetupReport(session.opened().steps?.setup, detectOutputStyle()));
       writeOut(`Restarted ${lab.id}. The cluster and files are back in their starting state.\n`);
     });
 };

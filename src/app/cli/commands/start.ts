@@ -1,12 +1,19 @@
 // cka-lab start [LAB]: starts a lab, by default the recommended one, and prints its task. With --kubeconfig, it runs the lab on a real cluster after
 // confirmation.
-import { type OpenLab, type RealLabPlan, type RealServer, SessionError } from '#practice/session/index.ts';
+import {
+  type OpenLab,
+  type RealLabPlan,
+  type RealServer,
+  type Session,
+  SessionError,
+} from '#practice/session/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../store/invocation.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../store/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
+import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import type { AddCommand } from './types.ts';
 
@@ -66,6 +73,14 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
   });
 }
 
+/** `before` is the lab that was open before. */
+export function printStartedLab(session: Session, before: OpenLab | undefined): void {
+  const open = session.opened();
+  writeOut((open.steps ? formatOpenedPage : formatLabTask)(open, detectOutputStyle()));
+  if (before && !before.solved) writeOut(`Your work in the previous lab, ${before.lab.id}, was discarded.\n`);
+  if (!open.steps && !process.env.CKA_LAB_SHELL) writeOut(formatUserMessage(nextStepsMessage));
+}
+
 /** Returns false if the user chose to keep the current lab. */
 export function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
@@ -76,11 +91,10 @@ export function startOnSimulatedCluster(id: string | undefined): boolean {
     );
   if (before && !before.solved && !confirmDiscard(before)) return false;
   const { lab, why } = isLabId(id) ? { lab: { id }, why: undefined } : session.progress.next();
-  const started = session.start(lab.id);
+  session.start(lab.id);
+  session.leaveIntro();
   if (why) writeOut(formatUserMessage(`Recommended lab: ${lab.id}\n${why}\n\n`));
-  writeOut(formatLabTask(started, detectOutputStyle()));
-  if (before && !before.solved) writeOut(`Your work in the previous lab, ${before.lab.id}, was discarded.\n`);
-  if (!process.env.CKA_LAB_SHELL) writeOut(formatUserMessage(nextStepsMessage));
+  printStartedLab(session, before);
   session.taskShown();
   return true;
 }

@@ -3,6 +3,7 @@ import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../store/stdio.ts';
 import { taskJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
+import { formatCurrentPage, formatSetupReport } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import type { AddCommand } from './types.ts';
 
@@ -11,10 +12,20 @@ export const task: AddCommand = (program) => {
     .command('task')
     .description('show the task of the current lab')
     .option('--json', 'print the task as JSON')
-    .action(({ json }: { json?: boolean }) => {
+    .option('--unfold', 'in a scenario, also show the folded hints and solutions')
+    .action(({ json, unfold }: { json?: boolean; unfold?: boolean }) => {
       const session = openActiveSession();
+      const look = detectOutputStyle();
+      const setup = session.leaveIntro();
+      while (unfold && session.opened().steps && session.opened().hintsLeft > 0) session.hint();
       const open = session.opened();
-      writeOut(json ? taskJson(open) : formatLabTask(open, detectOutputStyle()));
+      if (json) writeOut(taskJson(open));
+      else
+        writeOut(
+          open.steps
+            ? formatSetupReport(setup, look) + formatCurrentPage(open, look, unfold)
+            : formatLabTask(open, look),
+        );
       session.taskShown();
     });
 };

@@ -23,6 +23,11 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab start': 'Start the recommended lab',
     'cka-lab start ca-rbac-sa-deployer': 'Start a lab by its ID',
   },
+  play: {
+    'cka-lab play scenarios/rbac': 'Play a scenario in the app',
+    'cka-lab play scenarios': 'Choose a scenario of a course',
+    'cka-lab play scenarios 3 --no-app': 'Play its third scenario in your own terminal',
+  },
   status: { 'cka-lab status --json': 'Print the status for a script' },
   check: { 'cka-lab check && cka-lab next': 'Get a recommendation if the lab is solved' },
   docs: { 'cka-lab docs rbac': 'Read a page', 'cka-lab docs node affinity': 'Search all pages' },

@@ -9,20 +9,38 @@ import {
   taskHosts,
   withLocalPaths,
 } from '#practice/session/index.ts';
+import { labPageAt } from '#practice/session/steps.ts';
 import { withLocalFindings } from './localPaths.ts';
+import { pageMarkdown } from './stepText.ts';
 
 export const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
-export const labFields = ({ id, title, domain, competency, difficulty, minutes }: Lab) => ({
+export const labFields = ({ id, title, domain, competency, difficulty, minutes, source }: Lab) => ({
   id,
   title,
-  domain,
-  competency,
-  difficulty,
-  minutes,
+  ...(source
+    ? { domain: null, competency: null, difficulty: null, minutes: null }
+    : { domain, competency, difficulty, minutes }),
 });
 
-export function scoreJson(score: LabScore, { lab, timeUsed }: OpenLab): string {
+/** The additional fields of a lab that has steps. `step` is null on the closing page. */
+export const stepFields = ({ steps }: OpenLab) =>
+  steps && {
+    step: steps.isFinished ? null : steps.page,
+    steps: steps.count,
+    finished: steps.isFinished,
+    skipped: steps.skipped,
+  };
+
+const setupFields = (steps: OpenLab['steps']) =>
+  steps && {
+    output: steps.setup.output,
+    problems: steps.setup.problems.map(({ file, line = null, reason, output }) => ({ file, line, reason, output })),
+  };
+
+/** In a lab with steps, `open` is at the step that was checked, and `after` is the lab afterward. */
+export function scoreJson(score: LabScore, open: OpenLab, after = open): string {
+  const { lab, timeUsed } = open;
   const checks = score.results.map((result) => {
     const { id, title, weight, points, passed, why, findings } = withLocalFindings(result, lab);
     return {
@@ -34,6 +52,7 @@ export function scoreJson(score: LabScore, { lab, timeUsed }: OpenLab): string {
       weight,
       findings: findings.map(({ expected, found }) => ({ expected, found })),
       why: why ?? null,
+      ...(result.kind === 'script' ? { output: result.output ?? '' } : {}),
     };
   });
   return toJson({
@@ -44,18 +63,30 @@ export function scoreJson(score: LabScore, { lab, timeUsed }: OpenLab): string {
     time: timeUsed,
     checks,
     notGraded: score.left ?? [],
+    ...stepFields(open),
+    finished: after.steps?.isFinished,
+    setup: after.steps?.page === open.steps?.page ? undefined : setupFields(after.steps),
   });
 }
 
-export const taskJson = ({ lab, directory }: OpenLab): string =>
-  toJson({
+export function taskJson(open: OpenLab): string {
+  const { lab, directory, steps } = open;
+  return toJson({
     ...labFields(lab),
     namespace: lab.namespace ?? null,
     hosts: taskHosts(lab),
-    task: withLocalPaths(lab.task, lab),
+    task: steps ? pageMarkdown(open) : withLocalPaths(lab.task, lab),
     docs: lab.docs ?? [],
     directory,
+    ...stepFields(open),
+    ...(steps && {
+      stepTitle: labPageAt(lab, steps.page)?.title ?? null,
+      intro: pageMarkdown(open, 0),
+      setup: setupFields(steps),
+    }),
+    ...(lab.source && { warnings: lab.source.warnings, missing: lab.source.missing }),
   });
+}
 
 export const labsJson = (labs: readonly LabSummary[]): string =>
   toJson(

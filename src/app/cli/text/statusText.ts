@@ -1,10 +1,11 @@
 // The output of `cka-lab status`. The JSON fields are a public interface (docs/commands.md).
-import type { ExamView, OpenLab } from '#practice/session/index.ts';
+import { type ExamView, type OpenLab, printable } from '#practice/session/index.ts';
 import { formatUserMessage, quoteShellArgument } from '../../store/invocation.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { formatExamClock } from './examText.ts';
-import { labFields, toJson } from './json.ts';
+import { labFields, stepFields, toJson } from './json.ts';
 import type { OutputStyle } from './outputStyle.ts';
+import { formatStepHeading } from './stepText.ts';
 
 export type PracticeStatus =
   | { mode: 'sandbox' }
@@ -35,6 +36,19 @@ function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle)
   );
 }
 
+const formatStepStatus = (open: OpenLab, { theme }: OutputStyle): string =>
+  formatFields(
+    {
+      Lab: `${theme.strong(open.lab.id)} (${open.lab.title})`,
+      State: formatStepHeading(open),
+      Time: formatClockDuration(open.timeUsed),
+      ...(open.lab.source && { Source: printable(quoteShellArgument(open.lab.source.directory)) }),
+    },
+    open.solved
+      ? 'Run `cka-lab stop` to return to the sandbox cluster.'
+      : 'Run `cka-lab task` to show the step, or `cka-lab check` to check your work.',
+  );
+
 function formatExamSummary(exam: ExamView, look: OutputStyle): string {
   const open = exam.current === undefined ? '' : `, task ${exam.current} is open`;
   return formatFields(
@@ -48,6 +62,7 @@ function formatExamSummary(exam: ExamView, look: OutputStyle): string {
 }
 
 export function formatStatus(status: PracticeStatus, look: OutputStyle): string {
+  if (status.mode === 'lab' && status.open.steps) return formatStepStatus(status.open, look);
   if (status.mode === 'lab') return formatLabStatus(status.open, status.isReal, look);
   if (status.mode === 'exam') return formatExamSummary(status.exam, look);
   return formatUserMessage(
@@ -78,6 +93,6 @@ const examStatusFields = (exam: ExamView) => ({
 export const statusJson = (status: PracticeStatus): string =>
   toJson({
     mode: status.mode,
-    lab: status.mode === 'lab' ? labStatusFields(status.open, status.isReal) : null,
+    lab: status.mode === 'lab' ? { ...labStatusFields(status.open, status.isReal), ...stepFields(status.open) } : null,
     exam: status.mode === 'exam' ? examStatusFields(status.exam) : null,
   });

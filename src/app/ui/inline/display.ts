@@ -13,9 +13,9 @@ class PassThroughScrollback extends Scrollback {
     super();
   }
 
-  override write(text: string): void {
+  protected override append(text: string): void {
     if (text !== '') this.pass(text);
-    super.write(text);
+    super.append(text);
   }
 
   override clearScreen(): void {

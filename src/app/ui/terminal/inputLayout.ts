@@ -5,8 +5,11 @@ import { charWidth } from '../text/width.ts';
 const tab = 8;
 
 /** Returns a control character in caret notation, such as `^[`, and any other character unchanged. */
-const toCaretNotation = (char: string): string =>
-  char < ' ' ? `^${String.fromCharCode(char.charCodeAt(0) + 64)}` : char === '\x7f' ? '^?' : char;
+function toCaretNotation(char: string): string {
+  const code = char.charCodeAt(0);
+  if (code >= 0x80 && code < 0xa0) return `M-${toCaretNotation(String.fromCharCode(code - 0x80))}`;
+  return char < ' ' ? `^${String.fromCharCode(code + 64)}` : char === '\x7f' ? '^?' : char;
+}
 
 /** Wraps the text into rows, the first starting at `column`, and returns the cursor position for offset `at`. */
 export function layOutInput(

@@ -1,5 +1,6 @@
 // The scrollback buffer: stores command output as styled lines, interpreting carriage returns, tabs, colors and erase
 // sequences.
+import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import {
   blankCells,
   cellsOf,
@@ -40,7 +41,14 @@ export class Scrollback {
   /** Index of the first output line of the running command. */
   private begin = 0;
 
+  /** Whether only the escape sequences that draw on the screen are accepted. */
+  isRestricted = false;
+
   write(text: string): void {
+    this.append(this.isRestricted ? restrictEscapes(text) : text);
+  }
+
+  protected append(text: string): void {
     const all = this.pending + text;
     const open = unfinished.exec(all);
     this.pending = open && open[0].length < 200 ? open[0] : '';

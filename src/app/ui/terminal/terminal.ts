@@ -1,5 +1,6 @@
 // The terminal: prompt, input, running command and output. It does not depend on React; `draw` returns the rows to
 // display.
+import type { RunnableBlock } from '#practice/session/steps.ts';
 import type { LineCompletions, TerminalWindow, AppShell } from '../appDeps.ts';
 import type { KeyPress } from '../screen/keyboard.ts';
 import { TabCompletion, formatCandidates } from './completion.ts';
@@ -47,12 +48,14 @@ export class Terminal {
   /** Keystrokes since the last command line started running. */
   private typedKeys = 0;
   private output = '';
+  private typedBlock: string | undefined;
 
   constructor(
     private readonly options: TerminalOptions,
     private readonly display = new TerminalDisplay(),
   ) {
     const { shell, handOver, edit } = options;
+    this.display.printed.isRestricted = shell.isUntrusted === true;
     this.display.printed.write(shell.screen ?? '');
     this.prompted = new PromptLineReader(() => shell.history);
     this.foreground = new ForegroundCommand(shell, this.display, {
@@ -111,6 +114,24 @@ export class Terminal {
     this.reader.insertWord(word);
     this.typedKeys += 1;
     this.options.changed();
+  }
+
+  /** Types a block from the task without entering it. It replaces the block that was typed before, or the input line. */
+  typeBlock({ code, action }: Pick<RunnableBlock, 'code' | 'action'>): void {
+    this.display.toNewest();
+    if (action === 'interrupt' && this.isBusy) this.interrupt();
+    // After an interrupt, the text waits at the prompt until the command has exited.
+    const reader = action === 'interrupt' ? this.prompted : this.reader;
+    reader.endSearch();
+    if (reader.text === this.typedBlock) reader.reset();
+    else if (action !== 'copy') for (const name of ['ctrl-e', 'ctrl-u']) reader.press({ name, text: '' });
+    reader.press({ name: 'paste', text: sanitizePaste(code) });
+    this.typedBlock = reader.text;
+    this.options.changed();
+  }
+
+  applyLoginChanges(): void {
+    this.options.shell.applyLoginChanges?.();
   }
 
   /** Prints a message from the app rather than from a command. */

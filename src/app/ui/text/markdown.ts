@@ -6,6 +6,7 @@ import { renderCodeLines } from './code.ts';
 import { languageOfFence } from './highlight.ts';
 import { renderTable } from './table.ts';
 import { plainText } from './inlineText.ts';
+import { widthOf } from './width.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 
 type Style = TextSpan['style'];
@@ -136,15 +137,7 @@ function block(token: Token, width: number, theme: Theme): string[] {
     case 'text':
       return wrapSpans(spansOf('tokens' in token && token.tokens ? token.tokens : [token], theme), width);
     case 'code':
-      return [
-        ...renderCodeLines(
-          (token.text as string).trimEnd().replaceAll('\t', '    ').split('\n'),
-          width,
-          theme,
-          languageOfFence(token.lang),
-        ),
-        '',
-      ];
+      return [...code(token as Tokens.Code, width, theme), ''];
     case 'list':
       return list(token as Tokens.List, width, theme);
     case 'blockquote':
@@ -160,6 +153,20 @@ function block(token: Token, width: number, theme: Theme): string[] {
     default:
       return [...wrapSpans([{ text: token.raw }], width), ''];
   }
+}
+
+/** The label of a runnable block, which follows the language, is shown after a single line and above longer code. */
+function code({ text, lang }: Tokens.Code, width: number, theme: Theme): string[] {
+  const lines = renderCodeLines(
+    text.trimEnd().replaceAll('\t', '    ').split('\n'),
+    width,
+    theme,
+    languageOfFence(lang),
+  );
+  const label = / (\[►\d+\])$/.exec(lang ?? '')?.[1];
+  if (label === undefined) return lines;
+  const inline = `${lines[0]} ${label}`;
+  return lines.length === 1 && widthOf(inline) <= width ? [inline] : [label, ...lines];
 }
 
 function list({ items, ordered, start, loose }: Tokens.List, width: number, theme: Theme): string[] {

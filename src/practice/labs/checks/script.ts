@@ -35,7 +35,7 @@ export const script: CheckKind<ScriptCheckSpec> = {
     const { status, output } = copy.script({ name: file, text: getOwn(files, file) ?? '', host }, timeout * 1000);
     onOutput?.(id, output);
     if (status === 0) return [];
-    const found = status === undefined ? `it timed out after ${timeout} seconds` : `it exited with status ${status}`;
-    return [{ expected: `${file} exits with status 0`, found }];
+    const found = status === undefined ? `timed out after ${timeout} seconds` : `exited with status ${status}`;
+    return [{ expected: `${file} exits with status 0`, found: `${file} ${found}` }];
   },
 };

@@ -27,7 +27,10 @@ export interface ParsedPage {
 }
 
 /** Labels a runnable block. After a code fence's language, the renderer shows it next to the code. */
-export const formatBlockLabel = (number: number): string => `[▶${number}]`;
+export const formatBlockLabel = (number: number): string => `[►${number}]`;
+
+/** Marks the place of a block's label in a piece. The text of a page has no other NUL characters. */
+const labelSlot = '\0';
 
 const marker = String.raw`\{\{ *((?:exec|copy|open)[\w -]*)?\}\}`;
 const openingFence = /^([ \t>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}|~{3,})([^`]*)$/;
@@ -57,7 +60,7 @@ class PageParser implements ParsedPage {
   private summary: string | undefined;
 
   constructor(text: string) {
-    const lines = text.split('\n');
+    const lines = text.replaceAll('\0', '').split('\n');
     let prose = '';
     let isInComment = false;
     for (let i = 0; i < lines.length; i++) {
@@ -78,7 +81,7 @@ class PageParser implements ParsedPage {
   private add(markdown: string, block?: RunnableBlock): void {
     const fold = this.depth > 0 ? this.folds.length - 1 : undefined;
     if (this.summary === undefined) this.pieces.push({ markdown, fold, ...(block && { block }) });
-    else this.summary += markdown;
+    else this.summary += markdown.replace(labelSlot, '');
   }
 
   private createBlock(code: string, words: string | undefined): RunnableBlock | undefined {
@@ -104,7 +107,7 @@ class PageParser implements ParsedPage {
     const code = body.join('\n');
     const language = /^\s*([\w-]*)/.exec(info)?.[1]?.toLowerCase() ?? '';
     const block = this.createBlock(code, closing?.[4]);
-    const head = `${prefix}${fence}${language || 'text'}${block ? ` ${formatBlockLabel(block.number)}` : ''}`;
+    const head = `${prefix}${fence}${language || 'text'}${block ? labelSlot : ''}`;
     const margin = prefix.replace(/[^>\t]/g, ' ');
     this.fences.push({ code, language });
     this.add(`${[head, ...[...body, fence].map((line) => margin + line)].join('\n')}\n`, block);
@@ -125,18 +128,18 @@ class PageParser implements ParsedPage {
     let from = 0;
     for (const match of text.matchAll(inlineToken)) {
       const [whole, ticks, code = '', , words, slash, name] = match;
-      pending += text.slice(from, match.index).replaceAll('\0', '');
+      pending += text.slice(from, match.index);
       from = match.index + whole.length;
       if (ticks !== undefined) {
         const block = this.createBlock(code.trim(), words);
-        const label = block ? ` ${formatBlockLabel(block.number)}` : '';
+        const label = block ? labelSlot : '';
         pending += `\0${spans.push({ markdown: ticks + code + ticks + label, block }) - 1}\0`;
       } else if (name !== undefined) {
         flush();
         this.handleFoldTag(name.toLowerCase(), slash === '/');
       }
     }
-    pending += text.slice(from).replaceAll('\0', '');
+    pending += text.slice(from);
     flush();
   }
 
@@ -160,7 +163,8 @@ export const parsePage = (text: string): ParsedPage => new PageParser(text);
 export function renderPage(
   { pieces, folds }: ParsedPage,
   unfolded: number,
-  foldedNote = '',
+  foldedNote: string,
+  hasLabels = false,
 ): { markdown: string; blocks: RunnableBlock[] } {
   let markdown = '';
   const blocks: RunnableBlock[] = [];
@@ -168,7 +172,7 @@ export function renderPage(
     if (fold !== undefined && fold !== pieces[i - 1]?.fold)
       markdown += `\n\n**${fold < unfolded ? '▾' : '▸'} ${folds[fold]}** ${fold === unfolded ? foldedNote : ''}\n\n`;
     if (fold !== undefined && fold >= unfolded) continue;
-    markdown += text;
+    markdown += text.replace(labelSlot, block && hasLabels ? ` ${formatBlockLabel(block.number)}` : '');
     if (block) blocks.push(block);
   }
   return { markdown: markdown.replace(/^\n+/, '').trimEnd(), blocks };
@@ -177,6 +181,6 @@ export function renderPage(
 /** Returns each folded section, with its summary, as Markdown. */
 export function listFoldedSections({ pieces, folds }: ParsedPage): string[] {
   const sections = folds.map((summary) => `**${summary}**\n\n`);
-  for (const { fold, markdown } of pieces) if (fold !== undefined) sections[fold] += markdown;
+  for (const { fold, markdown } of pieces) if (fold !== undefined) sections[fold] += markdown.replace(labelSlot, '');
   return sections.map((section) => section.trim());
 }

@@ -2,7 +2,12 @@
 import type { JsonSchema } from '../checks/kind.ts';
 
 const text = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
-const list = (description: string): JsonSchema => ({ type: 'array', minItems: 1, items: text('An entry'), description });
+const list = (description: string): JsonSchema => ({
+  type: 'array',
+  minItems: 1,
+  items: text('An entry'),
+  description,
+});
 const scripts = (description: string): JsonSchema => ({
   type: 'object',
   additionalProperties: text('A bash script'),

@@ -36,7 +36,7 @@ export interface LabHostFile {
 
 /** Something that a lab uses and the simulation lacks. */
 export interface MissingRequirement {
-  kind: 'program' | 'URL' | 'package' | 'chart';
+  kind: 'program' | 'URL' | 'package' | 'chart' | 'image';
   name: string;
   /** The scripts and pages that use it. */
   usedIn: readonly string[];

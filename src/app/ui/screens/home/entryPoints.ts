@@ -1,7 +1,11 @@
 // The places at which a command can open the app. Each behaves like the corresponding item of the home screen.
+import type { Course } from '#practice/scenarios/course.ts';
+import type { Lab } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { openTutorial } from '../tutorial/open.ts';
 import { openSandbox } from '../sandbox/open.ts';
+import { courseScreen } from '../steps/course.tsx';
+import { startScenario } from '../steps/start.ts';
 import { continueExam } from './screen.ts';
 
 function continueCurrentWork(app: App): void {
@@ -12,10 +16,24 @@ function continueCurrentWork(app: App): void {
   else app.showMessage('No lab or exam is in progress.');
 }
 
-export type EntryPoint = 'current' | 'sandbox' | 'tutorial';
+/** Opens a course, or starts a scenario. A scenario that is in progress is continued. */
+function openPlayed(app: App, subject: Exclude<EntrySubject, string>): void {
+  const open = app.session.current();
+  if ('course' in subject) app.show(courseScreen(app, subject.course));
+  else if (open?.solved === false && open.lab.source?.directory === subject.lab.source?.directory) {
+    app.work('lab', open.lab.id);
+    app.showMessage(app.translate('steps.continued'));
+  } else startScenario(app, subject.lab);
+}
 
-export const entryPoints: Record<EntryPoint, (app: App, id?: string) => void> = {
+export type EntryPoint = 'current' | 'play' | 'sandbox' | 'tutorial';
+
+/** The ID of a tutorial, or what to play. */
+export type EntrySubject = string | { lab: Lab } | { course: Course };
+
+export const entryPoints: Record<EntryPoint, (app: App, subject?: EntrySubject) => void> = {
   current: continueCurrentWork,
   sandbox: (app) => openSandbox(app),
-  tutorial: (app, id) => openTutorial(app, id),
+  play: (app, subject) => typeof subject === 'object' && openPlayed(app, subject),
+  tutorial: (app, id) => openTutorial(app, typeof id === 'string' ? id : undefined),
 };

@@ -15,6 +15,7 @@ import { startLab } from './start.ts';
 import { scorePage } from '../read/score.ts';
 import { extractScriptCommands, solutionPage } from '../read/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
+import { stepsScreen } from '../steps/screen.ts';
 import { showWholeTask, workScreen } from '../work/screen.tsx';
 import { type Assignment, type TaskNote, WorkScreenState } from '../work/state.ts';
 import { createWorkTerminal } from '../work/workTerminal.ts';
@@ -168,6 +169,7 @@ class LabAssignment implements Assignment {
   private summarize(): string {
     if (this.open.retry) return 'This retry does not count toward your progress.';
     const { masteryBefore, domainProgress: now } = this;
+    if (this.open.lab.source) return '';
     const spare = this.open.lab.minutes * 60_000 - this.open.timeUsed;
     const time = `${formatClockDuration(Math.abs(spare))} ${spare < 0 ? 'over' : 'under'} the target time.`;
     const hasImproved = now && masteryBefore !== undefined && now.mastery > masteryBefore;
@@ -255,6 +257,7 @@ class LabAssignment implements Assignment {
 /** The screen for the open lab. Starts the lab's timer. */
 export function labScreen(app: App): AppScreen {
   app.session.taskShown();
+  if (app.session.opened().steps) return stepsScreen(app);
   const assignment = new LabAssignment(app);
   const left = (): void => {
     app.closeWork();

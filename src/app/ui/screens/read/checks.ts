@@ -42,6 +42,7 @@ export function renderCheckResult(result: CheckResult, width: number, theme: The
     `${`${points}/${weight}`.padStart(7)} ${mark} ${theme.strong(first ?? '')}`,
     ...rest.map((line) => `${' '.repeat(indent)}${theme.strong(line)}`),
     ...detailLines(result, width),
+    ...(result.output ? indented('Output:   ', result.output, width) : []),
     '',
   ];
 }

@@ -61,6 +61,7 @@ export class WorkScreenState {
   /** Zero-based index of the name that was inserted last. */
   private insertedIndex: number | undefined;
   private isNameWanted = false;
+  private wanted: { find(lines: readonly string[]): number; isAtTop: boolean } | undefined;
 
   constructor(
     public assignment: Assignment,
@@ -97,6 +98,8 @@ export class WorkScreenState {
     this.isTextVisible = lines.length <= height;
     if (this.isNameWanted) this.show(lines.findIndex((line, index) => line !== plain[index]));
     this.isNameWanted = false;
+    if (this.wanted) this.scrollTo(this.wanted.find(lines), this.wanted.isAtTop);
+    this.wanted = undefined;
     // When the terminal takes rows from the task, the context is hidden before the requirements are.
     const requirements = (): number => plain.findIndex((line) => stripStyles(line) === 'Task');
     const start = this.scrolled ?? (this.isCrowded ? requirements() : 0);
@@ -123,6 +126,20 @@ export class WorkScreenState {
     if (line < 0) return;
     if (line < this.first) this.scrolled = line;
     else if (line >= this.first + this.height) this.scrolled = line - this.height + 1;
+  }
+
+  get firstVisibleLine(): number {
+    return this.first;
+  }
+
+  /** In the next frame, scrolls to the line that `find` returns, which is -1 if there is none. */
+  reveal(find: (lines: readonly string[]) => number, isAtTop = false): void {
+    this.wanted = { find, isAtTop };
+  }
+
+  /** Unless the line goes to the top, it is centered, so that the text that explains it is visible too. */
+  private scrollTo(line: number, isAtTop: boolean): void {
+    if (line >= 0) this.scrolled = Math.max(0, isAtTop ? line : line - Math.min(4, Math.floor(this.height / 2)));
   }
 
   scroll(by: number): void {

@@ -1,0 +1,87 @@
+// cka-lab play DIRECTORY: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
+import type { Command } from 'commander';
+import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
+import { type Lab, printable, type Session, SessionError } from '#practice/session/index.ts';
+import { openSession } from '../../store/diskSessionStore.ts';
+import { formatUserMessage } from '../../store/invocation.ts';
+import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../store/scenarios.ts';
+import { writeOut } from '../../store/stdio.ts';
+import { formatPreflight } from '../../ui/text/setup.ts';
+import { taskJson, toJson } from '../text/json.ts';
+import { detectOutputStyle } from '../text/outputStyle.ts';
+import { formatCourse, joinLines } from '../text/stepText.ts';
+import { openAppAt } from './open.ts';
+import { confirmDiscard, printStartedLab } from './start.ts';
+import type { AddCommand } from './types.ts';
+
+interface PlayOptions {
+  app: boolean;
+  list?: boolean;
+  json?: boolean;
+}
+
+function findEntry({ entries }: Course, name: string): CourseEntry {
+  const found = entries.find(({ path }) => path === name.replace(/\/$/, '')) ?? entries[Number(name) - 1];
+  if (found) return found;
+  throw new SessionError(`The course has no scenario "${printable(name)}". Use --list to list its scenarios.`);
+}
+
+function printCourse(course: Course, completed: readonly string[], json = false): void {
+  const scenarios = course.entries.map((entry) => ({
+    ...entry,
+    path: printable(entry.path),
+    error: entry.error ?? null,
+    completed: completed.includes(directoryOfEntry(course, entry)),
+  }));
+  writeOut(json ? toJson({ title: course.title, scenarios }) : formatCourse(course, completed, detectOutputStyle()));
+}
+
+function startWithoutApp(session: Session, lab: Lab, json = false): void {
+  const { theme } = detectOutputStyle();
+  const preflight = lab.source ? formatPreflight(lab.source) : [];
+  if (!json && preflight.length > 0) writeOut(joinLines([...preflight.map((line) => theme.warning(line)), '']));
+  const before = session.current();
+  if (before && !before.solved && !confirmDiscard(before)) return;
+  session.play(lab);
+  session.leaveIntro();
+  if (json) writeOut(taskJson(session.opened()));
+  else printStartedLab(session, before);
+  session.taskShown();
+}
+
+async function run(path: string, name: string | undefined, options: PlayOptions, command: Command): Promise<void> {
+  const found = readScenarioOrCourse(path);
+  const session = openSession();
+  if ('lab' in found && (name !== undefined || options.list))
+    throw new SessionError(`${printable(path)} is a single scenario, not a course.`);
+  if ('course' in found && options.list) return printCourse(found.course, session.completedScenarios(), options.json);
+  session.refuseInExam();
+  const entry = 'course' in found && name !== undefined ? findEntry(found.course, name) : undefined;
+  if (options.app && !options.json)
+    return openAppAt(
+      'play',
+      command,
+      'course' in found && entry ? { lab: readCourseScenario(found.course, entry) } : found,
+    );
+  if ('lab' in found) return startWithoutApp(session, found.lab, options.json);
+  const chosen = entry ?? findNextEntry(found.course, session.completedScenarios());
+  if (!entry && !options.json) {
+    printCourse(found.course, session.completedScenarios());
+    const number = found.course.entries.indexOf(chosen) + 1;
+    writeOut(formatUserMessage(`Starting scenario ${number}. To choose another, add its number to the command.\n\n`));
+  }
+  startWithoutApp(session, readCourseScenario(found.course, chosen), options.json);
+}
+
+export const play: AddCommand = (program) => {
+  program
+    .command('play')
+    .description('play a Killercoda scenario or course from a directory')
+    .argument('<directory>', 'directory of a scenario (index.json), a course, or a lab (lab.yaml)')
+    .argument('[scenario]', 'number or path of a scenario in the course')
+    .option('--no-app', 'run the setup, print the first step, and exit')
+    .option('--list', 'list the scenarios of a course without starting one')
+    .option('--json', 'print the first step or the list as JSON (implies --no-app)')
+    .option('--lang <language>', 'display language: en or ko')
+    .action(run);
+};

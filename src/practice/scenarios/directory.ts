@@ -1,0 +1,82 @@
+// A scenario's directory as the importer sees it, and the parsing of its JSON files.
+import { printable } from '#lib/formats/printable.ts';
+import type { Json } from '#lib/json.ts';
+import type { JsonSchema } from '../labs/checks/kind.ts';
+import { validateAgainstSchema } from '../labs/validate.ts';
+
+/** A scenario or a course cannot be opened. The message may quote its files, so it is made printable. */
+export class ScenarioError extends Error {
+  override name = 'ScenarioError';
+
+  constructor(message: string) {
+    super(printable(message));
+  }
+}
+
+export interface DirectoryEntry {
+  name: string;
+  isDirectory: boolean;
+}
+
+/**
+ * Paths are relative and use slashes. The methods return undefined if there is no such file or directory, and throw a
+ * ScenarioError if it is outside the directory, is a special file, or exceeds a limit.
+ */
+export interface ScenarioDirectory {
+  /** The absolute path. */
+  readonly path: string;
+  /** The last segment of the path. */
+  readonly name: string;
+  read(path: string, maxBytes: number): string | undefined;
+  list(path: string): readonly DirectoryEntry[] | undefined;
+  /** Returns a subdirectory, from which nothing else in this directory can be read. */
+  open(path: string): ScenarioDirectory;
+}
+
+/** For index.json, structure.json, a page or a script. */
+export const maxTextBytes = 512 * 1024;
+
+/** Resolves `.` and `..`. Throws if the path leaves the scenario's directory. */
+export function normalizePath(path: string): string {
+  const segments: string[] = [];
+  const isAbsolute = /^(?:[/\\]|[A-Za-z]:)/.test(path);
+  for (const segment of path.split(/[/\\]/)) {
+    if (isAbsolute || (segment === '..' && segments.pop() === undefined))
+      throw new ScenarioError(`${path} is outside the directory`);
+    if (!['', '.', '..'].includes(segment)) segments.push(segment);
+  }
+  return segments.join('/');
+}
+
+/** Removes a byte order mark and the carriage returns that Git adds on Windows. */
+export const normalizeText = (text: string): string => text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+
+export const toPrintableLine = (text: string): string => printable(text.replace(/\s+/g, ' ').trim().slice(0, 300));
+
+function describeSyntaxError(text: string, { message }: Error): string {
+  if (text.trim() === '') return 'the file is empty';
+  const position = /(?: in JSON)? at position (\d+).*$/.exec(message);
+  if (!position) return message.replace(/ is not valid JSON$/, '').replace(/\s+/g, ' ');
+  const lines = text.slice(0, Number(position[1])).split('\n');
+  return `${message.slice(0, position.index)} at line ${lines.length}, column ${(lines.at(-1) as string).length + 1}`;
+}
+
+/** Returns undefined if the file does not exist. A field that is null or an empty string counts as missing. */
+export function readJsonFile(directory: ScenarioDirectory, file: string, schema: JsonSchema): Json {
+  const raw = directory.read(file, maxTextBytes);
+  if (raw === undefined) return undefined;
+  const text = normalizeText(raw);
+  let value: Json;
+  try {
+    value = JSON.parse(text, (_, field) => (field === null || field === '' ? undefined : field));
+  } catch (error) {
+    throw new ScenarioError(`${file} is not valid JSON: ${describeSyntaxError(text, error as Error)}`);
+  }
+  const [fault] = validateAgainstSchema(schema, restoreHoles(value));
+  if (!fault) return value;
+  const field = fault.path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('');
+  throw new ScenarioError(`${file} is invalid: ${field === '' ? 'the top level' : field.slice(1)}: ${fault.message}`);
+}
+
+/** A null that was dropped from a list leaves a hole, which validation would skip. */
+const restoreHoles = (value: Json): Json => JSON.parse(JSON.stringify(value ?? null));

@@ -1,0 +1,2 @@
+cd /tmp
+echo "Still using $FLOUR."
