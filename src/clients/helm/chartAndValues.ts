@@ -6,6 +6,7 @@ import type { Chart } from './chart/types.ts';
 import { updateDependencies } from './dependencies/update.ts';
 import { log } from './log.ts';
 import { locateChart, findLocalChartPath } from './repositories/locate.ts';
+import { noteStandInLimits } from './standIns.ts';
 import { type HelmValues, readUserValues } from './values/index.ts';
 
 /** Throws if a dependency listed in Chart.yaml is missing from charts/. */
@@ -39,6 +40,7 @@ function ensureDependencies(call: HelmCall, chart: Chart, reference: string): Ch
 export function* loadChartAndValues(call: HelmCall, reference: string): Program<{ chart: Chart; values: HelmValues }> {
   const chart = locateChart(call, reference, detectChart);
   const values = yield* readUserValues(call.flags, call.environment);
+  noteStandInLimits(call, chart, values);
   return { chart: ensureDependencies(call, chart, reference), values };
 }
 

@@ -1,9 +1,13 @@
 // Serves manifests at their commonly used URLs, without any real network access. To support another project, add an
 // entry to `projects`.
+import { getOwn } from '#lib/json.ts';
 import { explainUnresolvedHost, formatLimitNotice, isKnownSite } from '#lib/unsimulated/index.ts';
-import type { KubeObject } from '../apimachinery/object.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Download, WebResponse } from '#lib/wire/index.ts';
+import { argoCdProject } from './argoCd.ts';
+import { certManagerProjects } from './certManager/manifest.ts';
+import { criDockerdProject } from './criDockerd.ts';
+import { helmProject, serveHelmRelease } from './helmReleases.ts';
+import { documents, kustomizeDirectory, type Manifest, type Project } from './project.ts';
 import { calico, addCommentedPoolCidr } from './calico/manifest.ts';
 import { serveChartUrl } from './charts/index.ts';
 import { customResources, hasSeparateCrdManifest, tigeraDefinitions, tigeraOperator } from './calico/operator.ts';
@@ -17,48 +21,45 @@ import { metricsServer } from './metricsServer.ts';
 import { nginxGateway, nginxGatewayDefinitions } from './nginxGateway.ts';
 import { weave } from './weave.ts';
 
-/** Returns a file's contents in the tagged release, or undefined if that release has no such file. */
-type Manifest = (tag: string) => string | undefined;
-
-interface Project {
-  /** The GitHub repository, as `owner/name`. */
-  repository: string;
-  /** Matches the release tags. `newest` is the latest tag, which is also served for branches. */
-  tags: RegExp;
-  newest: string;
-  /** Release assets by file name. */
-  attached?: Readonly<Record<string, Manifest>>;
-  /** Files in the repository, by path. */
-  files?: Readonly<Record<string, Manifest>>;
-  /** Legacy documentation URLs, each with the tag and file that it serves. */
-  elsewhere?: readonly (readonly [address: RegExp, tag: string, path: string])[];
-}
-
-const documents = (objects: readonly KubeObject[]): string => objects.map(toYaml).join('---\n');
-
 const flannelManifest: Manifest = (tag) =>
   documents(flannel({ version: tag, plugin: Number(tag.split('.')[1]) < 28 ? 'v1.8.0-flannel1' : 'v1.9.1-flannel3' }));
 const calicoManifest: Manifest = (tag) => addCommentedPoolCidr(documents(calico(tag)));
 
-/** Builds a .deb stub that dpkg can read. It contains only the control file. */
-const packageFile = (name: string, version: string): string =>
-  `!<arch>\ndebian-binary\n2.0\ncontrol.tar.xz\nPackage: ${name}\nVersion: ${version}\nArchitecture: amd64\ndata.tar.xz\n`;
+const ingressNginxManifest =
+  (options: { service?: 'NodePort' }): Manifest =>
+  (tag) =>
+    documents(ingressNginx({ version: tag.replace('controller-', ''), ...options }));
 
-const criDockerdVersion = '0.3.21.3-0.debian-bookworm';
+/** The Gateway API release that each minor version of NGINX Gateway Fabric 2 installs. */
+const gatewayApiTags = ['v1.3.0', 'v1.3.0', 'v1.3.0', 'v1.4.1', 'v1.4.1', 'v1.5.1', 'v1.5.1', 'v1.6.1'];
+const gatewayApiForFabric =
+  (channel: string): Manifest =>
+  (tag) =>
+    documents(gatewayApi(gatewayApiTags[Number(tag.split('.')[1])], channel));
+
+/** The repository has one file per CRD, named after its group and plural. */
+const gatewayApiFiles = (channel: string): Record<string, Manifest> =>
+  Object.fromEntries(
+    ['gatewayclasses', 'gateways', 'grpcroutes', 'httproutes', 'referencegrants'].map((plural): [string, Manifest] => [
+      `config/crd/${channel}/gateway.networking.k8s.io_${plural}.yaml`,
+      (tag) => documents(gatewayApi(tag, channel).filter(({ spec }) => spec.names?.plural === plural)) || undefined,
+    ]),
+  );
 
 const projects: readonly Project[] = [
-  {
-    repository: 'Mirantis/cri-dockerd',
-    tags: /^v0\.3\.21$/,
-    newest: 'v0.3.21',
-    attached: { [`cri-dockerd_${criDockerdVersion}_amd64.deb`]: () => packageFile('cri-dockerd', criDockerdVersion) },
-  },
+  argoCdProject,
+  ...certManagerProjects,
+  criDockerdProject,
+  helmProject,
   {
     repository: 'flannel-io/flannel',
     tags: /^v0\.2\d\.\d+$/,
     newest: 'v0.28.9',
     attached: { 'kube-flannel.yml': flannelManifest },
-    files: { 'Documentation/kube-flannel.yml': flannelManifest },
+    files: {
+      'Documentation/kube-flannel.yml': flannelManifest,
+      ...kustomizeDirectory('Documentation/kustomization/kube-flannel', flannelManifest),
+    },
   },
   {
     repository: 'projectcalico/calico',
@@ -92,30 +93,36 @@ const projects: readonly Project[] = [
     repository: 'kubernetes-sigs/metrics-server',
     tags: /^v0\.[78]\.\d+$/,
     newest: 'v0.8.1',
+    files: kustomizeDirectory('manifests/overlays/release', (tag) => documents(metricsServer(tag))),
     attached: { 'components.yaml': (tag) => documents(metricsServer(tag)) },
   },
   {
     repository: 'rancher/local-path-provisioner',
     tags: /^v0\.0\.\d+$/,
     newest: 'v0.0.32',
-    files: { 'deploy/local-path-storage.yaml': (tag) => documents(localPath(tag)) },
+    files: kustomizeDirectory('deploy', (tag) => documents(localPath(tag)), 'local-path-storage.yaml'),
   },
   {
     repository: 'kubernetes/ingress-nginx',
     tags: /^controller-v1\.\d+\.\d+$/,
     newest: 'controller-v1.14.1',
     files: {
-      'deploy/static/provider/cloud/deploy.yaml': (tag) =>
-        documents(ingressNginx({ version: tag.replace('controller-', '') })),
-      'deploy/static/provider/baremetal/deploy.yaml': (tag) =>
-        documents(ingressNginx({ version: tag.replace('controller-', ''), service: 'NodePort' })),
+      ...kustomizeDirectory('deploy/static/provider/cloud', ingressNginxManifest({}), 'deploy.yaml'),
+      ...kustomizeDirectory(
+        'deploy/static/provider/baremetal',
+        ingressNginxManifest({ service: 'NodePort' }),
+        'deploy.yaml',
+      ),
     },
   },
   {
     repository: 'metallb/metallb',
     tags: /^v0\.1[3-5]\.\d+$/,
     newest: 'v0.15.3',
-    files: { 'config/manifests/metallb-native.yaml': (tag) => documents(metallb(tag)) },
+    files: {
+      'config/manifests/metallb-native.yaml': (tag) => documents(metallb(tag)),
+      ...kustomizeDirectory('config/native', (tag) => documents(metallb(tag))),
+    },
   },
   {
     repository: 'nginx/nginx-gateway-fabric',
@@ -125,8 +132,20 @@ const projects: readonly Project[] = [
       'deploy/crds.yaml': () => documents(nginxGatewayDefinitions()),
       'deploy/default/deploy.yaml': (tag) => documents(nginxGateway({ version: tag.slice(1) })),
       'deploy/nodeport/deploy.yaml': (tag) => documents(nginxGateway({ version: tag.slice(1), service: 'NodePort' })),
+      ...kustomizeDirectory('config/crd', () => documents(nginxGatewayDefinitions())),
+      ...kustomizeDirectory('config/crd/gateway-api/standard', gatewayApiForFabric('standard')),
+      ...kustomizeDirectory('config/crd/gateway-api/experimental', gatewayApiForFabric('experimental')),
     },
   },
+  // Of version 1, whose controller has a different design, only the Gateway API CRDs are served.
+  ...['nginx', 'nginxinc'].map((owner) => ({
+    repository: `${owner}/nginx-gateway-fabric`,
+    tags: /^v1\.[0-6]\.\d+$/,
+    newest: 'v1.6.2',
+    files: kustomizeDirectory('config/crd/gateway-api/standard', (tag) =>
+      documents(gatewayApi(`v1.${Math.floor(Math.max(0, Number(tag.split('.')[1]) - 1) / 2)}.0`)),
+    ),
+  })),
   {
     repository: 'kubernetes-sigs/gateway-api',
     tags: /^v1\.[0-6]\.\d+$/,
@@ -134,6 +153,12 @@ const projects: readonly Project[] = [
     attached: {
       'standard-install.yaml': (tag) => documents(gatewayApi(tag)),
       'experimental-install.yaml': (tag) => documents(gatewayApi(tag, 'experimental')),
+    },
+    files: {
+      ...kustomizeDirectory('config/crd', (tag) => documents(gatewayApi(tag))),
+      ...kustomizeDirectory('config/crd/experimental', (tag) => documents(gatewayApi(tag, 'experimental'))),
+      ...gatewayApiFiles('standard'),
+      ...gatewayApiFiles('experimental'),
     },
   },
 ];
@@ -150,27 +175,35 @@ const file = (text: string | undefined): WebResponse =>
 
 /** Resolves a Git ref to a release tag. Branches resolve to the latest release. */
 const tagOf = ({ tags, newest }: Project, reference: string): string | undefined =>
-  /^(refs\/heads\/)?(master|main|HEAD)$/.test(reference) ? newest : tags.exec(reference.replace('refs/tags/', ''))?.[0];
+  /^(refs\/heads\/)?(master|main|stable|HEAD)$/.test(reference)
+    ? newest
+    : tags.exec(reference.replace('refs/tags/', ''))?.[0];
+
+const assetsOf = ({ attached = {} }: Project, tag: string): Readonly<Record<string, Manifest>> =>
+  typeof attached === 'function' ? attached(tag) : attached;
 
 function serveReleaseAsset(
-  { repository, tags, newest, attached = {} }: Project,
+  project: Project,
   [release = '', tag = '', name = '']: readonly string[],
   isStored: boolean,
 ): WebResponse | undefined {
-  const manifest = attached[name];
+  const { repository, tags, newest } = project;
+  const isLatest = release === 'latest' && tag === 'download';
+  const manifest = getOwn(assetsOf(project, isLatest ? newest : tag), name);
   if (!manifest) return undefined;
-  if (release === 'latest' && tag === 'download')
-    return redirectTo(`${github}/${repository}/releases/download/${newest}/${name}`);
+  if (isLatest) return redirectTo(`${github}/${repository}/releases/download/${newest}/${name}`);
   if (!tags.test(tag)) return file(undefined);
   return isStored ? file(manifest(tag)) : redirectTo(`${assets}/${repository}/download/${tag}/${name}`);
 }
 
 /** Serves a repository file, given a path such as `main/deploy/x.yaml` or `refs/tags/v1.0.0/deploy/x.yaml`. */
 function serveRepositoryFile(project: Project, refAndPath: string): WebResponse | undefined {
-  const path = Object.keys(project.files ?? {}).find((each) => refAndPath.endsWith(`/${each}`));
-  if (path === undefined) return undefined;
-  const tag = tagOf(project, refAndPath.slice(0, -path.length - 1));
-  return file(tag && project.files?.[path]?.(tag));
+  for (const [path, manifest] of Object.entries(project.files ?? {})) {
+    const tag = refAndPath.endsWith(`/${path}`) && tagOf(project, refAndPath.slice(0, -path.length - 1));
+    if (tag)
+      return { ...file(manifest(tag)), notice: project.limit?.[0].test(`/${path}`) ? project.limit[1] : undefined };
+  }
+  return undefined;
 }
 
 function serveProjectUrl(project: Project, url: string): WebResponse | undefined {
@@ -206,19 +239,22 @@ function findPublishedResponse(address: string): WebResponse | undefined {
     const response = serveProjectUrl(project, url);
     if (response) return response;
   }
-  return serveChartUrl(address.replace(/^https?:\/\//, ''));
+  return serveHelmRelease(url) ?? serveChartUrl(address.replace(/^https?:\/\//, ''));
 }
 
 /** Names what the lab serves in place of a URL. */
 function describeAlternatives(address: string): string {
   const project = projects.find(({ repository }) => address.includes(`/${repository}/`));
   if (project) {
-    const names = new Set(Object.keys({ ...project.attached, ...project.files }));
-    return `From ${project.repository}, the lab serves ${[...names].join(', ')}, up to ${project.newest}.`;
+    const names = Object.keys({ ...assetsOf(project, project.newest), ...project.files })
+      .filter((name) => !name.endsWith('/resources.yaml'))
+      .map((name) => name.replace(/kustomization\.yaml$/, ''));
+    const examples = `${names.slice(0, 4).join(', ')}${names.length > 4 ? ' and others' : ''}`;
+    return `For ${project.repository} ${project.newest} and earlier, the lab serves ${examples}.`;
   }
   if (/\/examples\//.test(address)) return 'Copy the manifest from the documentation page instead.';
   if (/\/index\.yaml$|\.tgz$|\/v2\//.test(address)) return 'Run "helm search hub" to list the simulated charts.';
-  const names = projects.map(({ repository }) => repository.replace(/^.*\//, '')).sort();
+  const names = [...new Set(projects.map(({ repository }) => repository.replace(/^.*\//, '')))].sort();
   return `The lab is offline, but serves k8s.io/examples and the releases of ${names.join(', ')}.`;
 }
 

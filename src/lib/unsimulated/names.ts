@@ -66,8 +66,8 @@ export const charts: readonly string[] = words(`airflow alertmanager alloy argo-
 /** Image repositories, without `docker.io/` and `library/`. */
 export const images: readonly string[] = words(`amazon/aws-cli amazoncorretto aquasec/kube-bench aquasec/trivy
   bitnami/kafka bitnami/mariadb bitnami/mongodb bitnami/mysql bitnami/rabbitmq bitnami/redis bitnami/wordpress clickhouse
-  couchbase couchdb dexidp/dex eclipse-mosquitto elixir erlang falcosecurity/falco gcc gcr.io/distroless/base
-  gcr.io/distroless/static gcr.io/distroless/static-debian12 gcr.io/kaniko-project/executor ghcr.io/dexidp/dex
+  couchbase couchdb eclipse-mosquitto elixir erlang falcosecurity/falco gcc gcr.io/distroless/base
+  gcr.io/distroless/static gcr.io/distroless/static-debian12 gcr.io/kaniko-project/executor
   ghcr.io/fluxcd/source-controller ghcr.io/kedacore/keda ghcr.io/kyverno/kyverno gitea/gitea gitlab/gitlab-ce
   google/cloud-sdk gradle grafana/alloy grafana/k6 grafana/loki grafana/promtail grafana/tempo influxdb istio/pilot
   istio/proxyv2 jaegertracing/all-in-one jetty jimmidyson/configmap-reload kong logstash maven
@@ -84,8 +84,8 @@ export const images: readonly string[] = words(`amazon/aws-cli amazoncorretto aq
 
 /** Domains that guides download from. Each includes its subdomains. */
 export const sites: readonly string[] =
-  words(`amazonaws.com artifacthub.io bit.ly bitbucket.org bitnami.com cert-manager.io
-  cilium.io crossplane.io debian.org docker.com docker.io elastic.co external-secrets.io falco.org filippo.io fluxcd.io
+  words(`amazonaws.com artifacthub.io baltocdn.com bit.ly bitbucket.org bitnami.com cert-manager.io
+  buildkite.com cilium.io crossplane.io debian.org docker.com docker.io elastic.co external-secrets.io falco.org filippo.io fluxcd.io
   gcr.io ghcr.io git.io github.com github.io githubusercontent.com gitlab.com gitlab.io go.dev golang.org googleapis.com
   grafana.com hashicorp.com helm.sh httpbin.org ifconfig.me istio.io jenkins.io jetstack.io k0s.sh k3s.io k8s.io
   killercoda.com knative.dev konghq.com kubernetes.io kyverno.io linkerd.io longhorn.io microsoft.com min.io nginx.com

@@ -98,3 +98,13 @@ export interface IngressControllerState {
   /** Maps a host and path to the owning Ingress, for the admission webhook: `corn.lab /flour` to `mill/corn`. */
   taken: Readonly<Record<string, string>>;
 }
+
+/** The in-memory state of Traefik's Kubernetes provider. */
+export interface TraefikState {
+  proxy: ProxyConfiguration;
+  /** The certificate served for hosts without a TLS Secret, in PEM. */
+  defaultCertificate: string;
+  /** The configuration errors and the limits of the lab that have been reported. */
+  errors: readonly string[];
+  limits: readonly string[];
+}

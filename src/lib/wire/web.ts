@@ -30,7 +30,7 @@ export interface WebResponse {
   took?: number;
   /** The lines that the server logs for this request. */
   logs?: readonly { text: string; stream: 'stdout' | 'stderr' }[];
-  /** A `cka-lab:` line for the client to print, if the response is an error only because of a limit of the lab. */
+  /** A `cka-lab:` line for the client to print, if a limit of the lab affects the response. */
   notice?: string | undefined;
   /** For streaming responses: returns the data added since the last call, or undefined when the stream has ended. */
   more?(): string | undefined;

@@ -170,7 +170,7 @@ export class SimulatedHostMachine implements HostMachine {
     const { packages } = host;
     if (host === this.land.workstation()) return false;
     return providingPackages.length === 0
-      ? !this.isNode()
+      ? !this.isNode() && !host.files[`/usr/local/bin/${name}`]
       : packages !== undefined && !providingPackages.some((each) => packages[each]);
   }
 

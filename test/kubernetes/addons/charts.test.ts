@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { buildChartFiles } from '#kubernetes/addons/charts/chart.ts';
 import { registries, repositories } from '#kubernetes/addons/charts/repositories.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import { lookUpImage } from '#node/containers/index.ts';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
 import { defaultCapabilities } from '#clients/helm/engine/capabilities.ts';
@@ -28,3 +30,18 @@ it.each(
   );
   expect(images.filter((image) => !('repository' in lookUpImage(image)))).toEqual([]);
 });
+
+const listKeys = (values: Json): string[] =>
+  values !== null && typeof values === 'object' && !Array.isArray(values)
+    ? Object.entries(values).flatMap(([key, value]) => (listKeys(value).length > 0 ? listKeys(value) : [key]))
+    : [];
+
+// helm reports only the values that a stand-in does not list, so a listed value must have an effect.
+it.each([...sources].filter(({ isOriginal, freeFormValues }) => !isOriginal && !freeFormValues))(
+  '$name reads every value that it lists',
+  (source) => {
+    const { 'values.yaml': values = '', ...files } = buildChartFiles(source, source.versions[0]?.split(' ')[0] ?? '');
+    const templates = Object.values(files).join('');
+    expect(listKeys(parseYaml(values)).filter((key) => !templates.includes(`.${key}`))).toEqual([]);
+  },
+);

@@ -10,6 +10,7 @@ import type { ChartVersion } from '../repositories/index.ts';
 import { readCachedIndex, loadRepositories } from '../repositories/repositoryConfig.ts';
 import { fetchText } from '../repositories/http.ts';
 import { satisfiesRange, SemverRange } from '../semver.ts';
+import { findUnlistedVersion } from '../standIns.ts';
 
 interface RepoSearchResult {
   name: string;
@@ -25,7 +26,9 @@ function listAllChartVersions(call: HelmCall): Omit<RepoSearchResult, 'score'>[]
   return all.flatMap((repository) => {
     try {
       return Object.entries(readCachedIndex(call, repository).entries).flatMap(([name, versions]) =>
-        versions.map((chart) => ({ name: `${repository.name}/${name}`, chart })),
+        [findUnlistedVersion(versions, call.flags.string('version')) ?? [], versions]
+          .flat()
+          .map((chart) => ({ name: `${repository.name}/${name}`, chart })),
       );
     } catch (error) {
       log(call, 'WARN', 'repo is corrupt or missing', { repo: repository.name, error: (error as Error).message });

@@ -4,6 +4,7 @@ import type { Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import type { ChartMetadata } from '../chart/metadata.ts';
 import { compareVersions, parseVersion, SemverRange } from '../semver.ts';
+import { findUnlistedVersion } from '../standIns.ts';
 import { readYaml } from '../yaml.ts';
 
 /** One version of a chart: its Chart.yaml metadata and download URLs. */
@@ -71,6 +72,8 @@ export function findVersion(
   const range = new SemverRange(version || '*');
   const exact = version ? versions.find((each) => each.version === version) : undefined;
   if (exact) return exact;
+  const unlisted = findUnlistedVersion(versions, version);
+  if (unlisted) return unlisted;
   const found = versions.find((each) => {
     try {
       return range.has(parseVersion(each.version));

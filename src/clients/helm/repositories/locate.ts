@@ -1,10 +1,12 @@
 // Resolves a chart reference: a local directory or archive, a chart in a repository, or a URL.
+import { getOwn } from '#lib/json.ts';
 import { explainMissingChart, isKnownSite } from '#lib/unsimulated/index.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
 import { loadChartArchive, loadChart } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import type { HelmCall } from '../call.ts';
 import { log, createLogger } from '../log.ts';
+import { explainMissingVersion } from '../standIns.ts';
 import { findVersion, type HelmRepositoryIndex, readIndex } from './index.ts';
 import { withRepositoryError, fetchIndexText, readCachedIndex, loadRepositories } from './repositoryConfig.ts';
 import { isOciReference, pullFromRegistry } from './registry.ts';
@@ -26,9 +28,10 @@ const createFallbackWarning =
       selected: version,
     });
 
-function noteMissingChart({ environment }: HelmCall, url: string, index: HelmRepositoryIndex, name: string): void {
-  if (!Object.hasOwn(index.entries, name) && isKnownSite(url.split('/')[2] ?? ''))
-    environment.noteLimit?.(explainMissingChart(name));
+function noteMissingChart(call: HelmCall, url: string, index: HelmRepositoryIndex, name: string): void {
+  const listed = getOwn(index.entries, name);
+  if (listed) call.environment.noteLimit?.(explainMissingVersion(listed, requestedVersionOf(call)));
+  else if (isKnownSite(url.split('/')[2] ?? '')) call.environment.noteLimit?.(explainMissingChart(name));
 }
 
 /** Resolves a chart URL in the repository given with --repo, which need not have been added. */

@@ -13,6 +13,7 @@ import { generateResource, type GeneratedResource } from './generators.ts';
 import { type Kustomization, readKustomization } from './kustomization.ts';
 import { applyMergePatch, applyPatch } from './patches.ts';
 import { runGeneratorPlugins, runTransformerPlugins } from './plugins.ts';
+import { cloneRepository, isRepository } from './remote.ts';
 import { applyReplacement } from './replacements.ts';
 import { recordTransformer, originPath } from './origins.ts';
 import {
@@ -117,21 +118,8 @@ function download(environment: KubectlEnvironment, url: string): string {
 }
 
 const isHttpUrl = (entry: string): boolean => /^https?:\/\//.test(entry);
-const isRepository = (entry: string): boolean =>
-  /^(git::|ssh:\/\/|git@|(https?:\/\/)?github\.com[/:])|\.git(\/\/|\?|$)|\?(.*&)?(ref|version)=/.test(entry);
-
-/**
- * Returns the error for a remote repository. These are fetched with git, which has no network access in the simulation.
- */
-function gitFetchError(entry: string): CommandError {
-  const address = entry.replace(/^git::/, '').replace(/(\/\/(?!\/)|\?)(?<!:\/\/).*$/, '');
-  const url = /^[a-z]+:\/\/|@/.test(address) ? address : `https://${address}`;
-  const host = url.replace(/^[a-z]+:\/\//, '').split(/[/:]/)[0];
-  const ref = /[?&](?:ref|version)=([^&]+)/.exec(entry)?.[1] ?? 'HEAD';
-  return new CommandError(
-    `failed to run '/usr/bin/git fetch --depth=1 ${url} ${ref}': fatal: unable to access '${url}/': Could not resolve host: ${host}\n: exit status 128`,
-  );
-}
+const isFileUrl = (entry: string): boolean =>
+  isHttpUrl(entry) && (!isRepository(entry) || /\.(ya?ml|json)$/.test(entry));
 
 /** Adds the resources of a file or URL. */
 function accumulateFile(
@@ -139,14 +127,14 @@ function accumulateFile(
   entry: string,
   resources: KustomizeResource[],
 ): void {
-  const text = (): string =>
-    isHttpUrl(entry) && !isRepository(entry) ? download(environment, entry) : loadFile(environment, path, entry);
+  const text = (): string => (isFileUrl(entry) ? download(environment, entry) : loadFile(environment, path, entry));
   const found = withErrorPrefix(`accumulating resources from '${entry}': `, () => parseResources(text(), entry));
   if (origin !== undefined) for (const resource of found) resource.origin = { path: originPath(origin, entry) };
   withErrorPrefix(`merging resources from '${entry}': `, () => append(resources, found));
 }
 
 function createChildTarget(target: KustomizeTarget, entry: string, at: string): KustomizeTarget {
+  if (isRepository(entry)) return { ...target, ...cloneRepository(target.environment, entry), from: [] };
   assertDirectory(target.environment, at);
   const seen = [...target.from, target.path].find((known) => known === at || known.startsWith(`${at}/`));
   if (seen) throw new CommandError(`cycle detected: candidate root '${at}' contains visited root '${seen}'`);
@@ -161,7 +149,6 @@ function addEntry(target: KustomizeTarget, entry: string, resources: KustomizeRe
     if (asFile instanceof MalformedYamlError) throw asFile;
     const at = resolveKustomizePath(target.path, entry);
     const loaded = withErrorPrefix(`accumulation err='${errorMessageOf(asFile)}': `, () => {
-      if (isRepository(entry)) throw gitFetchError(entry);
       const base = createChildTarget(target, entry, at);
       const kustomization = withErrorPrefix(`couldn't make target for path '${at}': `, () => loadKustomization(base));
       return { base, kustomization };

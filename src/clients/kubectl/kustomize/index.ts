@@ -11,6 +11,7 @@ import { toSlashes } from '../kubeconfig/paths.ts';
 import { resolveKustomizePath, assertDirectory, type KustomizeEnvironment } from './files.ts';
 import { sortInLegacyOrder } from './order.ts';
 import { annotateOrigins } from './origins.ts';
+import { cloneRepository, isRepository } from './remote.ts';
 import { storePreviousId, type KustomizeResource } from './resource.ts';
 import { addLabels } from './transformers.ts';
 import { replaceVars } from './vars.ts';
@@ -41,6 +42,10 @@ function sortResources(resources: KustomizeResource[], { sortOptions }: Kustomiz
 
 /** Builds a kustomization directory and returns the resulting YAML documents. */
 export function buildKustomization(environment: KustomizeEnvironment, pathArgument: string): string {
+  if (isRepository(pathArgument)) {
+    const clone = cloneRepository(environment, pathArgument);
+    return buildKustomization(clone.environment, clone.path);
+  }
   const directory = toSlashes(environment, pathArgument);
   const path = resolveKustomizePath(environment.cwd, directory);
   assertDirectory(environment, path, directory);

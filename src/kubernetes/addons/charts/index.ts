@@ -5,8 +5,9 @@ import { packTar } from '#lib/formats/tar.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
-import { type ChartSource, buildChartFiles, chartMetadataOf } from './chart.ts';
-import { registries, repositories } from './repositories.ts';
+import { buildChartFiles, chartMetadataOf, findChartVersion, listedVersionsOf } from './chart.ts';
+import { hubNames, registries, repositories } from './repositories.ts';
+import type { ChartSource } from './source.ts';
 
 /** The publication time of all charts. */
 const published = '2026-03-01T12:00:00Z';
@@ -15,7 +16,7 @@ const page = (body: string, type: string): WebResponse => ({ status: 200, body, 
 const json = (value: Json): WebResponse => page(JSON.stringify(value), 'application/json');
 const missing: WebResponse = { status: 404, body: '404: Not Found' };
 
-const versionsOf = ({ versions }: ChartSource): string[] => versions.map((each) => each.replace(/ .*$/, ''));
+const versionsOf = (source: ChartSource): string[] => listedVersionsOf(source).map(({ version }) => version);
 
 /** Returns the packaged chart as a Latin-1 string, one character per byte. */
 function archiveOf(source: ChartSource, version: string): string {
@@ -46,19 +47,21 @@ const indexOf = (charts: readonly ChartSource[]): Json => ({
 
 function serveRepository(charts: readonly ChartSource[], file: string): WebResponse {
   if (file === 'index.yaml') return page(toYaml(indexOf(charts)), 'text/yaml');
-  for (const source of charts) {
-    const version = versionsOf(source).find((each) => file === `${source.name}-${each}.tgz`);
-    if (version) return page(archiveOf(source, version), 'application/gzip');
-  }
-  return missing;
+  const [, name, version = ''] = /^(.+)-(v?[\d.]+)\.tgz$/.exec(file) ?? [];
+  const source = charts.find((each) => each.name === name);
+  return source && findChartVersion(source, version) ? page(archiveOf(source, version), 'application/gzip') : missing;
 }
 
 const digestOf = (bytes: string): string =>
   `sha256:${createHash('sha256').update(Buffer.from(bytes, 'latin1')).digest('hex')}`;
 
+/** The archive in the last manifest that was served. A client requests it next, by a digest that has no version. */
+let lastArchive = '';
+
 function manifestOf(source: ChartSource, version: string): Json {
   const config = JSON.stringify(chartMetadataOf(source, version));
   const archive = archiveOf(source, version);
+  lastArchive = archive;
   return {
     schemaVersion: 2,
     config: { mediaType: 'application/vnd.cncf.helm.config.v1+json', digest: digestOf(config), size: config.length },
@@ -77,7 +80,8 @@ function serveRegistry(source: ChartSource, requestPath: string): WebResponse {
   const [what, which = ''] = requestPath.split('/');
   const versions = versionsOf(source);
   if (requestPath === 'tags/list') return json({ name: source.name, tags: versions });
-  if (what === 'manifests' && versions.includes(which)) return json(manifestOf(source, which));
+  if (what === 'manifests' && findChartVersion(source, which)) return json(manifestOf(source, which));
+  if (what === 'blobs' && digestOf(lastArchive) === which) return page(lastArchive, 'application/octet-stream');
   const blob =
     what === 'blobs'
       ? versions.map((version) => archiveOf(source, version)).find((archive) => digestOf(archive) === which)
@@ -93,13 +97,13 @@ function searchHub(query: string): Json {
   );
   return {
     data: found.map(({ root, source }) => {
-      const owner = root.split('/').at(-1) as string;
+      const owner = hubNames[root] ?? (root.split('/').at(-1) as string);
       const [version = '', app_version = ''] = (source.versions[0] as string).split(' ');
       return {
         id: `${owner}/${source.name}`,
         attributes: {
           name: source.name,
-          repo: { name: owner, url: `https://${root}` },
+          repo: { name: owner, url: `${source.isOriginal ? 'http' : 'https'}://${root}` },
           description: source.description,
         },
         relationships: { latestChartVersion: { data: { version, app_version } } },

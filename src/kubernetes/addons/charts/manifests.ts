@@ -1,9 +1,8 @@
 // Helm charts generated from a project's manifest: CRDs first, then all other objects in the release's namespace.
-import type { Json } from '#lib/json.ts';
 import { tigeraDefinitions, tigeraOperator } from '../calico/operator.ts';
 import { metallb as metallbManifest } from '../metallb.ts';
 import { nginxGateway, nginxGatewayDefinitions } from '../nginxGateway.ts';
-import type { ChartSource } from './chart.ts';
+import type { ChartSource } from './source.ts';
 
 export const metallb: ChartSource = {
   name: 'metallb',
@@ -23,13 +22,12 @@ spec:
 {{- end }}
 `;
 
-const installation: Json = { enabled: true, kubernetesProvider: '' };
-
 export const tigera: ChartSource = {
   name: 'tigera-operator',
   description: 'Installs the Tigera operator for Calico',
   versions: ['v3.32.1 v3.32.1', 'v3.31.3 v3.31.3', 'v3.30.4 v3.30.4', 'v3.29.1 v3.29.1', 'v3.28.0 v3.28.0'],
-  values: { installation, apiServer: { enabled: true } },
+  values: { installation: { enabled: true, kubernetesProvider: '' }, apiServer: { enabled: true } },
+  freeFormValues: ['installation', 'apiServer'],
   manifest: (version) => [
     ...tigeraDefinitions(),
     ...tigeraOperator(version).filter(({ kind }) => kind !== 'CustomResourceDefinition'),
@@ -42,6 +40,18 @@ export const tigera: ChartSource = {
 export const nginxGatewayFabric: ChartSource = {
   name: 'nginx-gateway-fabric',
   description: 'NGINX Gateway Fabric',
-  versions: ['2.7.2 2.7.2', '2.6.0 2.6.0', '2.4.0 2.4.0'],
+  versions: ['2.7.2 2.7.2', '2.6.0 2.6.0', '2.4.0 2.4.0', '2.0.0 2.0.0'],
+  values: { nginx: { replicas: 1, service: { type: 'LoadBalancer' } } },
+  edits: {
+    Deployment: (text) => text.replace(/^ {2}name: .*$/m, '  name: {{ include "nginx-gateway-fabric.fullname" . }}'),
+    NginxProxy: (text) =>
+      text
+        .replace('replicas: 1', 'replicas: {{ .Values.nginx.replicas }}')
+        .replace('type: LoadBalancer', 'type: {{ .Values.nginx.service.type }}')
+        .replace(
+          /^ +externalTrafficPolicy: .*$/m,
+          '{{- if ne .Values.nginx.service.type "ClusterIP" }}\n$&\n{{- end }}',
+        ),
+  },
   manifest: (version) => [...nginxGatewayDefinitions(), ...nginxGateway({ version })],
 };

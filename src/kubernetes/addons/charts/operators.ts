@@ -1,6 +1,10 @@
 // Helm charts for cluster infrastructure: controllers, certificate management, GitOps and metrics.
-import type { ChartSource } from './chart.ts';
-import { buildSchemalessCrds } from '../definitions.ts';
+import type { ChartSource } from './source.ts';
+import { argoCdDefinitions, argoCdLimit, dexImage } from '../argoCd.ts';
+import { certManagerDefinitions } from '../certManager/definitions.ts';
+import { certManagerRules } from '../certManager/manifest.ts';
+import { configMap } from './extras.ts';
+import { optionalField, schedulingFields } from './templates.ts';
 import { rule } from '../objects.ts';
 
 const readVerbs = ['get', 'list', 'watch'];
@@ -11,26 +15,37 @@ export const argoCd: ChartSource = {
   description: 'A Helm chart for Argo CD, a declarative, GitOps continuous delivery tool for Kubernetes.',
   keywords: ['argoproj', 'argocd', 'gitops'],
   versions: [
+    '10.1.1 v3.4.4',
+    '9.7.1 v3.4.4',
+    '9.4.18 v3.3.6',
     '9.4.2 v3.3.2',
+    '9.3.7 v3.2.6',
+    '9.1.10 v3.2.2',
     '9.1.0 v3.2.0',
-    '8.6.4 v3.1.9',
+    '9.0.6 v3.1.9',
+    '8.6.4 v3.1.8',
+    '8.3.9 v3.1.5',
+    '8.0.17 v3.0.6',
     '7.9.1 v2.14.11',
+    '7.8.28 v2.14.11',
+    '7.7.23 v2.13.4',
     '7.7.3 v2.13.0',
     '7.7.0 v2.13.0',
+    '7.4.7 v2.12.3',
+    '7.0.0 v2.11.2',
+    '6.7.18 v2.10.9',
+    '6.0.14 v2.10.1',
     '5.51.6 v2.9.3',
+    '5.43.8 v2.8.2',
+    '5.30.1 v2.7.0',
+    '5.0.0 v2.4.11',
   ],
-  definitions: {
-    when: 'crds.install',
-    documents: buildSchemalessCrds(
-      'applications.argoproj.io Application v1alpha1',
-      'applicationsets.argoproj.io ApplicationSet v1alpha1',
-      'appprojects.argoproj.io AppProject v1alpha1',
-    ),
-  },
-  values: {
-    nameOverride: 'argocd',
-    crds: { install: true, keep: true },
-    configs: { params: { 'server.insecure': false } },
+  limit: argoCdLimit,
+  definitions: { when: 'crds.install', keepWhen: 'crds.keep', documents: argoCdDefinitions },
+  values: { nameOverride: 'argocd', crds: { install: true, keep: true }, configs: { cm: {}, params: {} } },
+  templates: {
+    'argocd-cm.yaml': configMap('argo-cd', 'argocd-cm', '.Values.configs.cm'),
+    'argocd-cmd-params-cm.yaml': configMap('argo-cd', 'argocd-cmd-params-cm', '.Values.configs.params'),
   },
   rules: [everything],
   parts: [
@@ -62,9 +77,20 @@ export const argoCd: ChartSource = {
       image: 'quay.io/argoproj/argocd',
       replicasKey: 'replicas',
       port: 8080,
-      servicePort: 80,
+      servicePorts: [
+        { name: 'http', port: 80, portKey: 'servicePortHttp', nodePortKey: 'nodePortHttp' },
+        { name: 'https', port: 443, portKey: 'servicePortHttps', nodePortKey: 'nodePortHttps', target: 'http' },
+      ],
       args: ['/usr/local/bin/argocd-server'],
     },
+    {
+      name: 'notifications-controller',
+      at: 'notifications',
+      image: 'quay.io/argoproj/argocd',
+      enabled: true,
+      args: ['/usr/local/bin/argocd-notifications'],
+    },
+    { name: 'dex-server', at: 'dex', image: dexImage.repository, tag: dexImage.tag, port: 5556, enabled: true },
     { name: 'redis', image: 'redis', tag: '7.2-alpine', port: 6379 },
   ],
 };
@@ -74,35 +100,41 @@ export const certManager: ChartSource = {
   description: 'A Helm chart for cert-manager',
   keywords: ['cert-manager', 'kube-lego', 'letsencrypt', 'tls'],
   versions: [
-    'v1.20.1 v1.20.1',
-    'v1.19.4 v1.19.4',
-    'v1.18.5 v1.18.5',
-    'v1.17.4 v1.17.4',
-    'v1.16.5 v1.16.5',
-    'v1.14.4 v1.14.4',
-  ],
+    'v1.21.1',
+    'v1.20.3',
+    'v1.19.6',
+    'v1.18.6',
+    'v1.17.4',
+    'v1.16.5',
+    'v1.15.5',
+    'v1.14.7',
+    'v1.13.6',
+    'v1.5.0',
+  ].map((version) => `${version} ${version}`),
   definitions: {
     when: 'crds.enabled | or .Values.installCRDs',
-    documents: buildSchemalessCrds(
-      'certificaterequests.cert-manager.io CertificateRequest',
-      'certificates.cert-manager.io Certificate',
-      'challenges.acme.cert-manager.io Challenge',
-      'clusterissuers.cert-manager.io ClusterIssuer v1 Cluster',
-      'issuers.cert-manager.io Issuer',
-      'orders.acme.cert-manager.io Order',
-    ),
+    keepWhen: 'crds.keep',
+    documents: certManagerDefinitions,
   },
   values: {
     crds: { enabled: false, keep: true },
     installCRDs: false,
+    clusterResourceNamespace: '',
     global: { leaderElection: { namespace: 'kube-system' } },
+    prometheus: { enabled: true },
   },
-  rules: [
-    rule(['cert-manager.io', 'acme.cert-manager.io'], ['*'], ['*']),
-    rule([''], ['secrets', 'events', 'pods', 'services', 'configmaps'], ['*']),
-  ],
+  rules: certManagerRules,
   parts: [
-    { image: 'quay.io/jetstack/cert-manager-controller', port: 9402 },
+    {
+      label: 'controller',
+      image: 'quay.io/jetstack/cert-manager-controller',
+      port: 9402,
+      serviceWhen: 'prometheus.enabled',
+      args: [
+        '--cluster-resource-namespace={{ .Values.clusterResourceNamespace | default .Release.Namespace }}',
+        '--leader-election-namespace={{ .Values.global.leaderElection.namespace }}',
+      ],
+    },
     { name: 'cainjector', image: 'quay.io/jetstack/cert-manager-cainjector', enabled: true },
     { name: 'webhook', image: 'quay.io/jetstack/cert-manager-webhook', port: 10250, servicePort: 443 },
   ],
@@ -119,6 +151,9 @@ export const ingressNginx: ChartSource = {
     '4.12.1 v1.12.1',
     '4.11.3 v1.11.3',
     '4.10.0 v1.10.0',
+    '4.8.3 v1.9.4',
+    '4.7.1 v1.8.1',
+    '4.0.1 v1.0.0',
   ],
   rules: [
     rule([''], ['configmaps', 'endpoints', 'nodes', 'pods', 'secrets', 'namespaces', 'services'], readVerbs),
@@ -136,17 +171,29 @@ export const ingressNginx: ChartSource = {
       tlsPort: 443,
       hasNamedPorts: true,
       serviceType: 'LoadBalancer',
+      hasKindValue: true,
+      podTemplate: 'hostNetwork: {{ .Values.controller.hostNetwork }}\n',
       args: [
         '/nginx-ingress-controller',
         '--ingress-class={{ .Values.controller.ingressClassResource.name }}',
         '--controller-class={{ .Values.controller.ingressClassResource.controllerValue }}',
+        '--configmap={{ .Release.Namespace }}/{{ include "ingress-nginx.fullname" . }}-controller',
+        '--watch-ingress-without-class={{ .Values.controller.watchIngressWithoutClass }}',
       ],
       values: {
+        config: {},
+        hostNetwork: false,
+        watchIngressWithoutClass: false,
         ingressClassResource: { name: 'nginx', enabled: true, default: false, controllerValue: 'k8s.io/ingress-nginx' },
       },
     },
   ],
   templates: {
+    'controller-configmap.yaml': configMap(
+      'ingress-nginx',
+      '{{ include "ingress-nginx.fullname" . }}-controller',
+      '.Values.controller.config',
+    ),
     'ingressclass.yaml': `{{- with .Values.controller.ingressClassResource }}
 {{- if .enabled }}
 apiVersion: networking.k8s.io/v1
@@ -160,42 +207,6 @@ metadata:
 spec:
   controller: {{ .controllerValue }}
 {{- end }}
-{{- end }}
-`,
-  },
-};
-
-export const traefik: ChartSource = {
-  name: 'traefik',
-  description: 'A Traefik based Kubernetes ingress controller',
-  keywords: ['traefik', 'ingress', 'networking'],
-  versions: ['39.0.5 v3.6.10', '38.0.2 v3.6.6', '37.4.0 v3.6.2', '36.3.0 v3.4.3', '34.5.0 v3.3.5', '28.3.0 v3.0.4'],
-  definitions: {
-    documents: buildSchemalessCrds(
-      'ingressroutes.traefik.io IngressRoute v1alpha1',
-      'ingressroutetcps.traefik.io IngressRouteTCP v1alpha1',
-      'middlewares.traefik.io Middleware v1alpha1',
-      'serverstransports.traefik.io ServersTransport v1alpha1',
-      'tlsoptions.traefik.io TLSOption v1alpha1',
-      'traefikservices.traefik.io TraefikService v1alpha1',
-    ),
-  },
-  rules: [
-    rule([''], ['services', 'secrets', 'nodes', 'configmaps'], readVerbs),
-    rule(['networking.k8s.io', 'traefik.io', 'discovery.k8s.io'], ['*'], readVerbs),
-  ],
-  parts: [{ image: 'traefik', port: 80, serviceType: 'LoadBalancer' }],
-  values: { ingressClass: { enabled: true, isDefaultClass: true, name: 'traefik' } },
-  templates: {
-    'ingressclass.yaml': `{{- if .Values.ingressClass.enabled }}
-apiVersion: networking.k8s.io/v1
-kind: IngressClass
-metadata:
-  name: {{ .Values.ingressClass.name }}
-  annotations:
-    ingressclass.kubernetes.io/is-default-class: {{ .Values.ingressClass.isDefaultClass | quote }}
-spec:
-  controller: traefik.io/ingress-controller
 {{- end }}
 `,
   },
@@ -219,6 +230,7 @@ export const metricsServer: ChartSource = {
       '--metric-resolution=15s',
     ],
     args: [],
+    ...{ resources: {}, nodeSelector: {}, tolerations: [], affinity: {} },
     apiService: { create: true, insecureSkipTLSVerify: true },
   },
   templates: {
@@ -259,10 +271,10 @@ spec:
             httpGet: {path: /readyz, port: https, scheme: HTTPS}
             initialDelaySeconds: 20
             periodSeconds: 10
-          volumeMounts:
+${optionalField('resources', '.Values.resources', 10)}          volumeMounts:
             - name: tmp
               mountPath: /tmp
-      volumes:
+${schedulingFields('.Values')}      volumes:
         - name: tmp
           emptyDir: {}
 `,

@@ -1,5 +1,5 @@
 // Small practice charts, served by the repository in the lab network. All of their versions are installable.
-import type { ChartSource } from './chart.ts';
+import type { ChartSource } from './source.ts';
 import { buildSchemalessCrds } from '../definitions.ts';
 
 export const practiceCharts: readonly ChartSource[] = [

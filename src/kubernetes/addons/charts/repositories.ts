@@ -1,16 +1,19 @@
 // Commonly used chart repository URLs and the charts that each one serves.
-import { argoCd, certManager, ingressNginx, metricsServer, traefik } from './operators.ts';
-import { bitnamiCharts, grafana, helloWorld, kubePrometheusStack, prometheus } from './applications.ts';
-import type { ChartSource } from './chart.ts';
+import { argoCd, certManager, ingressNginx, metricsServer } from './operators.ts';
+import { brigadeCharts, grafana, helloWorld, kubePrometheusStack, podinfo, prometheus } from './applications.ts';
+import { bitnamiCharts } from './bitnami.ts';
+import { traefik } from './traefik.ts';
+import type { ChartSource } from './source.ts';
 import { metallb, nginxGatewayFabric, tigera } from './manifests.ts';
 import { practiceCharts } from './practice.ts';
 
 /** Keyed by URL without the scheme or a trailing slash. */
 export const repositories: Readonly<Record<string, readonly ChartSource[]>> = {
   'argoproj.github.io/argo-helm': [argoCd],
+  'brigadecore.github.io/charts': brigadeCharts,
   'charts.bitnami.com/bitnami': bitnamiCharts,
   'charts.jetstack.io': [certManager],
-  'charts.lab:8080': practiceCharts,
+  'charts.lab:8080': practiceCharts.map((chart) => ({ ...chart, isOriginal: true })),
   'docs.tigera.io/calico/charts': [tigera],
   'grafana.github.io/helm-charts': [grafana],
   'helm.github.io/examples': [helloWorld],
@@ -18,7 +21,20 @@ export const repositories: Readonly<Record<string, readonly ChartSource[]>> = {
   'kubernetes-sigs.github.io/metrics-server': [metricsServer],
   'metallb.github.io/metallb': [metallb],
   'prometheus-community.github.io/helm-charts': [kubePrometheusStack, prometheus],
+  'stefanprodan.github.io/podinfo': [podinfo],
   'traefik.github.io/charts': [traefik],
+};
+
+/** The names of repositories on Artifact Hub, where they differ from the last segment of the URL. */
+export const hubNames: Readonly<Record<string, string>> = {
+  'argoproj.github.io/argo-helm': 'argo',
+  'brigadecore.github.io/charts': 'brigade',
+  'charts.jetstack.io': 'cert-manager',
+  'charts.lab:8080': 'lab',
+  'docs.tigera.io/calico/charts': 'projectcalico',
+  'grafana.github.io/helm-charts': 'grafana',
+  'prometheus-community.github.io/helm-charts': 'prometheus-community',
+  'traefik.github.io/charts': 'traefik',
 };
 
 /** OCI registries that serve charts, keyed by host and path. */
@@ -28,5 +44,6 @@ export const registries: Readonly<Record<string, readonly ChartSource[]>> = {
   'ghcr.io/argoproj/argo-helm': [argoCd],
   'ghcr.io/nginx/charts': [nginxGatewayFabric],
   'ghcr.io/prometheus-community/charts': [kubePrometheusStack, prometheus],
+  'ghcr.io/stefanprodan/charts': [podinfo],
   'ghcr.io/traefik/helm': [traefik],
 };

@@ -14,6 +14,8 @@ export interface AddonController {
   name: string;
   /** Maps each watched resource to the Go type name used in its logs, such as `*v1.Ingress`. */
   watches: Readonly<Record<string, string>>;
+  /** Custom resources that count as empty if their CRD is not installed. */
+  optionalWatches?: readonly string[];
   /** Components in other Pods that this controller communicates with. */
   tells?: readonly string[];
   /** Reconciles on behalf of one running instance. */
@@ -30,7 +32,7 @@ const startupDelayMs = 1_000;
  */
 function listWatchedResources(
   { client, log }: ComponentInstance,
-  { watches }: AddonController,
+  { watches, optionalWatches = [] }: AddonController,
   now: number,
 ): InformerCache {
   const lists = new Map<string, KubeObject[]>();
@@ -47,6 +49,13 @@ function listWatchedResources(
       throw error;
     }
   }
+  for (const resource of optionalWatches) {
+    try {
+      lists.set(resource, client.list(resource));
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+    }
+  }
   return <R extends string>(resource: ResourceName<R>) => (lists.get(resource) ?? []) as ObjectOf<R>[];
 }
 
@@ -58,7 +67,7 @@ function syncInstance(instance: ComponentInstance, controller: AddonController, 
 }
 
 export function createAddonComponent(controller: AddonController): Component {
-  const { name, watches, tells = [] } = controller;
+  const { name, watches, optionalWatches = [], tells = [] } = controller;
   const isOwn = ({ metadata }: KubeObject, { instances }: ComponentContext): boolean =>
     [name, ...tells].some((each) => instances?.(each, metadata).length);
   return {
@@ -67,7 +76,7 @@ export function createAddonComponent(controller: AddonController): Component {
     // The backoff of client-go reflectors.
     retry: { base: 800, longest: 30_000 },
     watches: [
-      ...Object.keys(watches).map((resource) => ({ resource, keys: () => [resyncKey] })),
+      ...[...Object.keys(watches), ...optionalWatches].map((resource) => ({ resource, keys: () => [resyncKey] })),
       // A restarted controller has lost its in-memory state, so changes to its Pod trigger a resync.
       { resource: 'pods', keys: ({ object }, context) => (isOwn(object, context) ? [resyncKey] : []) },
     ],

@@ -1,5 +1,8 @@
 // Lists the add-on components that users can install in a cluster. Each runs as a program in containers.
 import type { Component } from '../../client/index.ts';
+import { argoCd } from './argocd/index.ts';
+import { certManager } from './certmanager/index.ts';
+import { traefik } from './traefik/index.ts';
 import { calicoNode } from './calico/agent.ts';
 import { tigeraOperator } from './calico/operator.ts';
 import { csiProvisioner } from './csi/index.ts';
@@ -20,4 +23,7 @@ export const installableComponents: readonly Component[] = [
   ingressNginx,
   keeper,
   metallb,
+  argoCd,
+  certManager,
+  traefik,
 ];

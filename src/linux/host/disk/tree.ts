@@ -1,4 +1,5 @@
 // The static file tree of the base disk image. A host's state holds only the differences from it.
+import { elfHeader } from '#lib/formats/elf.ts';
 import type { HostFile, HostState } from '../state.ts';
 
 /** A file, or a function that computes it from the host's current state and returns undefined if it does not exist. */
@@ -33,8 +34,6 @@ export const deviceFile = (
   special,
   device: [major, minor],
 });
-
-const elfHeader = '\x7fELF\x02\x01\x01\0';
 
 /** A simulated executable. Its contents are only an ELF header and the program's name. */
 export const executableFile = (name: string, size?: number): HostFile => ({

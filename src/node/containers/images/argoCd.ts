@@ -7,6 +7,7 @@ import { formatIsoTime } from './timestamps.ts';
 const ports = {
   'argocd-application-controller': 8082,
   'argocd-applicationset-controller': 8080,
+  'argocd-notifications': 9001,
   'argocd-repo-server': 8081,
   'argocd-server': 8080,
 };
@@ -14,6 +15,7 @@ const ports = {
 const createProgram = (name: string, port: number) =>
   createServerProgram({
     ports: [port],
+    ...(name === 'argocd-application-controller' ? { component: name } : {}),
     log: ({ at }) => [`time="${formatIsoTime(at + 100)}" level=info msg="${name} is listening on :${port}"`],
     answer: () => '<!doctype html><html lang="en"><head><title>Argo CD</title></head></html>',
   });
@@ -35,4 +37,15 @@ export const argoCd = defineServerImage({
   userName: 'argocd',
   programs,
   idle: [4, 60],
+});
+
+/** The identity provider that Argo CD bundles. */
+export const dex = defineServerImage({
+  repositories: { 'ghcr.io/dexidp/dex': { tags: releaseTags, megabytes: 40 } },
+  system: 'alpine',
+  program: 'dex',
+  user: 1001,
+  ports: [5556],
+  idle: [1, 20],
+  answer: ({ path }) => (path === '/healthz' ? 'Health check passed' : { status: 404, body: '404 page not found\n' }),
 });

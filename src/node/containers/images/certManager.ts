@@ -10,6 +10,7 @@ const componentImage = (name: string, port: number) =>
     user: 1000,
     ports: [port],
     idle: [1, 24],
+    ...(name === 'controller' ? { component: 'cert-manager' } : {}),
     log: ({ at }) => [
       {
         text: `${formatKlogPrefix(at + 100, `${name}.go:57`)} "starting cert-manager ${name}" logger="cert-manager.${name}"`,

@@ -1,13 +1,17 @@
-// The self-signed certificate that ingress-nginx serves for hosts without a TLS Secret.
+// The self-signed certificate that an Ingress controller serves for hosts without a TLS Secret.
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
 import { issueCertificate } from '#lib/pki/x509.ts';
 import { seededBytes, seededInt } from '#lib/sim/index.ts';
 
 const year = 365 * 24 * 3600_000;
 
-export function fakeCertificate(uid: string, since: number): string {
+export function fakeCertificate(
+  uid: string,
+  since: number,
+  name = { CN: 'Kubernetes Ingress Controller Fake Certificate', O: ['Acme Co'] },
+  dnsName = 'ingress.local',
+): string {
   const { privateKey, publicKey } = rsaKeyPairAt(seededInt(keyCount, 'fake certificate', uid));
-  const name = { CN: 'Kubernetes Ingress Controller Fake Certificate', O: ['Acme Co'] };
   return issueCertificate({
     subject: name,
     issuer: name,
@@ -15,7 +19,7 @@ export function fakeCertificate(uid: string, since: number): string {
     notBefore: since,
     notAfter: since + year,
     isCA: true,
-    dnsNames: ['ingress.local'],
+    dnsNames: [dnsName],
     usages: ['digital signature', 'key encipherment', 'server auth'],
     publicKey,
     signKey: privateKey,

@@ -167,15 +167,22 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
     ...(authorities === undefined ? {} : { authorities }),
     ...(body === undefined ? {} : { body }),
   });
-  if (result.sort !== 'answer' || result.answer.status >= 400) {
-    const status = result.sort === 'answer' && result.answer.status;
-    if (status) log(`${stamp(call.shell.machine.now())} ERROR ${status}: ${httpReasonPhrase(status)}.\n\n`);
+  const printNotice = (): void => {
     // With -q, only a terminal gets the notice: a script expects no output, and has the exit status.
     const notice = getLimitNotice(url, result);
     if (notice && (!options.has('q') || call.err.terminal)) call.err.push(notice);
+  };
+  if (result.sort !== 'answer' || result.answer.status >= 400) {
+    const status = result.sort === 'answer' && result.answer.status;
+    if (status) log(`${stamp(call.shell.machine.now())} ERROR ${status}: ${httpReasonPhrase(status)}.\n\n`);
+    printNotice();
     return exitStatuses[result.sort];
   }
-  if (!options.has('spider')) return save(call, options, url, result.answer.body, log);
+  if (!options.has('spider')) {
+    const status = save(call, options, url, result.answer.body, log);
+    printNotice();
+    return status;
+  }
   log(
     `Length: ${Buffer.byteLength(result.answer.body)} [${guessContentType(result.answer.body)}]\nRemote file exists.\n\n`,
   );

@@ -29,6 +29,8 @@ export interface ProxyBehavior {
   /** Responses omit the `Server: nginx` header. */
   isNameless?: boolean;
   access(context: ProxyRequestContext, answer: ContainerResponse): string;
+  /** Replaces the error pages that the proxy generates itself, if it is not nginx. */
+  ownError?(status: number): ContainerResponse;
 }
 
 const page = (status: number, why?: string): ContainerResponse => ({
@@ -217,7 +219,9 @@ export function createProxyHandlers(
   return {
     respond(port, _, at, request) {
       const context: ProxyRequestContext = { start, port, at, request, tried: [], problems: [] };
-      const answer = handleRequest(context, configuration, behavior);
+      const result = handleRequest(context, configuration, behavior);
+      const isOwnError = result.status >= 400 && context.tried.length === context.problems.length;
+      const answer = (isOwnError && behavior.ownError?.(result.status)) || result;
       const whole = {
         ...answer,
         headers: buildNginxHeaders(request, { ...(behavior.isNameless ? {} : { Server: 'nginx' }), ...answer.headers }),

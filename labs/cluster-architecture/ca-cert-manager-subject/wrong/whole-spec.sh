@@ -1,0 +1,18 @@
+# Documents the whole spec.
+kubectl explain certificate.spec --recursive > subject.txt
+kubectl apply -f - <<EOF
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: __NAME__
+  namespace: __SPACE__
+spec:
+  secretName: __NAME__-tls
+  issuerRef:
+    name: internal
+  dnsNames:
+    - __NAME__.example.com
+  subject:
+    organizationalUnits:
+      - __UNIT__
+EOF

@@ -1,0 +1,27 @@
+// Lets a controller report, as an Event, that an object asks for something that the lab does not simulate.
+import type { KubeObject } from '../../apimachinery/object.ts';
+import { type ComponentContext, type ComponentInstance, recordEvent } from '../../client/index.ts';
+
+export interface ObjectLimit {
+  about: KubeObject;
+  /** From `formatLimitNotice`. */
+  notice: string;
+}
+
+/** Records an Event for each limit that is not in `reported`. Returns the value of `reported` for the next sync. */
+export function reportLimits(
+  { client, log }: ComponentInstance,
+  context: ComponentContext,
+  component: string,
+  limits: readonly ObjectLimit[],
+  reported: readonly string[] = [],
+): string[] {
+  return limits.map(({ about, notice }) => {
+    const message = notice.trimEnd();
+    const key = `${about.metadata.uid} ${message}`;
+    if (reported.includes(key)) return key;
+    log(message);
+    recordEvent({ ...context, client }, component, { about, type: 'Warning', reason: 'NotSimulated', message });
+    return key;
+  });
+}

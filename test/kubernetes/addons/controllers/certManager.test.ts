@@ -1,0 +1,131 @@
+// Tests cert-manager: its CRDs, and the issuance and renewal of certificates.
+import { expect, it } from 'vitest';
+import { settledClusterState } from '../../../born.ts';
+import { TerminalDriver } from '../../../practice/session/typist.ts';
+
+const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+const screen = async (...lines: string[]): Promise<string> =>
+  (await typist.session(lines)).replaceAll(/.*@base.*\n/g, '');
+const apply = (kind: string, name: string, spec: object): string =>
+  `echo '${JSON.stringify({ apiVersion: 'cert-manager.io/v1', kind, metadata: { name }, spec })}' | kubectl apply -f - > /dev/null`;
+const saveEntry = (secret: string, key: string): string =>
+  `kubectl get secret ${secret} -o jsonpath='{.data.${key}\\.crt}' | base64 -d > ${key}.crt`;
+
+it('documents its fields', async () => {
+  expect(
+    await screen(
+      'helm install cert-manager oci://quay.io/jetstack/charts/cert-manager --version v1.18.2 -n cert-manager --create-namespace --set crds.enabled=true --wait | grep STATUS',
+      'kubectl explain certificate.spec.subject | head -14',
+    ),
+  ).toMatchInlineSnapshot(`
+    "STATUS: deployed
+    GROUP:      cert-manager.io
+    KIND:       Certificate
+    VERSION:    v1
+
+    FIELD: subject <Object>
+
+
+    DESCRIPTION:
+        The X.509 subject attributes to request for the certificate. The common name
+        is set separately, in commonName. It cannot be combined with literalSubject.
+        
+    FIELDS:
+      countries	<[]string>
+        The countries (C) of the subject.
+    "
+  `);
+});
+
+it('bootstraps a CA and signs a certificate with it', async () => {
+  const subject = { organizations: ['Mill'], countries: ['NL'] };
+  expect(
+    await screen(
+      apply('Certificate', 'web', {
+        secretName: 'web',
+        dnsNames: ['web.lab'],
+        subject,
+        duration: '1h',
+        issuerRef: { name: 'ca' },
+      }),
+      'sleep 2; kubectl get cr web-1 -o jsonpath="{.status.conditions[1].message}"; echo',
+      apply('ClusterIssuer', 'self', { selfSigned: {} }),
+      apply('Issuer', 'ca', { ca: { secretName: 'root' } }),
+      apply('Certificate', 'root', {
+        secretName: 'root',
+        commonName: 'root',
+        isCA: true,
+        issuerRef: { name: 'self', kind: 'ClusterIssuer' },
+      }),
+      'kubectl get issuers,certificates,cr,secrets',
+      `${saveEntry('web', 'tls')}; ${saveEntry('web', 'ca')}; openssl verify -CAfile ca.crt tls.crt`,
+      'openssl x509 -in tls.crt -noout -subject -issuer',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Referenced "Issuer" not found: issuer.cert-manager.io "ca" not found
+    NAME                        READY   AGE
+    issuer.cert-manager.io/ca   True    0s
+
+    NAME                               READY   SECRET   AGE
+    certificate.cert-manager.io/root   True    root     0s
+    certificate.cert-manager.io/web    True    web      2s
+
+    NAME                                        APPROVED   DENIED   READY   ISSUER   REQUESTER                                         AGE
+    certificaterequest.cert-manager.io/root-1   True                True    self     system:serviceaccount:cert-manager:cert-manager   0s
+    certificaterequest.cert-manager.io/web-1    True                True    ca       system:serviceaccount:cert-manager:cert-manager   1s
+
+    NAME          TYPE                DATA   AGE
+    secret/root   kubernetes.io/tls   3      0s
+    secret/web    kubernetes.io/tls   3      0s
+    tls.crt: OK
+    subject=C = NL, O = Mill
+    issuer=CN = root
+    "
+  `);
+});
+
+it('reissues a certificate after a change, after the loss of its Secret, and before it expires', async () => {
+  const revision = 'kubectl get certificate web -o jsonpath={.status.revision}; echo';
+  expect(
+    await screen(
+      `kubectl patch certificate web --type=merge -p '{"spec":{"dnsNames":["www.lab"]}}'; ${revision}`,
+      `kubectl delete secret web; ${revision}`,
+      `sleep 2500; ${revision}`,
+    ),
+  ).toMatchInlineSnapshot(`
+    "certificate.cert-manager.io/web patched
+    2
+    secret "web" deleted from default namespace
+    3
+    4
+    "
+  `);
+});
+
+it('leaves a Secret to the Certificate that it was issued for', async () => {
+  expect(
+    await screen(
+      apply('Certificate', 'twin', { secretName: 'web', commonName: 'twin', issuerRef: { name: 'ca' } }),
+      'kubectl get certificate twin -o jsonpath={.status.conditions[0].reason}; echo',
+    ),
+  ).toBe('IncorrectCertificate\n');
+});
+
+it('creates a Certificate for an annotated Ingress, and reports that ACME is not simulated', async () => {
+  expect(
+    await screen(
+      apply('ClusterIssuer', 'public', {
+        acme: { server: 'https://acme.example.com', privateKeySecretRef: { name: 'a' } },
+      }),
+      "kubectl create ingress shop --rule='shop.lab/=shop:80,tls=shop-tls' --annotation=cert-manager.io/cluster-issuer=public",
+      'kubectl get clusterissuer public -o wide; kubectl events --for certificate/shop-tls --types=Warning',
+    ),
+  ).toMatchInlineSnapshot(`
+    "ingress.networking.k8s.io/shop created
+    NAME     READY   STATUS                                                                                                  AGE
+    public   False   cka-lab: the acme issuer is not simulated. This is a limit of the lab. Use a selfSigned or ca issuer.   0s
+    LAST SEEN   TYPE      REASON         OBJECT                 MESSAGE
+    0s          Warning   NotSimulated   Certificate/shop-tls   cka-lab: the acme issuer is not simulated. This is a limit of the lab. Use a selfSigned or ca issuer.
+    "
+  `);
+});
