@@ -137,6 +137,7 @@ export const appChunks = {
   real: ['src/practice/session/real/'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
+    'src/practice/session/commandEnvironment.ts',
     'src/practice/session/hostScript.ts',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',

@@ -32,7 +32,7 @@ import { allMachines, type ClusterState } from './state.ts';
 import { readApiServerTrust } from './trust.ts';
 import { type CertificateReplacer, servingCertAndKey } from './certificates.ts';
 import { Etcd } from '#kubernetes/etcd/index.ts';
-import { createKubeletApi, type PodNetworkFactory } from '#node/kubelet/index.ts';
+import { createKubeletApi, type KubeletApiDeps, type PodNetworkFactory } from '#node/kubelet/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { finishHostReboot, shutDownHost, type HostState, findHostOfNode } from '#linux/host/index.ts';
@@ -41,7 +41,7 @@ import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts'
 import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
-import { awakeBetween, type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
+import { type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
 
 export type { ClusterState } from './state.ts';
 export { profileNames } from './profiles/names.ts';
@@ -62,6 +62,8 @@ export class Cluster {
   readonly mistakes: string[] = [];
   /** Called after the cluster's certificates are renewed, so that copies held elsewhere can be updated. */
   whenRenewed: (renewed: CertificateReplacer) => void = () => {};
+  /** Runs a node's programs for a container after chroot. Set by the layer that has the hosts' shells. */
+  runHostProgram: KubeletApiDeps['runHostProgram'];
   /**
    * How many reconciles run before the response to an external write. The rest run before the next request or advance,
    * with the same result, so a command that ends after its write does not have to wait for them.
@@ -159,6 +161,7 @@ export class Cluster {
       network: this.networkFor,
       load: (ip) => this.listening.load(ip),
       gather: () => this.listening.gather(),
+      runHostProgram: this.runHostProgram,
       caller: createKubeletCaller(this.server, this.hostsByPreference),
     });
   }
@@ -176,11 +179,6 @@ export class Cluster {
 
   get now(): Instant {
     return this.state.sim.now;
-  }
-
-  /** Returns the time elapsed since `from`, excluding periods when the cluster was suspended. */
-  awakeSince(from: Instant): number {
-    return awakeBetween(this.state.sim, from, this.now);
   }
 
   /** The transport for external clients, or undefined if no API server is serving. */

@@ -1,4 +1,5 @@
 // Runs one kubectl or helm command from the user's computer: loads the cluster, runs the command, and saves.
+import { awakeBetween } from '#lib/sim/index.ts';
 import { sep } from 'node:path';
 import { download } from '#kubernetes/addons/published.ts';
 import { fromOutside } from '#cluster/externalTraffic.ts';
@@ -60,7 +61,7 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
       return Intl.DateTimeFormat().resolvedOptions().timeZone;
     },
     keepsDiscovery: 'whole',
-    servedSince: (from) => lease.cluster.awakeSince(from),
+    servedSince: (from) => awakeBetween(lease.cluster.state.sim, from, lease.cluster.now),
     now: () => lease.cluster.now,
   };
 }

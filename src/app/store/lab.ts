@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Transport, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
+import { runHostProgram } from '#practice/session/commandEnvironment.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { hasSandboxBackup, isSwitchInterrupted, rollBackSwitch } from './sandboxBackup.ts';
 import { withDiskErrors } from './disk.ts';
@@ -60,6 +61,7 @@ export function openLab(
       restoreLostKubeconfig(home, state);
       const cluster = new Cluster(state, strict);
       cluster.reconcilesPerWrite = reconcilesPerWrite;
+      cluster.runHostProgram = (...args) => runHostProgram(cluster, ...args);
       cluster.whenRenewed = (renewed) => renewKubeconfig(home, renewed);
       return cluster;
     },

@@ -81,7 +81,7 @@ export interface ProxyUpstream {
   /** The name used in logs: `default-web-80`. */
   name: string;
   weight: number;
-  /** Ready endpoints, such as `10.244.1.7:8080`. */
+  /** Ready endpoints, such as `10.244.1.7:8080`. A hostname is resolved for each request. */
   endpoints: readonly string[];
   tls?: true;
   /** The HTTP status to return if the upstream is not a valid backend. */

@@ -50,7 +50,12 @@ export function startUnit(host: HostState, unit: string, at: Instant): UnitStart
   const known = getOrCreateUnit(host, key, at);
   if (known.active === 'active') return undefined;
   if (!known.definition) Object.assign(known, { definition: readUnitDefinition(host, key), readAt: at });
-  return startLoaded(host, key, known as LoadedUnit, at);
+  if (!key.endsWith('.socket')) return startLoaded(host, key, known as LoadedUnit, at);
+  // Socket activation is immediate: the service starts with its socket instead of on the first connection.
+  Object.assign(known, { active: 'active', since: at });
+  logUnitMessage(host, at, key, `Listening on ${titleOf(host, key)}.`);
+  startUnit(host, key.replace(/\.socket$/, ''), at);
+  return undefined;
 }
 
 type LoadedUnit = SystemdUnit & { definition: UnitDefinition };

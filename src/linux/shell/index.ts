@@ -47,7 +47,7 @@ export type {
   ShellProgram,
 } from './program.ts';
 export { ShellInterrupted, ShellSuspended, ShellTask } from './tasks.ts';
-export { findProgram } from './lookup.ts';
+export { findProgram, shellDialectOptions } from './lookup.ts';
 export type { OpenSocket, VisibleProcess } from './systemTypes.ts';
 export { systemOf } from './system.ts';
 export { tools } from './tools/index.ts';

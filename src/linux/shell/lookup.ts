@@ -1,5 +1,5 @@
 // Resolves a command name that is not a builtin or function to a program on the PATH or an executable file.
-import type { CommandCall, ShellCommand } from './machine.ts';
+import { type CommandCall, deriveCall, type ShellCommand, type ShellMachine } from './machine.ts';
 import { parseExecutableName } from '../host/index.ts';
 import type { Shell } from './types.ts';
 import { withHelpAndVersion } from './tools/help/index.ts';
@@ -63,14 +63,26 @@ const commandForFile =
     const text = call.shell.readFile(path);
     const program = parseExecutableName(text);
     const copied = program === undefined ? undefined : call.shell.machine.program(program);
-    return (
-      copied?.(call) ??
-      runScript(call, text, path, call.args, {
-        program: /^#!\s*(?:\S*\/env +)?(?:\S*\/)?(\w+)/.exec(text)?.[1] ?? 'sh',
-        file: path,
-      })
-    );
+    if (copied) return copied(call);
+    const [, interpreter, flags = ''] = /^#!\s*(?:\S*\/env +)?(?:\S*\/)?([\w.]+)(.*)/.exec(text) ?? [];
+    const other = interpreter === undefined || interpreter.endsWith('sh') ? undefined : interpreter;
+    if (other !== undefined) return runInterpreter(call, other, [...flags.split(/\s+/).filter(Boolean), path]);
+    // A script without an interpreter line is run by the calling shell.
+    const caller = call.shell.machine.voice || call.shell.options.has('dash') ? 'sh' : 'bash';
+    return runScript(call, text, path, call.args, { program: interpreter ?? caller, file: path });
   };
+
+/** Runs a script whose first line names an interpreter other than a shell, such as python3 or awk. */
+function* runInterpreter(call: CommandCall, name: string, args: readonly string[]): ReturnType<ShellCommand> {
+  const program = call.shell.machine.program(name);
+  if (program) return yield* program(deriveCall(call, { name, args: [...args, ...call.args] }));
+  call.err.push(`/usr/bin/env: ‘${name}’: No such file or directory\n`);
+  return 127;
+}
+
+/** The options that a shell has because of its name: on Debian, sh is dash. */
+export const shellDialectOptions = ({ tools = 'gnu' }: Pick<ShellMachine, 'tools'>, name: string): string[] =>
+  tools === 'gnu' && /(^|\/)(da)?sh$/.test(name) ? ['dash'] : [];
 
 interface RunScriptOptions {
   /** The name that the script's shell is invoked as. */
@@ -91,7 +103,7 @@ export function runScript(
   const { shell, input, out, err } = call;
   return shell.runScript(
     text,
-    { environment: call.env, name, args, options, file, voice: shell.machine.voice?.(program) },
+    { environment: call.env, name, args, options: [...options, ...shellDialectOptions(shell.machine, program)], file, voice: shell.machine.voice?.(program) },
     { input, out, err, more: shell.standard.more },
   );
 }

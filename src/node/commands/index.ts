@@ -101,3 +101,4 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   who,
 });
 export { SimulatedHostMachine } from './hostMachine.ts';
+export { runForContainer } from './fromContainer.ts';

@@ -71,3 +71,4 @@ export const getImageUserName = (image: string): string | undefined => imageOf(i
 
 /** Returns the UID that the image runs as when the Pod specifies none; 0 is root. */
 export const getImageUid = (image: string): number => imageOf(image).user ?? 0;
+export type { HostProgramRequest, HostProgramResult, HostProgramRunner } from './program.ts';

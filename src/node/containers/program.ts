@@ -91,6 +91,8 @@ export interface ContainerStartContext {
   /** The root file system is read-only. */
   readOnly?: boolean;
   network?: NetworkClient;
+  /** Runs one of the node's programs. Set only for commands that a client is connected to. */
+  runOnHost?: ((request: HostProgramRequest) => HostProgramResult) | undefined;
   /** Returns the visible processes of other containers. This program's first process has PID `before` + 1. */
   companions?(): readonly SharedProcess[];
   before?: number;
@@ -124,6 +126,22 @@ export interface ContainerStartContext {
   /** Identifies this run, as the seed for deterministic random values. */
   key: readonly (string | number)[];
 }
+
+export interface HostProgramRequest {
+  argv: readonly string[];
+  env: Readonly<Record<string, string>>;
+  cwd: string;
+  at: Instant;
+}
+
+export interface HostProgramResult {
+  status: number;
+  stdout: string;
+  stderr: string;
+}
+
+/** Runs a program as root on the named host. */
+export type HostProgramRunner = (host: string, request: HostProgramRequest) => HostProgramResult;
 
 /** A process from outside the container, with its PID as the container sees it. */
 export interface SharedProcess {

@@ -9,6 +9,7 @@ import { applyRuntimeRequirements } from './requirements.ts';
 import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { createFailingProgram } from './serving.ts';
 import { ContainerFiles, listDirectoryAtStart } from './shell/files.ts';
+import { findHostProgram } from './shell/hostPrograms.ts';
 import { nativeCommand } from './shell/native.ts';
 import { isTool, toolOf } from './shell/tools/index.ts';
 import { isShell, isBash } from './shell/errorFormatters.ts';
@@ -112,7 +113,8 @@ const hostToolset: ImageToolset = {
   family: 'debian',
   hasBind: true,
   program: (name) =>
-    isTool(name) && hasProgram(hostContents, name, () => undefined) ? toolOf(name, 'debian') : undefined,
+    findHostProgram(name) ??
+    (isTool(name) && hasProgram(hostContents, name, () => undefined) ? toolOf(name, 'debian') : undefined),
   get host() {
     return hostToolset;
   },

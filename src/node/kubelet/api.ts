@@ -84,6 +84,7 @@ export interface KubeletApiDeps {
   /** Enqueues a sync of one of the kubelet's Pods. */
   wake?(key: string): void;
   network?: PodNetworkFactory | undefined;
+  runHostProgram?: KubeletContext['runHostProgram'];
   /** The requests per second that reach an IP address. */
   load?(ip: string): number;
   /** Catches up all simulated programs that may have sent requests to one of this kubelet's containers. */
@@ -108,7 +109,7 @@ function connectToKubelet(
 
 export function createKubeletApi(found: HostState | undefined, deps: KubeletApiDeps): KubeletApi {
   const { now, sleeps = [], seed, client = unreachableClient, wake = () => {}, load, gather, network } = deps;
-  const context = { now, sleeps, client, seed, network };
+  const context = { now, sleeps, client, seed, network, runHostProgram: deps.runHostProgram };
   // Hollow nodes have no certificates.
   const caller = found?.runtime === 'hollow' ? undefined : deps.caller;
   const addressOf = (pod?: Pod): string => found?.facts.address ?? pod?.status?.hostIP ?? '';

@@ -9,6 +9,7 @@ import {
   type ProgramReplayState,
   execInContainer,
   type ContainerShellSession,
+  type ContainerStartContext,
 } from '../containers/index.ts';
 import { type ContainerRun, type ContainerSlot, getKernelInfo, processesOf, sendSignal } from '#linux/host/index.ts';
 import { seededBytes } from '#lib/sim/index.ts';
@@ -68,6 +69,15 @@ function runningContainer(
   return { container, slot, run: slot.run };
 }
 
+/** A streaming command is replayed at each poll. What it ran on the node up to `replayedUntil` must not run again. */
+const hostRunnerOf = (
+  { host, context: { runHostProgram } }: PodSyncContext,
+  replayedUntil = Number.NEGATIVE_INFINITY,
+): ContainerStartContext['runOnHost'] =>
+  runHostProgram &&
+  ((request) =>
+    request.at <= replayedUntil ? { status: 0, stdout: '', stderr: '' } : runHostProgram(host.name, request));
+
 /** Runs a command and returns when and how it exits. Its file changes persist. */
 export function execIn(
   work: PodSyncContext | undefined,
@@ -82,7 +92,8 @@ export function execIn(
   const start = buildProgramStart(work as PodSyncContext, container, run);
   const network =
     start.network && since?.until !== undefined ? { network: replayNetwork(start.network, since.until) } : {};
-  const ran = execInContainer({ ...start, ...network, kernel }, program, {
+  const runOnHost = hostRunnerOf(work as PodSyncContext, since?.until);
+  const ran = execInContainer({ ...start, ...network, kernel, runOnHost }, program, {
     argv: command,
     at: since?.at ?? now,
     until: now + horizon,
@@ -192,7 +203,7 @@ export function attachToContainer(
   if (!program?.waits) return { follow: true };
   const typesAtTerminal = terminal && container.tty === true;
   if (input === undefined && !typesAtTerminal) return { wants: 'input', output: [], endsAt: at.now };
-  const ran = attachToMain(buildProgramStart(at, container, run), {
+  const ran = attachToMain({ ...buildProgramStart(at, container, run), runOnHost: hostRunnerOf(at) }, {
     argv: run.argv,
     at: at.now,
     until: at.now + horizon,

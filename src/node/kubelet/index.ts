@@ -15,7 +15,7 @@ export { findPodListener, findHostListener, listOutgoingTraffic } from './listen
 export { complaintOf, runKubeletStartup } from './startup.ts';
 export type { PodNetworkFactory } from './podSyncContext.ts';
 
-export { createKubeletApi } from './api.ts';
+export { createKubeletApi, type KubeletApiDeps } from './api.ts';
 export type { KubeletCaller } from './connection.ts';
 export { resolveImageFromHost } from './registryConnection.ts';
 export { createContainerEngine } from './engine.ts';

@@ -6,6 +6,7 @@ import { type ComponentContext, ConnectionRefusedError, recordEvent } from '#kub
 import type { NetworkClient } from '#lib/wire/index.ts';
 import { type ContainerSlot, type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { HostProgramRunner } from '../containers/index.ts';
 import { createKubeletRuntimeService, type KubeletRuntimeService } from '../runtime/kubeletService.ts';
 import { logOnce } from './journal.ts';
 
@@ -15,6 +16,8 @@ export type PodNetworkFactory = (pod: Pod | undefined, ip: string, node: string)
 export interface KubeletContext extends ComponentContext {
   /** Without it, containers have no network access. */
   network?: PodNetworkFactory | undefined;
+  /** Lets commands in a container run the node's programs after chroot. */
+  runHostProgram?: HostProgramRunner | undefined;
 }
 
 export interface PodSyncContext {

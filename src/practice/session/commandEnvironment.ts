@@ -4,13 +4,13 @@ import type { Cluster } from '#cluster/index.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { kubeletStartupError } from '#cluster/hostLifecycle.ts';
 import { listProbeTraffic } from '#cluster/probeTraffic.ts';
-import type { CommandEnvironment } from '#node/commands/index.ts';
+import { type CommandEnvironment, createHostCommands, runForContainer, SimulatedHostMachine } from '#node/commands/index.ts';
 
 /** `cluster` is called on every access because the cluster may have been replaced since the last command line. */
 export const createCommandEnvironment = (cluster: () => Cluster): CommandEnvironment => ({
   hosts: () => [cluster().state.base, ...cluster().state.hosts],
   workstation: () => (cluster().state.examTask ? undefined : cluster().state.base),
-  connect: (server) => connectToApiServer(cluster(), server),
+  connect: (server) => connectToApiServer(withHostPrograms(cluster()), server),
   download,
   gather: () => cluster().catchUp(),
   probes: (host, from, until) => listProbeTraffic(cluster(), host, from, until),
@@ -23,3 +23,21 @@ export const createCommandEnvironment = (cluster: () => Cluster): CommandEnviron
   network: () => cluster().network,
   now: () => cluster().now,
 });
+
+/** Call before connecting a client that may run commands in containers. */
+export function withHostPrograms(cluster: Cluster): Cluster {
+  cluster.runHostProgram ??= (...args) => runHostProgram(cluster, ...args);
+  return cluster;
+}
+
+/** Implements `Cluster.runHostProgram`. */
+export function runHostProgram(
+  cluster: Cluster,
+  ...[name, request]: Parameters<NonNullable<Cluster['runHostProgram']>>
+): ReturnType<typeof runForContainer> {
+  const host = cluster.state.hosts.find((each) => each.name === name) ?? cluster.state.base;
+  const environment = createCommandEnvironment(() => cluster);
+  const commands = createHostCommands({ enter: () => {} });
+  const window = () => ({ columns: 80, rows: 24 });
+  return runForContainer(new SimulatedHostMachine(environment, host, 'root', commands, window), request);
+}

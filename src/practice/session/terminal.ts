@@ -34,7 +34,7 @@ import { createCompletionRunner } from './completionRunner.ts';
 import { type LineCompletions, completeLine } from './completion.ts';
 import { type HistoryExpansionResult, expandHistory } from './historyExpansion.ts';
 import { expandPrompt } from './prompt.ts';
-import { createCommandEnvironment } from './commandEnvironment.ts';
+import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
 import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
 import { diffShellState, restoreShellState, type ShellStateDiff, snapshotShell } from './shellState.ts';
@@ -247,7 +247,10 @@ export class UserTerminal {
       ...createCommandEnvironment(cluster),
       hosts,
       taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
-      connect: (server) => surroundings.connect(server),
+      connect(server) {
+        withHostPrograms(cluster());
+        return surroundings.connect(server);
+      },
     };
   }
 

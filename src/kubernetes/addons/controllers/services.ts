@@ -20,6 +20,15 @@ export const findServiceByName = (
   { namespace, name }: Pick<ServicePortReference, 'namespace' | 'name'>,
 ): Service | undefined => services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
 
+/** Returns the target of an ExternalName Service as an endpoint, such as `db.example.com:80`. */
+export function listExternalEndpoints(reference: ServicePortReference, services: readonly Service[]): string[] {
+  const service = findServiceByName(services, reference);
+  if (service?.spec.type !== 'ExternalName') return [];
+  const declared = findServicePort(service, reference.port);
+  const target = typeof declared?.targetPort === 'number' ? declared.targetPort : (declared?.port ?? reference.port);
+  return typeof target === 'number' ? [`${service.spec.externalName}:${target}`] : [];
+}
+
 /** Returns the ready endpoints of a Service port, such as `10.244.1.7:8080`. */
 export function listReadyEndpoints(
   reference: ServicePortReference,

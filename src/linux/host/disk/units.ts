@@ -80,6 +80,18 @@ Restart=always
 WantedBy=multi-user.target
 `;
 
+const criDockerSocket = `[Unit]
+Description=CRI Docker Socket for the API
+PartOf=cri-docker.service
+
+[Socket]
+ListenStream=%t/cri-dockerd.sock
+SocketMode=0660
+
+[Install]
+WantedBy=sockets.target
+`;
+
 const haproxy = `[Unit]
 Description=HAProxy Load Balancer
 Documentation=man:haproxy(1)
@@ -132,7 +144,7 @@ export const unitFilesByPackage: Readonly<Record<string, Files>> = {
   containerd: unit('containerd', containerd),
   'containerd.io': unit('containerd', containerd),
   // The package does not enable the service; the administrator has to.
-  'cri-dockerd': { [`${packagedUnitDir}/cri-docker.service`]: file(criDocker) },
+  'cri-dockerd': { [`${packagedUnitDir}/cri-docker.service`]: file(criDocker), [`${packagedUnitDir}/cri-docker.socket`]: file(criDockerSocket) },
   'docker-ce': unit('docker', docker),
   'docker.io': unit('docker', docker),
   // The default configuration has no frontend, so HAProxy listens on no port.

@@ -5,16 +5,18 @@ import { write } from '../streams.ts';
 import { dateText } from '../tools/dates.ts';
 import { reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';
 
-export const echo: ShellCommand = function* ({ args, out, shell }) {
-  let [newline, backslashes, i] = [true, shell.options.has('xpg_echo'), 0];
-  for (; /^-[neE]+$/.test(args[i] ?? ''); i += 1) {
+export const echo: ShellCommand = function* ({ name, args, out, shell }) {
+  // The echo of dash always expands escapes, and its only option is a leading -n.
+  const isDash = shell.options.has('dash') && name === 'echo';
+  let [newline, backslashes, i] = [true, isDash || shell.options.has('xpg_echo'), 0];
+  for (; isDash ? i === 0 && args[0] === '-n' : /^-[neE]+$/.test(args[i] ?? ''); i += 1) {
     for (const letter of (args[i] as string).slice(1)) {
       if (letter === 'n') newline = false;
       else backslashes = letter === 'e';
     }
   }
   const text = args.slice(i).join(' ');
-  const shown = backslashes ? expandEscapes(text, /^0[0-7]{1,3}/) : { text, stop: false };
+  const shown = backslashes ? expandEscapes(text, isDash ? /^0?[0-7]{1,3}/ : /^0[0-7]{1,3}/) : { text, stop: false };
   yield* write(out, shown.text + (newline && !shown.stop ? '\n' : ''));
   return 0;
 };

@@ -12,7 +12,7 @@ import { createKubeadmPrinter } from './output.ts';
 import { pullImageWithRetries, connectCriRuntime } from './runtime.ts';
 import { getStringFlag, loadInitConfiguration } from './loadConfig.ts';
 
-function* loadImagesConfig({ call, flags }: CobraContext): ShellProgram<InitConfiguration> {
+function* loadImagesConfig({ call, flags }: CobraContext, detectsCri = false): ShellProgram<InitConfiguration> {
   const gates = parseFeatureGatesFlag(call, flags.string('feature-gates'));
   const cluster: Json = {
     imageRepository: flags.string('image-repository'),
@@ -22,6 +22,7 @@ function* loadImagesConfig({ call, flags }: CobraContext): ShellProgram<InitConf
   const socket = getStringFlag(flags, 'cri-socket');
   return yield* loadInitConfiguration(call, flags.string('config'), {
     cluster,
+    detectsCri,
     init: socket ? { nodeRegistration: { criSocket: socket } } : {},
   });
 }
@@ -41,7 +42,7 @@ const list: CobraAction = function* (context) {
 
 const pull: CobraAction = function* (context) {
   const { call } = context;
-  const { cluster, nodeRegistration } = yield* loadImagesConfig(context);
+  const { cluster, nodeRegistration } = yield* loadImagesConfig(context, true);
   const { images } = connectCriRuntime(call, nodeRegistration.criSocket);
   for (const image of listRequiredImages(cluster, getInstalledVersion(call))) {
     const pullError = yield* pullImageWithRetries(call, images, image);

@@ -128,6 +128,7 @@ const init: CobraAction = function* (context) {
   const loaded = yield* loadInitConfiguration(call, getStringFlag(flags, 'config'), {
     init: initConfigFromFlags(flags),
     cluster,
+    detectsCri: flags.has('cri-socket'),
   });
   const name = getStringFlag(flags, 'node-name');
   const config = name ? { ...loaded, nodeRegistration: { ...loaded.nodeRegistration, name } } : loaded;

@@ -4,7 +4,6 @@ import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { Json } from '#lib/json.ts';
 import { type CobraAction, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
 import { clusterConfiguration, localApiServerUrl } from './phases/configuration.ts';
-import { joinConfiguration } from './phases/commandConfigurations.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { parseConfigDocuments, readConfig } from './documents.ts';
@@ -33,13 +32,13 @@ import { pollUntil } from './polling.ts';
 import { createWriteContext } from './writeContext.ts';
 import {
   validateMixedArguments,
-  defaultAndValidateJoinConfig,
   getStringFlag,
   getListFlag,
   getBoolFlag,
   joinConfigFromDocuments,
   getSkippedPhases,
 } from './loadConfig.ts';
+import { withDetectedRegistration } from './runtime.ts';
 
 const bootstrapConf = ({ places }: JoinData): string => `${places.kubeconfigs}/bootstrap-kubelet.conf`;
 
@@ -161,12 +160,12 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 const join: CobraAction = function* ({ call, flags, args, path }) {
   validateMixedArguments(flags);
   const file = getStringFlag(flags, 'config');
-  const own = file
-    ? joinConfigFromDocuments(
-        call,
-        parseConfigDocuments(call, readConfig(call, file), { source: 'joinconfiguration.go:124' }),
-      )
-    : defaultAndValidateJoinConfig(call, joinConfiguration(joinConfigFromFlags(flags, args)));
+  const given = file
+    ? parseConfigDocuments(call, readConfig(call, file), { source: 'joinconfiguration.go:124' }).JoinConfiguration
+    : joinConfigFromFlags(flags, args);
+  const own = joinConfigFromDocuments(call, {
+    JoinConfiguration: given && flags.has('cri-socket') ? withDetectedRegistration(call, given) : given,
+  });
   const ignored = parseIgnoredChecks(
     getListFlag(flags, 'ignore-preflight-errors'),
     own.nodeRegistration.ignorePreflightErrors,

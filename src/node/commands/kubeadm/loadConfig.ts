@@ -27,6 +27,7 @@ import { warnAboutNonRecommendedValues } from './fetchConfig.ts';
 import { type KubeadmConfigDocuments, parseConfigDocuments, readConfig } from './documents.ts';
 import { seededRandomInt, logKlogWarning } from './host.ts';
 import { resolveDeployableVersion } from './release.ts';
+import { withDetectedRegistration } from './runtime.ts';
 
 const letters = 'abcdefghijklmnopqrstuvwxyz0123456789';
 
@@ -120,6 +121,8 @@ function* defaultAndValidate(call: CommandCall, config: InitConfiguration): Shel
 interface InitConfigValues {
   init?: Json;
   cluster?: Json;
+  /** The command talks to the container runtime, so it detects the CRI socket if none is configured. */
+  detectsCri?: boolean;
 }
 
 export function* initConfigFromDocuments(
@@ -144,19 +147,19 @@ export function* initConfigFromDocuments(
 }
 
 /** Loads the configuration from a file, or from the given values if `path` is empty. */
-export const loadInitConfiguration = (
+export function loadInitConfiguration(
   call: CommandCall,
   path: string,
-  { init, cluster }: InitConfigValues = {},
-): ShellProgram<InitConfiguration> =>
-  path
-    ? initConfigFromDocuments(
-        call,
-        parseConfigDocuments(call, readConfig(call, path), { source: 'initconfiguration.go:334' }),
-      )
-    : defaultAndValidate(call, initConfiguration(init, clusterConfiguration(cluster)));
+  { init, cluster, detectsCri = false }: InitConfigValues = {},
+): ShellProgram<InitConfiguration> {
+  const detect = (given: Json): Json => (detectsCri ? withDetectedRegistration(call, given) : given);
+  if (!path) return defaultAndValidate(call, initConfiguration(detect(init), clusterConfiguration(cluster)));
+  const documents = parseConfigDocuments(call, readConfig(call, path), { source: 'initconfiguration.go:334' });
+  const { InitConfiguration: own, ClusterConfiguration: shared } = documents;
+  return initConfigFromDocuments(call, own || shared ? { ...documents, InitConfiguration: detect(own) } : documents);
+}
 
-export function defaultAndValidateJoinConfig(call: CommandCall, given: JoinConfiguration): JoinConfiguration {
+function defaultAndValidateJoinConfig(call: CommandCall, given: JoinConfiguration): JoinConfiguration {
   const { controlPlane } = given;
   const nodeRegistration = defaultNodeRegistration(call, given.nodeRegistration, controlPlane !== undefined);
   const config = {

@@ -27,7 +27,7 @@ import {
 } from './host.ts';
 import { type KubeadmPhase, runPhases } from './workflow.ts';
 import { checkRootUser, parseIgnoredChecks } from './preflight.ts';
-import { connectCriRuntime } from './runtime.ts';
+import { connectCriRuntime, withDetectedCriSocket } from './runtime.ts';
 import { emptyDirectory, isDirectoryEmpty, removeAll, stopKubelet } from './kubeletService.ts';
 import { validateMixedArguments, getStringFlag, getListFlag, getBoolFlag, getSkippedPhases } from './loadConfig.ts';
 
@@ -193,7 +193,7 @@ function loadResetConfiguration(call: CommandCall, flags: ParsedFlags): ResetCon
   const folder = getStringFlag(flags, 'cert-dir');
   const socket = getStringFlag(flags, 'cri-socket');
   const own = resetConfiguration({
-    ...read,
+    ...(socket || !flags.has('cri-socket') ? read : withDetectedCriSocket(call, read)),
     ...(folder ? { certificatesDir: folder } : {}),
     ...(socket ? { criSocket: socket } : {}),
     ...(getBoolFlag(flags, 'force') ? { force: true } : {}),

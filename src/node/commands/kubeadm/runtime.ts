@@ -1,4 +1,5 @@
 // kubeadm's client for the container runtime.
+import type { Json } from '#lib/json.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import { type ImageService, CriError } from '../../runtime/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
@@ -17,6 +18,26 @@ export function connectCriRuntime(call: CommandCall, socket: string): HostContai
       : error;
   }
 }
+
+const knownSockets = ['/var/run/containerd/containerd.sock', '/var/run/crio/crio.sock', '/var/run/cri-dockerd.sock'];
+
+/** Adds the host's only CRI endpoint to a configuration that names none. Only root can connect to the sockets. */
+export function withDetectedCriSocket(call: CommandCall, given: Json = {}): Json {
+  const machine = machineOf(call);
+  if (given.criSocket || machine.user !== 'root') return given;
+  const found = knownSockets.filter((path) => machine.files.stat(path)).map((path) => `unix://${path}`);
+  if (found.length > 1)
+    throw new CobraError(
+      `found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: ${found.join(', ')}`,
+    );
+  return found.length === 1 ? { ...given, criSocket: found[0] } : given;
+}
+
+/** Applies `withDetectedCriSocket` to an InitConfiguration or a JoinConfiguration. */
+export const withDetectedRegistration = (call: CommandCall, given: Json = {}): Json => ({
+  ...given,
+  nodeRegistration: withDetectedCriSocket(call, given.nodeRegistration),
+});
 
 const attempts = 5;
 

@@ -82,6 +82,7 @@ const cpu = (unit: string, span: number): string =>
 
 function formatRunningFields(context: SystemctlContext, key: string, { since }: SystemdUnit): string[] {
   const { host, machine } = context;
+  if (key.endsWith('.socket')) return [field('CGroup', `/system.slice/${key}`)];
   const pid = mainPid(host, key) as number;
   const argv = host.processes[key] ?? [];
   const { tasks, memory } = getOwn(usage, key) ?? defaultUsage;

@@ -121,7 +121,7 @@ const image = defineServerImage({
   repositories: { 'registry.k8s.io/e2e-test-images/agnhost': { tags, megabytes: 52 } },
   system: 'alpine',
   bash: true,
-  has: ['apk', 'curl', 'dig', 'host', 'ss'],
+  has: ['curl', 'dig', 'host', 'ss'],
   program: '/agnhost',
   command: ['pause'],
   idle: [0.3, 6.2],

@@ -8,5 +8,4 @@ export const alpine: Image = {
   },
   system: 'alpine',
   command: ['/bin/sh'],
-  has: ['apk'],
 };

@@ -7,7 +7,6 @@ const debianLikeImage = (repositories: Image['repositories'], rest: Partial<Imag
   command: ['bash'],
   bash: true,
   lacks: missingFromDebianSlim.filter((tool) => !procps.includes(tool)),
-  has: ['apt', 'apt-get'],
   ...rest,
 });
 
@@ -24,7 +23,8 @@ export const ubuntu = debianLikeImage({
     megabytes: 29,
   },
 });
-const fedoraOverrides = { has: ['curl'] };
+const withoutApt = { lacks: [...missingFromDebianSlim.filter((tool) => !procps.includes(tool)), 'apt', 'apt-get'] };
+const fedoraOverrides = { ...withoutApt, has: ['curl'] };
 export const centos = debianLikeImage(
   { centos: { tags: /^(latest|[678]|centos[678]|7(\.\d)+\.\d+)$/, megabytes: 76 } },
   fedoraOverrides,
@@ -43,7 +43,7 @@ export const suse = debianLikeImage(
     'opensuse/tumbleweed': { tags: /^latest$/, megabytes: 45 },
     'mstormo/suse': { tags: /^latest$/, megabytes: 100 },
   },
-  {},
+  withoutApt,
 );
 export const rocky = debianLikeImage(
   {
@@ -54,7 +54,7 @@ export const rocky = debianLikeImage(
 );
 export const arch = debianLikeImage(
   { archlinux: { tags: /^(latest|base|base-devel)$/, megabytes: 155 } },
-  { has: ['curl'] },
+  fedoraOverrides,
 );
 export const minideb = debianLikeImage({
   'bitnami/minideb': { tags: /^(latest|bullseye|bookworm|trixie)$/, megabytes: 35 },

@@ -70,9 +70,6 @@ export interface Image {
 /** For each base system, the tools that are absent unless the image lists them in `has`. */
 const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readonly string[]>> = (() => {
   const nowhere = [
-    'apk',
-    'apt',
-    'apt-get',
     'curl',
     'dig',
     'host',
@@ -100,8 +97,8 @@ const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readon
     'zfgrep',
     'zgrep',
   ];
-  const busybox = [...nowhere, ...ofGnu];
-  return { busybox, alpine: busybox, debian: [...nowhere, 'arp', 'busybox', 'fuser', 'lsof', 'route'] };
+  const alpine = [...nowhere, ...ofGnu, 'apt', 'apt-get'];
+  return { busybox: [...alpine, 'apk'], alpine, debian: [...nowhere, 'apk', 'arp', 'busybox', 'fuser', 'lsof', 'route'] };
 })();
 
 /** Whether an image includes a tool, assuming that the tool is simulated at all. */

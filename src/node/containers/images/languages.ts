@@ -1,6 +1,7 @@
 // Images of other programming languages. Their compilers and interpreters do little more than print their version.
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { worldOf } from '../shell/tools/common.ts';
+import { runNode } from './nodeJs.ts';
 import { anyVersionTags, type Image, missingFromDebianSlim, resolveImageVersion } from './image.ts';
 
 const defineDebianImage = (
@@ -12,7 +13,7 @@ const defineDebianImage = (
   system: 'debian',
   bash: true,
   lacks: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
-  has: ['apt', 'apt-get', 'curl'],
+  has: ['curl'],
   command: ['bash'],
   commands,
   ...rest,
@@ -79,20 +80,6 @@ const nodeVersions = [
   '12.22.12',
   '10.24.1',
 ];
-/** Simulates `node -e`. Only `console.log("...")` calls with a string literal are evaluated. */
-const nodeRun = syncCommand(({ args, out, err, shell }) => {
-  const text = args[0] === '-e' || args[0] === '-p' ? args[1] : undefined;
-  if (text === undefined) {
-    if (args.length === 0) return 0;
-    err.push(
-      `node:internal/modules/cjs/loader:1386\n  throw err;\n  ^\n\nError: Cannot find module '${shell.resolve(args[0] as string)}'\n`,
-    );
-    return 1;
-  }
-  for (const [, , message = ''] of text.matchAll(/console\.log\((["'`])((?:[^\\]|\\.)*?)\1\)/g))
-    out.push(`${message}\n`);
-  return 0;
-});
 export const node = defineDebianImage(
   {
     node: {
@@ -101,7 +88,7 @@ export const node = defineDebianImage(
     },
   },
   {
-    node: withVersionFlag(nodeVersions, ['-v', '--version'], (version) => `v${version}`, nodeRun),
+    node: withVersionFlag(nodeVersions, ['-v', '--version'], (version) => `v${version}`, runNode),
     npm: withVersionFlag(
       ['11.6.2'],
       ['-v', '--version'],
@@ -166,7 +153,7 @@ export const distrolessNode: Image = {
   ),
   system: 'scratch',
   entrypoint: ['/nodejs/bin/node'],
-  commands: { '/nodejs/bin/node': nodeRun },
+  commands: { '/nodejs/bin/node': runNode },
 };
 
 const jdkVersions = ['25.0.1', '21.0.9', '17.0.17', '11.0.29', '8.0.472'];

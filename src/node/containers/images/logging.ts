@@ -17,6 +17,20 @@ const fluentdLike = {
 
 const tags = /^(latest|edge|v?\d+(\.\d+){1,2}(-(1|\d\.\d))?(-?(debian|alpine)(-\d+\.\d+)?)?)$/;
 
+/** Like the image's own: events arrive on the forward port and are written to files. */
+const defaultConfiguration = `<source>
+  @type forward
+  port 24224
+</source>
+
+<match **>
+  @type file
+  path /fluentd/log/data.*.log
+  symlink_path /fluentd/log/data.log
+  append true
+</match>
+`;
+
 export const fluentd = defineServerImage({
   ...fluentdLike,
   repositories: { fluentd: { tags, megabytes: 17 }, 'fluent/fluentd': { tags, megabytes: 17 } },
@@ -25,6 +39,7 @@ export const fluentd = defineServerImage({
   command: ['fluentd'],
   ports: [24224],
   mute: [24224],
+  files: { '/fluentd/etc/fluent.conf': defaultConfiguration },
 });
 
 /** Fluentd preconfigured for Kubernetes, to collect the nodes' logs. */

@@ -1,7 +1,7 @@
 // Images with network troubleshooting tools.
 import type { Image } from './image.ts';
 
-const tools = ['curl', 'dig', 'host', 'ss', 'apk'];
+const tools = ['curl', 'dig', 'host', 'ss'];
 
 export const netshoot: Image = {
   repositories: {

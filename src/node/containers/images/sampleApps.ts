@@ -1,4 +1,6 @@
 // Small sample applications from books and courses that respond with a line or two.
+import { syncCommand } from '#linux/shell/index.ts';
+import { failWithMessage } from '../shell/tools/common.ts';
 import type { Image } from './image.ts';
 import { anyVersionTags } from './image.ts';
 import { type ServerImageRequest, type ServerImageSpec, defineServerImage } from './server.ts';
@@ -105,6 +107,9 @@ export const uvicorn = defineServerImage({
   program: '/start.sh',
   entrypoint: [],
   command: ['/start.sh'],
+  commands: {
+    uvicorn: syncCommand((call) => failWithMessage(call, 'cka-lab: uvicorn is not simulated. This image serves its sample application with /start.sh.')),
+  },
   ports: ({ env }) => [Number(env.PORT ?? 80)],
   idle: [1, 60],
   answer: () => '{"message":"Hello world! From FastAPI running on Uvicorn with Gunicorn. Using Python 3.11"}',

@@ -1,6 +1,7 @@
 // Images that generate CPU and memory load.
 import type { ContainerProgram } from '../program.ts';
 import type { Image, ProgramFactory } from './image.ts';
+import { defineServerImage } from './server.ts';
 import { formatKlogPrefix } from './timestamps.ts';
 
 export const stress: Image = {
@@ -88,3 +89,16 @@ export const consumer: Image = {
   entrypoint: ['/stress'],
   programs: { '/stress': runVishStress },
 };
+
+/** The end-to-end tests' resource consumer. It accepts requests for load, but does not generate any. */
+export const resourceConsumer = defineServerImage({
+  repositories: { 'registry.k8s.io/e2e-test-images/resource-consumer': { tags: /^1\.\d+$/, megabytes: 45 } },
+  system: 'debian',
+  program: '/consumer',
+  has: ['stress'],
+  ports: [8080],
+  answer: ({ request }) =>
+    request.method === 'POST'
+      ? { status: 501, body: 'cka-lab: load on request is not simulated. Run "stress" in this container instead.\n' }
+      : { status: 400, body: 'HTTP Post required\n' },
+});

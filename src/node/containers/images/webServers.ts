@@ -108,7 +108,7 @@ export const nginxHello = defineServerImage({
   },
 });
 
-const tools = ['curl', 'dig', 'host', 'ss', 'apk'];
+const tools = ['curl', 'dig', 'host', 'ss'];
 
 /** Network tools, plus a web server that keeps the container running. */
 export const multitool = defineServerImage({

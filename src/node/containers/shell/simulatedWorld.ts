@@ -6,7 +6,7 @@ import {
   type ShellIo,
   type ResumableLoop,
   type LoopCheckpoint,
-  ShellInterpreter,
+  ShellInterpreter, shellDialectOptions,
   type Shell,
   type NetworkEnvironment,
   type SystemView,
@@ -338,6 +338,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       name,
       interactive,
       voice: this.voice(name),
+      options: shellDialectOptions(this, name),
     });
     if (env.PWD === undefined) shell.variables.mark('PWD', { exported: false });
     return shell;

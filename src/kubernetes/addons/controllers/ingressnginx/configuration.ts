@@ -2,7 +2,7 @@
 // 443.
 import type { EndpointSlice, Ingress, IngressBackend, Secret, Service } from '../../../apis/types.ts';
 import type { ProxyRouteMatch, ProxyConfiguration, ProxyRoute, ProxyUpstream, VirtualServer } from '#lib/wire/proxy.ts';
-import { listReadyEndpoints } from '../services.ts';
+import { listExternalEndpoints, listReadyEndpoints } from '../services.ts';
 import { readIngressAnnotations, tlsOf, buildRouteSettings, withCanary } from './annotations.ts';
 import { type IngressPathRule, listIngressPaths } from './classes.ts';
 
@@ -28,10 +28,11 @@ function upstreamFor(
 ): ProxyUpstream {
   const name = backend.service?.name;
   const wanted = backend.service?.port?.name ?? backend.service?.port?.number;
+  const reference = { namespace, name, port: wanted };
   return {
     name: `${namespace}-${name}-${wanted}`,
     weight: 1,
-    endpoints: listReadyEndpoints({ namespace, name, port: wanted }, resources),
+    endpoints: [...listExternalEndpoints(reference, resources.services), ...listReadyEndpoints(reference, resources)],
     ...(isSecure ? { tls: true as const } : {}),
   };
 }

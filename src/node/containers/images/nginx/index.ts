@@ -37,7 +37,7 @@ export const nginx: Image = {
   command: ['nginx', '-g', 'daemon off;'],
   bash: true,
   lacks: missingFromDebianSlim,
-  has: ['curl', 'apt', 'apt-get'],
+  has: ['curl'],
   programs: { nginx: run, '/docker-entrypoint.sh': run, 'nginx-debug': run },
   files: {
     ...html,

@@ -5,6 +5,7 @@ import { inNetwork } from '#lib/formats/ip.ts';
 import type { HeaderChanges, PathRewrite, ProxyConfiguration, ProxyRoute, ProxyUpstream } from '#lib/wire/proxy.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../../program.ts';
+import { resolveContainerHostname } from '../../nameResolution.ts';
 import { verifyBasicAuth } from '../htpasswd.ts';
 import { renderStatusPage } from '../nginx/pages.ts';
 import { matchesRoute, matchPath, headerOf, getRequestHost, selectVirtualServer } from './routeMatching.ts';
@@ -137,8 +138,13 @@ function sendToUpstream(
   let status = 502;
   for (const [i] of endpoints.entries()) {
     const endpoint = endpoints[(first + i) % endpoints.length] as string;
-    const [ip = '', port] = endpoint.split(':');
-    tried.push(endpoint);
+    const [host = '', port] = endpoint.split(':');
+    const ip = resolveContainerHostname(start, host, at);
+    if (ip === undefined) {
+      problems.push(`failed to query the DNS server for ${host}`);
+      return page(502);
+    }
+    tried.push(`${ip}:${port}`);
     const connection = start.network?.connect(ip, Number(port), at) ?? { outcome: 'refused' };
     if (connection.outcome === 'open') {
       const answer = connection.listener.respond?.({ ...request, tls: tls === true });

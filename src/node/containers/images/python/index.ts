@@ -142,7 +142,7 @@ export const pythonImage: Image = {
   system: 'debian',
   bash: true,
   lacks: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
-  has: ['apt', 'apt-get', 'curl'],
+  has: ['curl'],
   command: ['python3'],
   files: { [`${sitePackagesDir}/pip.py`]: '' },
   commands: { ...Object.fromEntries(names.map((name) => [name, python])), pip, pip3: pip },
