@@ -88,6 +88,8 @@ export const sharedChunks = {
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
+    'src/linux/shell/python/',
+    'src/linux/shell/python/modules/',
     'src/node/containers/images/python/',
     'src/node/containers/images/sql/execute.ts',
     'src/node/containers/images/sql/expressions.ts',

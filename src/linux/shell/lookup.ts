@@ -103,7 +103,14 @@ export function runScript(
   const { shell, input, out, err } = call;
   return shell.runScript(
     text,
-    { environment: call.env, name, args, options: [...options, ...shellDialectOptions(shell.machine, program)], file, voice: shell.machine.voice?.(program) },
+    {
+      environment: call.env,
+      name,
+      args,
+      options: [...options, ...shellDialectOptions(shell.machine, program)],
+      file,
+      voice: shell.machine.voice?.(program),
+    },
     { input, out, err, more: shell.standard.more },
   );
 }

@@ -23,6 +23,7 @@ import { openssl } from './openssl/index.ts';
 import { apt, aptCache, aptGet, aptMark, dpkg, dpkgQuery, gpg } from './packages/index.ts';
 import { packagedPrograms } from './packages/programs.ts';
 import { reboot, shutdown } from './power.ts';
+import { python3 } from './python.ts';
 import { last, w, who } from './sessions.ts';
 import { setsid } from './backgroundProcesses.ts';
 import { man } from './man/index.ts';
@@ -80,6 +81,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   nano: editor,
   nerdctl,
   openssl,
+  python3,
   reboot,
   scp,
   service,

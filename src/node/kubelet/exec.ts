@@ -203,14 +203,17 @@ export function attachToContainer(
   if (!program?.waits) return { follow: true };
   const typesAtTerminal = terminal && container.tty === true;
   if (input === undefined && !typesAtTerminal) return { wants: 'input', output: [], endsAt: at.now };
-  const ran = attachToMain({ ...buildProgramStart(at, container, run), runOnHost: hostRunnerOf(at) }, {
-    argv: run.argv,
-    at: at.now,
-    until: at.now + horizon,
-    terminal: typesAtTerminal,
-    ...(input === undefined ? {} : { input }),
-    ...(session ? { session } : {}),
-  });
+  const ran = attachToMain(
+    { ...buildProgramStart(at, container, run), runOnHost: hostRunnerOf(at) },
+    {
+      argv: run.argv,
+      at: at.now,
+      until: at.now + horizon,
+      terminal: typesAtTerminal,
+      ...(input === undefined ? {} : { input }),
+      ...(session ? { session } : {}),
+    },
+  );
   if ('startError' in ran) throw internalError(ran.startError);
   persistFileChanges(at, container, run, ran.changes);
   updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(ran.chunks)] });

@@ -4,7 +4,12 @@ import type { Cluster } from '#cluster/index.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { kubeletStartupError } from '#cluster/hostLifecycle.ts';
 import { listProbeTraffic } from '#cluster/probeTraffic.ts';
-import { type CommandEnvironment, createHostCommands, runForContainer, SimulatedHostMachine } from '#node/commands/index.ts';
+import {
+  type CommandEnvironment,
+  createHostCommands,
+  runForContainer,
+  SimulatedHostMachine,
+} from '#node/commands/index.ts';
 
 /** `cluster` is called on every access because the cluster may have been replaced since the last command line. */
 export const createCommandEnvironment = (cluster: () => Cluster): CommandEnvironment => ({

@@ -144,7 +144,10 @@ export const unitFilesByPackage: Readonly<Record<string, Files>> = {
   containerd: unit('containerd', containerd),
   'containerd.io': unit('containerd', containerd),
   // The package does not enable the service; the administrator has to.
-  'cri-dockerd': { [`${packagedUnitDir}/cri-docker.service`]: file(criDocker), [`${packagedUnitDir}/cri-docker.socket`]: file(criDockerSocket) },
+  'cri-dockerd': {
+    [`${packagedUnitDir}/cri-docker.service`]: file(criDocker),
+    [`${packagedUnitDir}/cri-docker.socket`]: file(criDockerSocket),
+  },
   'docker-ce': unit('docker', docker),
   'docker.io': unit('docker', docker),
   // The default configuration has no frontend, so HAProxy listens on no port.

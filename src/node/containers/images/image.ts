@@ -69,19 +69,7 @@ export interface Image {
 
 /** For each base system, the tools that are absent unless the image lists them in `has`. */
 const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readonly string[]>> = (() => {
-  const nowhere = [
-    'curl',
-    'dig',
-    'host',
-    'jq',
-    'netcat',
-    'ss',
-    'stress',
-    'stress-ng',
-    'tcpdump',
-    'vmstat',
-    'yq',
-  ];
+  const nowhere = ['curl', 'dig', 'host', 'jq', 'netcat', 'ss', 'stress', 'stress-ng', 'tcpdump', 'vmstat', 'yq'];
   const ofGnu = [
     'column',
     'envsubst',
@@ -98,7 +86,11 @@ const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readon
     'zgrep',
   ];
   const alpine = [...nowhere, ...ofGnu, 'apt', 'apt-get'];
-  return { busybox: [...alpine, 'apk'], alpine, debian: [...nowhere, 'apk', 'arp', 'busybox', 'fuser', 'lsof', 'route'] };
+  return {
+    busybox: [...alpine, 'apk'],
+    alpine,
+    debian: [...nowhere, 'apk', 'arp', 'busybox', 'fuser', 'lsof', 'route'],
+  };
 })();
 
 /** Whether an image includes a tool, assuming that the tool is simulated at all. */

@@ -76,7 +76,7 @@ function evaluateReference(
   if (variable) return call.env[variable];
   if (/^(os|require\(.(node:)?os.\))\.hostname\(\)$/.test(text)) return call.shell.machine.hostname;
   if (request && /^\w+\.(url|method)$/.test(text)) return text.endsWith('url') ? request.path : request.method;
-  const declared = /^\w+$/.test(text) && new RegExp(`\\b(?:const|let|var)\\s+${text}\\s*=([^]*)`).exec(source)?.[1];
+  const declared = /^\w+$/.test(text) && new RegExp(`\\b(?:const|let|var)\\s+${text}\\s*=(.*)`, 's').exec(source)?.[1];
   if (!declared) throw new NotSimulatedError();
   return inner(splitTopLevel(declared, /^[;\n]$/)[0] ?? '');
 }

@@ -108,7 +108,12 @@ export const uvicorn = defineServerImage({
   entrypoint: [],
   command: ['/start.sh'],
   commands: {
-    uvicorn: syncCommand((call) => failWithMessage(call, 'cka-lab: uvicorn is not simulated. This image serves its sample application with /start.sh.')),
+    uvicorn: syncCommand((call) =>
+      failWithMessage(
+        call,
+        'cka-lab: uvicorn is not simulated. This image serves its sample application with /start.sh.',
+      ),
+    ),
   },
   ports: ({ env }) => [Number(env.PORT ?? 80)],
   idle: [1, 60],

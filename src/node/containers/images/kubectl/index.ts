@@ -57,7 +57,11 @@ const image = {
 export const kubectlImage: Image = {
   ...image,
   bash: true,
-  repositories: { 'bitnami/kubectl': { tags: /^latest$/, megabytes: 70 }, 'bitnamilegacy/kubectl': { tags: /^(latest|1\.([12]\d|3[0-3])(\.\d+)?)$/, megabytes: 110 }, 'public.ecr.aws/bitnami/kubectl': { tags: /^(latest|1\.[23]\d(\.\d+)?)$/, megabytes: 70 } },
+  repositories: {
+    'bitnami/kubectl': { tags: /^latest$/, megabytes: 70 },
+    'bitnamilegacy/kubectl': { tags: /^(latest|1\.([12]\d|3[0-3])(\.\d+)?)$/, megabytes: 110 },
+    'public.ecr.aws/bitnami/kubectl': { tags: /^(latest|1\.[23]\d(\.\d+)?)$/, megabytes: 70 },
+  },
 };
 
 /** Contains only kubectl, without a shell. */

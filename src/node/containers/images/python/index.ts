@@ -1,16 +1,13 @@
 // The Python image: the interpreter, its web server and pip.
-import { type ShellCommand, FileError } from '#linux/shell/index.ts';
+import { deriveCall, type ShellCommand } from '#linux/shell/index.ts';
+import { runPython, splitPythonOptions } from '#linux/shell/python/command.ts';
+import { createYamlModule } from '#linux/shell/python/modules/yaml.ts';
+import type { PythonInstallation, PythonProcess } from '#linux/shell/python/process.ts';
+import { createModule, raise } from '#linux/shell/python/values.ts';
 import { nativeCommand } from '../../shell/native.ts';
-import { sleepFor, worldOf } from '../../shell/tools/common.ts';
+import { exhaustMemory, sleepFor, worldOf } from '../../shell/tools/common.ts';
 import { type Image, missingFromDebianSlim, resolveImageVersion } from '../image.ts';
-import { createPythonBuiltins } from './builtins.ts';
 import { httpServer } from './httpServer.ts';
-import { PythonInterpreter } from './interpreter.ts';
-import { PythonSyntaxError } from './lexer.ts';
-import { loadPythonModule } from './modules.ts';
-import { parsePython } from './parser.ts';
-import { PythonProcess } from './process.ts';
-import { getExceptionClass, PyNamespace, PyException } from './values.ts';
 import { flaskModule, httpServerModule } from './webServers.ts';
 
 const versions = [
@@ -29,86 +26,51 @@ const versions = [
 /** The directory where pip installs packages. */
 const sitePackagesDir = '/usr/local/lib/python3/site-packages';
 
-/** Runs Python source code and reports errors in CPython's format. */
-const runSource = (source: string, name: string, isUnbuffered: boolean): ShellCommand =>
-  function* (call) {
-    const running = new PythonProcess(call, isUnbuffered, () => interpreter.size);
-    const isInstalled = (each: string): boolean => running.files.stat(`${sitePackagesDir}/${each}.py`) !== undefined;
-    const web = (): PyNamespace => httpServerModule(running);
-    const others = {
-      http: () => new PyNamespace('http', new Map([['server', web()]])),
-      socketserver: web,
-      ...(isInstalled('flask') ? { flask: () => flaskModule(running) } : {}),
-    };
-    const interpreter = new PythonInterpreter({
-      builtins: createPythonBuiltins(running),
-      module: (path) => loadPythonModule(running, path, others),
-      now: () => running.world.clock,
-      hold: (bytes) => running.hold(bytes),
-    });
-    try {
-      yield* interpreter.run(parsePython(source));
-      running.flush();
-      return 0;
-    } catch (error) {
-      running.flush();
-      if (error instanceof PythonSyntaxError)
-        running.print(
-          `  File "${name}", line ${error.line}\n    ${source.split('\n')[error.line - 1]?.trim() ?? ''}\n${/indent/.test(error.message) ? 'IndentationError' : 'SyntaxError'}: ${error.message}\n`,
-          'stderr',
-        );
-      else if (error instanceof RangeError)
-        running.print('RecursionError: maximum recursion depth exceeded\n', 'stderr');
-      else if (!(error instanceof PyException)) throw error;
-      else if (error.sort === getExceptionClass('SystemExit')) return error.code ?? 0;
-      else
-        running.print(
-          `Traceback (most recent call last):\n  File "${name}", line ${interpreter.line}, in <module>\n${error.sort.name}${error.message ? `: ${error.message}` : ''}\n`,
-          'stderr',
-        );
-      return 1;
-    }
-  };
+/** Allocations below this many bytes are not counted in the memory usage. */
+const minTrackedBytes = 100_000;
+const hostMemoryBytes = 4 * 1024 ** 3;
 
-const python: ShellCommand = function* (call) {
-  const { err, out, env, args, shell } = call;
-  const words = args.filter((word) => word !== '-u');
-  const [first, second, ...rest] = words;
-  const isUnbuffered = args.includes('-u') || Boolean(env.PYTHONUNBUFFERED);
+/** Frees the memory that the program can no longer reach. `more` is the size of a value being allocated. */
+function collectGarbage(process: PythonProcess, more = 0): void {
+  const world = worldOf(process.call);
+  if (world.memory === 0) return;
+  const size = process.measureMemory() + more;
+  world.memory = size < minTrackedBytes ? 0 : Math.min(world.memory, size);
+}
+
+const createInstallation = (version: string): PythonInstallation => ({
+  version,
+  findModule(name, process) {
+    const isInstalled = (each: string): boolean => process.files.stat(`${sitePackagesDir}/${each}.py`) !== undefined;
+    if (name === 'http') return createModule(name, { server: httpServerModule(process) });
+    if (name === 'socketserver') return httpServerModule(process);
+    if (name === 'flask' && isInstalled(name)) return flaskModule(process);
+    if (name === 'yaml' && isInstalled('pyyaml')) return createYamlModule();
+    if (isInstalled(name)) process.reportGap(`${name} package`);
+    return undefined;
+  },
+  pause: ({ call }) => sleepFor(call, 1),
+  /** The process is OOM-killed if it exceeds its limit. */
+  *allocate(bytes, process) {
+    if (bytes < minTrackedBytes) return;
+    const world = worldOf(process.call);
+    const limit = world.start.memoryLimit ?? hostMemoryBytes;
+    world.memory += bytes;
+    if (world.memory > limit) collectGarbage(process, bytes);
+    if (world.memory > limit) raise('SystemExit', BigInt(yield* exhaustMemory(process.call)));
+  },
+  beforeSleep: collectGarbage,
+});
+
+const python: ShellCommand = (call) => {
+  const { words, isUnbuffered } = splitPythonOptions(call);
+  const [first, module, ...args] = words;
   const version = resolveImageVersion(worldOf(call).start.image, versions);
-  if (first === '--version' || first === '-V') {
-    out.push(`Python ${version}\n`);
-    return 0;
-  }
-  if (first === '-m' && second === 'pip')
-    return yield* pip(Object.assign(Object.create(call) as typeof call, { args: rest }));
-  if (first === '-m') {
-    if (second === 'http.server' || second === 'SimpleHTTPServer')
-      return yield* nativeCommand(httpServer(rest, { version, isUnbuffered, directory: shell.cwd }))(call);
-    err.push(`/usr/local/bin/${call.name}: No module named ${second}\n`);
-    return 1;
-  }
-  if (first === '-c') return yield* runSource(second ?? '', '<string>', isUnbuffered)(call);
-  // Without arguments, read the program from stdin.
-  const text = first === undefined || first === '-' ? yield* readProgram(call) : readScript(call, first);
-  return typeof text === 'string' ? yield* runSource(text, first ?? '<stdin>', isUnbuffered)(call) : text;
+  if (first === '-m' && module === 'pip') return pip(deriveCall(call, { args }));
+  if (first === '-m' && (module === 'http.server' || module === 'SimpleHTTPServer'))
+    return nativeCommand(httpServer(args, { version, isUnbuffered, directory: call.shell.cwd }))(call);
+  return runPython(call, createInstallation(version));
 };
-
-function* readProgram({ input }: Parameters<ShellCommand>[0]) {
-  let text = '';
-  for (let part = yield* input.read(); part !== undefined; part = yield* input.read()) text += part;
-  return text;
-}
-
-function readScript({ shell, err, name }: Parameters<ShellCommand>[0], path: string): string | 2 {
-  try {
-    return shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    err.push(`${name}: can't open file '${shell.resolve(path)}': [Errno 2] No such file or directory\n`);
-    return 2;
-  }
-}
 
 const pip: ShellCommand = function* (call) {
   const [what, ...words] = call.args;

@@ -2,11 +2,12 @@
 import type { ShellProgram } from '#linux/shell/index.ts';
 import type { ContainerResponse, ContainerRequest } from '../../program.ts';
 import { headerOf, createServingProgram } from '../../serving.ts';
-import { blockForever } from '../../shell/tools/common.ts';
+import { blockForever, worldOf } from '../../shell/tools/common.ts';
 import { formatPythonLogTime } from '../timestamps.ts';
-import { fromJson, toJson } from './modules.ts';
-import { getAttribute } from './objects.ts';
-import type { PythonProcess } from './process.ts';
+import { str } from '#linux/shell/python/format.ts';
+import { formatJson, parseJson } from '#linux/shell/python/modules/json.ts';
+import { findAttribute } from '#linux/shell/python/objects.ts';
+import type { PythonProcess } from '#linux/shell/python/process.ts';
 import {
   PyBytes,
   PyClass,
@@ -14,12 +15,12 @@ import {
   nativeFunction,
   PyInstance,
   itemsOf,
-  PyNamespace,
+  PyModule,
   PyException,
-  str,
+  PyDict,
   PyTuple,
   type PyValue,
-} from './values.ts';
+} from '#linux/shell/python/values.ts';
 
 /** Runs a request handler to completion synchronously, skipping its waits. */
 function runSynchronously(program: ShellProgram<PyValue>): PyValue {
@@ -29,9 +30,9 @@ function runSynchronously(program: ShellProgram<PyValue>): PyValue {
 type RequestHandler = (request: ContainerRequest, at: number) => ContainerResponse;
 
 /** Turns the process into a server on this port. Never returns. */
-function* serve(running: PythonProcess, port: number, answer: RequestHandler): ShellProgram<never> {
-  running.flush();
-  const { world } = running;
+function* serve(process: PythonProcess, port: number, answer: RequestHandler): ShellProgram<never> {
+  process.flush();
+  const world = worldOf(process.call);
   const { start, clock } = world;
   world.child = createServingProgram(
     { ...start, at: clock },
@@ -77,7 +78,7 @@ function createHandlerInstance(handler: PyClass, request: ContainerRequest, sent
     path: request.path,
     command: request.method,
     client_address: new PyTuple([request.client, 40_000n]),
-    headers: new PyNamespace(
+    headers: new PyModule(
       'headers',
       new Map([
         [
@@ -90,8 +91,8 @@ function createHandlerInstance(handler: PyClass, request: ContainerRequest, sent
         ],
       ]),
     ),
-    rfile: new PyNamespace('rfile', new Map([['read', nativeFunction('read', () => new PyBytes(request.body ?? ''))]])),
-    wfile: new PyNamespace('wfile', new Map([['write', write]])),
+    rfile: new PyModule('rfile', new Map([['read', nativeFunction('read', () => new PyBytes(request.body ?? ''))]])),
+    wfile: new PyModule('wfile', new Map([['write', write]])),
   };
   for (const [name, value] of Object.entries(fields)) self.fields.set(name, value);
   return self;
@@ -101,8 +102,8 @@ function invokeHandler(handler: PyClass, request: ContainerRequest, at: number):
   const sent: HandlerResponse = { status: 200, headers: {}, body: '' };
   const self = createHandlerInstance(handler, request, sent);
   const method =
-    getAttribute(self, `do_${request.method}`) ??
-    (request.method === 'HEAD' ? getAttribute(self, 'do_GET') : undefined);
+    findAttribute(self, `do_${request.method}`) ??
+    (request.method === 'HEAD' ? findAttribute(self, 'do_GET') : undefined);
   if (!(method instanceof PyFunction)) return { status: 501, body: `Unsupported method ('${request.method}')` };
   runSynchronously(method.call([], new Map()));
   const isSilent = handler.members.has('log_message');
@@ -117,13 +118,21 @@ function invokeHandler(handler: PyClass, request: ContainerRequest, at: number):
   };
 }
 
-const handlerClass = new PyClass('BaseHTTPRequestHandler', undefined);
+/** Defines a class whose instances get their methods from a native initializer. */
+function defineClass(name: string, initialize: (self: PyInstance, args: readonly PyValue[]) => void): PyClass {
+  const init = nativeFunction(
+    '__init__',
+    ([self, ...args]) => void (self instanceof PyInstance && initialize(self, args)),
+  );
+  return new PyClass(name, undefined, new Map([['__init__', init]]));
+}
 
-export function httpServerModule(running: PythonProcess): PyNamespace {
-  const server = new PyClass('HTTPServer', undefined, new Map(), (self, [address, handler]) => {
+export function httpServerModule(process: PythonProcess): PyModule {
+  const handlerClass = new PyClass('BaseHTTPRequestHandler', undefined);
+  const server = defineClass('HTTPServer', (self, [address, handler]) => {
     const port = Number(itemsOf(address ?? [])[1] ?? 8000);
     const run = new PyFunction('serve_forever', () =>
-      serve(running, port, (request, at) => invokeHandler(handler as PyClass, request, at)),
+      serve(process, port, (request, at) => invokeHandler(handler as PyClass, request, at)),
     );
     for (const [name, value] of Object.entries({
       serve_forever: run,
@@ -135,7 +144,7 @@ export function httpServerModule(running: PythonProcess): PyNamespace {
   const members = new Map<string, PyValue>(
     ['HTTPServer', 'ThreadingHTTPServer', 'TCPServer'].map((name) => [name, server]),
   );
-  return new PyNamespace(
+  return new PyModule(
     'http.server',
     members.set('BaseHTTPRequestHandler', handlerClass).set('SimpleHTTPRequestHandler', handlerClass),
   );
@@ -179,10 +188,10 @@ function dispatchToView(
       route.view.call([], new Map(Object.entries(route.pattern.exec(path)?.groups ?? {}))),
     );
     const [body = '', status = 200n] = found instanceof PyTuple ? found.items : [found];
-    const isJson = body instanceof Map || Array.isArray(body);
+    const isJson = body instanceof PyDict || Array.isArray(body);
     return logged({
       status: Number(status),
-      body: isJson ? `${toJson(body)}\n` : body instanceof PyBytes ? body.text : str(body),
+      body: isJson ? `${formatJson(body)}\n` : body instanceof PyBytes ? body.text : str(body),
       ...(isJson ? { headers: { 'Content-Type': 'application/json' } } : {}),
     });
   } catch (error) {
@@ -194,25 +203,25 @@ function dispatchToView(
   }
 }
 
-export function flaskModule(running: PythonProcess): PyNamespace {
+export function flaskModule(process: PythonProcess): PyModule {
   const request = new Map<string, PyValue>();
   const setCurrentRequest = ({ method, path, headers, body, client }: ContainerRequest): void => {
-    const args = new Map<PyValue, PyValue>([...new URLSearchParams(path.split('?')[1] ?? '')]);
+    const args = new PyDict([...new URLSearchParams(path.split('?')[1] ?? '')]);
     for (const [name, value] of Object.entries({
       method,
       path: path.split('?')[0] as string,
       args,
-      headers: new Map<PyValue, PyValue>(Object.entries(headers)),
+      headers: new PyDict(Object.entries(headers)),
       remote_addr: client,
       data: new PyBytes(body ?? ''),
     }))
       request.set(name, value);
     request.set(
       'get_json',
-      nativeFunction('get_json', () => fromJson(JSON.parse(body || 'null'))),
+      nativeFunction('get_json', () => parseJson(body || 'null')),
     );
   };
-  const flask = new PyClass('Flask', undefined, new Map(), (self) => {
+  const flask = defineClass('Flask', (self) => {
     const routes: Route[] = [];
     const route = nativeFunction('route', ([rule = '/'], named) =>
       nativeFunction('decorate', ([view = null]) => {
@@ -223,21 +232,21 @@ export function flaskModule(running: PythonProcess): PyNamespace {
     );
     const run = new PyFunction('run', (_, named) => {
       const [host, port] = [str(named.get('host') ?? '127.0.0.1'), Number(named.get('port') ?? 5000)];
-      running.print(' * Serving Flask app\n * Debug mode: off\n', 'stdout');
-      running.print(
+      process.print(' * Serving Flask app\n * Debug mode: off\n', 'stdout');
+      process.print(
         `WARNING: This is a development server. Do not use it in a production deployment. Use a production WSGI server instead.\n * Running on http://${host}:${port}\nPress CTRL+C to quit\n`,
         'stderr',
       );
-      return serve(running, port, (each, at) => dispatchToView(routes, each, at, setCurrentRequest));
+      return serve(process, port, (each, at) => dispatchToView(routes, each, at, setCurrentRequest));
     });
     self.fields.set('route', route).set('get', route).set('run', run);
   });
-  const jsonify = nativeFunction('jsonify', ([value], named) => value ?? new Map<PyValue, PyValue>(named));
-  return new PyNamespace(
+  const jsonify = nativeFunction('jsonify', ([value], named) => value ?? new PyDict(named));
+  return new PyModule(
     'flask',
     new Map<string, PyValue>([
       ['Flask', flask],
-      ['request', new PyNamespace('request', request)],
+      ['request', new PyModule('request', request)],
       ['jsonify', jsonify],
     ]),
   );

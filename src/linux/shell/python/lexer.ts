@@ -1,14 +1,16 @@
 // The Python tokenizer, including newline, indent and dedent tokens.
 export type PythonToken =
-  | { sort: 'name' | 'op'; text: string; line: number }
-  | { sort: 'number'; value: bigint | number; line: number }
-  | { sort: 'string'; value: string; isBytes: boolean; isFormat: boolean; line: number }
-  | { sort: 'newline' | 'indent' | 'dedent' | 'end'; line: number };
+  | { type: 'name' | 'op'; text: string; line: number }
+  | { type: 'number'; value: bigint | number; line: number }
+  | { type: 'string'; value: string; isBytes: boolean; isFormat: boolean; isRaw: boolean; line: number }
+  | { type: 'newline' | 'indent' | 'dedent' | 'end'; line: number };
 
 export class PythonSyntaxError extends Error {
   constructor(
     message: string,
     readonly line: number,
+    /** The syntax is valid, but not simulated. */
+    readonly isUnsupported = false,
   ) {
     super(message);
   }
@@ -20,7 +22,10 @@ const escapes: Readonly<Record<string, string>> = {
   n: '\n',
   t: '\t',
   r: '\r',
-  '0': '\0',
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  v: '\v',
   '\\': '\\',
   "'": "'",
   '"': '"',
@@ -29,11 +34,11 @@ const escapes: Readonly<Record<string, string>> = {
 
 const decodeEscapes = (text: string): string =>
   text.replace(
-    /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|([\s\S]))/g,
-    (whole, hex?: string, wide?: string, char?: string) =>
-      hex || wide
-        ? String.fromCharCode(Number.parseInt((hex ?? wide) as string, 16))
-        : (escapes[char as string] ?? whole),
+    /\\(?:(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U000[\da-fA-F]{5})|([0-7]{1,3})|([\s\S]))/g,
+    (whole, hex?: string, octal?: string, char = '') =>
+      hex || octal
+        ? String.fromCodePoint(Number.parseInt(hex?.slice(1) ?? octal ?? '', hex ? 16 : 8))
+        : (escapes[char] ?? whole),
   );
 
 function readString(text: string, line: number): { token: PythonToken; length: number } | undefined {
@@ -46,9 +51,16 @@ function readString(text: string, line: number): { token: PythonToken; length: n
       `unterminated ${quote.length === 3 ? 'triple-quoted ' : ''}string literal (detected at line ${line})`,
       line,
     );
-  const value = /r/i.test(prefix) ? end : /f/i.test(prefix) ? end : decodeEscapes(end);
+  const value = /[rf]/i.test(prefix) ? end : decodeEscapes(end);
   return {
-    token: { sort: 'string', value, isBytes: /b/i.test(prefix), isFormat: /f/i.test(prefix), line },
+    token: {
+      type: 'string',
+      value,
+      isBytes: /b/i.test(prefix),
+      isFormat: /f/i.test(prefix),
+      isRaw: /r/i.test(prefix),
+      line,
+    },
     length: head.length + end.length + quote.length,
   };
 }
@@ -58,7 +70,7 @@ export const unescapeFStringText = decodeEscapes;
 
 function parseNumber(text: string): bigint | number {
   const digits = text.replaceAll('_', '');
-  return /^(0[xob][\da-f]+|\d+)$/i.test(digits) ? BigInt(digits) : Number(digits);
+  return /^(0x[\da-f]+|0o[0-7]+|0b[01]+|\d+)$/i.test(digits) ? BigInt(digits) : Number(digits);
 }
 
 export function tokenizePython(source: string): PythonToken[] {
@@ -81,9 +93,9 @@ export function tokenizePython(source: string): PythonToken[] {
       take(/^[ \t]*/.exec(text)?.[0].length ?? 0);
       if (depth > (depths.at(-1) as number)) {
         depths.push(depth);
-        tokens.push({ sort: 'indent', line });
+        tokens.push({ type: 'indent', line });
       }
-      for (; depth < (depths.at(-1) as number); depths.pop()) tokens.push({ sort: 'dedent', line });
+      for (; depth < (depths.at(-1) as number); depths.pop()) tokens.push({ type: 'dedent', line });
       if (depth !== depths.at(-1))
         throw new PythonSyntaxError('unindent does not match any outer indentation level', line);
     }
@@ -97,25 +109,25 @@ export function tokenizePython(source: string): PythonToken[] {
     else if (text.startsWith('\n')) {
       take(1);
       if (open > 0) continue;
-      tokens.push({ sort: 'newline', line: line - 1 });
+      tokens.push({ type: 'newline', line: line - 1 });
       isLineStart = true;
     } else if (string) {
       tokens.push(string.token);
       take(string.length);
     } else if (word) {
-      tokens.push({ sort: 'name', text: word, line });
+      tokens.push({ type: 'name', text: word, line });
       take(word.length);
     } else if (digits) {
-      tokens.push({ sort: 'number', value: parseNumber(digits), line });
+      tokens.push({ type: 'number', value: parseNumber(digits), line });
       take(digits.length);
     } else if (operator) {
       if (/^[([{]$/.test(operator)) open++;
       if (/^[)\]}]$/.test(operator)) open--;
-      tokens.push({ sort: 'op', text: operator, line });
+      tokens.push({ type: 'op', text: operator, line });
       take(operator.length);
     } else throw new PythonSyntaxError('invalid syntax', line);
   }
-  if (!isLineStart) tokens.push({ sort: 'newline', line });
-  for (; depths.length > 1; depths.pop()) tokens.push({ sort: 'dedent', line });
-  return [...tokens, { sort: 'end', line }];
+  if (!isLineStart) tokens.push({ type: 'newline', line });
+  for (; depths.length > 1; depths.pop()) tokens.push({ type: 'dedent', line });
+  return [...tokens, { type: 'end', line }];
 }
