@@ -34,7 +34,7 @@ import { createCompletionRunner } from './completionRunner.ts';
 import { type LineCompletions, completeLine } from './completion.ts';
 import { type HistoryExpansionResult, expandHistory } from './historyExpansion.ts';
 import { expandPrompt } from './prompt.ts';
-import { createCommandEnvironment } from './commandEnvironment.ts';
+import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
 import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
 import { applyShellChanges, loginOf } from './login.ts';
 import { runInstantly } from './scripts/unattended.ts';
@@ -261,7 +261,10 @@ export class UserTerminal {
       ...createCommandEnvironment(cluster),
       hosts,
       taskOf: (host) => getOwn(cluster().state.examTask?.otherTasks ?? cluster().state.bastion?.tasks ?? {}, host),
-      connect: (server) => surroundings.connect(server),
+      connect(server) {
+        withHostPrograms(cluster());
+        return surroundings.connect(server);
+      },
     };
   }
 
