@@ -59,6 +59,7 @@ function listLabCode({ intro, steps = [], finish, files, checks }: Lab): LabCode
 
 const clusterHost = /^[^.]*$|^[\d.]+$|^\[|^kubernetes\.default|\.(?:local|localhost|svc|lab|internal|nip\.io)$/;
 const publicHost = /\.(?:com|org|net|io)$/;
+const downloadedFile = /\.(?:ya?ml|sh|t?gz|zip|deb)$/;
 const downloaders = ['curl', 'wget', 'git', 'kubectl', 'k', 'helm'];
 
 class RequirementFinder {
@@ -105,6 +106,8 @@ class RequirementFinder {
   private lacksProgram(name: string, isCertain: boolean): boolean {
     if (!/^[a-z][\w.+-]*$/.test(name) || builtinNames.includes(name)) return false;
     if (this.definitions.has(name) || this.installed.has(name)) return false;
+    // docker can be installed, but it runs no containers.
+    if (name === 'docker') return true;
     const coverage = getProgramCoverage(name);
     return coverage === 'not-simulated' || (coverage === 'unknown' && isCertain);
   }
@@ -134,7 +137,7 @@ class RequirementFinder {
       .split(hostname)
       .slice(0, -1)
       .some((before) => !before.endsWith('://'));
-    const isExternal = protocol === 'https:' || publicHost.test(hostname) || /\.(?!html)\w+$/.test(pathname);
+    const isExternal = protocol === 'https:' || publicHost.test(hostname) || downloadedFile.test(pathname);
     return isCertain && isExternal && !isOwnHost;
   }
 

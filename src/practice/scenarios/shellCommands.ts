@@ -59,7 +59,7 @@ export class CommandScanner {
     if (node.type === 'Assignment' && node.value.type === 'Word') this.assign(node.name, node.value.value);
     if (node.type === 'Command') this.addCommand(node);
     // The parser computes some fields on first access, so they are not enumerable.
-    for (const child of [...Object.values(node), node.parts, node.script]) this.visit(child, seen);
+    for (const child of [...Object.values(node), node.value, node.parts, node.script]) this.visit(child, seen);
   }
 
   private expand(word: string): string {

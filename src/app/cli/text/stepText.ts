@@ -37,7 +37,8 @@ export function formatCurrentPage(open: OpenLab, { theme, width }: OutputStyle, 
   const { page = 1, count = 0 } = open.steps ?? {};
   return joinLines([
     theme.title(open.lab.title),
-    ...(page === 1 ? [...render(0), ''] : []),
+    ...(page === 1 ? render(0) : []),
+    '',
     theme.title(count === 0 ? 'This scenario has no steps.' : formatStepHeading(open)),
     ...render(page),
   ]);

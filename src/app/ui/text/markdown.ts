@@ -1,6 +1,7 @@
 // Renders Markdown to lines of a given width, using marked's lexer: headings, paragraphs, lists, code, quotes and
 // tables.
 import { Marked, type Token, type Tokens, walkTokens } from 'marked';
+import { printable } from '#lib/formats/printable.ts';
 import type { Theme } from './theme.ts';
 import { renderCodeLines } from './code.ts';
 import { languageOfFence } from './highlight.ts';
@@ -29,7 +30,13 @@ function tokenize(text: string): Token[] {
       table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
     },
   });
-  return parser.lexer(text);
+  try {
+    return parser.lexer(text);
+  } catch (error) {
+    // The text is nested so deeply that it overflowed the stack.
+    if (!(error instanceof RangeError)) throw error;
+    return [{ type: 'code', raw: text, text }];
+  }
 }
 
 const entities: Readonly<Record<string, string>> = {
@@ -39,8 +46,9 @@ const entities: Readonly<Record<string, string>> = {
   '&quot;': '"',
   '&#39;': "'",
 };
+/** The lexer decodes numeric entities, so even printable Markdown can yield control characters. */
 const plain = (text: string): string =>
-  text.replace(/&(?:lt|gt|amp|quot|#39);/g, (entity) => entities[entity] as string);
+  printable(text.replace(/&(?:lt|gt|amp|quot|#39);/g, (entity) => entities[entity] as string));
 
 const composeStyles = (outer: Style, inner: Style): Style =>
   outer && inner ? (text) => outer(inner(text)) : (outer ?? inner);
@@ -62,7 +70,7 @@ function spansOf(tokens: readonly Token[], theme: Theme, style?: Style): TextSpa
       case 'link':
         return [
           ...spansOf(inside ?? [], theme, composeStyles(style, theme.link)),
-          ...(token.href === token.text ? [] : [{ text: ` (${token.href})`, style }]),
+          ...(token.href === token.text ? [] : [{ text: ` (${printable(token.href)})`, style }]),
         ].map(bare);
       case 'br':
         return [{ text: '\n' }];

@@ -45,6 +45,9 @@ const inlineToken = new RegExp(
   'gi',
 );
 
+/** Rendering takes very long if lists or quotes are nested hundreds of levels deep. */
+const limitNesting = (line: string): string => line.replace(/^(?:[> \t]|[-*+] |\d+[.)] ){41,}/, '');
+
 function actionOf(words: string | undefined): RunnableBlock['action'] | undefined {
   if (words?.startsWith('exec')) return words.includes('interrupt') ? 'interrupt' : 'exec';
   return words?.startsWith('copy') ? 'copy' : undefined;
@@ -64,8 +67,10 @@ class PageParser implements ParsedPage {
     let prose = '';
     let isInComment = false;
     for (let i = 0; i < lines.length; i++) {
-      const line = lines[i] as string;
+      const line = limitNesting(lines[i] as string);
       const opening = isInComment ? null : openingFence.exec(line);
+      // A fence with a marker and nothing else closes a block that the author forgot to open.
+      if (opening?.[3]?.trim().startsWith('{{')) continue;
       if (!opening) {
         prose += `${line}\n`;
         const [opened, closed] = [line.lastIndexOf('<!--'), line.lastIndexOf('-->')];
@@ -180,7 +185,7 @@ export function renderPage(
 
 /** Returns each folded section, with its summary, as Markdown. */
 export function listFoldedSections({ pieces, folds }: ParsedPage): string[] {
-  const sections = folds.map((summary) => `**${summary}**\n\n`);
-  for (const { fold, markdown } of pieces) if (fold !== undefined) sections[fold] += markdown.replace(labelSlot, '');
-  return sections.map((section) => section.trim());
+  const bodies = folds.map(() => '');
+  for (const { fold, markdown } of pieces) if (fold !== undefined) bodies[fold] += markdown.replace(labelSlot, '');
+  return bodies.map((body, i) => `**${folds[i]}**\n\n${body.replace(/^\s*\n/, '').trimEnd()}`);
 }

@@ -84,7 +84,10 @@ export class ScriptTrace {
       reason: `a command failed with status ${status}, and the script continued`,
       output: stderr,
     }));
-    return ending ? [...earlier.filter(({ line }) => line !== ending.line), ending] : earlier;
+    if (!ending) return earlier;
+    // In a pipeline, the error comes from a command that failed before the whole line did.
+    const output = ending.output || (earlier.find(({ line }) => line === ending.line)?.output ?? '');
+    return [...earlier.filter(({ line }) => line !== ending.line), { ...ending, output }];
   }
 
   private describeEnding(status: number | undefined): SetupProblem {
