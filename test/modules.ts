@@ -1,10 +1,10 @@
 // The import rules of src/, enforced by tidy.test.ts and explained in docs/architecture.md.
 
 /** The top-level directories. Each may import only from itself and from the directories before it. */
-export const layers = ['lib', 'linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice', 'app'];
+export const layers = ['lib', 'releases', 'linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice', 'app'];
 
 export interface ModuleRule {
-  /** The modules that it may import, including their submodules. Every module may import itself and lib/. */
+  /** The modules that it may import, including their submodules. Every module may import itself, lib/ and releases/. */
   imports: readonly string[];
   /** The packages and Node.js modules that it may import. Defaults to node:crypto. */
   packages?: readonly string[];
@@ -49,6 +49,8 @@ const computerRule: ModuleRule = {
 
 export const modules: Readonly<Record<string, ModuleRule>> = {
   lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 're2js'] },
+
+  releases: { imports: [] },
 
   'linux/host': { imports: [] },
   'linux/shell': { imports: ['linux/host'], packages: ['unbash', 'diff', 're2js', 'yaml', 'node:crypto', 'node:zlib'] },

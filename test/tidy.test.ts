@@ -110,7 +110,7 @@ describe('imports', () => {
     const wrong = internal.filter(
       ({ module, to }) =>
         moduleOf(to) !== module &&
-        !['lib', ...(modules[module]?.imports ?? [])].some((allowed) => isWithin(moduleOf(to), allowed)),
+        !['lib', 'releases', ...(modules[module]?.imports ?? [])].some((allowed) => isWithin(moduleOf(to), allowed)),
     );
     expect(wrong.map(describeImport)).toEqual([]);
   });

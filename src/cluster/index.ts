@@ -42,12 +42,15 @@ import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
 import { awakeBetween, type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 export type { ClusterState } from './state.ts';
 export { profileNames } from './profiles/names.ts';
 
 export interface ClusterOptions {
   profile: ProfileName;
+  /** Defaults to the baseline release. */
+  release?: Release | undefined;
   seed?: string;
   /** The cluster's creation time. */
   now: Instant;
@@ -79,9 +82,9 @@ export class Cluster {
   private readonly booking: EnqueueReconcile = (...args) => this.simulation.enqueue(...args);
 
   /** Creates the initial state of a cluster as kubeadm leaves it. */
-  static create({ profile, seed = 'cka-lab', now }: ClusterOptions): ClusterState {
-    const state = createInitialState(profile, seed, now);
-    createInitialObjects(new Cluster(state).server, buildInitialObjects(profile, state.pki, now), now);
+  static create({ profile, release = baselineRelease, seed = 'cka-lab', now }: ClusterOptions): ClusterState {
+    const state = createInitialState(profile, release, seed, now);
+    createInitialObjects(new Cluster(state).server, buildInitialObjects(profile, release, state.pki, now), now);
     return state;
   }
 

@@ -9,20 +9,22 @@ import {
 } from './profiles/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ClusterState } from './state.ts';
+import type { Release } from '#releases/index.ts';
 
-export function createInitialState(profile: ProfileName, seed: string, now: Instant): ClusterState {
+export function createInitialState(profile: ProfileName, release: Release, seed: string, now: Instant): ClusterState {
   const pki = createProfilePki(seed, now, profile);
-  const hosts = createProfileHosts(profile, pki, now);
+  const hosts = createProfileHosts(profile, release, pki, now);
   addUserFiles(hosts);
   return {
     profile,
+    release: release.name,
     seed,
     sim: { now, seq: 0, agenda: [], sleeps: [] },
     etcd: emptyEtcd(),
     server: { generated: {} },
     pki,
     hosts,
-    base: createBaseHost(hosts, now),
+    base: { ...createBaseHost(hosts, now), release: release.name },
     dispatched: 1,
     running: [],
     programs: '',

@@ -1,7 +1,8 @@
 // Reads the API server's startup configuration: its flags and the files on its host that they reference.
 import type { ApiServerFlags } from '#kubernetes/apiserver/flags.ts';
-import { type HostState, findProgramByArgv, writeFile } from '#linux/host/index.ts';
+import { type HostState, findProgramByArgv, initialReleaseOf, writeFile } from '#linux/host/index.ts';
 import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
+import { type Release, releaseOf } from '#releases/index.ts';
 
 /** Cached per process, because every request reads the flags and they do not change while it runs. */
 const flagsCache = new WeakMap<readonly string[], ApiServerFlags>();
@@ -9,25 +10,29 @@ const flagsCache = new WeakMap<readonly string[], ApiServerFlags>();
 /** Returns the API server's flags. Uses kubeadm's defaults for unset flags or if it is not running. */
 export function readApiServerFlags(hosts: readonly HostState[]): ApiServerFlags {
   const running = findRunningInstance('kube-apiserver', hosts);
-  if (!running) return defaultFlags();
+  if (!running) return defaultFlags(initialReleaseOf(hosts[0]));
   const known = flagsCache.get(running.arguments);
   if (known) return known;
-  const flags = flagsFrom(running);
+  const flags = flagsFrom(running, initialReleaseOf(running.host));
   flagsCache.set(running.arguments, flags);
   return flags;
 }
 
-let defaults: ApiServerFlags | undefined;
+const defaults = new Map<Release, ApiServerFlags>();
 
-function defaultFlags(): ApiServerFlags {
-  defaults ??= flagsFrom(undefined);
-  return defaults;
+function defaultFlags(release: Release): ApiServerFlags {
+  const flags = defaults.get(release) ?? flagsFrom(undefined, release);
+  defaults.set(release, flags);
+  return flags;
 }
 
 const imageOf = ({ host, arguments: argv }: RunningProgram): string | undefined =>
   findProgramByArgv(host, argv)?.run?.image;
 
-function flagsFrom(running: RunningProgram | undefined): ApiServerFlags {
+/** `fallback` is the release of a server that runs without an image, or whose tag is not a version. */
+function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiServerFlags {
+  const tag = (running && imageOf(running)?.replace(/^.*:/, '')) ?? '';
+  const version = /^v1\.\d+\./.test(tag) ? tag : fallback.build.gitVersion;
   const host = running?.host;
   const flags = getProgramCommandLine(running);
   const [first = 30000, last = 32767] = (flags.text('service-node-port-range') ?? '30000-32767').split('-').map(Number);
@@ -37,7 +42,8 @@ function flagsFrom(running: RunningProgram | undefined): ApiServerFlags {
     flags.isOn('encryption-provider-config-automatic-reload', false),
   ];
   return {
-    version: running && imageOf(running)?.replace(/^.*:/, ''),
+    version,
+    release: releaseOf(version),
     authorizationModes: flags.list('authorization-mode', 'Node,RBAC'),
     admission: {
       enabled: flags.list('enable-admission-plugins', 'NodeRestriction'),

@@ -11,6 +11,7 @@ import type { HistoryRecording } from './recording.ts';
 import type { RequestBucket } from './requestLimiter.ts';
 import type { EtcdId } from '#lib/wire/etcd.ts';
 import type { EtcdDatabaseImages } from './etcd/images.ts';
+import { type Release, releaseOf } from '#releases/index.ts';
 
 /** An etcd member that has opened its data directory. */
 export interface ActiveEtcdMember {
@@ -53,6 +54,8 @@ export interface AttemptTag {
 
 export interface ClusterState {
   profile: ProfileName;
+  /** The name of the release that was selected for the cluster. Read it with `selectedReleaseOf`. */
+  release?: string;
   seed: string;
   sim: SimState;
   etcd: EtcdState;
@@ -87,6 +90,12 @@ export interface ClusterState {
   data?: EtcdDataDirectories;
   attempt?: AttemptTag;
 }
+
+/**
+ * Returns the release that was selected when the cluster was created, which is also that of the user's own kubectl.
+ * The control plane may run another one, before or after an upgrade.
+ */
+export const selectedReleaseOf = ({ release }: ClusterState): Release => releaseOf(release);
 
 /** Returns the host that has the user's files and kubeconfig. */
 export const workHostOf = ({ examTask, base, hosts }: ClusterState): HostState =>

@@ -14,6 +14,7 @@ import { connectThroughLease, type LabLease, openLab, type LabProfile } from './
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from './report.ts';
 import { isStdoutTerminal, brokenPipeExitStatus } from './stdio.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 
 const userName = (): string =>
   process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
@@ -46,6 +47,7 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
     home: home.replaceAll(sep, '/'),
     windows: process.platform === 'win32',
     user: userName(),
+    version: selectedReleaseOf(lease.cluster.state).kubectlBuild.gitVersion,
     ...(process.argv[1] ? { program: process.argv[1] } : {}),
     terminal,
     ...(terminal ? { width: process.stdout.columns } : {}),

@@ -1,5 +1,6 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
 import type { Transport } from '#kubernetes/client/index.ts';
+import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
 
 export interface FileStat {
   directory: boolean;
@@ -58,6 +59,8 @@ export interface KubectlEnvironment {
   user: string;
   /** The path of the kubectl executable, for the programs that it runs. */
   program?: string;
+  /** The version of this kubectl, such as `v1.2.3`. Read it with `clientVersionOf` or `clientReleaseOf`. */
+  version?: string | undefined;
   /** Whether standard output is a terminal. */
   terminal: boolean;
   /**
@@ -84,3 +87,8 @@ export interface KubectlEnvironment {
   /** The current simulated time. */
   now(): number;
 }
+
+export const clientVersionOf = ({ version }: Pick<KubectlEnvironment, 'version'>): string =>
+  version ?? baselineRelease.kubectlBuild.gitVersion;
+
+export const clientReleaseOf = ({ version }: Pick<KubectlEnvironment, 'version'>): Release => releaseOf(version);

@@ -11,7 +11,7 @@ import { createKubectlClient } from './client.ts';
 import { type DiscoveryCache, DiscoveryDocuments, cacheDirectoryNameOf } from './discovery/documents.ts';
 import { DiscoveryMapper } from './discovery/mapper.ts';
 import type { RestMapper } from './discovery/mapping.ts';
-import type { KubectlEnvironment } from './environment.ts';
+import { type KubectlEnvironment, clientVersionOf } from './environment.ts';
 import { CommandError, Unreachable } from './errors.ts';
 import { dnsLookupError } from './dnsLookup.ts';
 import { logLine } from './log.ts';
@@ -72,7 +72,7 @@ class LazyFactory implements KubectlFactory {
     this.hasLoggedFeatures = true;
     if (!this.hasMatched && this.flags.isGlobal('match-server-version') && this.flags.bool('match-server-version')) {
       this.hasMatched = true;
-      checkSameVersion(this.request('GET', '/version'));
+      checkSameVersion(this.environment, this.request('GET', '/version'));
     }
     return access;
   }
@@ -194,11 +194,17 @@ class LazyFactory implements KubectlFactory {
   }
 
   /** Logs a request at verbosity 6 and above. */
-  private log(exchange: Omit<LoggedExchange, 'origin'>): void {
+  private log(exchange: Omit<LoggedExchange, 'origin' | 'clientVersion'>): void {
     const level = this.flags.int('v');
     if (level < 6) return;
     const { origin } = splitAddress(this.reach().access.server);
-    this.environment.stderr(formatRequestLog(level, { ...exchange, origin }, this.environment.now()));
+    this.environment.stderr(
+      formatRequestLog(
+        level,
+        { ...exchange, clientVersion: clientVersionOf(this.environment), origin },
+        this.environment.now(),
+      ),
+    );
   }
 
   private warn(text: string): void {

@@ -4,13 +4,14 @@ import { fnv32a } from '#kubernetes/apimachinery/hash.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
 import type { ApiRequest } from '#kubernetes/client/index.ts';
-import { clientCommit, clientVersion } from './grammar/commands.ts';
+import { clientCommit } from './grammar/commands.ts';
 import { logLine, statusLine, formatStructuredLog } from './log.ts';
 
 export interface LoggedExchange {
   request: ApiRequest;
   /** Scheme, host and port. */
   origin: string;
+  clientVersion: string;
   code: number;
   body: Json;
   /** Discovery reads many documents in one request; their bodies are not logged. */
@@ -62,7 +63,11 @@ export const featureGateLines = (at: number): string =>
 const requestUrl = ({ request, origin }: LoggedExchange): string =>
   buildRequestUrl(origin, request.path, request.query);
 
-function requestHeaders({ request: { headers, body, credential }, isDiscovery }: LoggedExchange): Headers {
+function requestHeaders({
+  request: { headers, body, credential },
+  isDiscovery,
+  clientVersion,
+}: LoggedExchange): Headers {
   const as = headers?.impersonate;
   return {
     Accept: isDiscovery ? discovery : headers?.accept === 'table' ? table : 'application/json',

@@ -2,19 +2,21 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError } from './errors.ts';
-import { clientVersion } from './grammar/commands.ts';
+import { clientReleaseOf, clientVersionOf, type KubectlEnvironment } from './environment.ts';
 
 /** Returns kubectl's version.Info. */
-export function clientVersionInfo(): Json {
+export function clientVersionInfo(environment: KubectlEnvironment): Json {
+  const clientVersion = clientVersionOf(environment);
+  const { gitCommit, buildDate, goVersion } = clientReleaseOf(environment).kubectlBuild;
   const [major, minor] = clientVersion.slice(1).split('.');
   return {
     major,
     minor,
     gitVersion: clientVersion,
-    gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
+    gitCommit,
     gitTreeState: 'clean',
-    buildDate: '2026-08-20T03:08:41Z',
-    goVersion: 'go1.26.5',
+    buildDate,
+    goVersion,
     compiler: 'gc',
     platform: 'linux/amd64',
   };
@@ -29,8 +31,8 @@ const fields =
 export const formatVersionInfo = (info: Json): string =>
   `version.Info{${fields.map((field) => `${field}:${goQuote(info[field[0]?.toLowerCase() + field.slice(1)] ?? '')}`).join(', ')}}`;
 
-export function checkSameVersion(server: Json): void {
-  const client = clientVersionInfo();
+export function checkSameVersion(environment: KubectlEnvironment, server: Json): void {
+  const client = clientVersionInfo(environment);
   if (['gitVersion', 'gitCommit', 'gitTreeState'].every((field) => client[field] === server[field])) return;
   throw new CommandError(
     `server version (&${formatVersionInfo(server)}) differs from client version (${formatVersionInfo(client)})`,

@@ -4,7 +4,7 @@ import {
   type InitConfiguration,
   initConfiguration,
 } from '#node/commands/kubeadm/phases/configuration.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
 
 export const controlPlanesOf = ({ nodes }: ClusterProfile): ProfileNode[] =>
   nodes.filter(({ controlPlane }) => controlPlane);
@@ -18,7 +18,7 @@ export function buildProfileInitConfiguration(
   const cluster = clusterConfiguration({
     apiServer: certSANs.length > 0 ? { certSANs } : {},
     ...(balancer ? { controlPlaneEndpoint: `${balancer.address}:6443` } : {}),
-    kubernetesVersion: profile.version ?? 'v1.36.2',
+    kubernetesVersion: releaseOfProfile(profile).build.gitVersion,
     networking: { podSubnet: podCIDR, serviceSubnet: serviceCIDR },
   });
   return initConfiguration(

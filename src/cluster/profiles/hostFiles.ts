@@ -58,20 +58,11 @@ export const buildUnpreparedHostFiles = (name: string): HostFileMap => ({
   '/swap.img': { ...createPrivateFile(''), size: 2 ** 31 },
 });
 
-const source = '/etc/apt/sources.list.d/kubernetes.list';
 /** The Kubernetes APT source and keyring, which an administrator adds manually. */
-export const kubernetesAptFiles = [source, '/etc/apt/keyrings/kubernetes-apt-keyring.gpg'];
-const keyring = kubernetesAptFiles[1];
-
-/** Overrides the APT source for a profile that is not on the latest Kubernetes version. */
-const buildAptSourceFiles = ({ version }: ClusterProfile): HostFileMap =>
-  version === undefined
-    ? {}
-    : {
-        [source]: createFileEntry(
-          `deb [signed-by=${keyring}] https://pkgs.k8s.io/core:/stable:/${version.replace(/\.\d+$/, '')}/deb/ /\n`,
-        ),
-      };
+export const kubernetesAptFiles = [
+  '/etc/apt/sources.list.d/kubernetes.list',
+  '/etc/apt/keyrings/kubernetes-apt-keyring.gpg',
+];
 
 /** The kernel settings that Pod traffic needs. */
 export const buildKernelConfigFiles = (): HostFileMap => ({
@@ -215,7 +206,6 @@ const buildRootSshFiles = ({ rootKey }: ClusterProfile): HostFileMap =>
 
 export const buildNodeFiles = (profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Instant): HostFileMap => ({
   ...buildSystemFiles(profile, node),
-  ...buildAptSourceFiles(profile),
   ...buildRootSshFiles(profile),
   ...networkFiles(profile, node),
   ...buildKubeletFiles(profile, node, pki, now),

@@ -19,7 +19,8 @@ import { renderBalancerConfig } from './loadBalancer.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
 import { buildUnpreparedHostFiles, buildNodeFiles, kubernetesAptFiles, buildKernelConfigFiles } from './hostFiles.ts';
 import type { Pki } from './pki.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** How long before cluster creation the hosts booted, in milliseconds. */
 const bootedBefore = 90_000;
@@ -56,16 +57,15 @@ function imagesOn(profile: ClusterProfile, node: ProfileNode): HostImage[] {
 }
 
 /** The packages from kubeadm's installation guide. kubeadm, kubectl and kubelet are held. */
-function packages(version = 'v1.36.2'): Record<string, InstalledPackage> {
-  const own = { version: `${version.slice(1)}-1.1`, held: true as const };
-  const [major, minor] = version.slice(1).split('.').map(Number) as [number, number];
+function packages(release: Release): Record<string, InstalledPackage> {
+  const own = { version: `${release.build.gitVersion.slice(1)}-1.1`, held: true as const };
   return {
     containerd: { version: '2.2.0-1~debian.12~bookworm' },
-    'cri-tools': { version: `${major}.${minor}.0-1.1` },
+    'cri-tools': { version: release.packages['cri-tools'] },
     kubeadm: { ...own },
     kubectl: { ...own },
     kubelet: { ...own },
-    'kubernetes-cni': { version: `1.${minor - 27}.0-1.1` },
+    'kubernetes-cni': { version: release.packages['kubernetes-cni'] },
   };
 }
 
@@ -78,6 +78,7 @@ function buildCommonHostState(
   const machineID = hex(16, 'machine', node.name, node.address);
   return {
     name: node.name,
+    release: releaseOfProfile(profile).name,
     facts: {
       ...profile.machines,
       pods: '110',
@@ -129,7 +130,7 @@ function machine(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Inst
     ...buildCommonHostState(profile, node, now),
     files: { ...buildNodeFiles(profile, node, pki, now), ...initialUnitFiles(true) },
     images: hollow ? [] : imagesOn(profile, node),
-    packages: packages(profile.version),
+    packages: packages(releaseOfProfile(profile)),
     processes: hollow && node.controlPlane ? controlPlanePrograms() : {},
     runtime: hollow ? 'hollow' : 'containerd',
   };
@@ -165,7 +166,7 @@ function boot(host: HostState, seed: string, now: Instant): void {
 export function migrateLegacyHost(host: HostState, inCluster = true): void {
   const { units } = host;
   host.files = { ...initialUnitFiles(inCluster), ...(inCluster ? buildKernelConfigFiles() : {}), ...host.files };
-  host.packages ??= inCluster ? packages() : {};
+  host.packages ??= inCluster ? packages(baselineRelease) : {};
   runBootSequence(host, host.bootedAt);
   for (const [name, unit] of Object.entries(units)) if (unit.active !== 'active') stopUnit(host, name, unit.since);
 }

@@ -8,10 +8,11 @@ import { buildAddonObjects } from './addonObjects.ts';
 import { bootstrapObjects, buildNodeObject, buildApiServerObjects } from './bootstrapObjects.ts';
 import { createHosts } from './hosts.ts';
 import { kubeadmObjects } from './kubeadmObjects.ts';
-import { type Hostnames, type ProfileName, profiles } from './names.ts';
+import { type Hostnames, type ProfileName, profiles, resolveProfile } from './names.ts';
 import { createPki, type Pki } from './pki.ts';
 import type { ClusterProfile } from './profile.ts';
 import { getProgramCommandLine, findRunningInstance } from './programs.ts';
+import type { Release } from '#releases/index.ts';
 
 export {
   createBaseHost,
@@ -59,8 +60,8 @@ export function createProfilePki(
   );
 }
 
-export const createProfileHosts = (profile: ProfileName, pki: Pki, now: Instant): HostState[] =>
-  createHosts(profiles[profile], pki, now);
+export const createProfileHosts = (profile: ProfileName, selected: Release, pki: Pki, now: Instant): HostState[] =>
+  createHosts(resolveProfile(profile, selected), pki, now);
 
 export interface InitialObject {
   resource: string;
@@ -112,8 +113,8 @@ export function controlPlaneInitialObjects(
 }
 
 /** All initial objects of the cluster, in a valid creation order. An object that has a status is created with it. */
-export function buildInitialObjects(name: ProfileName, pki: Pki, now: Instant): InitialObject[] {
-  const profile: ClusterProfile = profiles[name];
+export function buildInitialObjects(name: ProfileName, selected: Release, pki: Pki, now: Instant): InitialObject[] {
+  const profile = resolveProfile(name, selected);
   if (profile.nodes.length === 0) return [];
   const installed = [
     ...profile.nodes.map(buildNodeObject),

@@ -11,12 +11,19 @@ import { plain } from './plain.ts';
 import type { ClusterProfile } from './profile.ts';
 import { solo } from './solo.ts';
 import { standard } from './standard.ts';
+import { previousRelease, type Release } from '#releases/index.ts';
 
 export const profiles = { standard, gw, ing, kubeadm, gateway, ha, solo, old, nocni, bare, plain };
 
 export type ProfileName = keyof typeof profiles;
 
 export const profileNames = Object.keys(profiles) as ProfileName[];
+
+/** Returns a profile for the selected release. */
+export function resolveProfile(name: ProfileName, selected: Release): ClusterProfile {
+  const profile: ClusterProfile = profiles[name];
+  return { ...profile, release: profile.isOutdated ? previousRelease(selected) : selected };
+}
 
 /** New hostnames, keyed by the names in a profile. */
 export type Hostnames = Readonly<Record<string, string>>;

@@ -2,4 +2,4 @@
 import type { ClusterProfile } from './profile.ts';
 import { standard } from './standard.ts';
 
-export const old: ClusterProfile = { ...standard, nodes: standard.nodes.slice(0, 2), version: 'v1.35.6' };
+export const old: ClusterProfile = { ...standard, nodes: standard.nodes.slice(0, 2), isOutdated: true };

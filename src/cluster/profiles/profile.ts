@@ -1,5 +1,6 @@
 // The definition of a cluster profile. It is pure data; hosts, files and API objects are derived from it.
 import type { HostFacts } from '#linux/host/index.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** The programs whose behavior is simulated. Each is active only while a host runs it. */
 export type ControlPlaneProgram =
@@ -33,8 +34,10 @@ export interface ClusterProfile {
   nodes: readonly ProfileNode[];
   /** Hosts without any Kubernetes software. */
   blank?: readonly Pick<ProfileNode, 'name' | 'address'>[];
-  /** The Kubernetes version. Defaults to the latest. */
-  version?: string;
+  /** The cluster runs the release before the selected one, so that it can be upgraded. */
+  isOutdated?: true;
+  /** The release that the cluster runs. It is set by `resolveProfile`; read it with `releaseOfProfile`. */
+  release?: Release;
   /** A load balancer host in front of the API servers. */
   balancer?: Pick<ProfileNode, 'name' | 'address'>;
   /** The hardware and operating system common to all hosts. */
@@ -59,3 +62,5 @@ export interface ClusterProfile {
   /** The group in the administrator's certificate. */
   adminGroup: string;
 }
+
+export const releaseOfProfile = ({ release = baselineRelease }: ClusterProfile): Release => release;

@@ -1,9 +1,12 @@
 // The kube-apiserver flags that affect the server's responses.
 import type { ResourceDefinition } from '../apis/resources.ts';
+import type { Release } from '#releases/index.ts';
 
 export interface ApiServerFlags {
-  /** The image tag, such as `v1.36.2`. Undefined if the server runs without one. */
-  readonly version?: string | undefined;
+  /** The server's version, such as `v1.2.3`, from its image tag. */
+  readonly version: string;
+  /** The release of that version, which determines the served API. */
+  readonly release: Release;
   /** --authorization-mode */
   readonly authorizationModes: readonly string[];
   /** --disable-admission-plugins and --enable-admission-plugins, applied to the default set. */

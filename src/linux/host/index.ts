@@ -167,3 +167,11 @@ export {
 } from './units.ts';
 export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
 export { uidOf } from './users.ts';
+export {
+  initialReleaseOf,
+  installedReleaseOf,
+  installedVersionOf,
+  kubectlVersionOf,
+  kubeletReleaseOf,
+  kubeletVersionOf,
+} from './release.ts';

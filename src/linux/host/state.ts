@@ -334,6 +334,8 @@ export interface HostPod {
 export interface HostState extends HostControlPlaneState, HostKubeletState {
   name: string;
   facts: HostFacts;
+  /** The name of the Kubernetes release that the host was set up for. Read it with `initialReleaseOf`. */
+  release?: string;
   /** The files that differ from the base image. `gone` lists the paths removed from the base image. */
   files: Record<string, HostFile>;
   gone?: string[];

@@ -7,6 +7,7 @@ import { type CommandCall, type ShellCommand, readAll, readLine, type ShellProgr
 import { editOnHost } from './editors.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 import { runSubprocessOnHost } from './subprocess.ts';
+import { kubectlVersionOf } from '#linux/host/index.ts';
 
 type Run = (argv: readonly string[], environment: KubectlEnvironment) => Program<number>;
 
@@ -20,6 +21,7 @@ function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<
     ...createKubectlEnvironment(call),
     user: machine.user,
     program: path,
+    version: kubectlVersionOf(machine.host),
     width: machine.columns,
     connect: (server) => machine.connect(server),
     fetch: (address) => machine.land.download(address),

@@ -3,6 +3,7 @@
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { type ShellCommand, printToolError } from '#linux/shell/index.ts';
 import type { HostMachine } from './commandEnvironment.ts';
+import { installedVersionOf } from '#linux/host/index.ts';
 
 const help = `The kubelet is the primary "node agent" that runs on each
 node. It can register the node with the apiserver using one of: the hostname; a flag to
@@ -22,7 +23,7 @@ export const kubelet: ShellCommand = function* (call) {
     return 127;
   }
   if (args.includes('--version') || args.includes('--version=true')) {
-    out.push(`Kubernetes v${machine.host.packages?.kubelet?.version.replace(/-.*$/, '') ?? '1.36.2'}\n`);
+    out.push(`Kubernetes ${installedVersionOf(machine.host, 'kubelet')}\n`);
     return 0;
   }
   if (args.includes('--help') || args.includes('-h')) {

@@ -5,7 +5,7 @@ import { formatMicroTime, formatTime } from '#kubernetes/apimachinery/object.ts'
 import { isReason } from '#kubernetes/apimachinery/status.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { lastRenewalTime } from '#kubernetes/client/leaderElection.ts';
-import { type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { type HostState, nodeNameOf, kubeletVersionOf } from '#linux/host/index.ts';
 import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { allocatableOf } from './allocatable.ts';
@@ -14,8 +14,6 @@ import { recordSchedulableEvent, recordNodeStatusEvents } from './nodeEvents.ts'
 import { getKubeletMapSetting, getKubeletSetting } from './settings.ts';
 import { tryApiRequest } from './podSyncContext.ts';
 
-/** The kubelet version. On a host without packages, it is the API's version. */
-export const kubeletVersionOf = ({ kubeletVersion = 'v1.36.2' }: HostState): string => kubeletVersion;
 const leaseNamespace = 'kube-node-lease';
 const leaseDuration = 40;
 

@@ -1,10 +1,9 @@
 // The journal lines of a successful kubelet start: about a screen and a half of output, among which users search for
 // errors.
 import type { KlogSeverity } from '#lib/go/klog.ts';
-import type { HostState } from '#linux/host/index.ts';
+import { type HostState, kubeletVersionOf } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { writeKubeletLogLine } from './journal.ts';
-import { kubeletVersionOf } from './node.ts';
 
 type Line = readonly [severity: KlogSeverity, place: string, text: string];
 

@@ -4,7 +4,7 @@ import { deepCopy } from '#lib/json.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { copyEtcdState } from '#cluster/etcd/copy.ts';
-import { bastionOf, workHostOf } from '#cluster/state.ts';
+import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -118,11 +118,12 @@ export interface AdminConnection {
   kubeconfig: string;
   connect: KubectlEnvironment['connect'];
   time: ProgramClock;
+  version?: string;
 }
 
 /** Runs kubectl with access to these files and returns its exit status and output. */
 export function runKubectlAsAdmin(
-  { kubeconfig, connect, time }: AdminConnection,
+  { kubeconfig, connect, time, version }: AdminConnection,
   argv: readonly string[],
   files: Readonly<Record<string, string>>,
 ): LabCommandResult {
@@ -139,6 +140,7 @@ export function runKubectlAsAdmin(
     cwd: '/',
     home: '/root',
     user: 'root',
+    version,
     terminal: false,
     fetch: download,
     connect,
@@ -166,6 +168,7 @@ function runKubectlInCluster(
     kubeconfig,
     connect: () => cluster.transport && around(cluster.transport),
     time: cluster,
+    version: selectedReleaseOf(cluster.state).kubectlBuild.gitVersion,
   };
   const result = runKubectlAsAdmin(connection, argv, files);
   cluster.settle();

@@ -4,6 +4,7 @@ import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Etcd, emptyEtcd } from '#kubernetes/etcd/index.ts';
 import { run } from '#clients/kubectl/index.ts';
 import type { Wait } from '#lib/sim/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const kubeconfig = `apiVersion: v1
 kind: Config
@@ -38,6 +39,8 @@ export function createKubectlHarness(
     seed: 'test',
     now: () => lab.now,
     flags: () => ({
+      version: baselineRelease.build.gitVersion,
+      release: baselineRelease,
       authorizationModes: ['AlwaysAllow'],
       admission: { enabled: [], disabled: [] },
       serviceCIDR: '10.96.0.0/12',

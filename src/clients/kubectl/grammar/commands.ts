@@ -32,7 +32,6 @@ interface RecordedCommand {
   flags?: KubectlFlagFact[];
 }
 
-export const clientVersion: string = facts.version;
 /** The Git commit that kubectl reports it was built from. */
 export const clientCommit = '1d2b5b3c2c1f6b4a9f0d5c6c9b5f5e3a1c7d8e9f';
 export const globalFlags: readonly KubectlFlagFact[] = facts.globals;

@@ -35,7 +35,7 @@ export const version: KubectlVerb = {
     const output = call.flags.string('output');
     if (output !== '' && output !== 'yaml' && output !== 'json')
       throw new CommandError("--output must be 'yaml' or 'json'");
-    const versions: Json = { clientVersion: clientVersionInfo(), kustomizeVersion };
+    const versions: Json = { clientVersion: clientVersionInfo(call.environment), kustomizeVersion };
     let failure: unknown;
     if (!call.flags.bool('client')) {
       call.factory.access();

@@ -7,9 +7,9 @@ import type { RequestContext } from '../context.ts';
 import { listGroupVersionResources } from './groups.ts';
 import { type OpenApiOperation, type OpenApiParameter, type OpenApiPath, buildOpenApiPaths } from './operations.ts';
 import { collectOpenApiSchemas } from './schemas.ts';
-import { defaultVersionInfo } from './versions.ts';
+import { baselineRelease } from '#releases/index.ts';
 
-const info = { title: 'Kubernetes', version: defaultVersionInfo.gitVersion };
+const info = { title: 'Kubernetes', version: baselineRelease.build.gitVersion };
 const v3 = { version: 3, prefix: '#/components/schemas/' } as const;
 const v2 = { version: 2, prefix: '#/definitions/' } as const;
 const responseContentTypes = ['application/json', 'application/yaml'];
@@ -122,7 +122,7 @@ const groupVersionPath = (group: string, v: string): string => (group ? `apis/${
 function hashOf(path: string, resources: readonly ResourceDefinition[]): string {
   const custom = resources.filter((r) => r.isCustom).map((r) => [r.kind, r.verbs, r.schema]);
   return createHash('sha512')
-    .update(`${defaultVersionInfo.gitVersion} ${path} ${JSON.stringify(custom)}`)
+    .update(`${baselineRelease.build.gitVersion} ${path} ${JSON.stringify(custom)}`)
     .digest('hex')
     .toUpperCase();
 }

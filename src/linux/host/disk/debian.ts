@@ -2,6 +2,7 @@
 // /var, and logs.
 import type { HostState } from '../state.ts';
 import { directoryEntry, symlinkFile, type BaseFileSource, executableFile, textFile } from './tree.ts';
+import { initialReleaseOf } from '../release.ts';
 
 const profile = `# /etc/profile: system-wide .profile file for the Bourne shell (sh(1))
 # and Bourne compatible shells (bash(1), ksh(1), ash(1), ...).
@@ -57,9 +58,10 @@ const commentedConfig = (section: string, ...names: string[]): BaseFileSource =>
   textFile(`[${section}]\n${names.map((name) => `#${name}\n`).join('')}`);
 
 const etc: Readonly<Record<string, BaseFileSource>> = {
-  '/etc/apt/sources.list.d/kubernetes.list': textFile(
-    'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n',
-  ),
+  '/etc/apt/sources.list.d/kubernetes.list': (host) =>
+    textFile(
+      `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v${initialReleaseOf(host).name}/deb/ /\n`,
+    ),
   '/etc/apt/keyrings/kubernetes-apt-keyring.gpg': textFile(''),
   '/etc/apt/apt.conf.d': directoryEntry(),
   '/etc/bash.bashrc': textFile(

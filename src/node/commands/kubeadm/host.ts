@@ -5,6 +5,8 @@ import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { type RandomKey, seededBytes, seededInt } from '#lib/sim/index.ts';
 import { type CommandCall, parseResolvConf } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
+import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
+import type { Release } from '#releases/index.ts';
 
 export const filesOf = (call: CommandCall): KubectlFileSystem => createKubectlEnvironment(call).files;
 
@@ -70,6 +72,8 @@ export const seededRandomInt = (call: CommandCall, below: number, ...key: Random
 export const seededRandomBytes = (call: CommandCall, length: number, ...key: RandomKey): Uint8Array =>
   seededBytes(length, ...randomKeyFor(call, key));
 
-/** Returns the version of the installed package, such as `v1.36.2`. */
+/** Returns the version of the installed package, such as `v1.2.3`. */
 export const getInstalledVersion = (call: CommandCall, name: 'kubeadm' | 'kubelet' = 'kubeadm'): string =>
-  `v${machineOf(call).host.packages?.[name]?.version.replace(/-.*$/, '') ?? '1.36.2'}`;
+  installedVersionOf(machineOf(call).host, name);
+
+export const getKubeadmRelease = (call: CommandCall): Release => installedReleaseOf(machineOf(call).host, 'kubeadm');

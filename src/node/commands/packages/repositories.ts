@@ -3,6 +3,7 @@ import { getOwn } from '#lib/json.ts';
 import { aptListsDirectory, debianList, fileAt, kubernetesList, makeDirectory, removeFile } from '#linux/host/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { debianPackages } from './debian.ts';
+import { baselineRelease, type Release, releases } from '#releases/index.ts';
 
 export interface AvailablePackageVersion {
   version: string;
@@ -11,17 +12,11 @@ export interface AvailablePackageVersion {
   minor: string;
 }
 
-/** The patch releases of each minor version, newest first. */
-const patches: Readonly<Record<string, readonly number[]>> = { '1.35': [6, 5, 4, 3, 2, 1, 0], '1.36': [3, 2, 1, 0] };
+const findRelease = (minor: string): Release | undefined => releases.find(({ name }) => name === minor);
 
-/** The `kubeadm` profile reproduces a recorded cluster, whose repository had only two releases. */
-const recordedPatches: typeof patches = { ...patches, '1.36': [3, 2] };
-
-/** The other packages in each repository, shared by all its patch releases. */
-const companionPackages: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  '1.35': { 'cri-tools': '1.35.0-1.1', 'kubernetes-cni': '1.8.0-1.1' },
-  '1.36': { 'cri-tools': '1.36.0-1.1', 'kubernetes-cni': '1.9.0-1.1' },
-};
+/** The `kubeadm` profile reproduces a recorded cluster, whose repository had only two patch versions. */
+const listPatches = (machine: HostMachine, release: Release): readonly number[] =>
+  machine.land.profile() === 'kubeadm' && release === baselineRelease ? release.patches.slice(0, 2) : release.patches;
 
 const kubernetesPackages = ['kubeadm', 'kubectl', 'kubelet'];
 
@@ -51,9 +46,9 @@ function listSourceMinors({ files }: HostMachine): string[] {
   return [...new Set(lines.flatMap((line) => /\/v(\d+\.\d+)\/deb/.exec(line)?.[1] ?? []))];
 }
 
-/** The minor versions whose lists the last update fetched. */
-const listKnownMinors = ({ host }: HostMachine): string[] =>
-  Object.keys(patches).filter((minor) => fileAt(host, kubernetesList(minor)));
+/** The releases whose lists the last update fetched. */
+const listKnownReleases = ({ host }: HostMachine): Release[] =>
+  releases.filter(({ name }) => fileAt(host, kubernetesList(name)));
 
 /** Whether a repository's signing key is missing, in which case apt ignores the repository. */
 function isSigningKeyMissing({ files }: HostMachine, minor: string): boolean {
@@ -77,7 +72,7 @@ export function updatePackageLists(machine: HostMachine): RepositoryUpdateResult
   makeDirectory(host, aptListsDirectory);
   files.write(debianList, '');
   return listSourceMinors(machine).map((minor) => {
-    const [isThere, isUnsigned] = [patches[minor] !== undefined, isSigningKeyMissing(machine, minor)];
+    const [isThere, isUnsigned] = [findRelease(minor) !== undefined, isSigningKeyMissing(machine, minor)];
     if (isThere && !isUnsigned) files.write(kubernetesList(minor), '');
     return { address: addressOf(minor), isThere, isUnsigned };
   });
@@ -98,12 +93,11 @@ export function listAvailableVersions(machine: HostMachine, name: string): Avail
   if (debian && !fileAt(machine.host, debianList)) return [];
   if (debian)
     return [{ version: debian.version, minor: '', from: 'http://deb.debian.org/debian bookworm/main amd64 Packages' }];
-  const offers = listKnownMinors(machine).flatMap((minor): AvailablePackageVersion[] => {
+  const offers = listKnownReleases(machine).flatMap((release): AvailablePackageVersion[] => {
+    const minor = release.name;
     const versions = kubernetesPackages.includes(name)
-      ? ((machine.land.profile() === 'kubeadm' ? recordedPatches : patches)[minor] ?? []).map(
-          (patch) => `${minor}.${patch}-1.1`,
-        )
-      : [getOwn(companionPackages[minor] ?? {}, name) ?? []].flat();
+      ? listPatches(machine, release).map((patch) => `${minor}.${patch}-1.1`)
+      : [getOwn<string>(release.packages, name) ?? []].flat();
     return versions.map((version) => ({ version, minor, from: `${addressOf(minor)}  Packages` }));
   });
   return offers.sort((a, b) => comparePackageVersions(b.version, a.version));

@@ -8,7 +8,7 @@ import { type KubectlCall, CommandError } from '../../call.ts';
 import { groupVersionOf } from '../../discovery/mapping.ts';
 import { aggregateErrors } from '../../errors.ts';
 import { type RestMapping, buildResourcePath } from '../../factory.ts';
-import { clientVersion } from '../../grammar/commands.ts';
+import { clientVersionOf } from '../../environment.ts';
 import { logLine } from '../../log.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
@@ -220,7 +220,7 @@ export class ApplySet {
   private update({ kinds, namespaces }: ApplySetScope): void {
     if (getDryRunStrategy(this.call) === 'client') return;
     const annotations = {
-      [tooling]: `${tool}/${clientVersion}`,
+      [tooling]: `${tool}/${clientVersionOf(this.call.environment)}`,
       [kindsAnnotation]: [...kinds.keys()].sort(byCodePoint).join(','),
       [namespacesAnnotation]: [...namespaces]
         .filter((namespace) => namespace !== this.namespace)

@@ -1,4 +1,5 @@
 // Parses and compares Kubernetes versions, and lists the image versions bundled with each minor version of kubeadm.
+import { type Release, releaseOf } from '#releases/index.ts';
 
 export interface KubeadmVersion {
   major: number;
@@ -16,7 +17,7 @@ export function parseKubeadmVersion(text: string): KubeadmVersion | undefined {
   return major === undefined ? undefined : { major: Number(major), minor: Number(minor), patch: Number(patch), pre };
 }
 
-/** Formats a version without the `v` prefix, such as `1.36.2`. */
+/** Formats a version without the `v` prefix, such as `1.2.3`. */
 export const formatKubeadmVersion = ({ major, minor, patch, pre }: KubeadmVersion): string =>
   `${major}.${minor}.${patch}${pre ? `-${pre}` : ''}`;
 
@@ -29,22 +30,7 @@ export function compareVersions(a: KubeadmVersion, b: KubeadmVersion): number {
 
 export const isOlder = (a: KubeadmVersion, b: KubeadmVersion): boolean => compareVersions(a, b) < 0;
 
-interface BundledImageTags {
-  coredns: string;
-  pause: string;
-  etcd: string;
-}
-
-const newest: BundledImageTags = { coredns: 'v1.14.2', pause: '3.10.2', etcd: '3.6.8-0' };
-
-/** Keyed by the minor version of kubeadm. */
-const bundles: Readonly<Record<number, BundledImageTags>> = {
-  35: { coredns: 'v1.13.1', pause: '3.10.1', etcd: '3.6.6-0' },
-  36: newest,
-};
-
-export const bundledImageTagsOf = (kubeadm: string): BundledImageTags =>
-  bundles[parseKubeadmVersion(kubeadm)?.minor ?? 36] ?? newest;
+export const bundledImageTagsOf = (kubeadm: string): Release['images'] => releaseOf(kubeadm).images;
 
 /**
  * Returns the .0 release that is `by` minor versions from kubeadm's, for version skew checks. A negative offset gives
