@@ -82,6 +82,7 @@ export const sharedChunks = {
     'src/app/store/attempts/states.ts',
     'src/app/store/listen.ts',
     'src/app/store/migrations.ts',
+    'src/app/store/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */

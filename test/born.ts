@@ -5,6 +5,7 @@ import { threadId } from 'node:worker_threads';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const clusterCache = new Map<string, ClusterState>();
 
@@ -28,8 +29,8 @@ function once(key: string, make: () => ClusterState): ClusterState {
 }
 
 /** Returns a settled cluster at the given time, which the caller may modify. */
-export const settledClusterState = (profile: ProfileName, now: string): ClusterState =>
-  once(`${profile} ${now}`, () => Cluster.settled({ profile, now: Date.parse(now) }));
+export const settledClusterState = (profile: ProfileName, now: string, release = baselineRelease): ClusterState =>
+  once(`${profile} ${release.name} ${now}`, () => Cluster.settled({ profile, release, now: Date.parse(now) }));
 
 /** Returns a plain cluster whose components have just started, `age` milliseconds after its creation. */
 export const justStartedClusterState = (age = 5000): ClusterState =>

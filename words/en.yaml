@@ -20,7 +20,7 @@ app:
 
 # The home screen.
 home:
-  intro: Practice for the Certified Kubernetes Administrator (CKA) exam on a simulated Kubernetes v1.36 cluster.
+  intro: Practice for the Certified Kubernetes Administrator (CKA) exam on a simulated Kubernetes v{version} cluster.
   lab: 'the lab "{title}"'
   openExam: the exam
   examTask: 'the exam at task {n} of {of}'

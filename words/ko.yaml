@@ -15,7 +15,7 @@ app:
   mouseOff: 마우스를 껐습니다. 이제 터미널이 선택과 붙여넣기를 처리합니다.
 
 home:
-  intro: 시뮬레이션된 쿠버네티스 v1.36 클러스터에서 CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
+  intro: 시뮬레이션된 쿠버네티스 v{version} 클러스터에서 CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
   lab: '"{title}" 랩'
   openExam: 진행 중인 시험
   examTask: '진행 중인 시험, 문제 {n}/{of}'

@@ -1,4 +1,5 @@
 group: cluster
+kubernetes: current
 skills: [kubeadm]
 values:
   file: [report, answer, result]
@@ -188,7 +189,7 @@ drills:
     par_seconds: 26
     goal: On `controlplane`, find the version to which kubeadm can upgrade the cluster, and write it to `/tmp/__FILE__.txt`.
     prepare:
-      - ssh controlplane apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1
+      - ssh controlplane apt-get install -y --allow-change-held-packages kubeadm=__K8S_LATEST__-1.1
     checks:
       - kind: host
         host: controlplane
@@ -198,7 +199,7 @@ drills:
     solution:
       - ssh controlplane
       - sudo kubeadm upgrade plan
-      - echo v1.36.3 > /tmp/__FILE__.txt
+      - echo v__K8S_LATEST__ > /tmp/__FILE__.txt
     also:
       - ['ssh controlplane "kubeadm version -o short > /tmp/__FILE__.txt"']
     wrong:

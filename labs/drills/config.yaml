@@ -1,4 +1,5 @@
 group: config
+kubernetes: current
 skills: [configmaps]
 values:
   name: [knobs, settings, profile]

@@ -1,4 +1,5 @@
 group: context
+kubernetes: current
 skills: [kubeconfig]
 values:
   app: [arcade, lens, ledger]

@@ -1,4 +1,5 @@
 group: deployments
+kubernetes: current
 skills: [deployments]
 values:
   space: [coast, ridge, delta]

@@ -1,4 +1,5 @@
 group: editing
+kubernetes: current
 skills: [manifests]
 values:
   pod: [beacon, lantern, buoy]

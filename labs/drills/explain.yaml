@@ -1,4 +1,5 @@
 group: explain
+kubernetes: current
 skills: [api-discovery]
 drills:
   - id: dr-explain-pod-spec

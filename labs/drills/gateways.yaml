@@ -1,4 +1,5 @@
 group: gateways
+kubernetes: current
 skills: [http-routes]
 values:
   gateway: [town, city, port]

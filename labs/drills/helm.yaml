@@ -1,4 +1,5 @@
 group: helm
+kubernetes: current
 skills: [helm]
 values:
   release: [stall, card, booth]

@@ -1,4 +1,5 @@
 group: jobs
+kubernetes: current
 skills: [jobs]
 values:
   job: [tally, bell, sweep]

@@ -1,4 +1,5 @@
 group: jsonpath
+kubernetes: current
 skills: [output-formats]
 values:
   space: [coast, ridge, delta]

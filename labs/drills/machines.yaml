@@ -1,4 +1,5 @@
 group: machines
+kubernetes: current
 skills: [crictl]
 values:
   pod: [lathe, anvil, forge]

@@ -1,4 +1,5 @@
 group: pods
+kubernetes: current
 skills: [pods]
 values:
   space: [coast, ridge, delta]

@@ -1,4 +1,5 @@
 group: queries
+kubernetes: current
 skills: [output-formats]
 values:
   space: [coast, ridge, delta]

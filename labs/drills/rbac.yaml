@@ -1,4 +1,5 @@
 group: rbac
+kubernetes: current
 skills: [rbac]
 values:
   space: [coast, ridge, delta]

@@ -1,4 +1,5 @@
 group: rollouts
+kubernetes: current
 skills: [rollouts]
 values:
   app: [arcade, lens, ledger]

@@ -1,4 +1,5 @@
 group: scheduling
+kubernetes: current
 skills: [pod-placement]
 values:
   space: [coast, ridge, delta]

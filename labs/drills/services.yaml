@@ -1,4 +1,5 @@
 group: services
+kubernetes: current
 skills: [services]
 values:
   space: [coast, ridge, delta]

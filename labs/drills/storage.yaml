@@ -1,4 +1,5 @@
 group: storage
+kubernetes: current
 skills: [persistent-volumes]
 values:
   name: [archive, media, reports]

@@ -1,6 +1,7 @@
 id: mock-a
 title: 'Mock exam A: migration, packaging, networking'
 minutes: 120
+kubernetes: current
 pass: 66
 tasks:
   - {n: 1, lab: wl-hpa-behavior, weight: 5, minutes: 6, domain: workloads-scheduling}

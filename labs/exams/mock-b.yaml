@@ -1,6 +1,7 @@
 id: mock-b
 title: 'Mock exam B: cluster lifecycle and platform'
 minutes: 120
+kubernetes: current
 pass: 66
 tasks:
   - {n: 1, lab: wl-rollout-undo-revision, weight: 4, minutes: 4, domain: workloads-scheduling}

@@ -1,6 +1,7 @@
 id: mock-c
 title: 'Mock exam C: in-depth troubleshooting'
 minutes: 120
+kubernetes: current
 pass: 66
 tasks:
   - {n: 1, lab: ca-rbac-node-viewers, weight: 5, minutes: 4, domain: cluster-architecture}

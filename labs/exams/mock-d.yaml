@@ -1,6 +1,7 @@
 id: mock-d
 title: 'Mock exam D: harder than the real exam'
 minutes: 120
+kubernetes: current
 pass: 66
 tasks:
   - {n: 1, lab: wl-pod-security-namespace, weight: 5, minutes: 7, domain: workloads-scheduling}

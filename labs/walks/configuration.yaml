@@ -3,6 +3,7 @@ order: 6
 title: ConfigMaps and Secrets
 summary: Keep settings and passwords out of the image, and pass them to containers as variables or files.
 minutes: 12
+kubernetes: current
 skills: [configmaps, secrets]
 drills: [dr-cm-literal, dr-cm-file-key, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm]
 lab: wl-config-env-and-files

@@ -3,6 +3,7 @@ order: 4
 title: Deployments
 summary: Keep several replicas running, scale them, roll out a new version, and roll back a bad one.
 minutes: 10
+kubernetes: current
 skills: [deployments, rollouts]
 drills: [dr-create-deploy, dr-scale, dr-set-image, dr-rollout-undo, dr-rollout-restart]
 lab: wl-rollout-undo-revision

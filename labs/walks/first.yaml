@@ -3,6 +3,7 @@ order: 1
 title: How Kubernetes works
 summary: Create a Deployment, fail a node, and see how the components restore the desired state.
 minutes: 10
+kubernetes: current
 skills: [deployments, node-maintenance]
 drills: [dr-create-deploy, dr-scale, dr-cordon-drain, dr-uncordon, dr-expose-clusterip]
 lab: ts-pending-maintenance-leftovers

@@ -3,6 +3,7 @@ order: 2
 title: Inspect a cluster
 summary: Find objects with kubectl get, examine them with describe and logs, and choose the output format.
 minutes: 10
+kubernetes: current
 skills: [inspect-resources, container-logs, output-formats]
 drills: [dr-label-selector, dr-logs-grep, dr-jsonpath-pod-ip, dr-custom-columns, dr-sort-by-age]
 lab: ts-error-lines-to-file

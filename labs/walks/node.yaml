@@ -3,6 +3,7 @@ order: 10
 title: Inside a node
 summary: Log in to a node, and work with the kubelet, the container runtime, and static Pods.
 minutes: 12
+kubernetes: current
 skills: [kubelet, crictl, static-pods]
 drills: [dr-crictl-id, dr-journal-lines, dr-unit-enable, dr-ps-flag, dr-log-path]
 lab: ts-kubelet-stopped

@@ -3,6 +3,7 @@ order: 3
 title: Pods and manifests
 summary: Run a Pod, generate a manifest, and change the Pod with kubectl apply.
 minutes: 12
+kubernetes: current
 skills: [pods, manifests, api-discovery]
 drills: [dr-run-pod, dr-run-pod-env-port, dr-dryrun-yaml, dr-exec-file, dr-explain-pod-spec, dr-force-replace]
 lab: sn-pod-address-map

@@ -3,6 +3,7 @@ order: 9
 title: Access control with RBAC
 summary: Grant permissions to users and ServiceAccounts with roles and bindings, and test them.
 minutes: 10
+kubernetes: current
 skills: [rbac, service-accounts]
 drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole]
 lab: ca-rbac-sa-deployer

@@ -3,6 +3,7 @@ order: 7
 title: Scheduling
 summary: Control where Pods run with node selectors, resource requests, taints, and tolerations.
 minutes: 12
+kubernetes: current
 skills: [pod-placement, resources, taints]
 drills: [dr-label-node, dr-node-selector, dr-set-resources, dr-taint-node, dr-untaint-node, dr-edit-toleration]
 lab: ts-pending-maintenance-leftovers

@@ -3,6 +3,7 @@ order: 5
 title: Services and DNS
 summary: Give a group of Pods a stable address and a DNS name, and make it reachable from outside the cluster.
 minutes: 12
+kubernetes: current
 skills: [services, endpoints, service-dns, external-services]
 drills: [dr-expose-clusterip, dr-expose-nodeport, dr-svc-type-change, dr-endpoints-count, dr-temp-pod-curl]
 lab: sn-clusterip-endpoints-file

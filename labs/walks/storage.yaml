@@ -3,6 +3,7 @@ order: 8
 title: Persistent storage
 summary: Keep data after a Pod is deleted, with PersistentVolumeClaims, PersistentVolumes, and StorageClasses.
 minutes: 12
+kubernetes: current
 skills: [persistent-volumes, storage-classes, volumes, reclaim-policies]
 drills: [dr-pvc-bind, dr-pv-reclaim, dr-storageclass-default, dr-edit-emptydir]
 lab: st-static-pv-pod

@@ -3,6 +3,7 @@ order: 11
 title: A method for troubleshooting
 summary: Follow a failure from its symptom to its cause, change one thing at a time, and verify the fix.
 minutes: 15
+kubernetes: current
 skills: [pod-failures, service-failures, container-logs, inspect-resources]
 drills: [dr-events-warn, dr-logs-previous, dr-set-image, dr-set-env, dr-set-selector]
 lab: ts-service-selector

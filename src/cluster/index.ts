@@ -20,7 +20,7 @@ import { compactEtcdIfDue } from './compaction.ts';
 import { ClusterListeners } from './listeners.ts';
 import { type EnqueueReconcile, reconcilesAfterHostChange, hostProcessName, rebootDuration } from './hostLifecycle.ts';
 import { isComponentHealthy, isKubeletDisconnected, leaseRenewInterval } from './health.ts';
-import { createInitialState } from './initialState.ts';
+import { type ClusterOptions, createInitialState } from './initialState.ts';
 import { createKubeletCaller } from './kubeletAccess.ts';
 import { startRecording } from './recording.ts';
 import { networkIn, apiServerNetworking } from './network.ts';
@@ -36,25 +36,17 @@ import { createKubeletApi, type PodNetworkFactory } from '#node/kubelet/index.ts
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { finishHostReboot, shutDownHost, type HostState, findHostOfNode } from '#linux/host/index.ts';
-import { initialClusterAge, buildInitialObjects, type ProfileName } from './profiles/index.ts';
+import { initialClusterAge, buildInitialObjects } from './profiles/index.ts';
 import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts';
 import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
 import { awakeBetween, type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
-import { baselineRelease, type Release } from '#releases/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 export type { ClusterState } from './state.ts';
+export type { ClusterOptions };
 export { profileNames } from './profiles/names.ts';
-
-export interface ClusterOptions {
-  profile: ProfileName;
-  /** Defaults to the baseline release. */
-  release?: Release | undefined;
-  seed?: string;
-  /** The cluster's creation time. */
-  now: Instant;
-}
 
 /** How long after a resume controllers run their periodic resyncs, in milliseconds. */
 const resumeDelayMs = 1_000;

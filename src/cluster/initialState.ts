@@ -11,6 +11,15 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ClusterState } from './state.ts';
 import type { Release } from '#releases/index.ts';
 
+export interface ClusterOptions {
+  profile: ProfileName;
+  /** Defaults to the baseline release. */
+  release?: Release | undefined;
+  seed?: string;
+  /** The cluster's creation time. */
+  now: Instant;
+}
+
 export function createInitialState(profile: ProfileName, release: Release, seed: string, now: Instant): ClusterState {
   const pki = createProfilePki(seed, now, profile);
   const hosts = createProfileHosts(profile, release, pki, now);

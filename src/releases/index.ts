@@ -17,6 +17,13 @@ export const currentRelease: Release = v1_37;
 /** The release of everything that names none: older saved data, labs without the `kubernetes` key, and recordings. */
 export const baselineRelease: Release = v1_36;
 
+/** The releases that the user can select. The oldest one is only the start of an upgrade. */
+export const selectableReleases: readonly Release[] = releases.slice(1);
+
+/** Looks up `current` or the name of a release, with or without a leading `v`. */
+export const findSelectableRelease = (text: string): Release | undefined =>
+  text === 'current' ? currentRelease : selectableReleases.find(({ name }) => name === text.replace(/^v/, ''));
+
 const minorOf = (version: string): number => Number(/^v?1\.(\d+)(?!\d)/.exec(version)?.[1]);
 
 /**

@@ -11,6 +11,7 @@ docs:
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 host: controlplane
 namespace: signals
 values:
@@ -53,7 +54,7 @@ checks:
     why: kubeadm upgrade regenerates the manifest from kubeadm-config, which discards flags that were added only to the manifest.
     weight: 40
     first:
-      - run: ssh controlplane 'kubeadm upgrade apply v1.36.2 --yes'
+      - run: ssh controlplane 'kubeadm upgrade apply v__K8S_VERSION__ --yes'
         expect: a cluster that kubeadm can upgrade
         found: the upgrade fails; kubeadm-config may be invalid or the control plane unhealthy
     resource: pods

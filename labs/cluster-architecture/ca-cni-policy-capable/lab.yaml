@@ -11,6 +11,7 @@ docs:
   - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 profile: nocni
 host: controlplane
 namespace: __NS__

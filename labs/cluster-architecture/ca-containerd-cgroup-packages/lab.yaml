@@ -10,11 +10,12 @@ docs:
   - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 profile: bare
 host: __NODE__
 values:
   node: [n3, n2]
-  patch: [1.36.2, 1.36.3]
+  patch: [__K8S_VERSION__, __K8S_LATEST__]
 task: |
   **Context**
 
@@ -33,9 +34,9 @@ hints:
   - Each minor version has its own repository. Change the URL in `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`. `apt-cache madison kubeadm` lists the versions, and `apt-mark hold` holds a package.
 prepare:
   - ssh __NODE__ 'apt-get install -y containerd'
-  - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.35/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
+  - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_PREVIOUS_MINOR__/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
   - >-
-    ssh __NODE__ 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.35/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
+    ssh __NODE__ 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v__K8S_PREVIOUS_MINOR__/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
   - ssh __NODE__ 'apt-get update && apt-get install -y cri-tools'
 checks:
   - id: driver
@@ -87,6 +88,6 @@ explanation: |
   shows the configuration that is in effect. The kubelet detects the cgroup driver from the container runtime, so this
   one setting applies to both.
 
-  pkgs.k8s.io has a separate repository for each minor version. A host that uses the v1.35 repository never sees v1.36
+  pkgs.k8s.io has a separate repository for each minor version. A host that uses the v__K8S_PREVIOUS_MINOR__ repository never sees v__K8S_MINOR__
   packages, even after `apt-get update`. `apt-mark hold` keeps a package at its installed version until the hold is
   removed.

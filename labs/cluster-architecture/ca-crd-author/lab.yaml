@@ -9,6 +9,7 @@ docs:
   - {title: Extend the Kubernetes API with CustomResourceDefinitions, url: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 anywhere: true
 namespace: __SPACE__
 values:

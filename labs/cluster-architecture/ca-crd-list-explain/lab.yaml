@@ -10,6 +10,7 @@ docs:
   - {title: kubectl explain, url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_explain/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 values:
   field: [schedule, timetable, rhythm]
   description: [Times of day at which the valves open., Hours and days when the pump runs., How often the taps are turned on.]

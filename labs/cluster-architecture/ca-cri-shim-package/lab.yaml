@@ -8,6 +8,7 @@ docs:
   - {title: Container Runtimes, url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: bare
 host: __NODE__
 values:
@@ -33,9 +34,9 @@ hints:
   - '`systemctl enable --now` starts a service and enables it at boot.'
   - The `net.bridge` parameter exists only while the `br_netfilter` module is loaded. List the module in `/etc/modules-load.d/k8s.conf` and the parameters in `/etc/sysctl.d/k8s.conf`. Then run `modprobe br_netfilter` and `sysctl --system`.
 prepare:
-  - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
+  - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
   - >-
-    ssh __NODE__ 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
+    ssh __NODE__ 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
   - ssh __NODE__ 'apt-get update && apt-get install -y docker-ce cri-tools'
   - >-
     ssh __NODE__ 'cd /home/candidate && curl -fsSLO https://github.com/Mirantis/cri-dockerd/releases/latest/download/cri-dockerd_0.3.21.3-0.debian-bookworm_amd64.deb && chown candidate *.deb'

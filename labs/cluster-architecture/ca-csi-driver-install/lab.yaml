@@ -10,6 +10,7 @@ docs:
   - {title: Dynamic Volume Provisioning, url: https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: treasury
 values:
   kind: [gold, silver]

@@ -11,6 +11,7 @@ docs:
   - {title: Using RBAC Authorization, url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [quarry, lodge, kiln]

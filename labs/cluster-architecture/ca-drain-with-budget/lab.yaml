@@ -10,6 +10,7 @@ docs:
   - {title: Disruptions, url: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [exchange, bank, postbank]

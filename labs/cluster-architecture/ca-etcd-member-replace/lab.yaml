@@ -9,6 +9,7 @@ docs:
   - {title: Creating Highly Available Clusters with kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 profile: ha
 host: controlplane
 hosts: [__NODE__]

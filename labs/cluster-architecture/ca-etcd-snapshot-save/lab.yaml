@@ -9,6 +9,7 @@ docs:
   - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
 difficulty: 2
 minutes: 5
+kubernetes: current
 host: controlplane
 values:
   name: [before-change, before-upgrade, friday]

@@ -10,6 +10,7 @@ docs:
   - {title: Network Plugins, url: https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 values:
   block: [disk.csi.harbor.example, block.csi.mooring.example, volumes.csi.pier.example]
   node: [node01, node02]

@@ -9,6 +9,7 @@ docs:
   - {title: kubeadm join, url: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 profile: ha
 host: __NODE__
 hosts: [controlplane]

@@ -10,6 +10,7 @@ docs:
   - {title: helm uninstall, url: https://helm.sh/docs/helm/helm_uninstall/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 values:
   name: [ropes, sails, anchors]
   tag: [2.4.59, 2.4.62]

@@ -10,6 +10,7 @@ docs:
   - {title: helm install, url: https://helm.sh/docs/helm/helm_install/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 values:
   space: [flotilla, armada]
   version: [2.3.1, 2.2.4]

@@ -11,6 +11,7 @@ docs:
   - {title: helm upgrade, url: https://helm.sh/docs/helm/helm_upgrade/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: mailroom
 values:
   greeting: [Greetings from the lighthouse, The weather is fine, See you in spring]

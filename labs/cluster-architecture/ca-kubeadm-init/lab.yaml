@@ -10,6 +10,7 @@ docs:
   - {title: kubeadm init, url: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 profile: bare
 host: n1
 values:
@@ -38,9 +39,9 @@ hints:
 prepare:
   - ssh n1 'swapoff -a && sed -i /swap/d /etc/fstab && printf "overlay\nbr_netfilter\n" > /etc/modules-load.d/k8s.conf && modprobe -a overlay br_netfilter'
   - ssh n1 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system && apt-get install -y containerd'
-  - ssh n1 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
+  - ssh n1 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
   - >-
-    ssh n1 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
+    ssh n1 'echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/ /" > /etc/apt/sources.list.d/kubernetes.list'
   - ssh n1 'apt-get update && apt-get install -y kubelet kubeadm kubectl && apt-mark hold kubelet kubeadm kubectl'
   - ssh n1 'mkdir -p /opt/network && curl -sSL https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml | sed s,10.244.0.0/16,__PODS__, > /opt/network/kube-flannel.yml'
   - ssh n1 'echo "172.30.3.11 __NAME__" >> /etc/hosts'

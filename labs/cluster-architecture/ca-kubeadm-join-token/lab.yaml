@@ -11,6 +11,7 @@ docs:
   - {title: kubeadm join, url: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 host: __NODE__
 hosts: [controlplane]
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: HorizontalPodAutoscaler Walkthrough, url: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 anywhere: true
 values:
   app: [loom, shuttle, spindle]

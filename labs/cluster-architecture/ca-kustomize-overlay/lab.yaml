@@ -9,6 +9,7 @@ docs:
   - {title: Declarative Management of Kubernetes Objects Using Kustomize, url: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 anywhere: true
 namespace: __SPACE__
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Container Runtimes, url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: __NODE__
 values:
   node: [node02, node01]

@@ -10,6 +10,7 @@ docs:
   - {title: Using RBAC Authorization, url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: lantern
 values:
   ns: [wick, tallow, ember]

@@ -9,6 +9,7 @@ docs:
   - {title: Using RBAC Authorization, url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 values:
   group: [facility-watch, hall-watch, rack-team]
   role: [node-viewer, machine-viewer, facility-viewer]

@@ -10,6 +10,7 @@ docs:
   - {title: Configure Service Accounts for Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 anywhere: true
 namespace: __SPACE__
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Using RBAC Authorization, url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 anywhere: true
 namespace: __SPACE__
 values:

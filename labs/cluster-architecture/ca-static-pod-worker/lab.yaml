@@ -10,6 +10,7 @@ docs:
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 host: __NODE__
 hosts: [controlplane]
 values:

@@ -10,14 +10,15 @@ docs:
   - {title: Changing The Kubernetes Package Repository, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/}
 difficulty: 3
 minutes: 12
+kubernetes: current
 host: controlplane
 namespace: mill
 values:
-  patch: [1.36.2, 1.36.3]
+  patch: [__K8S_VERSION__, __K8S_LATEST__]
 task: |
   **Context**
 
-  The cluster runs Kubernetes v1.35.6. The worker nodes will be upgraded later.
+  The cluster runs Kubernetes v__K8S_PREVIOUS_VERSION__. The worker nodes will be upgraded later.
 
   **Task**
 
@@ -33,14 +34,14 @@ hints:
   - Upgrade kubeadm first, with `apt-mark unhold`, `apt-get install` and `apt-mark hold`. Then run `kubeadm upgrade plan` and `kubeadm upgrade apply v__PATCH__`.
   - Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages in the same way. Finish with `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon controlplane`.
 prepare:
-  - ssh controlplane 'sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh controlplane 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=1.35.6-1.1 kubelet=1.35.6-1.1 kubectl=1.35.6-1.1'
-  - ssh controlplane 'kubeadm upgrade apply v1.35.6 --yes --force && systemctl restart kubelet'
-  - ssh node01 'sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh node01 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=1.35.6-1.1 kubelet=1.35.6-1.1 kubectl=1.35.6-1.1'
+  - ssh controlplane 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
+  - ssh controlplane 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh controlplane 'kubeadm upgrade apply v__K8S_PREVIOUS_VERSION__ --yes --force && systemctl restart kubelet'
+  - ssh node01 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
+  - ssh node01 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
   - ssh node01 'kubeadm upgrade node && systemctl restart kubelet'
-  - ssh node02 'sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh node02 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=1.35.6-1.1 kubelet=1.35.6-1.1 kubectl=1.35.6-1.1'
+  - ssh node02 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
+  - ssh node02 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
   - ssh node02 'kubeadm upgrade node && systemctl restart kubelet'
   - kubectl apply -f mill.yaml
   - sleep 60
@@ -58,8 +59,8 @@ checks:
       - that: '["kube-apiserver", "kube-controller-manager", "kube-scheduler"].all(c, objects.exists(o, o.metadata.labels.component == c && o.spec.containers[0].image.endsWith(":v__PATCH__")))'
         expect: kube-apiserver, kube-controller-manager and kube-scheduler at v__PATCH__
         found: objects.filter(o, o.metadata.labels.component != "etcd").map(o, o.spec.containers[0].image.replace("registry.k8s.io/", ""))
-      - that: objects.exists(o, o.metadata.labels.component == "etcd" && o.spec.containers[0].image.endsWith(":3.6.8-0"))
-        expect: etcd 3.6.8-0, the version that kubeadm v__PATCH__ installs
+      - that: objects.exists(o, o.metadata.labels.component == "etcd" && o.spec.containers[0].image.endsWith(":__K8S_ETCD__"))
+        expect: etcd __K8S_ETCD__, the version that kubeadm v__PATCH__ installs
         found: objects.filter(o, o.metadata.labels.component == "etcd").map(o, o.spec.containers[0].image)
       - that: objects.all(o, o.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
         expect: all control plane Pods ready
@@ -82,8 +83,8 @@ checks:
       - that: proxy.spec.template.spec.containers[0].image.endsWith(":v__PATCH__")
         expect: kube-proxy v__PATCH__
         found: proxy.spec.template.spec.containers[0].image
-      - that: dns.spec.template.spec.containers[0].image.endsWith(":v1.14.2")
-        expect: CoreDNS v1.14.2, the version that kubeadm v__PATCH__ installs
+      - that: dns.spec.template.spec.containers[0].image.endsWith(":__K8S_COREDNS__")
+        expect: CoreDNS __K8S_COREDNS__, the version that kubeadm v__PATCH__ installs
         found: dns.spec.template.spec.containers[0].image
   - id: kubelet
     kind: converge
@@ -128,8 +129,8 @@ checks:
     resource: nodes
     selector: '!node-role.kubernetes.io/control-plane'
     always:
-      - that: objects.size() == 2 && objects.all(o, o.status.nodeInfo.kubeletVersion == "v1.35.6")
-        expect: both worker nodes at v1.35.6
+      - that: objects.size() == 2 && objects.all(o, o.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__")
+        expect: both worker nodes at v__K8S_PREVIOUS_VERSION__
         found: 'objects.map(o, o.metadata.name + " " + o.status.nodeInfo.kubeletVersion)'
   - id: available
     kind: history
@@ -147,7 +148,7 @@ explanation: |
   The order matters: upgrade kubeadm, use it to upgrade the control plane, and then upgrade the kubelet. A kubelet can
   be up to three minor versions older than the API server, but never newer. This is why the worker nodes can wait.
 
-  Each minor version has its own package repository, so apt does not see v1.36 until you change the file in
+  Each minor version has its own package repository, so apt does not see v__K8S_MINOR__ until you change the file in
   `/etc/apt/sources.list.d` and run `apt-get update`. `kubeadm upgrade apply` replaces the static Pods one at a time,
   renews their certificates, and upgrades kube-proxy and CoreDNS. It does not upgrade the kubelet binary, which comes
   from a package. The old kubelet keeps running until you restart the service.

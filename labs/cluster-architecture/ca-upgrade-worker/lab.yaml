@@ -10,6 +10,7 @@ docs:
   - {title: Changing The Kubernetes Package Repository, url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 host: __NODE__
 hosts: [controlplane]
 namespace: sawmill
@@ -19,13 +20,13 @@ values:
 task: |
   **Context**
 
-  The control plane has been upgraded to v1.36.2, and the cluster's kubelet configuration has changed. The node
-  `__NODE__` still runs v1.35.6.
+  The control plane has been upgraded to v__K8S_VERSION__, and the cluster's kubelet configuration has changed. The node
+  `__NODE__` still runs v__K8S_PREVIOUS_VERSION__.
 
   **Task**
 
   1. Drain `__NODE__` before you upgrade its kubelet. Losing `emptyDir` data is acceptable.
-  2. Upgrade `kubeadm`, `kubelet` and `kubectl` on the node to `1.36.2`, and ensure that the packages are held
+  2. Upgrade `kubeadm`, `kubelet` and `kubectl` on the node to `__K8S_VERSION__`, and ensure that the packages are held
      afterward.
   3. Ensure that the kubelet runs with the cluster's current kubelet configuration.
   4. Ensure that the node is `Ready` and that no node is left cordoned.
@@ -33,11 +34,11 @@ task: |
   Do not modify the Deployment `blade` in namespace `sawmill`.
 hints:
   - '`kubectl` is not configured on the worker node, so run `kubectl drain` on `controlplane`. It reports which flags it needs for DaemonSet Pods and `emptyDir` volumes.'
-  - On the node, switch to the v1.36 package repository, run `apt-get update`, and upgrade kubeadm first. `kubeadm upgrade node` then downloads the kubelet configuration.
-  - The latest package is newer than the control plane, so install `kubelet=1.36.2-*`. Then run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
+  - On the node, switch to the v__K8S_MINOR__ package repository, run `apt-get update`, and upgrade kubeadm first. `kubeadm upgrade node` then downloads the kubelet configuration.
+  - The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`. Then run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
 prepare:
-  - ssh __NODE__ 'sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=1.35.6-1.1 kubelet=1.35.6-1.1 kubectl=1.35.6-1.1'
+  - ssh __NODE__ 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
+  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
   - ssh __NODE__ systemctl restart kubelet
   - >-
     ssh controlplane 'kubectl get configmap kubelet-config -n kube-system -o yaml
@@ -53,8 +54,8 @@ checks:
     name: __NODE__
     within: 60
     conditions:
-      - that: object.status.nodeInfo.kubeletVersion == "v1.36.2"
-        expect: kubelet v1.36.2
+      - that: object.status.nodeInfo.kubeletVersion == "v__K8S_VERSION__"
+        expect: kubelet v__K8S_VERSION__
       - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
@@ -77,8 +78,8 @@ checks:
     weight: 15
     host: __NODE__
     conditions:
-      - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].version.startsWith("1.36.2-"))'
-        expect: kubeadm, kubectl and kubelet 1.36.2
+      - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].version.startsWith("__K8S_VERSION__-"))'
+        expect: kubeadm, kubectl and kubelet __K8S_VERSION__
         found: '["kubeadm", "kubectl", "kubelet"].map(p, p + " " + host.packages[p].version)'
       - that: '["kubeadm", "kubectl", "kubelet"].all(p, host.packages[p].held)'
         expect: kubeadm, kubectl and kubelet on hold
@@ -94,7 +95,7 @@ checks:
     with:
       node: {resource: nodes, name: __NODE__}
     ever:
-      - that: node.status.nodeInfo.kubeletVersion == "v1.35.6" && !objects.exists(o, o.spec.?nodeName.orValue("") == "__NODE__")
+      - that: node.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__" && !objects.exists(o, o.spec.?nodeName.orValue("") == "__NODE__")
         expect: no blade Pods on __NODE__ before the kubelet upgrade
         found: string(objects.filter(o, o.spec.?nodeName.orValue("") == "__NODE__").size()) + " on the node, which runs " + node.status.nodeInfo.kubeletVersion
   - id: workload
@@ -119,5 +120,5 @@ explanation: |
   `kubeadm upgrade apply` is only for the first control plane node. The kubelet binary comes from a package, and both
   the new version and the new configuration take effect when the service restarts.
 
-  The kubelet must not be newer than the API server. The v1.36 repository already contains v1.36.3, so you must specify
+  The kubelet must not be newer than the API server. The v__K8S_MINOR__ repository already contains v__K8S_LATEST__, so you must specify
   the version in `apt-get install`.

@@ -1,5 +1,6 @@
 id: shop
 profile: ing
+kubernetes: current
 features: [ingress, network-policy, quota, database, postgres]
 names:
   - {ns: bookshop, front: storefront, back: catalog, store: catalog-db, job: sales-report}

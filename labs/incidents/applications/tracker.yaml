@@ -1,5 +1,6 @@
 id: tracker
 profile: standard
+kubernetes: current
 features: [node-port, database, redis, store-deployment, api-client, pod-security]
 names:
   - {ns: parcels, front: tracking, back: shipments, store: shipments-kv, job: inventory}
@@ -252,7 +253,7 @@ manifest: |
             serviceAccountName: __JOB__
             containers:
               - name: __JOB__
-                image: registry.k8s.io/kubectl:v1.36.2
+                image: registry.k8s.io/kubectl:v__K8S_VERSION__
                 args: [get, "deployments,pods"]
                 resources:
                   requests: {cpu: 10m, memory: 32Mi}

@@ -1,5 +1,6 @@
 id: wiki
 profile: gw
+kubernetes: current
 features: [gateway, static-volume, store-deployment, limit-range]
 names:
   - {ns: handbook, front: portal, back: pages, store: attachments, job: link-check}

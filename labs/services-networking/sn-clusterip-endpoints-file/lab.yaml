@@ -11,6 +11,7 @@ docs:
   - {title: JSONPath Support, url: https://kubernetes.io/docs/reference/kubectl/jsonpath/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 anywhere: true
 namespace: gallery
 values:

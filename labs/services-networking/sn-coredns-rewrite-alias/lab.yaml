@@ -10,6 +10,7 @@ docs:
   - {title: DNS for Services and Pods, url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: kube-system
 values:
   old: [oldcorp.local, formerly.lan, merged.corp]

@@ -9,6 +9,7 @@ docs:
   - {title: HTTP routing, url: https://gateway-api.sigs.k8s.io/guides/user-guides/http-routing/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: gw
 namespace: bistro
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Gateway API, url: https://kubernetes.io/docs/concepts/services-networking/gateway/}
 difficulty: 3
 minutes: 8
+kubernetes: current
 profile: gw
 namespace: ward
 values:

@@ -11,6 +11,7 @@ docs:
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -8,6 +8,7 @@ docs:
   - {title: Ingress, url: https://kubernetes.io/docs/concepts/services-networking/ingress/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __NS__
 values:
   ns: [bar, teahouse, roastery]

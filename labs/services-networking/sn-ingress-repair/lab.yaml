@@ -10,6 +10,7 @@ docs:
   - {title: Ingress Controllers, url: https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: ing
 namespace: bar
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Secrets, url: https://kubernetes.io/docs/concepts/configuration/secret/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [scroll, parchment, papyrus]

@@ -10,6 +10,7 @@ docs:
   - {title: Gateway API, url: https://kubernetes.io/docs/concepts/services-networking/gateway/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 profile: gw
 namespace: post
 values:

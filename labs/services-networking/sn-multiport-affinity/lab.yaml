@@ -9,6 +9,7 @@ docs:
   - {title: Virtual IPs and Service Proxies, url: https://kubernetes.io/docs/reference/networking/virtual-ips/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

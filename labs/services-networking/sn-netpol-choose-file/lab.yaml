@@ -8,6 +8,7 @@ docs:
   - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __BACK__
 values:
   front: [foyer, gangway, box-office]

@@ -8,6 +8,7 @@ docs:
   - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [ledger, accounts, register]

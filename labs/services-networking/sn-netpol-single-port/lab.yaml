@@ -8,6 +8,7 @@ docs:
   - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 namespace: __NS__
 values:
   ns: [pantry, canteen, galley]

@@ -8,6 +8,7 @@ docs:
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __NS__
 values:
   ns: [arcade, bazaar, gallery-row]

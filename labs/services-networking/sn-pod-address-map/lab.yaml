@@ -10,6 +10,7 @@ docs:
   - {title: JSONPath Support, url: https://kubernetes.io/docs/reference/kubectl/jsonpath/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __NS__
 values:
   ns: [postroom, mailhouse, sorting]

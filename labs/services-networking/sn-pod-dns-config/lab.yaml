@@ -9,6 +9,7 @@ docs:
   - {title: DNS for Services and Pods, url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [loft, dovecote, aviary]

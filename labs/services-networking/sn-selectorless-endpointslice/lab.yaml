@@ -9,6 +9,7 @@ docs:
   - {title: EndpointSlices, url: https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/}
 difficulty: 3
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [bridge, causeway, viaduct]

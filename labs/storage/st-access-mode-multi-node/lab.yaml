@@ -9,6 +9,7 @@ docs:
   - {title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [chapel, minster, rotunda]

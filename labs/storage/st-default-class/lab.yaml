@@ -9,6 +9,7 @@ docs:
   - {title: Storage Classes, url: https://kubernetes.io/docs/concepts/storage/storage-classes/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [parcel, courier, postroom]

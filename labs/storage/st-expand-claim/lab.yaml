@@ -9,6 +9,7 @@ docs:
   - {title: Storage Classes, url: https://kubernetes.io/docs/concepts/storage/storage-classes/}
 difficulty: 2
 minutes: 5
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [vineyard, orchard, cellars]

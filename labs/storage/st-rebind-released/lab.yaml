@@ -8,6 +8,7 @@ docs:
   - {title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [ledger, counting, cashbook]

@@ -8,6 +8,7 @@ docs:
   - {title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/}
 difficulty: 2
 minutes: 5
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [jeweller, goldsmith, bazaar]

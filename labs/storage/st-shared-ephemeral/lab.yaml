@@ -10,6 +10,7 @@ docs:
   - {title: Projected Volumes, url: https://kubernetes.io/docs/concepts/storage/projected-volumes/}
 difficulty: 1
 minutes: 6
+kubernetes: current
 anywhere: true
 namespace: __SPACE__
 values:

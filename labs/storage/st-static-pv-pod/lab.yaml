@@ -10,6 +10,7 @@ docs:
   - {title: Volumes, url: https://kubernetes.io/docs/concepts/storage/volumes/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [granary, mill, silo]

@@ -10,6 +10,7 @@ docs:
   - {title: Storage Classes, url: https://kubernetes.io/docs/concepts/storage/storage-classes/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __SPACE__
 values:
   space: [quarry, gravel, slate]

@@ -10,6 +10,7 @@ docs:
   - {title: Admission Control in Kubernetes, url: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: controlplane
 values:
   wrong: [NodeRestrictions, NodeRestrictor, NodesRestriction]

@@ -10,6 +10,7 @@ docs:
   - {title: Create static Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 host: controlplane
 values:
   timeout: [90s, 2m0s, 45s]

@@ -10,6 +10,7 @@ docs:
   - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 host: controlplane
 values:
   port: [6442, 6433, 8443]

@@ -10,6 +10,7 @@ docs:
   - {title: Node Status, url: https://kubernetes.io/docs/reference/node/node-status/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 hosts: [controlplane, __NODE__]
 namespace: strait
 values:

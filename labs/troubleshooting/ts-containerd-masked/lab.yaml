@@ -10,6 +10,7 @@ docs:
   - {title: Node Status, url: https://kubernetes.io/docs/reference/node/node-status/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: __NODE__
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Troubleshooting kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 host: controlplane
 task: |
   **Context**
@@ -32,7 +33,7 @@ hints:
 prepare:
   - kubectl create namespace workshop
   - >-
-    ssh controlplane 'printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\ncertificateValidityPeriod: 15m0s\n" > /tmp/short.yaml; kubeadm certs renew all --config /tmp/short.yaml; rm /tmp/short.yaml'
+    ssh controlplane 'printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v__K8S_VERSION__\ncertificateValidityPeriod: 15m0s\n" > /tmp/short.yaml; kubeadm certs renew all --config /tmp/short.yaml; rm /tmp/short.yaml'
   - ssh controlplane 'mkdir -p /home/candidate/.kube; cp /etc/kubernetes/admin.conf /home/candidate/.kube/config; chown -R candidate:candidate /home/candidate/.kube'
   - ssh controlplane 'mv /etc/kubernetes/manifests /root/; sleep 30; mv /root/manifests /etc/kubernetes/'
   - sleep 1200

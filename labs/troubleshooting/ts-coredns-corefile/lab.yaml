@@ -10,6 +10,7 @@ docs:
   - {title: Customizing DNS Service, url: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: kube-system
 values:
   word: [host, hosts-file, static]

@@ -10,6 +10,7 @@ docs:
   - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Logging Architecture, url: https://kubernetes.io/docs/concepts/cluster-administration/logging/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 hosts: [node01, node02]
 values:
   node: [node02, node01]

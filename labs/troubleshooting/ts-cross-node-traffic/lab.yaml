@@ -10,6 +10,7 @@ docs:
   - {title: Cluster Networking, url: https://kubernetes.io/docs/concepts/cluster-administration/networking/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 hosts: [node01, node02]
 namespace: tidewatch
 values:

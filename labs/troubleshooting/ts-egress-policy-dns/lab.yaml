@@ -10,6 +10,7 @@ docs:
   - {title: Debugging DNS Resolution, url: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [foundry, smelter, rolling-mill]

@@ -9,6 +9,7 @@ docs:
   - {title: kubectl Quick Reference, url: https://kubernetes.io/docs/reference/kubectl/quick-reference/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
 difficulty: 3
 minutes: 9
+kubernetes: current
 host: controlplane
 values:
   key: [sever.key, server-key.key, etcd-server.key]

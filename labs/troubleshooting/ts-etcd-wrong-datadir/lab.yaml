@@ -10,6 +10,7 @@ docs:
   - {title: Operating etcd clusters for Kubernetes, url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 host: controlplane
 values:
   folder: [etcd-data, etcd-ssd, etcd-v2]

@@ -10,6 +10,7 @@ docs:
   - {title: Kubernetes Components, url: https://kubernetes.io/docs/concepts/overview/components/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: controlplane
 namespace: ledger
 values:

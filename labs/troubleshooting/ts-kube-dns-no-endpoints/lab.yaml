@@ -10,6 +10,7 @@ docs:
   - {title: Debug Services, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: kube-system
 values:
   ns: [kiln, pottery, glaze]

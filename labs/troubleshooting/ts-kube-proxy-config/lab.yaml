@@ -10,6 +10,7 @@ docs:
   - {title: Kubernetes Components, url: https://kubernetes.io/docs/concepts/overview/components/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: ferry
 values:
   mode: [iptable, nftable, ip-vs]

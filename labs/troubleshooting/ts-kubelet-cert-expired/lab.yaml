@@ -10,6 +10,7 @@ docs:
   - {title: Troubleshooting kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 host: __NODE__
 hosts: [controlplane]
 values:

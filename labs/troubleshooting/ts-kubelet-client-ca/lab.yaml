@@ -10,6 +10,7 @@ docs:
   - {title: Configuring each kubelet in your cluster using kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 host: __NODE__
 namespace: pier
 values:

@@ -10,13 +10,14 @@ docs:
   - {title: Configuring each kubelet in your cluster using kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: node01
 values:
   pods: [60, 80, 90]
 task: |
   **Context**
 
-  The kubelet on `node01` was manually upgraded to v1.36. Since then, the node has been `NotReady`.
+  The kubelet on `node01` was manually upgraded to v__K8S_MINOR__. Since then, the node has been `NotReady`.
 
   **Task**
 

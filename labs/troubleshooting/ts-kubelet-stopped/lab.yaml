@@ -10,6 +10,7 @@ docs:
   - {title: Node Status, url: https://kubernetes.io/docs/reference/node/node-status/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 host: __NODE__
 values:
   node: [node02, node01]

@@ -9,6 +9,7 @@ docs:
   - {title: Debug Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: kube-system
 values:
   port: [http, metrics, web]

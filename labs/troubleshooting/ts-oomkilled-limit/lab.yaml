@@ -10,6 +10,7 @@ docs:
   - {title: Resource Management for Pods and Containers, url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [silo, granary, cellar]

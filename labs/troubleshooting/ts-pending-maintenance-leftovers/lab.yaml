@@ -10,6 +10,7 @@ docs:
   - {title: Node Status, url: https://kubernetes.io/docs/reference/node/node-status/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __NS__
 values:
   ns: [freight, parcels, cargo]

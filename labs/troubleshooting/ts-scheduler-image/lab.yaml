@@ -10,10 +10,11 @@ docs:
   - {title: Kubernetes Components, url: https://kubernetes.io/docs/concepts/overview/components/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 host: controlplane
 namespace: __NS__
 values:
-  tag: [1.36.2, v1.36, v1.36.2-fips]
+  tag: [__K8S_VERSION__, v__K8S_MINOR__, v__K8S_VERSION__-fips]
   ns: [bakehouse, orangery, sawmill]
 task: |
   **Context**
@@ -71,7 +72,7 @@ checks:
     host: controlplane
     within: 60
     conditions:
-      - that: 'host.processes["kube-scheduler"].image.endsWith(":v1.36.2")'
+      - that: 'host.processes["kube-scheduler"].image.endsWith(":v__K8S_VERSION__")'
         expect: kube-scheduler running the same version as kube-apiserver
         found: '"kube-scheduler" in host.processes ? host.processes["kube-scheduler"].image : "kube-scheduler is not running"'
 explanation: |

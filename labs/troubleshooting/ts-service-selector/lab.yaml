@@ -9,6 +9,7 @@ docs:
   - {title: Service, url: https://kubernetes.io/docs/concepts/services-networking/service/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 namespace: __NS__
 values:
   ns: [mill, forge, quarry]

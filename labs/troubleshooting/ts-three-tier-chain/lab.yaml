@@ -10,6 +10,7 @@ docs:
   - {title: Debug Services, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/}
 difficulty: 3
 minutes: 12
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Resource metrics pipeline, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/}
 difficulty: 1
 minutes: 3
+kubernetes: current
 values:
   ns: [foundry, smithy, ironworks]
   yard: [coolyard, slagyard, loadyard]

@@ -10,6 +10,7 @@ docs:
   - {title: Field Selectors, url: https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [harbor-ops, quay-ops, dock-ops]

@@ -10,6 +10,7 @@ docs:
   - {title: Secrets, url: https://kubernetes.io/docs/concepts/configuration/secret/}
 difficulty: 1
 minutes: 7
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Jobs, url: https://kubernetes.io/docs/concepts/workloads/controllers/job/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Taints and Tolerations, url: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 namespace: __NS__
 values:
   ns: [tower, rampart, belvedere]

@@ -9,6 +9,7 @@ docs:
   - {title: HorizontalPodAutoscaler Walkthrough, url: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [exchange, bourse, market-hall]

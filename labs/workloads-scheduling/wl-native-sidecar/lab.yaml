@@ -9,6 +9,7 @@ docs:
   - {title: Sidecar Containers, url: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

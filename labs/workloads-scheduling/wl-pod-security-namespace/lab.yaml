@@ -11,6 +11,7 @@ docs:
   - {title: Configure a Security Context for a Pod or Container, url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [crypt, vault-room, treasury]

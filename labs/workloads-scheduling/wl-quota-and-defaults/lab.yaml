@@ -10,6 +10,7 @@ docs:
   - {title: Resource Quotas, url: https://kubernetes.io/docs/concepts/policy/resource-quotas/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

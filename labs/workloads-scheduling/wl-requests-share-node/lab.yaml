@@ -10,6 +10,7 @@ docs:
   - {title: Init Containers, url: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: __NS__
 values:
   ns: [bindery, printshop, papermill]

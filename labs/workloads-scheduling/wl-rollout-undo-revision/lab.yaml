@@ -8,6 +8,7 @@ docs:
   - {title: Deployments, url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/}
 difficulty: 1
 minutes: 4
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

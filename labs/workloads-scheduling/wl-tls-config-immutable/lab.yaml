@@ -9,6 +9,7 @@ docs:
   - {title: ConfigMaps, url: https://kubernetes.io/docs/concepts/configuration/configmap/}
 difficulty: 3
 minutes: 8
+kubernetes: current
 anywhere: true
 namespace: __NS__
 values:

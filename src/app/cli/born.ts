@@ -1,10 +1,11 @@
-// Build step: writes a prebuilt cluster for each profile, and the parsed labs and other content, to the directory given
+// Build step: writes a prebuilt cluster for each profile and release, and the parsed labs and other content, to the directory given
 // as the argument.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cluster } from '#cluster/index.ts';
 import { writeDeployedClusters } from '../store/deployedClusters.ts';
-import { packCluster, unpackCluster } from '../store/pack.ts';
+import { createClusterState } from '../store/lab.ts';
+import { formatProfileKey, writePrebuiltCluster } from '../store/prebuiltClusters.ts';
 import {
   loadDrillGroups,
   loadExams,
@@ -16,13 +17,13 @@ import {
 } from '../store/labContent.ts';
 import { loadLanguages } from '../store/translations.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
+import { selectableReleases } from '#releases/index.ts';
 
 const [, , out] = process.argv as [string, string, string];
 
-for (const profile of profileNames) {
-  const state = Cluster.settled({ profile, now: Date.now() });
-  writeFileSync(join(out, 'profiles', `${profile}.json`), packCluster(state).join('\n'));
-}
+for (const release of selectableReleases)
+  for (const profile of profileNames)
+    writePrebuiltCluster(formatProfileKey(profile, release), Cluster.settled({ profile, release, now: Date.now() }));
 
 try {
   for (const [name, load] of Object.entries({
@@ -41,9 +42,7 @@ try {
         .map((item) => JSON.stringify(item))
         .join('\n'),
     );
-  writeDeployedClusters(join(out, 'profiles'), loadIncidentCatalog(), (profile) =>
-    unpackCluster(readFileSync(join(out, 'profiles', `${profile}.json`), 'utf8').split('\n')),
-  );
+  writeDeployedClusters(loadIncidentCatalog(), (profile, release) => createClusterState(profile, Date.now(), release));
 } catch (error) {
   // The same error is reported again when the user opens the labs.
   console.error(`${error instanceof Error ? error.message : error}`);

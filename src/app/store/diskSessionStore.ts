@@ -45,6 +45,7 @@ import { ExamFile, LabsFile, ProgressFile } from './progress.ts';
 import { warn } from './report.ts';
 import { decodeSavedCluster } from './savedCluster.ts';
 import { SaveFile } from './saveFile.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 
 type State = ReturnType<SessionStore['createCluster']>;
 
@@ -114,7 +115,8 @@ function restoreSandbox(lease: LabLease, home: string, isOver = (): boolean => t
     isLeft = isOver();
     if (!isLeft || !lease.isGuest) return undefined;
     leaveAttempt = new DiskAttemptStore(home).prepareToLeave(lease.cluster.state);
-    const { state, kubeconfig } = loadSandboxBackup(home) ?? createSandbox(lease.cluster.state.profile);
+    const { state, kubeconfig } =
+      loadSandboxBackup(home) ?? createSandbox(lease.cluster.state.profile, selectedReleaseOf(lease.cluster.state));
     installKubeconfig(lease.folder, kubeconfig);
     return advanceWhileIdle(state);
   };
@@ -231,7 +233,7 @@ export function createDiskSessionStore(
     ...createSuspendedClusterStore(shelf),
     attempts: new DiskAttemptStore(home),
     drillRoom: createDrillSlot(drills),
-    createCluster: (profile) => createClusterState(profile, Date.now()),
+    createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
     loadDeployedCluster,
     enter: (state, note, end) =>
       switchToCluster(lease, home, state, {

@@ -3,7 +3,6 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Transport, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
-import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { hasSandboxBackup, isSwitchInterrupted, rollBackSwitch } from './sandboxBackup.ts';
 import { withDiskErrors } from './disk.ts';
@@ -13,6 +12,9 @@ import { upgradeCluster } from './migrations.ts';
 import { packCluster, unpackCluster } from './pack.ts';
 import { writeFileAtomically } from './atomicWrite.ts';
 import { warn } from './report.ts';
+import { formatProfileKey, loadPrebuiltCluster } from './prebuiltClusters.ts';
+import { getSandboxRelease } from './release.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 export { connectToApiServer };
 
@@ -22,23 +24,14 @@ export type LabProfile = ClusterOptions['profile'];
 /** The path where kubeadm writes the administrator's kubeconfig on a control plane node. */
 const adminConf = '/etc/kubernetes/admin.conf';
 
-/**
- * Loads the profile's prebuilt cluster, with its timestamps shifted to `now`. Returns undefined when running from
- * source.
- */
-function loadPrebuiltCluster(profile: LabProfile, now: number): ClusterState | undefined {
-  const file = new URL(`./profiles/${profile}.json`, import.meta.url);
-  if (!existsSync(file)) return undefined;
-  const lines = readFileSync(file, 'utf8').split('\n');
-  return unpackCluster(timeShiftSavedCluster(lines, unpackCluster(lines), now));
-}
-
-export function createClusterState(profile: LabProfile, now: number): ClusterState {
+export function createClusterState(profile: LabProfile, now: number, release = baselineRelease): ClusterState {
   if (!profileNames.includes(profile))
     throw new Error(
       `unknown cluster profile ${JSON.stringify(profile)} in CKA_LAB_PROFILE. Available profiles: ${profileNames.join(', ')}`,
     );
-  return loadPrebuiltCluster(profile, now) ?? Cluster.settled({ profile, now });
+  return (
+    loadPrebuiltCluster(formatProfileKey(profile, release), () => now) ?? Cluster.settled({ profile, release, now })
+  );
 }
 
 /**
@@ -46,13 +39,13 @@ export function createClusterState(profile: LabProfile, now: number): ClusterSta
  */
 export function openLab(
   home: string,
-  profile: LabProfile = 'standard',
+  profile?: LabProfile,
   strict = false,
   reconcilesPerWrite = Number.POSITIVE_INFINITY,
 ): LabLease {
   return new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
-      const state = createClusterState(profile, now);
+      const state = createClusterState(profile ?? 'standard', now, getSandboxRelease(profile));
       installKubeconfig(home, adminKubeconfig(state));
       return state;
     },
@@ -75,22 +68,22 @@ export function openLab(
           installKubeconfig(home, kubeconfig);
           put(state);
         },
-        () => createSandbox(profile),
+        () => createSandbox(profile ?? 'standard', getSandboxRelease(profile)),
       );
     },
   });
 }
 
 /** Creates a new sandbox cluster and its kubeconfig. */
-export function createSandbox(profile: LabProfile): { state: ClusterState; kubeconfig: string } {
-  const state = createClusterState(profile, Date.now());
+export function createSandbox(profile: LabProfile, release: Release): { state: ClusterState; kubeconfig: string } {
+  const state = createClusterState(profile, Date.now(), release);
   return { state, kubeconfig: adminKubeconfig(state) };
 }
 
 /** Replaces the saved cluster with a new one, even if the old one is unreadable. The caller must not hold the lease. */
-export function resetCluster(lease: LabLease, profile: LabProfile): void {
+export function resetCluster(lease: LabLease, profile: LabProfile, release?: Release): void {
   lease.replaceCluster(() => {
-    const state = createClusterState(profile, Date.now());
+    const state = createClusterState(profile, Date.now(), release);
     installKubeconfig(lease.folder, adminKubeconfig(state));
     return state;
   });

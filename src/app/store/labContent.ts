@@ -21,8 +21,13 @@ import {
   pageGroups,
   type Skill,
   type Tutorial,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
 } from '#practice/session/index.ts';
 import { getPrebuiltContent, packageFolder, createContentReader } from './packageFolder.ts';
+import { getChosenRelease } from './release.ts';
+import type { Release } from '#releases/index.ts';
 
 const labsFolder = (): string => join(packageFolder(), 'labs');
 
@@ -111,10 +116,30 @@ export const loadTutorials = (): readonly Tutorial[] =>
     (a, b) => a.order - b.order,
   );
 
-export const readTutorials = createContentReader('tutorials', tutorialsFolder, loadTutorials);
+/** Adapts content to the release that the user has chosen, and caches the result. */
+function createReleaseReader<Item>(
+  read: () => readonly Item[],
+  adapt: (item: Item, release: Release) => Item,
+): () => readonly Item[] {
+  const cache = new Map<Release, readonly Item[]>();
+  return () => {
+    const release = getChosenRelease();
+    const items = cache.get(release) ?? read().map((item) => adapt(item, release));
+    cache.set(release, items);
+    return items;
+  };
+}
+
+export const readTutorials = createReleaseReader(
+  createContentReader('tutorials', tutorialsFolder, loadTutorials),
+  (tutorial, release) => withReleaseValues(tutorial, declaredReleaseOf(pinRelease(tutorial, release))),
+);
 
 /** All bundled labs. */
-export const readLabs = createContentReader('labs', labsFolder, () => loadLabs());
+export const readLabs = createReleaseReader(
+  createContentReader('labs', labsFolder, () => loadLabs()),
+  pinRelease,
+);
 
 const labCache = new Map<string, Lab | undefined>();
 
@@ -131,29 +156,40 @@ function findLab(id: string): Lab | undefined {
     .filter((line) => line.includes(`"id":${JSON.stringify(id)}`))
     .map((line): Lab => JSON.parse(line));
   const lab = named?.find(isIt);
-  return lab && built?.isStill(join(labsFolder(), lab.domain, id)) ? lab : readLabs().find(isIt);
+  return lab && built?.isStill(join(labsFolder(), lab.domain, id))
+    ? pinRelease(lab, getChosenRelease())
+    : readLabs().find(isIt);
 }
 
 export const readSkills = createContentReader('skills', skillsFile, loadSkillList);
-export const readPages = createContentReader(
-  'pages',
-  () => pagesFolder(labsFolder()),
-  () => loadPages(),
+export const readPages = createReleaseReader(
+  createContentReader(
+    'pages',
+    () => pagesFolder(labsFolder()),
+    () => loadPages(),
+  ),
+  withReleaseValues,
 );
 export const readExams = createContentReader(
   'exams',
   () => join(labsFolder(), 'exams'),
   () => loadExams(),
 );
-export const readDrills = createContentReader(
-  'drills',
-  () => join(labsFolder(), 'drills'),
-  () => loadDrillGroups(),
+export const readDrills = createReleaseReader(
+  createContentReader(
+    'drills',
+    () => join(labsFolder(), 'drills'),
+    () => loadDrillGroups(),
+  ),
+  pinRelease,
 );
 
-const readIncidentCatalogs = createContentReader(
-  'incidents',
-  () => incidentsFolder(labsFolder()),
-  () => [loadIncidentCatalog()],
+const readIncidentCatalogs = createReleaseReader(
+  createContentReader(
+    'incidents',
+    () => incidentsFolder(labsFolder()),
+    () => [loadIncidentCatalog()],
+  ),
+  (catalog, release) => ({ ...catalog, applications: catalog.applications.map((one) => pinRelease(one, release)) }),
 );
 export const readIncidentCatalog = (): IncidentCatalog => readIncidentCatalogs()[0] as IncidentCatalog;

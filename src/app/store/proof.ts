@@ -10,9 +10,13 @@ import {
   type PreparedLabCluster,
   scoreLab,
   checkStatusOf,
+  declaredReleaseOf,
+  pinRelease,
+  type SessionStore,
 } from '#practice/session/index.ts';
 import { createClusterState } from './lab.ts';
 import { runScript } from './script.ts';
+import { getChosenRelease } from './release.ts';
 
 /** The result of running and grading one of a lab's scripts. */
 export interface LabProofResult {
@@ -29,7 +33,7 @@ export interface LabProofResult {
   why: readonly string[];
 }
 
-type CreateClusterState = (profile: Lab['profile']) => ConstructorParameters<typeof Cluster>[0];
+type CreateClusterState = SessionStore['createCluster'];
 
 /** Runs a script and returns its stderr, or the error message if it waits forever. */
 async function runForStderr(cluster: Cluster, script: string): Promise<string> {
@@ -64,10 +68,14 @@ function* scriptsOf(lab: Lab): Generator<[name: string, script: string, demand: 
 /** Runs every script of a lab whose values have been substituted. */
 async function* proveScripts(
   lab: Lab,
-  createState: CreateClusterState = (profile) => createClusterState(profile, Date.now()),
+  createState: CreateClusterState = (profile, release) => createClusterState(profile, Date.now(), release),
 ): AsyncGenerator<LabProofResult> {
   for (const [name, script, expectation] of scriptsOf(lab)) {
-    const { score, stderr } = await runAndGrade(lab, prepareLabCluster(lab, createState(lab.profile)), script);
+    const { score, stderr } = await runAndGrade(
+      lab,
+      prepareLabCluster(lab, createState(lab.profile, declaredReleaseOf(lab))),
+      script,
+    );
     const { wanted, good } = expectations[expectation];
     const right = good(score.points);
     const relevantResults = score.results.filter(
@@ -90,7 +98,7 @@ async function* proveScripts(
 
 /** Runs every script of a lab, using each value in its lists at least once. */
 export async function* proveLab(template: Lab, createState?: CreateClusterState): AsyncGenerator<LabProofResult> {
-  const labs = allLabVariants(template);
+  const labs = allLabVariants(pinRelease(template, getChosenRelease()));
   for (const [i, lab] of labs.entries()) {
     for await (const proof of proveScripts(lab, createState))
       yield labs.length === 1 ? proof : { ...proof, name: `${proof.name}, values ${i + 1}` };

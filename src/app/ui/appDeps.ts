@@ -71,6 +71,8 @@ export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' |
 
 export interface AppDeps {
   session: Session;
+  /** The Kubernetes version of new clusters and of the built-in labs. */
+  kubernetes: string;
   /** Returns an observer for the cluster in use. */
   observeCluster(): AppClusterObserver;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */

@@ -2,6 +2,7 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { HostControlPlaneState, ApiClientStatus } from './controlPlane.ts';
 import type { PacketFilter } from './filterRules.ts';
+import type { HostFacts, InstalledPackage } from './hostFacts.ts';
 import type { HostKubeletState } from './kubeletState.ts';
 import type { PacketCapture } from './packetTypes.ts';
 import type { SystemdUnit } from './unit.ts';
@@ -86,27 +87,7 @@ export interface KernelState {
   filter?: PacketFilter;
 }
 
-/** An installed package. Held packages are not upgraded. */
-export interface InstalledPackage {
-  version: string;
-  held?: true;
-}
-
-/** Properties that stay constant while the host is up. */
-export interface HostFacts {
-  cpu: string;
-  memory: string;
-  ephemeralStorage: string;
-  pods: string;
-  address: string;
-  architecture: string;
-  osImage: string;
-  kernelVersion: string;
-  containerRuntimeVersion: string;
-  machineID: string;
-  systemUUID: string;
-  bootID: string;
-}
+export type { HostFacts, InstalledPackage };
 
 /** A container image stored on the host. */
 export interface HostImage {

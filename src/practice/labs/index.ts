@@ -98,6 +98,7 @@ export {
   tutorialStateOf,
 } from './tutorials/progress.ts';
 export { taskHosts, withLocalPaths } from './task.ts';
-export { drawValues, allLabVariants, fillPlaceholders, withValues } from './values.ts';
+export { declaredReleaseOf, pinRelease } from './release.ts';
+export { drawValues, allLabVariants, fillPlaceholders, hasValues, withReleaseValues, withValues } from './values.ts';
 export { splitCommandLine } from './splitCommandLine.ts';
 export type { LabCommandResult, LabCluster } from './labCluster.ts';

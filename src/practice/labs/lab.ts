@@ -36,7 +36,12 @@ export interface DocsLink {
   url: string;
 }
 
-export interface Lab {
+export interface VersionedContent {
+  /** `current` or a minor version. Read it with `declaredReleaseOf`. In a lab with its values, it is the attempt's. */
+  kubernetes?: string | number | undefined;
+}
+
+export interface Lab extends VersionedContent {
   id: string;
   title: string;
   domain: ExamDomain;

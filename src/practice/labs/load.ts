@@ -13,6 +13,7 @@ import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } fro
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
 import { QuoteError, splitCommandLine } from './splitCommandLine.ts';
+import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
 
 /** The contents of a lab's files, by path relative to its directory. */
 export type LabFiles = Readonly<Record<string, string>>;
@@ -97,7 +98,11 @@ function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolat
 }
 
 /** Validates one check. `shape` provides the value lists for its placeholders. */
-export function validateCheck(check: Json, path: SchemaValuePath, shape: Pick<Lab, 'values'>): SchemaViolation[] {
+export function validateCheck(
+  check: Json,
+  path: SchemaValuePath,
+  shape: Pick<Lab, 'values' | 'kubernetes'>,
+): SchemaViolation[] {
   const schema = checkSchema(check.kind);
   if (!schema)
     return [
@@ -107,7 +112,9 @@ export function validateCheck(check: Json, path: SchemaValuePath, shape: Pick<La
       },
     ];
   const errors = validateAgainstSchema(schema, check, path);
-  return errors.length > 0 ? errors : validateExpressions(check, path, drawValues({ id: '', ...shape }, 0));
+  if (errors.length > 0) return errors;
+  const drawn = { ...releaseValuesOf(declaredReleaseOf(shape)), ...drawValues({ id: '', ...shape }, 0) };
+  return validateExpressions(check, path, drawn);
 }
 
 /** Validates that every CEL expression type-checks and that every condition is boolean. */
@@ -163,12 +170,12 @@ function validateLabConsistency({ checks, anywhere, host, prepare = [] }: Json):
 
 /** Every placeholder must be defined in `values`, and every value must be used. */
 function validatePlaceholders(value: Json, folder: string, texts: LabFiles, document: PositionedYaml): string[] {
-  const known = definedPlaceholders(value.values).map(({ name }) => name);
+  const known = [...definedPlaceholders(value.values).map(({ name }) => name), ...releasePlaceholdersOf(value)];
   const unknown = Object.entries(texts).flatMap(([file, text]) =>
     findPlaceholders(text).flatMap(({ name, at }) =>
       known.includes(name)
         ? []
-        : [`${folder}/${file}:${formatPosition(text, at)}: __${name.toUpperCase()}__ is not defined in values`],
+        : [`${folder}/${file}:${formatPosition(text, at)}: ${describeUndefinedPlaceholder(name)}`],
     ),
   );
   const used = new Set(Object.values(texts).flatMap(placeholderNamesIn));

@@ -6,6 +6,7 @@ import { profileNames } from '#cluster/profiles/names.ts';
 import { domains } from './lab.ts';
 import { skillsField } from './skills.ts';
 import { valuesField } from './valueLists.ts';
+import { kubernetesField } from './release.ts';
 
 export const stringField = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
 export const stringListField = (description: string): JsonSchema => ({
@@ -81,6 +82,7 @@ export const labFields: Readonly<Record<string, JsonSchema>> = {
   },
   minutes: { type: 'integer', minimum: 1, maximum: 60, description: 'The target time for a prepared candidate' },
   profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
+  kubernetes: kubernetesField,
   namespace: stringField('The namespace of the task'),
   host: stringField('The host on which the task is solved; defaults to the base host'),
   hosts: stringListField('Further hosts that the user may need to connect to'),

@@ -12,6 +12,7 @@ docs:
   - {title: Deployments, url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/}
 difficulty: 1
 minutes: 3
+kubernetes: current
 namespace: orchard
 values:
   count: [3, 4]

@@ -2,6 +2,8 @@
 import { getOwn, type Json } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { PlaceholderValues, Lab, PlaceholderValue, ValueLists } from './lab.ts';
+import { declaredReleaseOf, releaseOfAttempt, releaseValuesOf } from './release.ts';
+import type { Release } from '#releases/index.ts';
 
 const token = /__([A-Z][A-Z0-9_]*?)__/g;
 
@@ -24,6 +26,10 @@ export function fillPlaceholders(value: Json, drawn: PlaceholderValues): Json {
   );
 }
 
+/** Replaces the placeholders for version numbers. */
+export const withReleaseValues = <Content>(content: Content, release: Release): Content =>
+  fillPlaceholders(content, releaseValuesOf(release));
+
 export const isRecord = (entry: unknown): entry is PlaceholderValues =>
   typeof entry === 'object' && entry !== null && !Array.isArray(entry);
 
@@ -42,15 +48,22 @@ const countVariants = (values: ValueLists = {}): number =>
  * The values for an attempt number or a seed. Each list starts at a fixed offset, so the first attempt is not always
  * the first entry.
  */
-export function drawValues({ id, values = {} }: Pick<Lab, 'id' | 'values'>, attempt: number): PlaceholderValues {
+export function drawValues(lab: Pick<Lab, 'id' | 'values' | 'kubernetes'>, attempt: number): PlaceholderValues {
+  const { id, values = {}, kubernetes } = lab;
   const variant = attempt % countVariants(values);
-  return Object.assign(
+  const drawn = Object.assign(
     {},
     ...Object.entries(values).map(([name, list]) =>
       bindingsOf(name, list[(fnv32(`${id}/${name}`) + variant) % list.length] as PlaceholderValue | PlaceholderValues),
     ),
   );
+  if (kubernetes === undefined) return drawn;
+  const release = declaredReleaseOf(lab);
+  return { ...withReleaseValues(drawn, release), k8s_minor: release.name };
 }
+
+/** Whether an attempt has values to save. */
+export const hasValues = ({ values, kubernetes }: Lab): boolean => values !== undefined || kubernetes !== undefined;
 
 /**
  * A saved attempt lacks the placeholders that the lab gained later. They are taken from the first entry that agrees
@@ -67,10 +80,16 @@ function completeValues(values: ValueLists, saved: PlaceholderValues): Placehold
 }
 
 /** The lab with its placeholders replaced. */
-export const withValues = (lab: Lab, drawn: PlaceholderValues): Lab =>
-  lab.values
-    ? { ...fillPlaceholders({ ...lab, values: null }, completeValues(lab.values, drawn)), values: lab.values }
-    : lab;
+export function withValues(lab: Lab, drawn: PlaceholderValues): Lab {
+  if (!hasValues(lab)) return lab;
+  const { values, ...text } = lab;
+  const own = completeValues(values ?? {}, drawn);
+  const lists = values && { values };
+  if (lab.kubernetes === undefined) return { ...fillPlaceholders(text, own), ...lists };
+  const release = releaseOfAttempt(drawn);
+  const all = { ...releaseValuesOf(release), ...withReleaseValues(own, release) };
+  return { ...fillPlaceholders(text, all), ...lists, kubernetes: release.name };
+}
 
 /** Every variant of the lab that a user can get. */
 export const allLabVariants = (lab: Lab): Lab[] =>

@@ -17,6 +17,8 @@ import {
   shortestSolution,
   usesCommandOf,
   withValues,
+  declaredReleaseOf,
+  withReleaseValues,
 } from '../labs/index.ts';
 import { computeDrillStanding, isMiss } from '../study/index.ts';
 import {
@@ -200,7 +202,7 @@ export class DrillRunner {
   }
 
   private summarize(drill: Drill, runs: readonly DrillRun[]): DrillSummary {
-    const { id, group, title, par, goal, solution, values } = drill;
+    const { id, group, title, par, goal, solution } = drill;
     const own = runs.filter((run) => run.drill === id);
     const standing = computeDrillStanding(own, par);
     const last = own.findLast(({ repeat }) => !repeat);
@@ -208,7 +210,7 @@ export class DrillRunner {
       id,
       group,
       title,
-      goal: fillPlaceholders(goal, drawValues({ id, ...(values ? { values } : {}) }, own.length)),
+      goal: withReleaseValues(fillPlaceholders(goal, drawValues(drill, own.length)), declaredReleaseOf(drill)),
       solution,
       par,
       ...standing,
@@ -264,7 +266,7 @@ export class DrillRunner {
   }
 
   private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
-    const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile));
+    const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab)));
     this.store.drillRoom.enter(state);
     return { before, unmet: this.grade({ lab, before }).unmet };
   }

@@ -8,6 +8,9 @@ import {
   type RunningExam,
   type RunningTask,
   withValues,
+  declaredReleaseOf,
+  hasValues,
+  pinRelease,
 } from '../labs/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
@@ -76,7 +79,7 @@ function drawTaskVariant(
 ): Pick<RunningTask, 'host' | 'hostnames' | 'values'> {
   const lab = labs.find((one) => one.id === id) as Lab;
   const values = drawValues(lab, seed);
-  return { host, hostnames: nameClusterHosts(withValues(lab, values), host), ...(lab.values ? { values } : {}) };
+  return { host, hostnames: nameClusterHosts(withValues(lab, values), host), ...(hasValues(lab) ? { values } : {}) };
 }
 
 /** Creates the state of a new exam whose clock starts now. */
@@ -86,7 +89,8 @@ export function createRunningExam(
   { seed = seedFor(desk, id), practice = false, ...choice }: ExamOptions,
 ): RunningExam {
   const plan = planExam(desk, id, seed, choice);
-  const labs = [...desk.labs(), ...generateIncidentLabs(desk, plan.tasks)];
+  const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
+  const labs = [...desk.labs(), ...generateIncidentLabs(desk, plan.tasks)].map((lab) => pinRelease(lab, release));
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
   if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
   const hosts = assignTaskHostnames(id, seed, tasks);

@@ -9,6 +9,7 @@ import {
   type RunningTask,
   type LabScore,
   type TaskRecord,
+  declaredReleaseOf,
 } from '../labs/index.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
 import { labForTask, sshHostsOfTask, withExamBastion, withTaskHosts } from './examHosts.ts';
@@ -84,7 +85,10 @@ export class ExamTasks {
     if (task.before) return;
     const startedAt = desk.now();
     const lab = this.labOf(task);
-    const { state, before } = prepareLabCluster(lab, withTaskHosts(desk.createCluster(lab.profile), exam, task));
+    const { state, before } = prepareLabCluster(
+      lab,
+      withTaskHosts(desk.createCluster(lab.profile, declaredReleaseOf(lab)), exam, task),
+    );
     desk.writeWorkDirectory(taskStorageKey(n), givenFilesOf(lab));
     const { values, hostnames, host } = task;
     const setup = { template: desk.labInUse(task.lab) as Lab, values, hostnames, host, before };

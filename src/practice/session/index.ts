@@ -5,6 +5,7 @@ import {
   classifyMistakes,
   createEmptyProgress,
   givenFilesOf,
+  hasValues,
   type Lab,
   type LabRecord,
   recordAttempt,
@@ -47,6 +48,9 @@ export {
 } from '../labs/index.ts';
 export {
   allLabVariants,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
   type Drill,
   type SolutionLine,
   drillGroups,
@@ -272,7 +276,7 @@ export class Session {
   /** Restarts the current lab, resetting its cluster, files, hints and timer. */
   reset(): OpenLab {
     const { lab } = this.opened();
-    this.prepare(this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values);
+    this.prepare(this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values ?? {});
     return this.opened();
   }
 
@@ -358,7 +362,7 @@ export class Session {
       draft.opened = {
         lab: lab.id,
         startedAt: this.desk.now(),
-        ...(labTemplate.values ? { values } : {}),
+        ...(hasValues(labTemplate) ? { values } : {}),
         ...(attempt === undefined ? {} : { attempt }),
         hints: 0,
         before,

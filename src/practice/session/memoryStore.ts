@@ -12,6 +12,7 @@ import {
   type Tutorial,
 } from '../labs/index.ts';
 import type { SessionStore, ClusterDeadline } from './sessionStore.ts';
+import { currentRelease } from '#releases/index.ts';
 
 export interface MemorySessionStore extends SessionStore {
   /** The files in the working directory. */
@@ -44,7 +45,7 @@ function createClusterSlot(
       note?.();
     },
     withCluster: (work) => {
-      cluster ??= new Cluster(born('standard'), false);
+      cluster ??= new Cluster(born('standard', currentRelease), false);
       if (end && isOver(end)) {
         shelve(end.name, cluster.state);
         end = undefined;
@@ -60,7 +61,7 @@ function createClusterSlot(
 
 export function createMemorySessionStore(
   labs: readonly Lab[],
-  born: (profile: Lab['profile']) => ClusterState,
+  born: SessionStore['createCluster'],
   now: () => number,
   {
     exams = [],

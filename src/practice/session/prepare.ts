@@ -1,7 +1,14 @@
 // Brings a new cluster into a lab's starting state.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
-import { givenFilesOf, type Lab, prepareLab, captureLabSnapshot, type LabSnapshot } from '../labs/index.ts';
+import {
+  givenFilesOf,
+  type Lab,
+  prepareLab,
+  captureLabSnapshot,
+  type LabSnapshot,
+  declaredReleaseOf,
+} from '../labs/index.ts';
 import { deployApplication, deploymentKeyOf } from './incidentApplication.ts';
 import { injectIncident } from './incidentInjection.ts';
 import type { SessionStore } from './sessionStore.ts';
@@ -20,8 +27,10 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
 /** Runs the lab's setup on a new cluster. */
 export function prepareNewLabCluster(desk: SessionStore, lab: Lab): PreparedLabCluster {
   const { profile, incident } = lab;
-  const deployed = incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, manifest: incident.manifest }));
-  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile));
+  const release = declaredReleaseOf(lab);
+  const deployed =
+    incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
+  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile, release));
 }
 
 function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {

@@ -12,6 +12,7 @@ import type {
   Tutorial,
 } from '../labs/index.ts';
 import type { AttemptStore } from './review/record.ts';
+import type { Release } from '#releases/index.ts';
 
 /**
  * A deadline for a cluster: its state at the wall-clock time `at` is saved as the suspended cluster `name`, regardless
@@ -57,8 +58,8 @@ export interface SessionStore {
   readExam(): RunningExam | undefined;
   /** Replaces the saved exam with the return value of `change`. */
   changeExam(change: (exam: RunningExam | undefined) => RunningExam | undefined): void;
-  /** Creates a new, unsaved cluster from a profile. */
-  createCluster(profile: Lab['profile']): ClusterState;
+  /** Creates a new, unsaved cluster from a profile, by default on the baseline release. */
+  createCluster(profile: Lab['profile'], release?: Release): ClusterState;
   /** Returns a new, unsaved cluster that already runs the application of an incident, if one was prebuilt. */
   loadDeployedCluster?(key: string): ClusterState | undefined;
   /**

@@ -16,6 +16,7 @@ import { FakeTutorial } from './fakeTutorial.ts';
 import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
 import { loadTranslations } from '#app/store/translations.ts';
 import type { AppDeps, TerminalWindow, Running, AppShell } from '#app/ui/appDeps.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const labOf = (id: string, domain: Lab['domain'], title: string, minutes: number): Lab => ({
   ...{
@@ -277,6 +278,7 @@ export function fakeMachine(): AppDeps & {
     openDashboard: () => dashboard,
     dashboard,
     watchTutorial,
+    kubernetes: currentRelease.name,
     newCluster: () => {},
     readPreferences: () => preferences,
     savePreferences: (changed) => Object.assign(preferences, changed),

@@ -2,23 +2,24 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
-import { givenFilesOf, gradeLab, type Lab, type LabScore } from '#practice/labs/index.ts';
+import { declaredReleaseOf, givenFilesOf, gradeLab, type Lab, type LabScore } from '#practice/labs/index.ts';
 import { prepareLabCluster, type PreparedLabCluster } from '#practice/session/prepare.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { settledClusterState } from '../../born.ts';
 import { SimulatedUser, type UserCommandResult } from '../../recorded/person.ts';
+import type { Release } from '#releases/index.ts';
 
 /** Caches the last prepared lab, because verification runs several scripts against it in a row. */
 let ready: { key: string; prepared: PreparedLabCluster } | undefined;
 
 /** Returns a settled cluster for the profile, which the caller may mutate. */
-export const bornOnce = (profile: Parameters<typeof settledClusterState>[0]): ClusterState =>
-  settledClusterState(profile, '2026-03-02T10:00:00Z');
+export const bornOnce = (profile: Parameters<typeof settledClusterState>[0], release?: Release): ClusterState =>
+  settledClusterState(profile, '2026-03-02T10:00:00Z', release);
 
 /** Returns a lab's cluster in its starting state, which the caller may mutate. */
 export function prepareLabCached(lab: Lab, prepare = prepareLabCluster): PreparedLabCluster {
-  const key = JSON.stringify([lab.id, lab.prepare, lab.files]);
-  if (ready?.key !== key) ready = { key, prepared: prepare(lab, bornOnce(lab.profile)) };
+  const key = JSON.stringify([lab.id, lab.kubernetes, lab.prepare, lab.files]);
+  if (ready?.key !== key) ready = { key, prepared: prepare(lab, bornOnce(lab.profile, declaredReleaseOf(lab))) };
   const { state, before } = ready.prepared;
   return { state: copyClusterState(state), before };
 }

@@ -11,12 +11,13 @@ import {
   splitPageParts,
   searchPages,
 } from '#practice/labs/index.ts';
-import { loadPages, readLabs } from '#app/store/labContent.ts';
+import { readPages, readLabs } from '#app/store/labContent.ts';
 import { runScript } from '#app/store/script.ts';
 import { sampleEvery } from '../../sets.ts';
 import { bornOnce } from './learner.ts';
+import { getChosenRelease } from '#app/store/release.ts';
 
-const pages = loadPages();
+const pages = readPages();
 const file = 'labs/pages/storage/claims.md';
 
 /**
@@ -50,7 +51,7 @@ const partsWithPrerequisites = (page: DocsPage): PagePart[] => [
 
 describe.each(sampleEvery(15, pages))('$id', (page) => {
   it('works as written', async () => {
-    const cluster = new Cluster(bornOnce(page.profile), false);
+    const cluster = new Cluster(bornOnce(page.profile, getChosenRelease()), false);
     for (const part of partsWithPrerequisites(page)) {
       const script = scriptFor(page, part);
       if (script === undefined) continue;

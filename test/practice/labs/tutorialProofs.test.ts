@@ -13,6 +13,7 @@ import { renderStep, type StepActivity, tutorialText } from '#app/ui/screens/tut
 import { createTheme } from '#app/ui/text/theme.ts';
 import { bornOnce } from './learner.ts';
 import { runLineForOutput } from '../session/shown.ts';
+import { getChosenRelease } from '#app/store/release.ts';
 
 /** Milliseconds for the user to read the step or the output, and for the cluster to act on a command. */
 const readingTimeMs = 10_000;
@@ -22,7 +23,7 @@ const paneRows = 8;
 
 const tutorials = readTutorials();
 
-function createPlayer(state = bornOnce('standard')) {
+function createPlayer(state = bornOnce('standard', getChosenRelease())) {
   const store = createMemorySessionStore([], () => state, Date.now, { tutorials });
   const cluster: Cluster = store.withCluster((opened) => opened);
   const runner = new TutorialRunner(store);

@@ -31,7 +31,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: trimmer
-          image: alpine/kubectl:1.36.2
+          image: alpine/kubectl:__K8S_VERSION__
           command:
             - sh
             - -c

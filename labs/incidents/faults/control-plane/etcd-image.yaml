@@ -7,12 +7,12 @@ symptom: api
 changes: [etcd]
 inject:
   - host: controlplane
-    run: sed -i 's,etcd:3.6.8-0,etcd:3.6.8-rc,' /etc/kubernetes/manifests/etcd.yaml
+    run: sed -i 's,etcd:__K8S_ETCD__,etcd:__K8S_ETCD__-rc,' /etc/kubernetes/manifests/etcd.yaml
 evidence:
   run: 'ssh controlplane sudo grep image: /etc/kubernetes/manifests/etcd.yaml'
   pattern: '-rc'
 repair: |
-  ssh controlplane "sudo sed -i 's,etcd:3.6.8-rc,etcd:3.6.8-0,' /etc/kubernetes/manifests/etcd.yaml"
+  ssh controlplane "sudo sed -i 's,etcd:__K8S_ETCD__-rc,etcd:__K8S_ETCD__,' /etc/kubernetes/manifests/etcd.yaml"
   until kubectl get nodes > /dev/null 2>&1; do sleep 5; done
 explanation: >-
   There is no etcd container, and the journal of the kubelet shows that the pull fails. `crictl images` lists the tag

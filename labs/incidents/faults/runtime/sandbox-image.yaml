@@ -8,7 +8,7 @@ changes: [hosts]
 inject:
   - host: __NODE__
     run: |
-      sed -i s/pause:3.10.2/pause:v3.10.2/ /etc/containerd/config.toml
+      sed -i s/pause:__K8S_PAUSE__/pause:v__K8S_PAUSE__/ /etc/containerd/config.toml
       systemctl restart containerd
   - |
     kubectl create -f - <<'EOF'
@@ -30,7 +30,7 @@ evidence:
   run: ssh __NODE__ sudo grep sandbox /etc/containerd/config.toml
   pattern: pause:v3
 repair: |
-  ssh __NODE__ sudo sed -i s/pause:v3.10.2/pause:3.10.2/ /etc/containerd/config.toml
+  ssh __NODE__ sudo sed -i s/pause:v__K8S_PAUSE__/pause:__K8S_PAUSE__/ /etc/containerd/config.toml
   ssh __NODE__ sudo systemctl restart containerd
 explanation: >-
   New Pods on `__NODE__` stay in `ContainerCreating`, and their Events name an image that is not in the Pod spec.

@@ -1,3 +1,3 @@
 # The scheduler runs, but it is one minor version behind.
-ssh controlplane "sudo sed -i 's/kube-scheduler:.*/kube-scheduler:v1.35.0/' /etc/kubernetes/manifests/kube-scheduler.yaml"
+ssh controlplane "sudo sed -i 's/kube-scheduler:.*/kube-scheduler:v__K8S_PREVIOUS_MINOR__.0/' /etc/kubernetes/manifests/kube-scheduler.yaml"
 sleep 60

@@ -26,6 +26,7 @@ import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import type { AddCommand } from './types.ts';
+import { getChosenRelease } from '../../store/release.ts';
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {
@@ -54,6 +55,7 @@ const reconcilesPerWrite = 100;
  * loaded only once.
  */
 export function createAppEnvironment(language?: string): AppDeps {
+  const release = getChosenRelease();
   const lease = openUserLab(reconcilesPerWrite);
   let drills: LabLease | undefined;
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
@@ -71,12 +73,13 @@ export function createAppEnvironment(language?: string): AppDeps {
   runInBackground(lease);
   return {
     session,
+    kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),
     watchTutorial: (changed) => new TutorialWatcher(lease, session, changed),
     newCluster() {
       session.refuseWhenBusy();
-      resetCluster(lease, 'standard');
+      resetCluster(lease, 'standard', release);
       session.saveTerminal(newTerminal());
     },
     openTabs: createTabsOpener(lease, session),

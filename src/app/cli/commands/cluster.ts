@@ -1,11 +1,14 @@
 // cka-lab cluster new: replaces the sandbox cluster with a new one.
-import { Option } from 'commander';
-import { profileNames } from '#cluster/profiles/names.ts';
+import { type Command, Option } from 'commander';
+import { profileNames, resolveProfile } from '#cluster/profiles/names.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
 import { openUserLab } from '../../store/kubectl.ts';
 import { resetCluster, type LabProfile } from '../../store/lab.ts';
 import { writeOut } from '../../store/stdio.ts';
 import type { AddCommand } from './types.ts';
+import { releaseOfProfile } from '#cluster/profiles/profile.ts';
+import { getSandboxRelease, parseRelease } from '../../store/release.ts';
+import { baselineRelease, selectableReleases } from '#releases/index.ts';
 
 export const cluster: AddCommand = (program) => {
   program
@@ -19,9 +22,17 @@ export const cluster: AddCommand = (program) => {
         .env('CKA_LAB_PROFILE')
         .default('standard'),
     )
-    .action(({ profile }: { profile: LabProfile }) => {
+    .option(
+      '--kubernetes <version>',
+      `Kubernetes version: ${selectableReleases.map(({ name }) => name).join(', ')} or current (default: current, but ${baselineRelease.name} with a profile, env: CKA_LAB_KUBERNETES)`,
+    )
+    .action(({ profile, kubernetes }: { profile: LabProfile; kubernetes?: string }, command: Command) => {
+      const namedProfile = command.getOptionValueSource('profile') === 'default' ? undefined : profile;
+      const release =
+        kubernetes === undefined ? getSandboxRelease(namedProfile) : parseRelease(kubernetes, '--kubernetes');
       openSession().refuseWhenBusy();
-      resetCluster(openUserLab(), profile);
-      writeOut(`Created a new cluster with the ${profile} profile.\n`);
+      resetCluster(openUserLab(), profile, release);
+      const { name } = releaseOfProfile(resolveProfile(profile, release));
+      writeOut(`Created a new cluster with the ${profile} profile. Kubernetes version: ${name}.\n`);
     });
 };

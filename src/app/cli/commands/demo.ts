@@ -37,7 +37,11 @@ function typeLine(line: string, { theme }: OutputStyle): void {
 
 function runDemo(): void {
   const style = detectOutputStyle();
-  const desk = createMemorySessionStore(readLabs(), (profile) => createClusterState(profile, Date.now()), Date.now);
+  const desk = createMemorySessionStore(
+    readLabs(),
+    (profile, release) => createClusterState(profile, Date.now(), release),
+    Date.now,
+  );
   const session = new Session(desk);
   typeLine(`cka-lab start ${lab}`, style);
   const open = session.start(lab);

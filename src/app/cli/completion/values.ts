@@ -4,6 +4,7 @@ import { getOwn } from '#lib/json.ts';
 import { domains, drillGroups } from '#practice/session/index.ts';
 import { readDrills, readExams, readLabs, readPages, readTutorials } from '../../store/labContent.ts';
 import { availableLanguages } from '../../store/translations.ts';
+import { selectableReleases } from '#releases/index.ts';
 
 const describeItems = (items: readonly { id: string; title: string }[]): CompletionWord[] =>
   items.map(({ id, title }) => ({ word: id, text: title }));
@@ -16,6 +17,7 @@ const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = 
   exam: () => [...describeItems(readExams()), { word: 'random' }],
   'tutorial id': () => describeItems(readTutorials()),
   domain: listDomains,
+  kubernetes: () => [...selectableReleases.map(({ name }) => ({ word: name })), { word: 'current' }],
   lang: () => availableLanguages().map((word) => ({ word })),
   'labs words': listDomains,
   'docs words': () => describeItems(readPages()),

@@ -1,7 +1,7 @@
 // The definition of a drill: one small timed task that is graded after every command.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from '../checks/kind.ts';
-import type { Lab, ValueLists } from '../lab.ts';
+import type { Lab, ValueLists, VersionedContent } from '../lab.ts';
 
 export const drillGroups = {
   pods: 'Pods',
@@ -26,7 +26,7 @@ export const drillGroups = {
 
 export type DrillGroup = keyof typeof drillGroups;
 
-export interface Drill {
+export interface Drill extends VersionedContent {
   id: string;
   group: DrillGroup;
   /** A short label that names the command, such as `run --expose`. */
@@ -69,6 +69,7 @@ export const drillToLab = (drill: Drill): Lab => ({
   difficulty: 1,
   minutes: 1,
   profile: drill.profile,
+  kubernetes: drill.kubernetes,
   task: drill.goal,
   hints: [],
   prepare: drill.prepare,

@@ -11,6 +11,7 @@ import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { definedPlaceholders, validateValues, valuesField } from '../valueLists.ts';
 import { placeholderNamesIn } from '../values.ts';
 import { type Drill, drillGroups } from './drill.ts';
+import { describeUndefinedPlaceholder, kubernetesField, releasePlaceholdersOf } from '../release.ts';
 
 const solutionsField = (description: string): JsonSchema => ({
   type: 'array',
@@ -24,6 +25,7 @@ const schema: JsonSchema = {
   properties: {
     group: { type: 'string', enum: Object.keys(drillGroups), description: 'The file name' },
     skills: { ...skillsField, description: 'The skills of every drill in the file that does not list its own' },
+    kubernetes: kubernetesField,
     values: { ...valuesField, description: 'Lists that every drill in the file can use' },
     drills: {
       type: 'array',
@@ -47,6 +49,7 @@ const schema: JsonSchema = {
           goal: stringField('The goal, in one or two sentences of Markdown'),
           tip: stringField('Markdown that is shown with the solution'),
           profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
+          kubernetes: kubernetesField,
           prepare: stringListField('kubectl commands, `sleep SECONDS`, `rest`'),
           files: { type: 'object', additionalProperties: { type: 'string' }, description: 'File contents by name' },
           given: stringListField('Files that are copied to the home directory'),
@@ -101,9 +104,9 @@ function validateDrill(drill: Json, ownValues: ValueLists | undefined, i: number
   });
   errors.push(...validateSetupSteps(drill.prepare, [...path, 'prepare']));
   const used = new Set(placeholderNamesIn(JSON.stringify(drill)));
-  const known = definedPlaceholders(drill.values).map(({ name }) => name);
+  const known = [...definedPlaceholders(drill.values).map(({ name }) => name), ...releasePlaceholdersOf(drill)];
   for (const name of used)
-    if (!known.includes(name)) errors.push({ path, message: `__${name.toUpperCase()}__ is not defined in values` });
+    if (!known.includes(name)) errors.push({ path, message: describeUndefinedPlaceholder(name) });
   errors.push(...validateValues(ownValues, used, [...path, 'values']));
   return errors;
 }
@@ -120,7 +123,8 @@ export function loadDrills(file: string, source: string, skills?: readonly Skill
     ...validateSkillIds(value, skills),
     ...value.drills.flatMap((drill: Json, i: number) => validateSkillIds(drill, skills, ['drills', i])),
   ]);
-  const drills = value.drills.map((drill: Json) => withSharedValues(drill, value.values));
+  const shared = value.kubernetes === undefined ? {} : { kubernetes: value.kubernetes };
+  const drills = value.drills.map((drill: Json) => withSharedValues({ ...shared, ...drill }, value.values));
   document.demand(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));
   return drills.map(
     ({ par_seconds, checks, ...rest }: Json): Drill => ({

@@ -5,6 +5,7 @@ import { domains } from '../lab.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
 import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import type { ExamPlan } from './plan.ts';
+import { kubernetesField } from '../release.ts';
 
 const name: JsonSchema = { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$' };
 
@@ -15,6 +16,7 @@ const schema: JsonSchema = {
     title: { type: 'string', minLength: 1, description: 'One line for the list of exams' },
     minutes: { type: 'integer', minimum: 1, maximum: 600, description: 'The time limit' },
     pass: { type: 'integer', minimum: 1, maximum: 100, description: 'The passing score' },
+    kubernetes: kubernetesField,
     tasks: {
       type: 'array',
       minItems: 1,

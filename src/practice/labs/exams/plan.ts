@@ -2,7 +2,7 @@
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ExamDomain, PlaceholderValues } from '../lab.ts';
+import type { ExamDomain, PlaceholderValues, VersionedContent } from '../lab.ts';
 import type { SavedTerminalState } from '../progress.ts';
 import type { LabSnapshot } from '../snapshot.ts';
 
@@ -15,7 +15,8 @@ export interface PlannedTask {
   domain: ExamDomain;
 }
 
-export interface ExamPlan {
+/** If it names a Kubernetes version, its labs with `kubernetes: current` run on that version. */
+export interface ExamPlan extends VersionedContent {
   /** For example `mock-a`. */
   id: string;
   title: string;

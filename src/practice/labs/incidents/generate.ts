@@ -99,6 +99,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
       { title: 'Troubleshooting Clusters', url: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/' },
     ],
     profile: application.profile,
+    kubernetes: application.kubernetes,
     namespace: '__NS__',
     hosts: ['controlplane', 'node01', 'node02'],
     task: formatTask(application.description, reported, distractions.length > 0 ? distractionNotice : ''),
@@ -123,7 +124,10 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
   return fillPlaceholders(lab, values);
 }
 
-/** The same catalog and options always give the same lab. Returns undefined if no faults match the options. */
+/**
+ * The same catalog and options always give the same lab, which still has the placeholders for version numbers. Returns
+ * undefined if no faults match the options.
+ */
 export function generateIncident(catalog: IncidentCatalog, options: IncidentOptions): Lab | undefined {
   const draw = drawIncident(catalog, options);
   return draw && incidentToLab(draw, options);

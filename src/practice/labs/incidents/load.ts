@@ -9,6 +9,7 @@ import { commonPlaceholders, supportsFault } from './draw.ts';
 import { type FaultLayer, layerSkills } from './layers.ts';
 import { applicationSchema, distractionSchema, faultSchema } from './schema.ts';
 import type { Distraction, Fault, IncidentApplication } from './types.ts';
+import { releasePlaceholdersOf } from '../release.ts';
 
 function parseFile(file: string, source: string, schema: JsonSchema): PositionedYaml {
   const document = new PositionedYaml(file, source);
@@ -30,7 +31,11 @@ function validatePattern(value: Json, key: string): SchemaViolation[] {
 function validatePlaceholders(value: Json, applications: readonly IncidentApplication[]): SchemaViolation[] {
   return Object.keys(value).flatMap((key) =>
     [...new Set(placeholderNamesIn(JSON.stringify(value[key])))].flatMap((name) => {
-      const lacking = applications.find(({ names }) => names.some((set) => set[name] === undefined));
+      const lacking = applications.find(
+        (application) =>
+          !releasePlaceholdersOf(application).includes(name) &&
+          application.names.some((set) => set[name] === undefined),
+      );
       if (!lacking || commonPlaceholders.includes(name)) return [];
       return [{ path: [key], message: `__${name.toUpperCase()}__ is not defined by the application ${lacking.id}` }];
     }),

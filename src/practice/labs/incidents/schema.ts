@@ -5,6 +5,7 @@ import { stringField, stringListField } from '../schema.ts';
 import { skillsField } from '../skills.ts';
 import { faultLayerNames } from './layers.ts';
 import { symptomNames } from './symptoms.ts';
+import { kubernetesField } from '../release.ts';
 
 const objectSchema = (
   required: Readonly<Record<string, JsonSchema>>,
@@ -92,7 +93,10 @@ export const applicationSchema = objectSchema(
     prepare: stringListField('Setup steps that store the data after the application has started'),
     manifest: stringField('The objects of the application'),
   },
-  { isolated: stringListField('HOST:PORT addresses that Pods in other namespaces must not reach') },
+  {
+    kubernetes: kubernetesField,
+    isolated: stringListField('HOST:PORT addresses that Pods in other namespaces must not reach'),
+  },
 );
 
 /** The schema of a fault as a document for editors. */

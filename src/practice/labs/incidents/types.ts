@@ -2,6 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { FaultLayer } from './layers.ts';
 import type { SymptomName } from './symptoms.ts';
+import type { VersionedContent } from '../lab.ts';
 
 /** A script that runs as root: on the base host if it is a string. */
 export type InjectionStep = string | { host: string; run: string };
@@ -44,7 +45,7 @@ export interface Distraction {
   explanation: string;
 }
 
-export interface IncidentApplication {
+export interface IncidentApplication extends VersionedContent {
   id: string;
   profile: ProfileName;
   features: readonly string[];

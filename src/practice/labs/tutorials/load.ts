@@ -8,6 +8,7 @@ import { stringListField } from '../schema.ts';
 import { type Skill, validateSkillIds } from '../skills.ts';
 import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { listExpectations, type TutorialStep, type Tutorial } from './tutorial.ts';
+import { kubernetesField } from '../release.ts';
 
 /** The check kinds that are read-only and do not advance the clock. */
 const readOnlyCheckKinds = ['authz', 'file', 'host', 'object'];
@@ -28,6 +29,7 @@ const schema: JsonSchema = {
     title: textField('The name in the list of tutorials'),
     summary: textField('One sentence on what the tutorial teaches'),
     minutes: { type: 'integer', minimum: 1, description: 'How long the tutorial takes' },
+    kubernetes: kubernetesField,
     skills: { type: 'array', items: textField('An ID from labs/skills.yaml') },
     drills: stringListField('The IDs of the drills that practice the commands'),
     lab: textField('The ID of the easiest lab on the topic'),

@@ -14,6 +14,8 @@ import {
   captureLabSnapshot,
   type LabScore,
   withValues,
+  declaredReleaseOf,
+  hasValues,
 } from '../../labs/index.ts';
 import { requireLabById, drawNextAttemptValues } from '../labSelection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
@@ -65,9 +67,14 @@ export class RealLabs {
       throw new SessionError(
         `${id} requires the simulated cluster. Run \`cka-lab labs --anywhere\` to list the labs that support a real cluster.`,
       );
-    const values = template.values && drawNextAttemptValues(this.desk, template);
+    const values = hasValues(template) ? drawNextAttemptValues(this.desk, template) : undefined;
     const lab = withValues(template, values ?? {});
-    return planRealLab(lab, values, dryRunLab(lab, this.desk.createCluster(lab.profile)), server);
+    return planRealLab(
+      lab,
+      values,
+      dryRunLab(lab, this.desk.createCluster(lab.profile, declaredReleaseOf(lab))),
+      server,
+    );
   }
 
   /** Sets up the planned lab. If setup fails partway, the created objects are deleted. */

@@ -4,7 +4,15 @@ import { runScript } from '#app/store/script.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
-import { generateIncident, type IncidentCatalog, type IncidentOptions, type Lab } from '#practice/labs/index.ts';
+import {
+  declaredReleaseOf,
+  drawValues,
+  withValues,
+  generateIncident,
+  type IncidentCatalog,
+  type IncidentOptions,
+  type Lab,
+} from '#practice/labs/index.ts';
 import { deployApplication } from '#practice/session/incidentApplication.ts';
 import { findOpenFault, findVisibleFault } from '#practice/session/incidentHints.ts';
 import { injectIncident } from '#practice/session/incidentInjection.ts';
@@ -18,7 +26,8 @@ const deployedAt = '2026-11-21T09:30:00Z';
 export type Incident = Lab & Required<Pick<Lab, 'incident'>>;
 
 export function createIncident(options: IncidentOptions, catalog: IncidentCatalog = readIncidentCatalog()): Incident {
-  const lab = generateIncident(catalog, options);
+  const template = generateIncident(catalog, options);
+  const lab = template && withValues(template, drawValues(template, 0));
   if (!lab?.incident) throw new Error(`no incident matches ${JSON.stringify(options)}`);
   return { ...lab, incident: lab.incident };
 }
@@ -33,10 +42,14 @@ const healthyClusters = new Map<string, PreparedLabCluster>();
 
 /** Deploys each application once for each set of names. */
 function prepareHealthyCluster({ incident: { manifest }, ...lab }: Incident): PreparedLabCluster {
+  const key = `${lab.kubernetes} ${manifest}`;
   const prepared =
-    healthyClusters.get(manifest) ??
-    prepareLabCluster(lab, deployApplication(settledClusterState(lab.profile, deployedAt), manifest));
-  healthyClusters.set(manifest, prepared);
+    healthyClusters.get(key) ??
+    prepareLabCluster(
+      lab,
+      deployApplication(settledClusterState(lab.profile, deployedAt, declaredReleaseOf(lab)), manifest),
+    );
+  healthyClusters.set(key, prepared);
   return prepared;
 }
 

@@ -76,7 +76,10 @@ function layOutStudy(
 }
 
 function layOutQuestion({ app, choices }: HomeProps): BodyLine[][] {
-  const intro = wrapSpans([{ text: app.translate('home.intro') }], panelWidth(app.size.columns));
+  const intro = wrapSpans(
+    [{ text: app.translate('home.intro', { version: app.deps.kubernetes }) }],
+    panelWidth(app.size.columns),
+  );
   return [intro.map((line) => ` ${line}`), [renderHeading(app, 'home.experience.question'), ...choices]];
 }
 
