@@ -1,13 +1,11 @@
 #!/usr/bin/env node
-// Generates src/kubernetes/apis/facts/types.d.ts from the JSON files in src/kubernetes/apis/facts. With --check, only
-// verifies that it is up to date.
+// Generates src/kubernetes/apis/facts/types.d.ts for the newest release, whose types include those of the others.
+// With --check, only verifies that it is up to date.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { factsDirectory as facts, readApiData } from './api/releases.mjs';
 
-const facts = new URL('../src/kubernetes/apis/facts/', import.meta.url);
 const read = (name) => readFileSync(new URL(name, facts), 'utf8');
-const schemas = JSON.parse(read('schema.json'));
-const nullFields = JSON.parse(read('emptyFields.json')).null;
-const discovery = JSON.parse(read('discovery.json'));
+const { schemas, nullFields, discovery } = readApiData();
 
 /** Types that are written inline. The project's own ObjectMeta requires a name, which templates do not have. */
 const inlineTypes = {
@@ -34,6 +32,12 @@ const plainNameOwners = [
 
 /** Fields that the schema marks as optional but that validation requires. */
 const validatedFields = {
+  ControllerRevision: ['revision'],
+  DaemonSetCondition: ['type', 'status'],
+  DeploymentCondition: ['type', 'status'],
+  ReplicaSetCondition: ['type', 'status'],
+  StatefulSetCondition: ['type', 'status'],
+  ResourceClaimTemplateSpec: ['spec'],
   PodTemplateSpec: ['spec'],
   JobTemplateSpec: ['spec'],
   DaemonSetSpec: ['template'],
