@@ -1,7 +1,5 @@
 // Seeds a new etcd, and recreates the objects that an API server ensures on each start. A cluster saved by another
 // cka-lab version may lack some of them.
-import { deepEqual, type Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { acceptCrdNames, type ApiServer } from '#kubernetes/apiserver/index.ts';
 import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
 import { leasesResource } from '#kubernetes/client/leaderElection.ts';
@@ -10,6 +8,7 @@ import { createLoopbackClient } from './apiServers.ts';
 import { adoptLeaders } from './election/candidates.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type InitialObject, controlPlaneInitialObjects, apiServerInitialObjects } from './profiles/index.ts';
+import { reconcileDefaultObject } from './postStartHook.ts';
 
 /** The parts of a cluster that bootstrapping uses. */
 interface BootstrapTarget {
@@ -37,22 +36,11 @@ export function createInitialObjects(server: Transport, objects: readonly Initia
 export const seedEmptyEtcd = ({ server, state }: Pick<BootstrapTarget, 'server' | 'state'>): void =>
   createInitialObjects(
     server,
-    controlPlaneInitialObjects(state.profile, state.pki, state.sim.now, state.hosts),
+    controlPlaneInitialObjects(state.profile, state.pki, state.sim.now, server.release(), state.hosts),
     state.sim.now,
   );
 
-const hasAutoUpdate = ({ metadata }: KubeObject): boolean =>
-  metadata.annotations?.['rbac.authorization.kubernetes.io/autoupdate'] === 'true';
-
-const withMissing = (existing: Json[] = [], wanted: Json[] = []): Json[] => [
-  ...existing,
-  ...wanted.filter((item) => !existing.some((other) => deepEqual(other, item))),
-];
-
-/**
- * Creates missing default objects and adds missing rules and subjects to default RBAC objects, keeping the user's
- * additions. Mirrors pkg/registry/rbac/rest.
- */
+/** Brings a cluster that another cka-lab version saved up to date with the default objects. */
 export function reconcileBootstrapObjects(cluster: BootstrapTarget): void {
   adoptLeaders(
     cluster.state.hosts,
@@ -61,20 +49,13 @@ export function reconcileBootstrapObjects(cluster: BootstrapTarget): void {
   );
   // Restart all components too, since their names or watches may have changed between versions.
   cluster.relist();
-  for (const { resource, object, manager } of apiServerInitialObjects(cluster.now)) {
+  for (const { resource, object, manager } of apiServerInitialObjects(cluster.now, cluster.server.release())) {
     const client = new ApiClient(
       cluster.server,
       { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] },
       manager,
     );
-    const existing = client.find(resource, object.metadata.name, object.metadata.namespace);
-    if (!existing) client.create(resource, object);
-    else if (hasAutoUpdate(existing) && !object.aggregationRule) {
-      client.update(resource, existing, (draft) => {
-        for (const list of ['rules', 'subjects'])
-          if (object[list]) draft[list] = withMissing(draft[list], object[list]);
-      });
-    }
+    reconcileDefaultObject(client, resource, object);
   }
   cluster.settle();
 }

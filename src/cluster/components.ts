@@ -32,6 +32,8 @@ import { isServing } from './profiles/etcdConnection.ts';
 import { type ControlPlaneProgram, isRunning } from './profiles/index.ts';
 import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
 import { scheduler } from '#kubernetes/scheduler/index.ts';
+import { programReleaseOf } from './serverFlags.ts';
+import { createPostStartHook } from './postStartHook.ts';
 
 /**
  * The credential for what a node's kubelet has cached. A real kubelet keeps the objects of its Pods after it loses the
@@ -129,6 +131,7 @@ export function createClusterComponents(
   for (const controller of [
     ...customResourceControllers,
     apiServiceAvailabilityController,
+    createPostStartHook(() => around.server.release()),
     createKubernetesServiceController(() => listMasterLeases(around.server)),
   ])
     add(controller, 'kube-apiserver', 'kube-apiserver');
@@ -143,8 +146,8 @@ export function createClusterComponents(
 }
 
 /**
- * Creates a component's context, whose `now` the caller sets before each use. The flags and host name are those of the
- * program that currently runs the component. Kubelets look these up themselves.
+ * Creates a component's context, whose `now` the caller sets before each use. The flags, release and host name are
+ * those of the program that currently runs the component. Kubelets look these up themselves.
  */
 export function createComponentContext(
   { program, context }: RegisteredComponent,
@@ -159,6 +162,10 @@ export function createComponentContext(
     instances,
     get flags() {
       return getProgramCommandLine(findActiveInstance(program, hosts));
+    },
+    get release() {
+      const running = findActiveInstance(program, hosts);
+      return running && programReleaseOf(running);
     },
     get hostname() {
       return findActiveInstance(program, hosts)?.host.name;
@@ -179,6 +186,7 @@ export function shouldComponentRun({ program, component }: RegisteredComponent, 
   const working = findActiveInstance(program, hosts);
   return (
     working !== undefined &&
+    (!component.feature || programReleaseOf(working).features[component.feature]) &&
     (program !== 'kube-controller-manager' ||
       isControllerEnabled(getProgramCommandLine(working).list('controllers', '*'), component.name))
   );

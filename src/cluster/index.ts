@@ -336,6 +336,7 @@ export class Cluster {
           else if (request.method !== 'GET') this.limiter.refillIdle();
           return server.request(request);
         },
+        release: () => this.server.release(),
         poll: (cursor) => this.reach(node).poll(cursor),
         openCache: (reader, verb, resource) => this.reach(node).openCache(reader, verb, resource),
       },

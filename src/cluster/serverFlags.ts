@@ -29,6 +29,18 @@ function defaultFlags(release: Release): ApiServerFlags {
 const imageOf = ({ host, arguments: argv }: RunningProgram): string | undefined =>
   findProgramByArgv(host, argv)?.run?.image;
 
+const releaseCache = new WeakMap<readonly string[], Release>();
+
+/** Returns the release of a control plane program, which its image tag determines. */
+export function programReleaseOf(running: RunningProgram): Release {
+  let release = releaseCache.get(running.arguments);
+  if (!release) {
+    release = releaseOf(imageOf(running)?.replace(/^.*:/, ''), initialReleaseOf(running.host));
+    releaseCache.set(running.arguments, release);
+  }
+  return release;
+}
+
 /** `fallback` is the release of a server that runs without an image, or whose tag is not a version. */
 function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiServerFlags {
   const tag = (running && imageOf(running)?.replace(/^.*:/, '')) ?? '';

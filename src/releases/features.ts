@@ -1,6 +1,7 @@
 // Named differences in behavior. Code tests `release.features.NAME` and never compares version numbers.
+import type { ApiServerFeatures, ComponentFeatures, KubectlFeatures } from './behavior.ts';
 
-export interface ReleaseFeatures {
+export interface ReleaseFeatures extends KubectlFeatures, ApiServerFeatures, ComponentFeatures {
   /** kubeadm writes `mode: iptables` to a KubeProxyConfiguration that has no mode, and warns about `ipvs`. */
   readonly kubeadmSetsProxyMode: boolean;
 }

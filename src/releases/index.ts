@@ -11,6 +11,9 @@ export type { BuildInfo, Release } from './release.ts';
 /** Oldest first. */
 export const releases: readonly Release[] = [v1_35, v1_36, v1_37];
 
+/** Its API includes the kinds and fields of the others, so code that handles objects of any release can use it. */
+export const newestRelease = releases.at(-1) as Release;
+
 /** The release of the exam, which `kubernetes: current` selects. */
 export const currentRelease: Release = v1_37;
 
@@ -33,7 +36,7 @@ const minorOf = (version: string): number => Number(/^v?1\.(\d+)(?!\d)/.exec(ver
 export function releaseOf(version: string | undefined, fallback = baselineRelease): Release {
   const minor = minorOf(version ?? '');
   if (Number.isNaN(minor)) return fallback;
-  return releases.find(({ name }) => minorOf(name) >= minor) ?? (releases.at(-1) as Release);
+  return releases.find(({ name }) => minorOf(name) >= minor) ?? newestRelease;
 }
 
 /** Returns the release from which a cluster is upgraded to `release`. The oldest release is its own predecessor. */

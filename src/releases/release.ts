@@ -1,4 +1,5 @@
 // The data that describes one minor release of Kubernetes.
+import type { ApiChanges, FeatureGateChanges, FlagChanges } from './api.ts';
 import type { ReleaseFeatures } from './features.ts';
 
 /** The build information that a binary reports in its version.Info. */
@@ -23,5 +24,9 @@ export interface Release {
   readonly packages: { readonly 'cri-tools': string; readonly 'kubernetes-cni': string };
   /** The tags of the images that kubeadm deploys. */
   readonly images: { readonly coredns: string; readonly etcd: string; readonly pause: string };
+  /** The changes to the recorded API, oldest first. */
+  readonly apiChanges: readonly ApiChanges[];
+  readonly featureGates: FeatureGateChanges;
+  readonly flags: FlagChanges;
   readonly features: ReleaseFeatures;
 }

@@ -11,7 +11,7 @@ import { createKubectlClient } from './client.ts';
 import { type DiscoveryCache, DiscoveryDocuments, cacheDirectoryNameOf } from './discovery/documents.ts';
 import { DiscoveryMapper } from './discovery/mapper.ts';
 import type { RestMapper } from './discovery/mapping.ts';
-import { type KubectlEnvironment, clientVersionOf } from './environment.ts';
+import { type KubectlEnvironment, clientReleaseOf, clientVersionOf } from './environment.ts';
 import { CommandError, Unreachable } from './errors.ts';
 import { dnsLookupError } from './dnsLookup.ts';
 import { logLine } from './log.ts';
@@ -229,6 +229,7 @@ class LazyFactory implements KubectlFactory {
       new DiscoveryDocuments((path) => this.discover(path), this.cache()),
       (text) => this.printWarning(text),
       ({ sentence }) => this.complain(sentence),
+      clientReleaseOf(this.environment),
     );
     return this.discovery;
   }

@@ -19,6 +19,7 @@ import {
   type ResourcePrinter,
 } from './printers/index.ts';
 import type { ResourceInfo } from './resources/index.ts';
+import type { Release } from '#releases/index.ts';
 
 /** API groups that the server serves but kubectl's scheme does not include. */
 const unregisteredGroups = new Set(['apiextensions.k8s.io', 'apiregistration.k8s.io']);
@@ -68,11 +69,11 @@ function fillZeroValues(value: Json, schema: OpenApiSchema): void {
 }
 
 /** Returns a copy of the object in the shape of its Go type. Throws for kinds that kubectl has no type for. */
-export function typedCopy(object: Json): Json {
+export function typedCopy(object: Json, release: Release): Json {
   const { apiVersion = '', kind = '' } = object;
   const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
-  const name = unregisteredGroups.has(group) ? undefined : typeOfKind(group, version, kind);
-  const schema = name === undefined ? undefined : getSchemaByName(name);
+  const name = unregisteredGroups.has(group) ? undefined : typeOfKind(group, version, kind, release);
+  const schema = name === undefined ? undefined : getSchemaByName(name, release);
   if (name === undefined || !schema)
     throw new CommandError(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/scheme/scheme.go:28"`,
@@ -83,9 +84,9 @@ export function typedCopy(object: Json): Json {
 }
 
 /** Converts an info's object to its typed shape. Errors name the source file. */
-export function typedInfo(info: ResourceInfo): ResourceInfo {
+export function typedInfo(info: ResourceInfo, release: Release): ResourceInfo {
   try {
-    return { ...info, object: typedCopy(info.object) };
+    return { ...info, object: typedCopy(info.object, release) };
   } catch (error) {
     throw info.source
       ? new CommandError(`unable to decode ${goQuote(info.source)}: ${(error as Error).message}`)

@@ -1,12 +1,14 @@
 // The objects in every new cluster: those that the API server creates for itself, and the Nodes.
 import bootstrap from '#kubernetes/apis/facts/bootstrap.json' with { type: 'json' };
-import discovery from '#kubernetes/apis/facts/discovery.json' with { type: 'json' };
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { getIndexedIp } from '#node/commands/kubeadm/phases/certificates.ts';
 import { controlPlanesOf } from './configuration.ts';
 import type { Pki } from './pki.ts';
 import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { withRbacChanges } from './releaseRbac.ts';
+import type { Release } from '#releases/index.ts';
 
 const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 
@@ -45,12 +47,10 @@ export function buildNodeObject(node: ProfileNode): KubeObject {
 }
 
 /** Group priorities follow the aggregator's built-in list only as far as users can observe them. */
-function apiServices(now: string): KubeObject[] {
+function apiServices(now: string, release: Release): KubeObject[] {
   const versions = [
     'v1',
-    ...(discovery.groups as { name: string; versions: string[] }[]).flatMap(({ name, versions: of }) =>
-      of.map((version) => `${name}/${version}`),
-    ),
+    ...builtInApiOf(release).groups.flatMap(({ name, versions: of }) => of.map((version) => `${name}/${version}`)),
   ];
   return versions.map((groupVersion) => {
     const [group, version] = groupVersion.includes('/')
@@ -151,13 +151,13 @@ function withStatus(object: KubeObject, lastTransitionTime: string): KubeObject 
   };
 }
 
-const builtInObjects = (now: string): KubeObject[] =>
-  (bootstrap as unknown as KubeObject[]).map((object) => withStatus(object, now));
+const builtInObjects = (now: string, release: Release): KubeObject[] =>
+  withRbacChanges(bootstrap as unknown as KubeObject[], release).map((object) => withStatus(object, now));
 
-/** The objects that the API server creates on each start if they are missing. They are the same in every cluster. */
-export const bootstrapObjects = (now: Instant): KubeObject[] => [
-  ...builtInObjects(formatTime(now)),
-  ...apiServices(formatTime(now)),
+/** The objects that the API server creates on each start if they are missing. They depend only on its release. */
+export const bootstrapObjects = (now: Instant, release: Release): KubeObject[] => [
+  ...builtInObjects(formatTime(now), release),
+  ...apiServices(formatTime(now), release),
 ];
 
 /** The `kubernetes` Service gets the first address of the Service CIDR. */
@@ -167,14 +167,14 @@ function withAddress(object: KubeObject, { serviceCIDR: range }: ClusterProfile)
   return { ...object, spec: { ...object.spec, clusterIP, clusterIPs: [clusterIP] } };
 }
 
-export function buildApiServerObjects(profile: ClusterProfile, pki: Pki, now: Instant): KubeObject[] {
-  const builtIn = builtInObjects(formatTime(now)).map((object) => withAddress(object, profile));
+export function buildApiServerObjects(profile: ClusterProfile, pki: Pki, now: Instant, release: Release): KubeObject[] {
+  const builtIn = builtInObjects(formatTime(now), release).map((object) => withAddress(object, profile));
   return [
     ...builtIn,
     buildAuthenticationConfigMap(profile, pki),
     serviceCIDR(profile),
     ...endpoints(profile),
     ...tokenTracking(profile, now),
-    ...apiServices(formatTime(now)),
+    ...apiServices(formatTime(now), release),
   ];
 }

@@ -10,7 +10,7 @@ import { createHosts } from './hosts.ts';
 import { kubeadmObjects } from './kubeadmObjects.ts';
 import { type Hostnames, type ProfileName, profiles, resolveProfile } from './names.ts';
 import { createPki, type Pki } from './pki.ts';
-import type { ClusterProfile } from './profile.ts';
+import { type ClusterProfile, releaseOfProfile } from './profile.ts';
 import { getProgramCommandLine, findRunningInstance } from './programs.ts';
 import type { Release } from '#releases/index.ts';
 
@@ -106,9 +106,10 @@ export function controlPlaneInitialObjects(
   name: ProfileName,
   pki: Pki,
   now: Instant,
+  release: Release,
   hosts: readonly HostState[] = [],
 ): InitialObject[] {
-  const objects = buildApiServerObjects(...applyApiServerFlags(profiles[name], pki, hosts), now);
+  const objects = buildApiServerObjects(...applyApiServerFlags(profiles[name], pki, hosts), now, release);
   return withResources(objects.map((object) => ({ object, manager: bootstrapFieldManager(object) })));
 }
 
@@ -122,14 +123,14 @@ export function buildInitialObjects(name: ProfileName, selected: Release, pki: P
     ...buildAddonObjects(profile),
   ];
   return [
-    ...controlPlaneInitialObjects(name, pki, now),
+    ...controlPlaneInitialObjects(name, pki, now, releaseOfProfile(profile)),
     ...withResources(installed.map((object) => ({ object, manager: 'kubeadm' }))),
   ];
 }
 
-/** The objects that every API server of this version creates for itself. */
-export const apiServerInitialObjects = (now: Instant): InitialObject[] =>
-  withResources(bootstrapObjects(now).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
+/** The objects that every API server of a release creates for itself. */
+export const apiServerInitialObjects = (now: Instant, release: Release): InitialObject[] =>
+  withResources(bootstrapObjects(now, release).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
 
 function withResources(made: readonly Pick<InitialObject, 'object' | 'manager'>[]): InitialObject[] {
   const resources = new Map(

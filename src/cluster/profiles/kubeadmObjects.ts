@@ -16,11 +16,12 @@ import type { Instant } from '#lib/sim/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
 import kubeadm from './facts/kubeadm.json' with { type: 'json' };
 import type { Pki } from './pki.ts';
-import type { ClusterProfile } from './profile.ts';
+import { type ClusterProfile, releaseOfProfile } from './profile.ts';
+import { addedControllerAccounts } from './releaseRbac.ts';
 
 /** Each controller has a separate ServiceAccount (--use-service-account-credentials). */
-const controllerAccounts = (): KubeObject[] =>
-  kubeadm.controllers.map((name) => ({
+const controllerAccounts = (profile: ClusterProfile): KubeObject[] =>
+  [...kubeadm.controllers, ...addedControllerAccounts(releaseOfProfile(profile))].map((name) => ({
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: { name, namespace: kubeSystemNamespace },
@@ -48,6 +49,6 @@ export function kubeadmObjects(profile: ClusterProfile, pki: Pki, now: Instant):
         now,
       ),
     ),
-    ...controllerAccounts(),
+    ...controllerAccounts(profile),
   ];
 }

@@ -99,3 +99,11 @@ export const controllerReference = (owner: KubeObject): OwnerReference => ({
   controller: true,
   blockOwnerDeletion: true,
 });
+
+/** Returns the most recently created object. Ties are broken by name. */
+export const findNewest = (objects: readonly KubeObject[]): KubeObject | undefined =>
+  objects.toSorted(
+    (a, b) =>
+      (b.metadata.creationTimestamp ?? '').localeCompare(a.metadata.creationTimestamp ?? '') ||
+      a.metadata.name.localeCompare(b.metadata.name),
+  )[0];

@@ -1,6 +1,8 @@
 // The upstream OpenAPI descriptions of API types and fields, as extracted by descriptions.mjs.
 import described from './facts/descriptions.json' with { type: 'json' };
 import { type OpenApiSchema, getSchemaByName } from './schema.ts';
+import { mergePatch } from '../apimachinery/jsonMerge.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** A schema with its OpenAPI description. */
 type DescribedSchema = OpenApiSchema & { description?: string; allOf?: OpenApiSchema[] };
@@ -17,17 +19,21 @@ function withDescription(schema: OpenApiSchema, description: string | undefined)
   return $ref === undefined ? { description, ...rest } : { description, ...rest, allOf: [{ $ref }] };
 }
 
-/** Returns the named type's schema with descriptions for the type and its fields. */
-export function getDescribedSchema(name: string): DescribedSchema | undefined {
+/** Returns the descriptions of a type's fields. The empty name has that of the type. */
+function descriptionsOf(name: string, { apiChanges }: Release): Record<string, string | undefined> {
   const [texts, types] = described as unknown as DescriptionTable;
-  const schema = getSchemaByName(name);
-  const [text, fields] = types[name] ?? [-1, {}];
+  const [own, fields] = types[name] ?? [-1, {}];
+  const recorded = Object.fromEntries(Object.entries({ ...fields, '': own }).map(([field, i]) => [field, texts[i]]));
+  return apiChanges.reduce((all, { descriptions }) => mergePatch(all, descriptions[name] ?? {}), recorded);
+}
+
+/** Returns the named type's schema with descriptions for the type and its fields. */
+export function getDescribedSchema(name: string, release = baselineRelease): DescribedSchema | undefined {
+  const schema = getSchemaByName(name, release);
   if (!schema) return undefined;
+  const texts = descriptionsOf(name, release);
   const { properties } = schema;
-  if (!properties) return withDescription(schema, texts[text]);
-  const entries = Object.entries(properties).map(([field, each]) => [
-    field,
-    withDescription(each, texts[fields[field] ?? -1]),
-  ]);
-  return withDescription({ ...schema, properties: Object.fromEntries(entries) }, texts[text]);
+  if (!properties) return withDescription(schema, texts['']);
+  const entries = Object.entries(properties).map(([field, each]) => [field, withDescription(each, texts[field])]);
+  return withDescription({ ...schema, properties: Object.fromEntries(entries) }, texts['']);
 }

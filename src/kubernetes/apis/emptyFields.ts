@@ -2,19 +2,27 @@
 // specify it.
 import fields from './facts/emptyFields.json' with { type: 'json' };
 import { mayBeNil } from './protobuf.ts';
+import { withTypeChanges } from './typeChanges.ts';
 
 type Fields = Readonly<Record<string, string>>;
 type FieldsByType = Map<string, readonly string[]>;
 
 const split = (of: Fields): FieldsByType =>
   new Map(Object.entries(of).map(([type, names]) => [type, names.split(' ')]));
-const nulls = split(fields.null);
+const nulls: FieldsByType = new Map();
 const omittedFields = split(fields['left out']);
 const pointers = split(fields.pointers);
 const none: readonly string[] = [];
 
 /** The fields of a type that serialize as null when empty: lists, maps, pointers and timestamps without omitempty. */
-export const nullFields = (typeName: string | undefined): readonly string[] => nulls.get(typeName ?? '') ?? none;
+export function nullFields(typeName = ''): readonly string[] {
+  let names = nulls.get(typeName);
+  if (!names) {
+    names = withTypeChanges((fields.null as Fields)[typeName], typeName, 'nullFields')?.split(' ') ?? none;
+    nulls.set(typeName, names);
+  }
+  return names;
+}
 
 /** Whether an empty field is omitted even though the OpenAPI document gives it a zero default. */
 export const isOmittedWhenEmpty = (typeName: string | undefined, field: string): boolean =>

@@ -4,14 +4,26 @@ import { byCodePoint } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { isObjectList } from '../apimachinery/object.ts';
 import orders from './facts/fieldOrder.json' with { type: 'json' };
-import { resolveSchemaForValue, type OpenApiSchema, specialTypeNames, getSchemaByName, typeOfKind } from './schema.ts';
+import {
+  referenceTo,
+  resolveSchemaForValue,
+  type OpenApiSchema,
+  specialTypeNames,
+  getSchemaByName,
+  typeOfKind,
+} from './schema.ts';
+import { withTypeChanges } from './typeChanges.ts';
+import { newestRelease } from '#releases/index.ts';
 
 const fieldOrderCache = new Map<string, readonly string[] | undefined>();
 
 /** Cached because it is called for every object in every list. */
 function fieldsOf(type: string): readonly string[] | undefined {
   if (!fieldOrderCache.has(type))
-    fieldOrderCache.set(type, (orders as unknown as Record<string, string>)[type]?.split(' '));
+    fieldOrderCache.set(
+      type,
+      withTypeChanges((orders as unknown as Record<string, string>)[type], type, 'fieldOrder')?.split(' '),
+    );
   return fieldOrderCache.get(type);
 }
 
@@ -44,8 +56,8 @@ function typeOf({ apiVersion, kind = '' }: Json): { group: string; type: string 
   const [group = '', version = ''] = String(apiVersion).includes('/')
     ? String(apiVersion).split('/')
     : ['', String(apiVersion)];
-  const type = typeOfKind(group, version, kind);
-  return { group, type: type !== undefined && getSchemaByName(type) ? type : undefined };
+  const type = typeOfKind(group, version, kind, newestRelease);
+  return { group, type: type !== undefined && getSchemaByName(type, newestRelease) ? type : undefined };
 }
 
 /**
@@ -64,7 +76,7 @@ function orderSchemalessStruct({ kind, apiVersion, metadata, ...rest }: Json): J
 export function inFieldOrder(object: Json): Json {
   if (object === null || typeof object !== 'object' || object.apiVersion === undefined) return object;
   const { group, type } = typeOf(object);
-  if (type !== undefined) return orderFields(object, { $ref: type });
+  if (type !== undefined) return orderFields(object, referenceTo(type, newestRelease));
   return groupsWithoutSchema.has(group) ? orderSchemalessStruct(object) : orderFields(object, {});
 }
 
@@ -74,7 +86,8 @@ const withoutKind = ({ kind: _, apiVersion: __, ...item }: Json): Json => item;
 export function toWireFormat(object: Json): Json {
   if (!isObjectList(object) || object.apiVersion === undefined) return inFieldOrder(object);
   const { group, type } = typeOf(object);
-  if (type !== undefined) return orderFields({ ...object, items: object.items.map(withoutKind) }, { $ref: type });
+  if (type !== undefined)
+    return orderFields({ ...object, items: object.items.map(withoutKind) }, referenceTo(type, newestRelease));
   if (!groupsWithoutSchema.has(group))
     return orderFields({ ...object, metadata: { continue: '', ...object.metadata } }, {});
   const isOfMetadata = object.kind === 'PartialObjectMetadataList';

@@ -17,6 +17,8 @@ import { horizontalPodAutoscalerV1 } from './autoscaling/horizontalpodautoscaler
 import { cronJob } from './batch/cronjob/index.ts';
 import { job } from './batch/job/index.ts';
 import { certificateSigningRequest } from './certificates/certificatesigningrequest/index.ts';
+import { clusterTrustBundle } from './certificates/clustertrustbundle/index.ts';
+import { podCertificateRequest } from './certificates/podcertificaterequest/index.ts';
 import { lease } from './coordination/lease/index.ts';
 import { binding } from './core/binding/index.ts';
 import { componentStatus } from './core/componentstatus/index.ts';
@@ -51,6 +53,7 @@ import { clusterRoleBinding } from './rbac/clusterrolebinding/index.ts';
 import { role } from './rbac/role/index.ts';
 import { roleBinding } from './rbac/rolebinding/index.ts';
 import { deviceClass } from './resource/deviceclass/index.ts';
+import { deviceTaintRule } from './resource/devicetaintrule/index.ts';
 import { resourceClaim } from './resource/resourceclaim/index.ts';
 import { resourceClaimTemplate } from './resource/resourceclaimtemplate/index.ts';
 import { resourceSlice } from './resource/resourceslice/index.ts';
@@ -61,6 +64,7 @@ import { csiStorageCapacity } from './storage/csistoragecapacity/index.ts';
 import { storageClass } from './storage/storageclass/index.ts';
 import { volumeAttachment } from './storage/volumeattachment/index.ts';
 import { volumeAttributesClass } from './storage/volumeattributesclass/index.ts';
+import { storageVersionMigration } from './storagemigration/storageversionmigration/index.ts';
 import type { Kind } from './kind.ts';
 
 export const kinds: readonly Kind[] = [
@@ -82,6 +86,8 @@ export const kinds: readonly Kind[] = [
   cronJob,
   job,
   certificateSigningRequest,
+  clusterTrustBundle,
+  podCertificateRequest,
   lease,
   binding,
   componentStatus,
@@ -116,6 +122,7 @@ export const kinds: readonly Kind[] = [
   role,
   roleBinding,
   deviceClass,
+  deviceTaintRule,
   resourceClaim,
   resourceClaimTemplate,
   resourceSlice,
@@ -126,4 +133,5 @@ export const kinds: readonly Kind[] = [
   storageClass,
   volumeAttachment,
   volumeAttributesClass,
+  storageVersionMigration,
 ];

@@ -3,6 +3,7 @@
 import type { FieldError } from '../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
+import type { Release } from '#releases/index.ts';
 
 /** The request details available to a kind's strategy. It deliberately gives no access to the cluster. */
 export interface StrategyContext {
@@ -23,9 +24,11 @@ export interface SubresourceStrategy {
   validateUpdate(object: Json, old: Json): FieldError[];
 }
 
-/** The context for computing table cells: the current time, for ages. */
 export interface TableContext {
+  /** The current time, for ages. */
   now: number;
+  /** All objects in the table, if it shows a list. */
+  list?: readonly KubeObject[] | undefined;
 }
 
 /** A table cell as the API server sends it. Numbers are not converted to strings. */
@@ -43,6 +46,9 @@ export interface ScalePaths {
 export interface Kind<T = Json> {
   /** The resource name, such as `pods` or `deployments.apps`. The other discovery data is in discovery.json. */
   readonly resource: string;
+
+  /** Returns the members that differ in a release. */
+  forRelease?(release: Release): Partial<Kind<T>>;
 
   /** Applies the defaults that schema.json lacks, in place (upstream: pkg/apis/<group>/<version>/defaults.go). */
   applyDefaults?(object: Json): void;
@@ -68,8 +74,8 @@ export interface Kind<T = Json> {
   validateStatusUpdate?(object: Json, old: Json): FieldError[];
   /** If set, updates call only validateUpdate, which decides which checks of `validate` apply. */
   readonly validateUpdateOnly?: boolean;
-  /** The format of metadata.name. Defaults to a DNS-1123 subdomain. */
-  readonly nameRule?: 'dns1123subdomain' | 'dns1123label' | 'dns1035label' | 'pathSegment';
+  /** The format of metadata.name. Defaults to a DNS-1123 subdomain. With `custom`, `validate` checks it. */
+  readonly nameRule?: 'dns1123subdomain' | 'dns1123label' | 'dns1035label' | 'pathSegment' | 'custom';
   /** Allows finalizers without a domain prefix, as for the kinds of the extension API server. */
   readonly bareFinalizers?: boolean;
   /** Returns the messages of the Warning headers for a created or updated object. */

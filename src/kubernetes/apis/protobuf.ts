@@ -4,8 +4,16 @@
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import messages from './facts/protobuf.json' with { type: 'json' };
+import { withTypeChanges } from './typeChanges.ts';
 
-const messageDefinitions = messages as unknown as Record<string, string>;
+const recorded = messages as unknown as Record<string, string>;
+
+const definitionOf = (message: string): string | undefined =>
+  withTypeChanges(
+    recorded[message],
+    `io.k8s.${message.startsWith('meta.') ? 'apimachinery.pkg.apis' : 'api'}.${message}`,
+    'protobuf',
+  );
 
 interface Field {
   number: number;
@@ -15,11 +23,13 @@ interface Field {
   isList: boolean;
   isMap: boolean;
   isPointer: boolean;
+  /** Added to a recorded message by a later release, so an object that an earlier release wrote does not have it. */
+  isAdded: boolean;
 }
 
 const fieldCache = new Map<string, Field[]>();
 
-function parseFieldDefinition(text: string): Field {
+function parseFieldDefinition(text: string, message: string): Field {
   const [number = '', name, type = ''] = text.split(' ');
   const [, sign = '', bare = ''] = /^(map:|\*|\[\](?!byte))?(.*)$/.exec(type) ?? [];
   return {
@@ -29,18 +39,24 @@ function parseFieldDefinition(text: string): Field {
     isList: sign === '[]',
     isMap: sign === 'map:',
     isPointer: sign === '*',
+    isAdded: recorded[message]?.includes(text) === false,
   };
 }
 
 function fieldsOf(message: string): Field[] {
-  const fields = fieldCache.get(message) ?? (messageDefinitions[message] ?? '').split(', ').map(parseFieldDefinition);
+  const fields =
+    fieldCache.get(message) ??
+    definitionOf(message)
+      ?.split(', ')
+      .map((text) => parseFieldDefinition(text, message)) ??
+    [];
   fieldCache.set(message, fields);
   return fields;
 }
 
 /** Whether a field of a message is a pointer in Go. Returns undefined for unknown messages. */
 export function mayBeNil(message: string, name: string): boolean | undefined {
-  if (!messageDefinitions[message]) return undefined;
+  if (fieldsOf(message).length === 0) return undefined;
   return fieldsOf(message).some((field) =>
     field.name === undefined ? mayBeNil(field.type, name) : field.name === name && field.isPointer,
   );
@@ -92,10 +108,10 @@ function encodeValue(number: number, type: string, value: Json): string {
   return encodeBytesField(number, customEncoders[type]?.(value) ?? message(type, value ?? {}));
 }
 
-function field({ number, name, type, isList, isMap, isPointer }: Field, object: Json): string {
+function field({ number, name, type, isList, isMap, isPointer, isAdded }: Field, object: Json): string {
   if (name === undefined) return encodeValue(number, type, object);
   const value: Json = object[name] ?? undefined;
-  if (value === undefined && (isList || isMap || isPointer || type === '[]byte')) return '';
+  if (value === undefined && (isList || isMap || isPointer || isAdded || type === '[]byte')) return '';
   if (isList) return value.map((item: Json) => encodeValue(number, type, item)).join('');
   if (!isMap) return encodeValue(number, type, value);
   const keys = Object.keys(value).sort(byCodePoint);
@@ -115,6 +131,6 @@ export function encodeStorageProtobuf(object: Json): string | undefined {
   const { apiVersion = '', kind = '' } = object ?? {};
   const [version = '', group = 'core'] = apiVersion.split('/').reverse();
   const type = `${group.split('.')[0]}.${version}.${kind}`;
-  if (!messageDefinitions[type] || (group.includes('.') && !group.endsWith('.k8s.io'))) return undefined;
+  if (!definitionOf(type) || (group.includes('.') && !group.endsWith('.k8s.io'))) return undefined;
   return `k8s\0${encodeBytesField(1, encodeBytesField(1, apiVersion) + encodeBytesField(2, kind))}${encodeBytesField(2, message(type, object))}${encodeBytesField(3, '')}${encodeBytesField(4, '')}`;
 }

@@ -1,5 +1,5 @@
 // The built-in API resources, combining the discovery data of a real API server (discovery.json) with each Kind's
-// behavior.
+// behavior and the changes of later releases.
 import discovery from './facts/discovery.json' with { type: 'json' };
 import tables from './facts/tables.json' with { type: 'json' };
 import type { Json } from '#lib/json.ts';
@@ -7,6 +7,7 @@ import type { DecodeResult } from './decode.ts';
 import { kinds } from './index.ts';
 import type { Kind } from './kind.ts';
 import { type OpenApiSchema, getSchemaByName, typeOfKind } from './schema.ts';
+import { newestRelease, type Release } from '#releases/index.ts';
 
 export interface GroupVersionKind {
   group: string;
@@ -74,10 +75,11 @@ interface DiscoveredResource {
   version?: string;
 }
 
-const discovered = discovery.resources as DiscoveredResource[];
-
-/** The API groups in discovery order, excluding the core group. */
-export const builtInGroups = discovery.groups as { name: string; versions: string[]; preferred: string }[];
+interface BuiltInGroup {
+  name: string;
+  versions: string[];
+  preferred: string;
+}
 
 export function splitGroupVersion(groupVersion: string): { group: string; version: string } {
   const slash = groupVersion.indexOf('/');
@@ -117,7 +119,7 @@ const encodedIn: Record<string, string> = {
 };
 
 /** Groups subresources by the group, version and name of their parent resource. */
-function subresourcesByParent(): Map<string, Map<string, Subresource>> {
+function subresourcesByParent(discovered: readonly DiscoveredResource[]): Map<string, Map<string, Subresource>> {
   const found = new Map<string, Map<string, Subresource>>();
   for (const r of discovered) {
     const slash = r.name.indexOf('/');
@@ -136,14 +138,17 @@ function subresourcesByParent(): Map<string, Map<string, Subresource>> {
   return found;
 }
 
+const kindsByResource = new Map(kinds.map((kind) => [kind.resource, kind]));
+
 function buildResourceInfo(
   r: DiscoveredResource,
-  logicOf: ReadonlyMap<string, Kind>,
   subresources: ReadonlyMap<string, Subresource>,
+  release: Release,
 ): ResourceDefinition {
   const { group, version } = splitGroupVersion(r.groupVersion);
   const text = formatGroupResource({ group, resource: r.name });
   const stored = storedAs[`${r.groupVersion}/${r.kind}`];
+  const kind = kindsByResource.get(`${text}/${version}`) ?? kindsByResource.get(text) ?? { resource: text };
   const info: ResourceDefinition = {
     group,
     version,
@@ -157,19 +162,22 @@ function buildResourceInfo(
     subresources,
     // Lazy getters: the data is large, so it is loaded only for the kinds that a command uses.
     get typeName() {
-      return typeOfKind(group, version, r.kind) ?? '';
+      return typeOfKind(group, version, r.kind, release) ?? '';
     },
     get schema() {
-      return getSchemaByName(this.typeName) ?? { type: 'object' };
+      return getSchemaByName(this.typeName, release) ?? { type: 'object' };
     },
     get columns() {
-      return (tables as Record<string, ColumnDefinition[]>)[`${r.name}.${r.groupVersion}`] ?? defaultColumns;
+      const key = `${r.name}.${r.groupVersion}`;
+      const changed = release.apiChanges.findLast((changes) => changes.tables[key])?.tables;
+      return (changed ?? (tables as Record<string, ColumnDefinition[]>))[key] ?? defaultColumns;
     },
-    logic: logicOf.get(`${text}/${version}`) ?? logicOf.get(text) ?? { resource: text },
+    logic: kind.forRelease ? { ...kind, ...kind.forRelease(release) } : kind,
     prefix: `/registry/${specialKeyPrefixes[text] ?? r.name}/`,
   };
   if (stored) info.storedAs = stored;
-  if (encodedIn[text]) info.encodedIn = encodedIn[text];
+  const encoded = release.apiChanges.reduce((last, changes) => changes.storageVersions[text] ?? last, encodedIn[text]);
+  if (encoded) info.encodedIn = encoded;
   return info;
 }
 
@@ -179,22 +187,67 @@ const defaultColumns: readonly ColumnDefinition[] = [
   { name: 'Age', type: 'date' },
 ];
 
-/** All built-in resources, in discovery order. */
-export const builtInResources: readonly ResourceDefinition[] = (() => {
-  const logicOf = new Map(kinds.map((kind) => [kind.resource, kind]));
-  const parts = subresourcesByParent();
-  return discovered
-    .filter((r) => !r.name.includes('/'))
-    .map((r) => buildResourceInfo(r, logicOf, parts.get(`${r.groupVersion}/${r.name}`) ?? new Map()));
-})();
+/** Adds the resources of later releases. Within a group version, discovery lists resources by name. */
+function discoverResources({ apiChanges }: Release): DiscoveredResource[] {
+  const all = [...(discovery.resources as DiscoveredResource[])];
+  for (const added of apiChanges.flatMap((changes): readonly DiscoveredResource[] => changes.discovery.resources)) {
+    const first = all.findIndex((r) => r.groupVersion === added.groupVersion);
+    const previous = all.findLastIndex((r) => r.groupVersion === added.groupVersion && r.name < added.name);
+    all.splice(first < 0 ? all.length : Math.max(first, previous + 1), 0, added);
+  }
+  return all;
+}
 
-const byPath = new Map(builtInResources.map((info) => [`${formatGroupVersion(info)}/${info.resource}`, info]));
-const byKind = new Map(builtInResources.map((info) => [`${formatGroupVersion(info)}/${info.kind}`, info]));
-const preferred = new Map(builtInResources.toReversed().map((info) => [formatGroupResource(info), info]));
+/** The groups and resources that the API server of one release serves by default. */
+class BuiltInApi {
+  /** In discovery order, excluding the core group. */
+  readonly groups: readonly BuiltInGroup[];
+  /** In discovery order. */
+  readonly resources: readonly ResourceDefinition[];
+  private readonly byPath: ReadonlyMap<string, ResourceDefinition>;
+  private readonly byKind: ReadonlyMap<string, ResourceDefinition>;
+  private readonly preferred: ReadonlyMap<string, ResourceDefinition>;
 
-export const findBuiltInByPath = (group: string, version: string, resource: string): ResourceDefinition | undefined =>
-  byPath.get(`${formatGroupVersion({ group, version })}/${resource}`);
+  constructor(release: Release) {
+    const discovered = discoverResources(release);
+    const subresources = subresourcesByParent(discovered);
+    this.groups = [...discovery.groups, ...release.apiChanges.flatMap((changes) => changes.discovery.groups)];
+    this.resources = discovered
+      .filter((r) => !r.name.includes('/'))
+      .map((r) => buildResourceInfo(r, subresources.get(`${r.groupVersion}/${r.name}`) ?? new Map(), release));
+    this.byPath = new Map(this.resources.map((info) => [`${formatGroupVersion(info)}/${info.resource}`, info]));
+    this.byKind = new Map(this.resources.map((info) => [`${formatGroupVersion(info)}/${info.kind}`, info]));
+    this.preferred = new Map(this.resources.toReversed().map((info) => [formatGroupResource(info), info]));
+  }
+
+  findByPath(group: string, version: string, resource: string): ResourceDefinition | undefined {
+    return this.byPath.get(`${formatGroupVersion({ group, version })}/${resource}`);
+  }
+
+  findByKind(gvk: GroupVersionKind): ResourceDefinition | undefined {
+    return this.byKind.get(`${formatGroupVersion(gvk)}/${gvk.kind}`);
+  }
+
+  /** Looks up the preferred version of a resource by a name such as `deployments.apps`. */
+  findByName(text: string): ResourceDefinition | undefined {
+    return this.preferred.get(text);
+  }
+}
+
+const apis = new Map<Release, BuiltInApi>();
+
+export function builtInApiOf(release: Release): BuiltInApi {
+  let api = apis.get(release);
+  if (!api) {
+    api = new BuiltInApi(release);
+    apis.set(release, api);
+  }
+  return api;
+}
+
+// The resources of all releases, for names, paths and etcd keys. To serve a request, use the server's own release.
+export const builtInResources = builtInApiOf(newestRelease).resources;
 export const findBuiltInByKind = (gvk: GroupVersionKind): ResourceDefinition | undefined =>
-  byKind.get(`${formatGroupVersion(gvk)}/${gvk.kind}`);
-/** Looks up the preferred version of a resource by a name such as `deployments.apps`. */
-export const findBuiltInByName = (text: string): ResourceDefinition | undefined => preferred.get(text);
+  builtInApiOf(newestRelease).findByKind(gvk);
+export const findBuiltInByName = (text: string): ResourceDefinition | undefined =>
+  builtInApiOf(newestRelease).findByName(text);

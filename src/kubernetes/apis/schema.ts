@@ -1,8 +1,10 @@
-// The schemas of all API types, taken from a real API server's OpenAPI document (schema.json).
+// The schemas of all API types: a real API server's OpenAPI document (schema.json), with the changes of later releases.
 import { getOwn } from '#lib/json.ts';
+import { baselineRelease, newestRelease, type Release } from '#releases/index.ts';
 import type { SchemaLookup } from '../apimachinery/strategicMerge.ts';
 import goTypes from './facts/goTypes.json' with { type: 'json' };
 import types from './facts/schema.json' with { type: 'json' };
+import { withTypeChanges } from './typeChanges.ts';
 
 /** An OpenAPI schema node, describing a type or a property. */
 export interface OpenApiSchema {
@@ -33,30 +35,73 @@ export interface ResolvedSchema {
   schema: OpenApiSchema;
 }
 
-const all = types as unknown as Record<string, OpenApiSchema>;
+const recorded = types as unknown as Record<string, OpenApiSchema>;
 
-let names: string[] | undefined;
-const schemaCache = new Map<string, OpenApiSchema | undefined>();
+/**
+ * A reference carries the release in which it is resolved, so code that walks a schema needs no release. A reference
+ * without one, such as in a custom resource's schema, is resolved in the recorded release.
+ */
+const boundRelease = Symbol('release');
+type BoundSchema = OpenApiSchema & { [boundRelease]?: Release };
 
-/** The full OpenAPI names of the types: `io.k8s.api.core.v1.Pod`. */
-export const typeNames = (): readonly string[] => (names ??= Object.keys(all));
+export const referenceTo = (name: string, release: Release): OpenApiSchema => bindReferences({ $ref: name }, release);
 
-/** Cached because it is called very often and lookups in the bundled data are slow (see entries.mjs). */
-export function getSchemaByName(name: string): OpenApiSchema | undefined {
-  if (!schemaCache.has(name)) schemaCache.set(name, all[name]);
-  return schemaCache.get(name);
+function bindReferences(schema: OpenApiSchema, release: Release): BoundSchema {
+  const { $ref, items, additionalProperties, properties } = schema;
+  if ($ref) return { ...schema, [boundRelease]: release };
+  if (items) return { ...schema, items: bindReferences(items, release) };
+  if (additionalProperties) return { ...schema, additionalProperties: bindReferences(additionalProperties, release) };
+  if (!properties) return schema;
+  const fields = Object.keys(properties).sort();
+  const bound = fields.map((field) => [field, bindReferences(properties[field] as OpenApiSchema, release)]);
+  return { ...schema, properties: Object.fromEntries(bound) };
 }
 
-const resolvedRefs = new Map<string, ResolvedSchema>();
+/** Lookups are cached, because they are very frequent and the bundled data is slow to search (see entries.mjs). */
+interface SchemaCache {
+  names?: readonly string[];
+  readonly schemas: Map<string, OpenApiSchema | undefined>;
+  readonly references: Map<string, ResolvedSchema>;
+  readonly kinds: Map<string, string | undefined>;
+}
+
+const caches = new Map<Release['apiChanges'], SchemaCache>();
+
+function cacheOf({ apiChanges }: Release): SchemaCache {
+  let cache = caches.get(apiChanges);
+  if (!cache) {
+    cache = { schemas: new Map(), references: new Map(), kinds: new Map() };
+    caches.set(apiChanges, cache);
+  }
+  return cache;
+}
+
+/** The full OpenAPI names of the types, such as `io.k8s.api.core.v1.Pod`, including those that have been removed. */
+export function typeNames(release = baselineRelease): readonly string[] {
+  const cache = cacheOf(release);
+  cache.names ??= Object.keys(recorded).concat(...release.apiChanges.map((changes) => Object.keys(changes.types)));
+  return cache.names;
+}
+
+export function getSchemaByName(name: string, release = baselineRelease): OpenApiSchema | undefined {
+  const { schemas } = cacheOf(release);
+  if (!schemas.has(name)) {
+    const schema = withTypeChanges(recorded[name], name, 'schema', release);
+    schemas.set(name, schema && release.apiChanges.length > 0 ? bindReferences(schema, release) : schema);
+  }
+  return schemas.get(name);
+}
 
 /** Resolves a `$ref` to the type that it names. */
-export function resolveSchemaRef(schema: OpenApiSchema): ResolvedSchema {
+export function resolveSchemaRef(schema: BoundSchema): ResolvedSchema {
   if (schema.$ref === undefined) return { name: undefined, schema };
-  let resolved = resolvedRefs.get(schema.$ref);
+  const release = schema[boundRelease] ?? baselineRelease;
+  const { references } = cacheOf(release);
+  let resolved = references.get(schema.$ref);
   if (!resolved) {
     const name = schema.$ref.replace('#/components/schemas/', '');
-    resolved = { name, schema: getSchemaByName(name) ?? {} };
-    resolvedRefs.set(schema.$ref, resolved);
+    resolved = { name, schema: getSchemaByName(name, release) ?? {} };
+    references.set(schema.$ref, resolved);
   }
   return resolved;
 }
@@ -87,7 +132,7 @@ const declared = goTypes as unknown as Record<string, Record<string, string>>;
 
 /** Returns the Go type of a field whose type is named but is not a struct: `v1.RestartPolicy`. */
 export const declaredGoType = (owner: string | undefined, field: string): string | undefined =>
-  owner === undefined ? undefined : declared[owner]?.[field];
+  owner === undefined ? undefined : withTypeChanges(declared[owner], owner, 'goTypes')?.[field];
 
 /** Returns the element type of a Go slice type. */
 export const goElementType = (type: string | undefined): string | undefined =>
@@ -103,23 +148,29 @@ export const specialTypeNames = {
   fields: 'io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1',
 } as const;
 
-const kinds = new Map<string, string | undefined>();
-
-function findType(group: string, version: string, kind: string): string | undefined {
+function findType(group: string, version: string, kind: string, release: Release): string | undefined {
   // Filter by name first so that only the candidate schemas are loaded.
-  const named = typeNames().filter((name) => name.endsWith(`.${kind}`));
+  const named = typeNames(release).filter((name) => name.endsWith(`.${kind}`));
   const matchesKind = (gvk: { group: string; version: string; kind: string }): boolean =>
     gvk.group === group && gvk.version === version && gvk.kind === kind;
-  const found = named.findLast((name) => getSchemaByName(name)?.['x-kubernetes-group-version-kind']?.some(matchesKind));
+  const found = named.findLast((name) =>
+    getSchemaByName(name, release)?.['x-kubernetes-group-version-kind']?.some(matchesKind),
+  );
   if (found || (group.includes('.') && !group.endsWith('.k8s.io'))) return found;
   const suffix = `.${group ? group.split('.')[0] : 'core'}.${version}.${kind}`;
   return named.find((name) => name.endsWith(suffix) && name.startsWith('io.k8s.'));
 }
 
 /** Returns the full OpenAPI type name of a kind. */
-export function typeOfKind(group: string, version: string, kind: string): string | undefined {
+export function typeOfKind(
+  group: string,
+  version: string,
+  kind: string,
+  release = baselineRelease,
+): string | undefined {
+  const { kinds } = cacheOf(release);
   const key = `${group}/${version}/${kind}`;
-  if (!kinds.has(key)) kinds.set(key, findType(group, version, kind));
+  if (!kinds.has(key)) kinds.set(key, findType(group, version, kind, release));
   return kinds.get(key);
 }
 
@@ -143,6 +194,6 @@ export function createPatchLookup(schema: OpenApiSchema): SchemaLookup {
 /** Returns the strategic merge patch lookup for an apiVersion and kind, or undefined if the kind is not built in. */
 export function patchLookupForKind(apiVersion: string, kind: string): SchemaLookup | undefined {
   const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
-  const name = typeOfKind(group, version, kind);
-  return name === undefined ? undefined : createPatchLookup({ $ref: name });
+  const name = typeOfKind(group, version, kind, newestRelease);
+  return name === undefined ? undefined : createPatchLookup(referenceTo(name, newestRelease));
 }

@@ -1,7 +1,7 @@
 // Shortcuts for the simulated components, which make almost all requests. Like real informers, they read objects without
 // a request, and their permissions are evaluated again only after a change. Anything that a shortcut does not allow
 // takes the full handler chain, which produces the error.
-import { findBuiltInByName, type ResourceDefinition } from '../apis/resources.ts';
+import { builtInApiOf, type ResourceDefinition } from '../apis/resources.ts';
 import type { CachedResource, Credential } from '../client/index.ts';
 import { authenticateComponent } from './authentication.ts';
 import type { ApiServerServices } from './context.ts';
@@ -62,7 +62,7 @@ export class ComponentAccess {
 
   /** Returns a cache of the built-in resource `name`, if the credential may read that resource in every namespace. */
   openCache(credential: Credential, verb: 'get' | 'list', name: string): CachedResource | undefined {
-    const info = findBuiltInByName(name);
+    const info = builtInApiOf(this.server.release()).findByName(name);
     if (
       !info ||
       !this.isAlwaysAllowed(credential, { verb, group: info.group, resource: info.resource, subresource: '' })

@@ -12,6 +12,7 @@ import type { LeaseIdentity } from './leases.ts';
 import { queryValue, type RequestInfo } from './route.ts';
 import type { Storage } from './storage.ts';
 import type { FieldSet } from './fieldSets.ts';
+import type { Release } from '#releases/index.ts';
 
 /** A user's request that the API server rejected. */
 export interface RejectedRequest {
@@ -155,6 +156,7 @@ export interface ApiServerServices {
   readonly state: ApiServerState;
   readonly storage: Storage;
   readonly rules: RbacRuleSource;
+  release(): Release;
   resources(): readonly ResourceDefinition[];
   /** The group versions served by aggregated API servers. */
   remoteVersions(): readonly AggregatedGroupVersion[];

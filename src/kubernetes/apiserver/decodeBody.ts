@@ -96,8 +96,9 @@ export function decodeUpdate(context: ResourceContext): Json {
 
 /** Decodes the body of a subresource that has a separate kind (Binding, Eviction, Scale, TokenRequest). */
 export function decodeKind(context: RequestContext, gvk: GroupVersionKind): Json {
-  const typeName = typeOfKind(gvk.group, gvk.version, gvk.kind) ?? '';
-  const schema = getSchemaByName(typeName) ?? { type: 'object' };
+  const release = context.server.release();
+  const typeName = typeOfKind(gvk.group, gvk.version, gvk.kind, release) ?? '';
+  const schema = getSchemaByName(typeName, release) ?? { type: 'object' };
   const object = decodeAs(context, context.request.body, { ...gvk, typeName, schema });
   applySchemaDefaults(object, schema, typeName);
   return object;

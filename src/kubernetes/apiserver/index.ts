@@ -1,5 +1,5 @@
 // The API server: the handler chain from request to response. It is synchronous and independent of HTTP.
-import { findBuiltInByPath, findBuiltInByName, builtInResources, type ResourceDefinition } from '../apis/resources.ts';
+import { builtInApiOf, findBuiltInByName, builtInResources, type ResourceDefinition } from '../apis/resources.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   ApiError,
@@ -65,6 +65,7 @@ export {
   kubernetesServiceControllerName,
   kubernetesServiceKey,
 } from './kubernetesService.ts';
+import type { Release } from '#releases/index.ts';
 export { acceptCrdNames, customResourceControllers } from './customresources/controllers.ts';
 
 /** The etcd compaction interval of five minutes (--etcd-compaction-interval). */
@@ -136,22 +137,27 @@ export class ApiServer implements Transport, ApiServerServices {
     const flags = this.options.flags();
     const inputs = [flags, this.custom.storedDefinitions(), this.aggregation.storedServices()];
     if (!this.served?.inputs.every((input, i) => input === inputs[i])) {
-      const builtIn = builtInResources.filter((resource) => isServed(flags, resource));
+      const builtIn = builtInApiOf(flags.release).resources.filter((resource) => isServed(flags, resource));
       this.served = { inputs, resources: [...builtIn, ...this.custom.all(), ...this.aggregation.all()] };
     }
     return this.served.resources;
   }
 
+  release(): Release {
+    return this.options.flags().release;
+  }
+
   remoteVersions = (): AggregatedGroupVersion[] => this.aggregation.versions();
 
   resourceAt(group: string, version: string, resource: string): ResourceDefinition | undefined {
-    const builtIn = findBuiltInByPath(group, version, resource);
-    if (builtIn) return isServed(this.options.flags(), builtIn) ? builtIn : undefined;
+    const flags = this.options.flags();
+    const builtIn = builtInApiOf(flags.release).findByPath(group, version, resource);
+    if (builtIn) return isServed(flags, builtIn) ? builtIn : undefined;
     return this.custom.at(group, version, resource) ?? this.aggregation.at(group, version, resource);
   }
 
   resourceNamed(text: string): ResourceDefinition | undefined {
-    return findBuiltInByName(text) ?? this.custom.named(text) ?? this.aggregation.named(text);
+    return builtInApiOf(this.release()).findByName(text) ?? this.custom.named(text) ?? this.aggregation.named(text);
   }
 
   authorize(attributes: AuthorizationAttributes): AuthorizationDecision {

@@ -12,6 +12,7 @@ import {
   unionFieldSets,
   subtractFieldSet,
 } from './fieldSets.ts';
+import { referenceTo } from '../apis/schema.ts';
 
 /** Metadata fields that the server sets and that have no manager. */
 const serverManagedMetadata = new Set([
@@ -145,7 +146,7 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
   const changed = changedFields(
     value,
     { metadata: {}, ...(old && pickOwnableFields(old, info.subresource, hasStatus)) },
-    resource.isCustom ? resource.schema : { $ref: resource.typeName },
+    resource.isCustom ? resource.schema : referenceTo(resource.typeName, context.server.release()),
   );
   const whole = { ...object, apiVersion: undefined, kind: undefined };
   const entries: ParsedManagedFields[] = [];

@@ -1,5 +1,5 @@
 // Server-side printing: converts objects to the Table that `kubectl get` displays.
-import type { TableRowCell } from '../apis/kind.ts';
+import type { TableContext, TableRowCell } from '../apis/kind.ts';
 import type { ColumnDefinition, ResourceDefinition } from '../apis/resources.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
@@ -25,8 +25,8 @@ const age = (object: KubeObject, now: number): string => {
 
 const defaultRow = (object: KubeObject, now: number): TableRowCell[] => [object.metadata.name, age(object, now)];
 
-function rowOf(resource: Columns, object: KubeObject, now: number, include: string): TableRow {
-  const cells = resource.logic.row?.(object, { now }) ?? defaultRow(object, now);
+function rowOf(resource: Columns, object: KubeObject, context: TableContext, include: string): TableRow {
+  const cells = resource.logic.row?.(object, context) ?? defaultRow(object, context.now);
   const shown =
     include === 'None'
       ? null
@@ -72,6 +72,6 @@ export function convertToTable(resource: Columns, body: Json, now: number, inclu
       format: column.format ?? '',
       priority: column.priority ?? 0,
     })),
-    rows: items.map((object) => rowOf(resource, object, now, include)),
+    rows: items.map((object) => rowOf(resource, object, { now, list: body.items }, include)),
   };
 }

@@ -13,6 +13,7 @@ import type {
   PatchOptions,
   Transport,
 } from './types.ts';
+import type { Release } from '#releases/index.ts';
 
 const patchTypes = {
   json: 'application/json-patch+json',
@@ -52,6 +53,10 @@ export class ApiClient implements Client {
     private readonly userAgent: string,
     private readonly informer?: Credential,
   ) {}
+
+  serverRelease(): Release | undefined {
+    return this.transport.release?.();
+  }
 
   get<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R> {
     if (!this.informer) return this.send('GET', this.path(resource, namespace, name));

@@ -5,6 +5,7 @@ import type { Instant, RequeueAt, RetryBackoff, PeriodicResync, SleepPeriod } fr
 import type { CommandLine } from './commandLine.ts';
 import type { EventRecorder } from './events.ts';
 import type { Client, Credential } from './types.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** A change to an object. `object` is the new state (the last state if deleted), and `old` is the previous state. */
 export interface ObjectChange<T extends KubeObject = KubeObject> {
@@ -59,6 +60,8 @@ export interface ComponentContext {
   as?(credential: Credential): Client;
   /** The flags of the program that runs the component. Read them with `commandLineOf`. */
   flags?: CommandLine | undefined;
+  /** The release of that program. Read it with `featuresOf`. */
+  release?: Release | undefined;
   /** The host on which that program runs. */
   hostname?: string | undefined;
   /** Returns the in-container instances of the named component, oldest first, optionally limited to one Pod. */
@@ -74,6 +77,8 @@ export interface ComponentContext {
   recorder?: EventRecorder;
 }
 
+export const featuresOf = ({ release = baselineRelease }: ComponentContext): Release['features'] => release.features;
+
 /**
  * A controller, the scheduler or a kubelet. Components interact only through the API and keep no state between calls.
  * On start, a component reconciles every object it watches.
@@ -84,6 +89,8 @@ export interface Component {
   /** The component's identity for the API server. */
   readonly credential: Credential;
   readonly watches: readonly ComponentWatch[];
+  /** If set, the component runs only in the releases that have this feature. */
+  readonly feature?: keyof Release['features'];
   /** The backoff after consecutive failures, if it differs from the default work queue's. */
   readonly retry?: RetryBackoff;
   /** Called on start. Returns keys to reconcile in addition to the watched objects (a kubelet returns its Node). */

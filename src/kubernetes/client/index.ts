@@ -7,6 +7,7 @@ export {
   type ComponentContext,
   type ComponentInstance,
   type ComponentWatch,
+  featuresOf,
   watchResource,
 } from './component.ts';
 export { ApiClient } from './client.ts';

@@ -3,6 +3,7 @@
 import type { Json } from '#lib/json.ts';
 import type { KubeList, KubeObject } from '../apimachinery/object.ts';
 import type { ObjectFor, ObjectOf, ResourceName } from '../apis/types.ts';
+import type { Release } from '#releases/index.ts';
 
 /** The credential that a client presents. The API server authenticates it. */
 export type Credential =
@@ -73,6 +74,8 @@ export interface Transport {
   /** Returns the server's PEM certificate. Not set for clients inside the same cluster. */
   certificate?(): string;
   request(request: ApiRequest): ApiResponse;
+  /** Only for clients inside the simulation. Returns the release of the API server. */
+  release?(): Release;
   /** Only for clients inside the simulation. Returns undefined if this read needs a request. */
   openCache?(credential: Credential, verb: 'get' | 'list', resource: string): CachedResource | undefined;
   /**
@@ -111,6 +114,8 @@ export interface PatchOptions {
  * frozen: modify a copy (`deepCopy`) or use `update`.
  */
 export interface Client {
+  /** Returns the release of the API server, if it is known without a request. It replaces a discovery cache. */
+  serverRelease?(): Release | undefined;
   get<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R>;
   find<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R> | undefined;
   list<R extends string>(resource: ResourceName<R>, options?: ListOptions): ObjectOf<R>[];

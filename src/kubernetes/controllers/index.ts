@@ -26,9 +26,11 @@ import { replicaSet } from './replicaset/index.ts';
 import { replicationController } from './replicationcontroller/index.ts';
 import { resourceQuota } from './resourcequota/index.ts';
 import { rootCaPublisher } from './rootca/index.ts';
+import { clusterTrustBundlePublisher } from './rootca/trustBundle.ts';
 import { serviceAccount } from './serviceaccount/index.ts';
 import { serviceAccountToken } from './serviceaccounttoken/index.ts';
 import { statefulSet } from './statefulset/index.ts';
+import { storageVersionMigrator } from './storageversionmigrator/index.ts';
 import { taintEviction } from './tainteviction/index.ts';
 import { ttlAfterFinished } from './ttlafterfinished/index.ts';
 import { validatingAdmissionPolicyStatus } from './validatingadmissionpolicy/index.ts';
@@ -74,4 +76,6 @@ export const controllers: readonly Component[] = [
   serviceAccountToken,
   bootstrapSigner,
   tokenCleaner,
+  clusterTrustBundlePublisher,
+  storageVersionMigrator,
 ];

@@ -3,7 +3,7 @@ import { deepCopy, parseTime } from '#lib/json.ts';
 import { formatTime, splitKey } from '../apimachinery/object.ts';
 import { isNotFound } from '../apimachinery/status.ts';
 import type { Pod, PodCondition } from '../apis/types.ts';
-import { type Component, type ComponentContext, recordEvent } from '../client/index.ts';
+import { type Component, type ComponentContext, recordEvent, featuresOf } from '../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { SchedulingFailureCache, isControllerOwned } from './failureCache.ts';
 import { createSchedulingCycle, type Diagnosis, runCycle } from './cycle.ts';
@@ -142,7 +142,11 @@ function handleSchedulingFailure(
   context: ComponentContext,
 ): void {
   const preemption = findVictims(pod, nodes, diagnosis, plugins, lister);
-  const message = formatSchedulingFailure(nodes.length, diagnosis, preemption.message);
+  const placement =
+    preemption.victims.length > 0 && featuresOf(context).reportsPreemptionPlacement
+      ? `found a potential placement for pod on node ${preemption.node}, preempting ${preemption.victims.length} victims`
+      : '';
+  const message = formatSchedulingFailure(nodes.length, diagnosis, preemption.message || placement);
   recordFailedScheduling(name, pod, message, lister, context);
   preemptVictims(pod, preemption, lister, context, name);
   markUnschedulable(pod, message, preemption.node, context);

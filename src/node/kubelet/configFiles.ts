@@ -13,6 +13,7 @@ import type {
 import { imageFiles } from '../containers/index.ts';
 import { resolveFieldRef, resolveResourceFieldRef } from './environment.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
+import { readTrustAnchors } from './trustBundles.ts';
 
 export const isConfigVolume = (volume: Volume): boolean =>
   Boolean(volume.configMap || volume.secret || volume.downwardAPI || volume.projected || volume.image);
@@ -21,7 +22,9 @@ const decode = (text: string): string => Buffer.from(text, 'base64').toString('u
 
 /** A volume, or one of the sources of a projected volume. */
 export type FileSource = Pick<Volume, 'configMap' | 'downwardAPI' | 'image' | 'projected'> &
-  Pick<VolumeProjection, 'serviceAccountToken'> & { secret?: SecretVolumeSource & SecretProjection };
+  Pick<VolumeProjection, 'clusterTrustBundle' | 'serviceAccountToken'> & {
+    secret?: SecretVolumeSource & SecretProjection;
+  };
 
 /** A file in a volume, with a function that returns its contents. */
 interface ConfigFile {
@@ -104,6 +107,8 @@ function filesOf(work: PodSyncContext, source: FileSource): ConfigFile[] {
   if (source.downwardAPI) return downward(work, source.downwardAPI.items);
   if (source.serviceAccountToken)
     return [{ path: source.serviceAccountToken.path, text: () => token(work, source.serviceAccountToken!) }];
+  if (source.clusterTrustBundle)
+    return [{ path: source.clusterTrustBundle.path, text: () => readTrustAnchors(work, source.clusterTrustBundle!) }];
   if (source.image)
     return Object.entries(imageFiles(source.image.reference!)).map(([path, text]) => ({
       path: path.slice(1),

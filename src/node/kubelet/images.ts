@@ -2,7 +2,7 @@
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
-import type { ContainerSlot } from '#linux/host/index.ts';
+import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import { registryCredentialsFor, reportMissingPullSecrets } from './pullSecrets.ts';
 import { resolveImageFromHost } from './registryConnection.ts';
 import { pickDuration } from './timing.ts';
@@ -46,7 +46,7 @@ export function ensureImage(work: PodSyncContext, container: Container, slot: Co
       return true;
     }
     if (container.imagePullPolicy === 'Never') return reportNeverPull(work, container, slot);
-    reportMissingPullSecrets(work);
+    if (!kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
     recordPodEvent(work, { reason: 'Pulling', message: `Pulling image "${container.image}"`, container });
     const range =
       'error' in image || refusal ? ([600, 1800] as const) : isPresent ? ([400, 900] as const) : image.pullTime;
@@ -108,6 +108,7 @@ function reportPullFailure(work: PodSyncContext, container: Container, slot: Con
     container,
   });
   recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
+  if (kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
   return false;
 }
 

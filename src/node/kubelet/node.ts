@@ -5,7 +5,7 @@ import { formatMicroTime, formatTime } from '#kubernetes/apimachinery/object.ts'
 import { isReason } from '#kubernetes/apimachinery/status.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { lastRenewalTime } from '#kubernetes/client/leaderElection.ts';
-import { type HostState, nodeNameOf, kubeletVersionOf } from '#linux/host/index.ts';
+import { type HostState, nodeNameOf, kubeletVersionOf, kubeletReleaseOf } from '#linux/host/index.ts';
 import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { allocatableOf } from './allocatable.ts';
@@ -13,6 +13,7 @@ import { registerDrivers } from './csiDrivers.ts';
 import { recordSchedulableEvent, recordNodeStatusEvents } from './nodeEvents.ts';
 import { getKubeletMapSetting, getKubeletSetting } from './settings.ts';
 import { tryApiRequest } from './podSyncContext.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 
 const leaseNamespace = 'kube-node-lease';
 const leaseDuration = 40;
@@ -124,7 +125,9 @@ function statusOf(host: HostState, known: NodeStatus | undefined, now: Instant):
   const facts = { ...host.facts, pods: maxPodsOf(host) };
   const own = {
     cpu: facts.cpu,
-    'ephemeral-storage': facts.ephemeralStorage,
+    'ephemeral-storage': kubeletReleaseOf(host).features.decimalStorageCapacity
+      ? parseQuantity(String(parseQuantity(facts.ephemeralStorage).asNumber())).toString()
+      : facts.ephemeralStorage,
     'hugepages-2Mi': '0',
     memory: facts.memory,
     pods: facts.pods,

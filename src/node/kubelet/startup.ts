@@ -14,6 +14,7 @@ import {
   buildSpawnFailure,
   processesOf,
   readFile,
+  installedReleaseOf,
 } from '#linux/host/index.ts';
 import { isCriAvailable, formatUnknownServiceError } from '../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -23,13 +24,15 @@ import { readKubeletConfigFile, kubeletFlagsOf } from './settings.ts';
 import { ensureKubeletFiles } from './rootDirectory.ts';
 import { logKubeletVersion, logKubeletStarted, logKubeletServing } from './startLog.ts';
 import { manifestDirectory } from './staticPods.ts';
+import { acceptsFlag, findFeatureGateError } from '#releases/commandLine.ts';
+import type { Release } from '#releases/index.ts';
 
 /** Why the kubelet fails to start: its error message, or the path of a missing executable. */
 type StartupError = { says: string } | { noProgram: string };
 
 const program = '/usr/bin/kubelet';
 
-/** Flags that a v1.36 kubelet knows. */
+/** The flags of the kubelet in the recorded release. */
 const knownFlags = new Set(
   `address allowed-unsafe-sysctls alsologtostderr anonymous-auth application-metrics-count-limit authentication-token-webhook authentication-token-webhook-cache-ttl authorization-mode
   authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl bootstrap-kubeconfig boot-id-file cert-dir cgroup-driver cgroup-root cgroups-per-qos client-ca-file cloud-provider
@@ -56,11 +59,12 @@ const booleanFlags =
   /^(fail-swap-on|protect-kernel-defaults|register-node|rotate-(server-)?certificates|seccomp-default|serialize-image-pulls|enable-.*|make-iptables-util-chains|cgroups-per-qos|cpu-cfs-quota|logtostderr|alsologtostderr|anonymous-auth|help|version)$/;
 
 /** The error in the kubelet's command line, if any. */
-function validateFlags(args: readonly string[]): string | undefined {
+function validateFlags(args: readonly string[], release: Release): string | undefined {
   for (let i = 0; i < args.length; i += 1) {
     const [, name, attached] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[i] as string) ?? [];
     if (name === undefined) return `unknown command ${args[i]}`;
-    if (!knownFlags.has(name)) return `failed to parse kubelet flag: unknown flag: --${name}`;
+    if (!acceptsFlag(release, 'kubelet', name, knownFlags.has(name)))
+      return `failed to parse kubelet flag: unknown flag: --${name}`;
     const value = attached ?? (booleanFlags.test(name) ? 'true' : args[++i]);
     if (value === undefined) return `failed to parse kubelet flag: flag needs an argument: --${name}`;
     if (numericFlags.has(name) && !/^-?\d+$/.test(value))
@@ -136,13 +140,18 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
 function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
   if (argv[0] !== program) return { noProgram: argv[0] ?? '' };
-  const flagError = validateFlags(argv.slice(1));
+  const release = installedReleaseOf(host, 'kubelet');
+  const flagError = validateFlags(argv.slice(1), release);
   if (flagError) return failed(flagError);
   const flags = parseArgvFlags(argv.slice(1));
   const labelError = validateNodeLabels(flags.get('node-labels'));
   if (labelError) return failed(labelError);
   const read = loadKubeletConfig(host, flags.get('config'));
   if (!('config' in read)) return read;
+  const gateError =
+    findFeatureGateError(release, flags.get('feature-gates')) ??
+    findFeatureGateError(release, read.config.featureGates);
+  if (gateError) return failed(`failed to set feature gates from initial flags-based config: ${gateError}`);
   const { config } = read;
   const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
   const caError = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;

@@ -10,7 +10,7 @@ import type {
   VolumeMountStatus,
 } from '#kubernetes/apis/types.ts';
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
-import type { ContainerRun, ContainerSlot } from '#linux/host/index.ts';
+import { type ContainerRun, type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import { allocatedResourcesOf } from './resize.ts';
 import { hasExited, isRunning, containerKindOf, type PodSyncContext } from './podSyncContext.ts';
 import { hasStarted, isPodFinished } from './podWorker.ts';
@@ -203,7 +203,7 @@ function conditionsOf(work: PodSyncContext, phase: PodPhase): Condition[] {
   const pending: Condition[] = record.resize ? [{ type: 'PodResizePending', status: 'True', ...record.resize }] : [];
   return [
     ...pending,
-    { type: 'PodReadyToStartContainers', status: up ? 'True' : 'False' },
+    { type: 'PodReadyToStartContainers', status: up ? 'True' : 'False', ...(up ? {} : explainSandbox(work)) },
     initialized,
     ready,
     containers,
@@ -232,6 +232,13 @@ function datedConditions(work: PodSyncContext, phase: PodPhase): PodCondition[] 
     };
   });
   return [...mine, ...known.filter((c) => c.type !== 'PodResizePending' && !mine.some((m) => m.type === c.type))];
+}
+
+/** Returns the reason and message of a PodReadyToStartContainers condition that is False. */
+function explainSandbox({ host, record, now }: PodSyncContext): Pick<Condition, 'reason' | 'message'> {
+  if (!kubeletReleaseOf(host).features.explainsSandboxCondition) return {};
+  const wasReady = record.sandbox !== undefined && record.sandbox.readyAt <= now;
+  return { reason: 'PodSandboxNotReady', message: wasReady ? 'pod sandbox is not ready' : 'no pod sandbox exists' };
 }
 
 /** The status that the Pod should have now. */

@@ -1,6 +1,6 @@
 // Per-Pod sysctls, and the kubelet's allowlist for them.
 import type { PodSpec } from '#kubernetes/apis/types.ts';
-import type { HostState } from '#linux/host/index.ts';
+import { type HostState, kubeletReleaseOf } from '#linux/host/index.ts';
 import { getKubeletSetting } from './settings.ts';
 
 /** The safe sysctls, which affect only the Pod. */
@@ -9,6 +9,7 @@ const safeSysctls =
   net.ipv4.tcp_keepalive_time net.ipv4.tcp_fin_timeout net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes net.ipv4.tcp_rmem net.ipv4.tcp_wmem`.split(
     /\s+/,
   );
+const tcpTuningSysctls = ['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'];
 
 /** `net/ipv4/tcp_rmem` is equivalent to `net.ipv4.tcp_rmem`. The first separator determines the notation. */
 const normalizeSysctlName = (name: string): string =>
@@ -24,7 +25,8 @@ function allowedOn(host: HostState): string[] {
 export function forbiddenSysctl(host: HostState, spec: PodSpec): string | undefined {
   const requested: string[] = (spec.securityContext?.sysctls ?? []).map(({ name }) => normalizeSysctlName(name));
   if (requested.length === 0) return undefined;
-  const allowed = [...safeSysctls, ...allowedOn(host).map(normalizeSysctlName)];
+  const tuning = kubeletReleaseOf(host).features.safeTcpTuningSysctls ? tcpTuningSysctls : [];
+  const allowed = [...safeSysctls, ...tuning, ...allowedOn(host).map(normalizeSysctlName)];
   for (const name of requested) {
     if (!allowed.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)))
       return `forbidden sysctl: ${JSON.stringify(name)} not allowlisted`;

@@ -17,6 +17,7 @@ import type {
   Secret,
   Volume,
 } from '#kubernetes/apis/types.ts';
+import { findCertificateSourceError } from './trustBundles.ts';
 
 const binaryDataOf = (source: ConfigMap | Secret): ConfigMap['binaryData'] =>
   'binaryData' in source ? source.binaryData : undefined;
@@ -105,9 +106,10 @@ function cacheImmutableSources({ context, pod, spec, record, host }: PodSyncCont
 }
 
 function findMountBlocker(work: PodSyncContext, volume: Volume): MountBlocker | undefined {
-  const why = configSourcesOf(volume)
-    .map((source) => missingSourceError(work, source))
-    .find(Boolean);
+  const why =
+    configSourcesOf(volume)
+      .map((source) => missingSourceError(work, source))
+      .find(Boolean) ?? findCertificateSourceError(work, volume);
   if (why) return { says: `MountVolume.SetUp failed for volume "${volume.name}" : ${why}` };
   if (work.host.runtime === 'hollow') return undefined;
   const claim = claimNameOf(work.pod, volume);

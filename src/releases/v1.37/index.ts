@@ -1,5 +1,6 @@
 // Kubernetes v1.37, which is derived from the changelog and the source code. See docs/kubernetes-versions.md.
 import type { BuildInfo, Release } from '../release.ts';
+import { apiChanges, featureGates, flags } from './changes.ts';
 
 /** The commit and the date are invented, because no binary was recorded. */
 const build: BuildInfo = {
@@ -16,7 +17,33 @@ export const v1_37: Release = {
   patches: [3, 2, 1, 0],
   packages: { 'cri-tools': '1.37.0-1.1', 'kubernetes-cni': '1.9.1-1.1' },
   images: { coredns: 'v1.14.6', etcd: '3.7.0-0', pause: '3.10.2' },
+  apiChanges: [apiChanges],
+  featureGates,
+  flags,
   features: {
+    describesProbeThresholdsByName: true,
+    describesStatefulSetPolicies: true,
+    runWithoutGenerators: true,
+    execRejectsExtraArguments: true,
+    rejectsLabelColumnsWithCustomColumns: true,
+    namesGroupOfUnknownResource: true,
+    topSelectsPodsByField: true,
+    dumpsPrivateFiles: true,
+    hpaGeneration: true,
+    hpaScaleToZero: true,
+    detailedCrdTable: true,
+    marksEffectiveDefaultStorageClass: true,
+    safeTcpTuningSysctls: true,
+    pvcUnusedCondition: true,
+    clusterTrustBundlePublisher: true,
+    storageVersionMigrator: true,
+    onDeleteCompletesUpdate: true,
+    reportsPreemptionPlacement: true,
+    warnsAboutProxyMode: true,
+    explainsSandboxCondition: true,
+    reportsPullSecretsOnFailure: true,
+    decimalStorageCapacity: true,
+
     kubeadmSetsProxyMode: true,
   },
 };

@@ -1,6 +1,6 @@
 // Handles one HTTP request: parses it, passes it to the API server and writes the response.
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { findBuiltInByPath } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import { ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag, parseRequestInfo, type RequestInfo } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, RequestHeaders } from '#kubernetes/client/index.ts';
@@ -11,6 +11,7 @@ import { parseImpersonationHeaders, methodOf, type HttpRequestTarget, parseReque
 import { followLog } from './log.ts';
 import { negotiateResponseFormat } from './negotiate.ts';
 import { serveWatch } from './watch.ts';
+import { newestRelease } from '#releases/index.ts';
 
 const methodNotAllowed = () =>
   createApiError(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
@@ -111,7 +112,9 @@ async function readDecodedBody(
   headers: RequestHeaders,
 ): Promise<{ body: ApiRequest['body']; strict: readonly string[] }> {
   if (method === 'GET') return { body: undefined, strict: [] };
-  const resource = info.isResource ? findBuiltInByPath(info.group, info.version, info.resource) : undefined;
+  const resource = info.isResource
+    ? builtInApiOf(newestRelease).findByPath(info.group, info.version, info.resource)
+    : undefined;
   const kind =
     method === 'DELETE'
       ? ''

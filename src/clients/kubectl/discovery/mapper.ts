@@ -11,6 +11,7 @@ import {
   type RestMapping,
   formatGroupResource,
 } from './mapping.ts';
+import type { Release } from '#releases/index.ts';
 
 interface DiscoveredGroup {
   name: string;
@@ -36,6 +37,7 @@ export class DiscoveryMapper implements RestMapper {
     private readonly documents: DiscoveryDocuments,
     private readonly warn: (text: string) => void,
     private readonly unanswered: (error: Unreachable) => void,
+    private readonly release: Release,
   ) {}
 
   /**
@@ -133,8 +135,12 @@ export class DiscoveryMapper implements RestMapper {
     // Upstream tries the name as a resource and as a kind, in two steps each. A name with a version adds two more
     // steps.
     const found = this.named(name, true, typed ? 0 : name.split('.').length > 2 ? 6 : 4);
-    if (!found) throw new CommandError(`the server doesn't have a resource type ${goQuote(name.split('.')[0] ?? '')}`);
-    return found;
+    if (found) return found;
+    const [resource = '', ...parts] = name.split('.');
+    const group = this.release.features.namesGroupOfUnknownResource ? parts.join('.') : '';
+    throw new CommandError(
+      `the server doesn't have a resource type ${goQuote(resource)}${group && ` in group ${goQuote(group)}`}`,
+    );
   }
 
   private warnOfOthers(name: string, found: RestMapping): void {

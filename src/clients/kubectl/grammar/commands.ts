@@ -8,6 +8,7 @@ export interface KubectlFlagFact {
   short?: string;
   /** The default as --help shows it: strings in single quotes, lists in brackets. */
   default: string;
+  deprecated?: string;
 }
 
 export interface KubectlCommandFact {

@@ -6,6 +6,7 @@ import { FlagSet } from './flagTypes.ts';
 import { CommandError, UnknownCommand } from '../errors.ts';
 import { suggestionsFor } from './suggest.ts';
 import { firstPositionalIndex } from './positionals.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 export interface ResolvedKubectlCommand {
   command: KubectlCommandFact;
@@ -24,10 +25,13 @@ const topLevelCommandNames = (): string[] => [
   ...registeredLast,
 ];
 
-/** Finds the command. Throws `unknown command "x" for "kubectl"` with suggestions if there is none. */
-export function findCommand(argv: readonly string[]): ResolvedKubectlCommand {
+/**
+ * Finds the command, with the flags that it has in `release`. Throws `unknown command "x" for "kubectl"` with
+ * suggestions if there is none.
+ */
+export function findCommand(argv: readonly string[], release = baselineRelease): ResolvedKubectlCommand {
   let command = rootCommand;
-  let flags = new FlagSet(command);
+  let flags = new FlagSet(command, release);
   const args = [...argv];
   for (;;) {
     const at = firstPositionalIndex(args, flags);
@@ -35,7 +39,7 @@ export function findCommand(argv: readonly string[]): ResolvedKubectlCommand {
     if (!child) break;
     args.splice(at, 1);
     command = child;
-    flags = new FlagSet(command);
+    flags = new FlagSet(command, release);
   }
   if (command === rootCommand) {
     const unknown = args[firstPositionalIndex(args, flags)];

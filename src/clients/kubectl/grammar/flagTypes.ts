@@ -2,6 +2,8 @@
 // cannot be inferred from the default.
 import type { KubectlCommandFact, KubectlFlagFact } from './commands.ts';
 import { globalFlags } from './commands.ts';
+import { getOwn } from '#lib/json.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** pflag's value types. A slice is split at commas, an array is not, and a map holds key=value pairs. */
 export type FlagType = 'string' | 'bool' | 'int' | 'int32' | 'duration' | 'slice' | 'array' | 'map' | 'pairs';
@@ -130,16 +132,31 @@ function defineFlag(command: string, flag: KubectlFlagFact): FlagDefinition {
     type,
     default: unquoted,
     alone: type === 'bool' ? 'true' : (noOptionDefaults[flag.name] ?? ''),
+    ...(flag.deprecated ? { deprecated: flag.deprecated, hidden: true } : {}),
   };
 }
 
 const help: FlagDefinition = { name: 'help', short: 'h', type: 'bool', default: 'false', alone: 'true', hidden: true };
 
-let globals: readonly FlagDefinition[] | undefined;
-const globalDefinitions = (): readonly FlagDefinition[] => {
-  globals ??= globalFlags.map((flag) => defineFlag('', flag));
-  return globals;
-};
+/** Returns a command's flags with the release's additions and replacements, sorted by name. */
+function withFlagChanges(
+  command: string,
+  flags: readonly KubectlFlagFact[],
+  release: Release,
+): readonly KubectlFlagFact[] {
+  const changed = getOwn(release.flags.kubectl, command);
+  if (!changed) return flags;
+  const kept = flags.filter((flag) => !changed.some(({ name }) => name === flag.name));
+  return [...kept, ...changed].sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+const globals = new Map<Release, readonly FlagDefinition[]>();
+
+function globalDefinitions(release: Release): readonly FlagDefinition[] {
+  const known = globals.get(release) ?? withFlagChanges('', globalFlags, release).map((flag) => defineFlag('', flag));
+  globals.set(release, known);
+  return known;
+}
 
 /** The flag definitions, indexed for the parser. */
 export interface KnownFlags {
@@ -156,12 +173,13 @@ export class FlagSet implements KnownFlags {
   readonly byShort = new Map<string, FlagDefinition>();
   readonly own: readonly FlagDefinition[];
 
-  constructor(command: KubectlCommandFact) {
+  constructor(command: KubectlCommandFact, release = baselineRelease) {
+    const flags = command.command ? withFlagChanges(command.command, command.flags, release) : command.flags;
     this.own = [
-      ...command.flags.map((flag) => defineFlag(command.command, flag)),
+      ...flags.map((flag) => defineFlag(command.command, flag)),
       ...hiddenFlags.filter((flag) => flag.commands.includes(command.command)),
     ];
-    for (const flag of [...this.own, ...globalDefinitions(), help]) this.add(flag);
+    for (const flag of [...this.own, ...globalDefinitions(release), help]) this.add(flag);
   }
 
   private add(flag: FlagDefinition): void {

@@ -147,6 +147,8 @@ class FlagParser {
       const flag = this.set.byShort.get(left[0] as string);
       if (!flag) throw new Error(`unknown shorthand flag: '${left[0]}' in -${left}`);
       const value = this.shortValue(flag, left);
+      if (flag.deprecated)
+        this.out.notices.push(`Flag shorthand -${flag.short} has been deprecated, ${flag.deprecated}`);
       this.assign(flag, value ?? flag.alone);
       if (value !== undefined) return;
     }

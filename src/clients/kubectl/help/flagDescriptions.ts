@@ -138,6 +138,7 @@ const flagDescriptions: Readonly<Record<string, string>> = {
   'log-flush-frequency': 'Maximum time between flushes of the kubectl log',
   'match-server-version': 'Require the server version to match the client version',
   max: 'Maximum number of replicas',
+  'max-depth': 'With --recursive, the number of levels to print; 0 means no limit',
   'max-log-requests': 'Maximum number of log streams to follow concurrently',
   'max-unavailable': 'Maximum number or percentage of unavailable Pods',
   memory: 'Target average memory usage per Pod, as a percentage or a quantity',

@@ -4,6 +4,7 @@ import { type FlagDefinition, FlagSet } from '../grammar/flagTypes.ts';
 import { commandDescriptionOf } from './descriptions.ts';
 import examples from './examples.json' with { type: 'json' };
 import { flagDescription } from './flagDescriptions.ts';
+import type { Release } from '#releases/index.ts';
 
 const rootGroups: readonly (readonly [title: string, first: string])[] = [
   ['Basic Commands (Beginner)', 'create'],
@@ -86,8 +87,8 @@ export function helpText(command: KubectlCommandFact, flags: FlagSet): string {
 }
 
 /** Returns the output of `kubectl options`. */
-export function globalOptionsText(): string {
-  const set = new FlagSet(rootCommand);
+export function globalOptionsText(release: Release): string {
+  const set = new FlagSet(rootCommand, release);
   const globals = [...set.byName.values()].filter((flag) => !set.own.includes(flag));
   return `The following options can be passed to any command:\n\n${flagLines(rootCommand, globals)}`;
 }

@@ -131,7 +131,7 @@ export class EffectiveConfig {
       delete merged['certificate-authority-data'];
       Object.assign(merged, { 'insecure-skip-tls-verify': insecure, 'certificate-authority': authority });
     }
-    for (const flag of ['server', 'tls-server-name'] as const) {
+    for (const flag of ['server', 'tls-server-name', 'proxy-url'] as const) {
       const value = getGlobalFlag(this.flags, flag);
       if (value) merged[flag] = value;
     }

@@ -5,6 +5,8 @@ import { CommandError, exitError, UnknownCommand } from '../errors.ts';
 import { findCommand, type ResolvedKubectlCommand } from '../grammar/find.ts';
 import type { FlagDefinition } from '../grammar/flagTypes.ts';
 import { type KubercAlias, type KubercOption, type KubercPreferences, readPreferences } from './file.ts';
+import { clientReleaseOf } from '../environment.ts';
+import type { Release } from '#releases/index.ts';
 
 export interface CommandWithPreferences {
   found: ResolvedKubectlCommand;
@@ -21,22 +23,23 @@ export function findCommandWithPreferences(
   environment: KubectlEnvironment,
 ): CommandWithPreferences {
   let preferences: KubercPreferences | undefined;
-  if (environment.env.KUBECTL_KUBERC === 'false') return withoutPreferences(argv);
+  const release = clientReleaseOf(environment);
+  if (environment.env.KUBECTL_KUBERC === 'false') return withoutPreferences(argv, release);
   try {
     preferences = argv.length > 0 ? readPreferences(argv, environment) : undefined;
   } catch (error) {
     throw preferencesError(error);
   }
-  if (!preferences) return { found: findCommand(argv), options: [] };
+  if (!preferences) return { found: findCommand(argv, release), options: [] };
   const alias = findAlias(argv, preferences);
   return alias
-    ? expandAlias(argv, alias, preferences)
-    : { found: findCommand(argv), options: defaultsFor(argv, preferences, environment) };
+    ? expandAlias(argv, alias, preferences, release)
+    : { found: findCommand(argv, release), options: defaultsFor(argv, preferences, environment) };
 }
 
 /** Disabling preferences also removes the `kuberc` command and the --kuberc flag. */
-function withoutPreferences(argv: readonly string[]): CommandWithPreferences {
-  const found = findCommand(argv);
+function withoutPreferences(argv: readonly string[], release: Release): CommandWithPreferences {
+  const found = findCommand(argv, release);
   if (found.command.command.split(' ')[0] === 'kuberc')
     throw new UnknownCommand('unknown command "kuberc" for "kubectl"');
   found.flags.byName.delete('kuberc');
@@ -68,6 +71,7 @@ function expandAlias(
   argv: readonly string[],
   alias: KubercAlias & { at: number },
   { defaults }: KubercPreferences,
+  release: Release,
 ): CommandWithPreferences {
   const words = wordsOf(alias.command);
   if (!isCommand(words))
@@ -78,13 +82,10 @@ function expandAlias(
     );
   if (defaults.some(({ command }) => command === alias.name))
     throw preferencesError(new Error(`alias ${alias.name} can not be overridden`));
-  const found = findCommand([
-    ...argv.slice(0, alias.at),
-    ...words,
-    ...alias.prependArgs,
-    ...argv.slice(alias.at + 1),
-    ...alias.appendArgs,
-  ]);
+  const found = findCommand(
+    [...argv.slice(0, alias.at), ...words, ...alias.prependArgs, ...argv.slice(alias.at + 1), ...alias.appendArgs],
+    release,
+  );
   const options = optionsFor(found, alias.options, argv, {
     unknown: (name) => `invalid alias flag ${name} in alias kubectl`,
     unfit: ({ name, default: value }, why) =>
@@ -99,7 +100,7 @@ function defaultsFor(
   environment: KubectlEnvironment,
 ): CommandWithPreferences['options'] {
   if (!isCommand(argv)) return [];
-  const found = findCommand(argv);
+  const found = findCommand(argv, clientReleaseOf(environment));
   return defaults.flatMap(({ command, options }) => {
     const words = wordsOf(command);
     if (!isCommand(words)) {

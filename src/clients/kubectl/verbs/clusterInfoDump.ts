@@ -7,6 +7,7 @@ import { buildPrintRequest } from '../printers/index.ts';
 import { choosePrinter } from '../printers/printer.ts';
 import { jsonYamlFormats } from '../printers/structured.ts';
 import { templateFormats } from '../printers/templates.ts';
+import { clientReleaseOf } from '../environment.ts';
 
 const perNamespace: readonly (readonly [file: string, root: string, resource: string])[] = [
   ['events', '/api/v1', 'events'],
@@ -35,8 +36,9 @@ class Dump {
       return;
     }
     const path = `${directory}/${file}`;
-    this.call.environment.files.mkdir(path.slice(0, path.lastIndexOf('/')));
-    this.call.environment.files.writeFile(path, text);
+    const isPrivate = clientReleaseOf(this.call.environment).features.dumpsPrivateFiles;
+    this.call.environment.files.mkdir(path.slice(0, path.lastIndexOf('/')), isPrivate ? 0o700 : undefined);
+    this.call.environment.files.writeFile(path, text, isPrivate ? 0o600 : undefined);
   }
 
   object(file: string, object: Json): void {

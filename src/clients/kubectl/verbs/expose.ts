@@ -10,6 +10,7 @@ import { typedInfo } from '../typedObjects.ts';
 import { collectionPath, writeQuery } from './write.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { applyOverridesFlag } from './overrides.ts';
+import { clientReleaseOf } from '../environment.ts';
 
 type Labels = Record<string, string>;
 
@@ -164,7 +165,7 @@ export const expose: KubectlVerb = {
     const [selector, labels, port] = ['selector', 'labels', 'port'].map((name) => flags.string(name));
     const requested: ServiceParameters = { selector: undefined, labels: undefined, ports: port ? port.split(',') : [] };
     yield* result.visit((found) => {
-      const info = typedInfo(found);
+      const info = typedInfo(found, clientReleaseOf(call.environment));
       requireExposure(info);
       if (selector) requested.selector ??= parseLabels(selector);
       if (labels) requested.labels ??= parseLabels(labels);

@@ -4,12 +4,13 @@ import { rootCommand } from '../grammar/commands.ts';
 import { findCommand } from '../grammar/find.ts';
 import { FlagSet } from '../grammar/flagTypes.ts';
 import { helpText } from '../help/index.ts';
+import { clientReleaseOf } from '../environment.ts';
 
 export const help: KubectlVerb = {
   command: 'help',
   run(call) {
     try {
-      const { command, flags } = findCommand(call.args);
+      const { command, flags } = findCommand(call.args, clientReleaseOf(call.environment));
       call.environment.stdout(helpText(command, flags));
       return 0;
     } catch {

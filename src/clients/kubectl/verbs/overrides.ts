@@ -9,6 +9,7 @@ import { parseJson } from '#lib/go/int64.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { type KubectlCall, CommandError } from '../call.ts';
 import { typedCopy } from '../typedObjects.ts';
+import { clientReleaseOf } from '../environment.ts';
 
 type PatchFunction = (object: Json, patch: Json) => Json;
 
@@ -46,5 +47,5 @@ export function applyOverridesFlag(call: KubectlCall, object: Json): Json {
   if (checked && 'error' in checked) throw new CommandError(strategy.isNoJson(checked.error));
   const patched = strategy.apply(object, parseJson(text));
   if (!isObject(patched)) throw new CommandError(noObject('array'));
-  return typedCopy(patched);
+  return typedCopy(patched, clientReleaseOf(call.environment));
 }

@@ -4,13 +4,14 @@ import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
 import { buildResourcePath } from '../factory.ts';
-import { getDryRunStrategy, type ResourcePrinter } from '../printers/index.ts';
+import { getDryRunStrategy } from '../printers/index.ts';
 import { withChangeCause } from './changeCause.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { applyOverridesFlag } from './overrides.ts';
 import { runAttached } from './runAttached.ts';
 import { writeQuery } from './write.ts';
 import { typedPrinter } from '../typedObjects.ts';
+import { clientReleaseOf } from '../environment.ts';
 
 /** Matches the image references that Go's parser (distribution/reference) accepts. */
 const imageReferencePattern =
@@ -25,7 +26,47 @@ interface RunOptions {
   attached: boolean;
 }
 
+const dryRunConflict =
+  "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
+const restartPolicies = ['Always', 'OnFailure', 'Never'];
+const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
+const isAttached = ({ flags }: KubectlCall): boolean =>
+  flags.bool('attach') || (flags.bool('stdin') && !flags.changed('attach'));
+
+function checkPolicy(what: string, value: string, valid: readonly string[]): void {
+  if (value !== '' && !valid.includes(value))
+    throw new CommandError(`invalid ${what} policy: ${value}, valid values are: ${valid.join(', ')}`);
+}
+
+/** Parses all flag values before it checks how they are combined, like RunOptions.Complete and Validate. */
 function parseRunOptions(call: KubectlCall): RunOptions {
+  const { flags } = call;
+  parseAnnotations(flags.list('annotations'));
+  if (flags.string('labels')) parseLabels(flags.string('labels'), 'unexpected empty label key');
+  parseEnv(flags.list('env'));
+  checkPolicy('restart', flags.string('restart'), restartPolicies);
+  checkPolicy('image pull', flags.string('image-pull-policy'), pullPolicies);
+  if (flags.duration('pod-running-timeout') <= 0)
+    throw new CommandError('--pod-running-timeout must be higher than zero');
+  const dryRun = getDryRunStrategy(call);
+  const [name, image, port, attached] = [call.args[0], flags.string('image'), flags.string('port'), isAttached(call)];
+  if (name === undefined || call.argsLenAtDash === 0) throw new CommandError('NAME is required for run');
+  const problems: [boolean, string][] = [
+    [image === '', '--image is required'],
+    [!isValidImageReference(image), `invalid image name ${goQuote(image)}: invalid reference format`],
+    [flags.bool('tty') && !flags.bool('stdin'), '-i/--stdin is required for containers with -t/--tty=true'],
+    [flags.bool('expose') && port === '', '--port must be set when exposing a service'],
+    [!/^([+-]?\d+)?$/.test(port), '--port must be a number'],
+    [flags.bool('rm') && !attached, '--rm should only be used for attached containers'],
+    [attached && dryRun !== 'none', dryRunConflict],
+  ];
+  const problem = problems.find(([applies]) => applies);
+  if (problem) throw new CommandError(problem[1]);
+  return { name, image, restart: flags.string('restart') || (flags.bool('stdin') ? 'OnFailure' : 'Always'), attached };
+}
+
+/** Validates as the releases do in which a generator builds the Pod, and then reports most invalid values itself. */
+function parseGeneratorOptions(call: KubectlCall): RunOptions {
   const { flags } = call;
   const name = call.args[0];
   if (name === undefined || call.argsLenAtDash === 0) throw usageError(call, 'NAME is required for run');
@@ -41,26 +82,22 @@ function parseRunOptions(call: KubectlCall): RunOptions {
     throw usageError(call, '-i/--stdin is required for containers with -t/--tty=true');
   if (flags.bool('expose') && flags.string('port') === '')
     throw usageError(call, '--port must be set when exposing a service');
-  const attached = flags.bool('attach') || (interactive && !flags.changed('attach'));
+  const attached = isAttached(call);
   if (flags.bool('rm') && !attached) throw usageError(call, '--rm should only be used for attached containers');
-  if (attached && dryRun !== 'none')
-    throw usageError(
-      call,
-      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-    );
+  if (attached && dryRun !== 'none') throw usageError(call, dryRunConflict);
   const policy = flags.string('image-pull-policy');
-  if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
-    throw usageError(call, `invalid image pull policy: ${policy}`);
+  if (policy !== '' && !pullPolicies.includes(policy)) throw usageError(call, `invalid image pull policy: ${policy}`);
   const restart = flags.string('restart') || 'Always';
-  if (!['Always', 'OnFailure', 'Never'].includes(restart)) throw usageError(call, `invalid restart policy: ${restart}`);
+  if (!restartPolicies.includes(restart)) throw usageError(call, `invalid restart policy: ${restart}`);
   if (name === '') throw new CommandError('Parameter: name is required');
   return { name, image, restart, attached };
 }
 
-function parseLabels(text: string): Record<string, string> {
+function parseLabels(text: string, emptyKeyError?: string): Record<string, string> {
   return Object.fromEntries(
     text.split(',').map((part) => {
       const pair = part.split('=');
+      if (emptyKeyError && pair.length === 2 && pair[0] === '') throw new CommandError(emptyKeyError);
       if (pair.length !== 2 || pair[0] === '') throw new CommandError(`unexpected label spec: ${part}`);
       return pair as [string, string];
     }),
@@ -148,16 +185,10 @@ function createObject(call: KubectlCall, object: Json): Json {
   });
 }
 
-/**
- * With --expose, the Service is created and printed before the Pod is printed. An error is returned so that the caller
- * can report it last.
- */
-function expose(call: KubectlCall, pod: Json, printer: ResourcePrinter): { service?: Json; error?: Error } {
+/** Creates the Service for --expose. An error is returned so that the caller can report it last. */
+function expose(call: KubectlCall, pod: Json): { service?: Json; error?: Error } {
   try {
-    const service = createObject(call, serviceOf(call, pod));
-    printer.print(service, call.environment.stdout);
-    if (call.flags.string('output') === 'yaml') call.environment.stdout('---\n');
-    return { service };
+    return { service: createObject(call, serviceOf(call, pod)) };
   } catch (error) {
     return { error: error as Error };
   }
@@ -168,13 +199,19 @@ export const run: KubectlVerb = {
   asksFirst: 'server',
   *run(call): Program<number> {
     const { flags } = call;
-    const runOptions = parseRunOptions(call);
+    const { runWithoutGenerators } = clientReleaseOf(call.environment).features;
+    const runOptions = runWithoutGenerators ? parseRunOptions(call) : parseGeneratorOptions(call);
     const printer = typedPrinter(call, 'created');
     const generated = podOf(call, runOptions);
     const pod = createObject(call, withChangeCause(call, applyOverridesFlag(call, generated)));
-    const { service, error } = flags.bool('expose') ? expose(call, generated, printer) : {};
+    const { service, error } = flags.bool('expose') ? expose(call, generated) : {};
+    if (service && !runWithoutGenerators) {
+      printer.print(service, call.environment.stdout);
+      if (flags.string('output') === 'yaml') call.environment.stdout('---\n');
+    }
     if (runOptions.attached) return yield* runAttached(call, service ? [pod, service] : [pod]);
     printer.print(pod, call.environment.stdout);
+    if (service && runWithoutGenerators) printer.print(service, call.environment.stdout);
     if (error) throw error;
     return 0;
   },

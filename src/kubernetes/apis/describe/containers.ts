@@ -130,9 +130,9 @@ export function writeResources(out: DescribeWriter, resources: ResourceRequireme
 }
 
 function writeProbes(out: DescribeWriter, { livenessProbe, readinessProbe, startupProbe }: Container): void {
-  if (livenessProbe) out.field('Liveness', formatProbe(livenessProbe), 2);
-  if (readinessProbe) out.field('Readiness', formatProbe(readinessProbe), 2);
-  if (startupProbe) out.field('Startup', formatProbe(startupProbe), 2);
+  if (livenessProbe) out.field('Liveness', formatProbe(livenessProbe, out.release), 2);
+  if (readinessProbe) out.field('Readiness', formatProbe(readinessProbe, out.release), 2);
+  if (startupProbe) out.field('Startup', formatProbe(startupProbe, out.release), 2);
 }
 
 const byPath =

@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectOf, ResourceName } from '../types.ts';
 import type { DescribeWriter } from './describeWriter.ts';
+import type { Release } from '#releases/index.ts';
 
 interface DescribeListQuery {
   /** Omit to list across all namespaces. */
@@ -21,6 +22,8 @@ export interface DescribeReader {
 
 export interface DescribeContext {
   readonly reader: DescribeReader;
+  /** The release of kubectl. */
+  readonly release: Release;
   /** The current time, used to compute ages. */
   readonly now: number;
   readonly showEvents: boolean;

@@ -2,6 +2,7 @@
 import { parseTime } from '#lib/json.ts';
 import { describeOptions, TabWriter } from '#lib/go/tabwriter.ts';
 import { wallTime } from '#lib/go/timeZone.ts';
+import type { Release } from '#releases/index.ts';
 
 /** Indents by two spaces per level. */
 const indent = (level: number): string => '  '.repeat(level);
@@ -32,6 +33,8 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 
 export class DescribeWriter {
   constructor(
+    /** The release of kubectl, which determines the layout. */
+    readonly release: Release,
     /** The time zone for timestamps. */
     private readonly zone?: string,
     private readonly page = new AlignedOutput(),
@@ -41,7 +44,7 @@ export class DescribeWriter {
 
   /** Returns a writer to the same output that is indented by `level` more levels. */
   nested(level: number): DescribeWriter {
-    return new DescribeWriter(this.zone, this.page, this.margin + indent(level));
+    return new DescribeWriter(this.release, this.zone, this.page, this.margin + indent(level));
   }
 
   /** Formats a timestamp as `Sat, 21 Nov 2026 01:31:40 +0000`. A missing timestamp prints as Go's zero time. */

@@ -5,7 +5,7 @@ import { DescribeWriter } from './describeWriter.ts';
 import { writeEvents } from './events.ts';
 
 export function describeObject(describer: Describer, object: KubeObject, context: DescribeContext): string {
-  const out = new DescribeWriter(context.zone);
+  const out = new DescribeWriter(context.release, context.zone);
   describer.describe(object, out, context);
   writeEvents(out, describer, object, context);
   return out.text();

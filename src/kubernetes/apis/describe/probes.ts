@@ -1,6 +1,7 @@
 // Formats a container probe as one line for `kubectl describe`.
 import { goValue } from '#lib/go/goFormat.ts';
 import type { HTTPGetAction, Probe } from '../types.ts';
+import type { Release } from '#releases/index.ts';
 
 const percentEncode = (char: string): string =>
   [...Buffer.from(char)].map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
@@ -22,7 +23,7 @@ function formatProbeAction(probe: Probe): string {
 }
 
 /** Returns a line such as `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
-export function formatProbe(probe: Probe): string {
+export function formatProbe(probe: Probe, { features }: Release): string {
   const {
     initialDelaySeconds = 0,
     timeoutSeconds = 0,
@@ -30,5 +31,8 @@ export function formatProbe(probe: Probe): string {
     successThreshold = 0,
     failureThreshold = 0,
   } = probe;
-  return `${formatProbeAction(probe)} delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`;
+  const thresholds = features.describesProbeThresholdsByName
+    ? `successThreshold=${successThreshold} failureThreshold=${failureThreshold}`
+    : `#success=${successThreshold} #failure=${failureThreshold}`;
+  return `${formatProbeAction(probe)} delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s ${thresholds}`;
 }

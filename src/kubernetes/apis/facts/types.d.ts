@@ -252,7 +252,7 @@ export interface WebhookClientConfig {
 
 export interface ControllerRevision {
   apiVersion: string;
-  data?: Json | null;
+  data: Json | null;
   kind: string;
   metadata: ObjectMeta;
   revision: number;
@@ -482,7 +482,7 @@ export interface StatefulSetStatus {
 
 export interface StatefulSetUpdateStrategy {
   rollingUpdate?: RollingUpdateStatefulSetStrategy;
-  type?: 'OnDelete' | 'RollingUpdate';
+  type?: 'OnDelete' | 'Recreate' | 'RollingUpdate';
 }
 
 export interface BoundObjectReference {
@@ -515,6 +515,7 @@ export interface TokenRequestSpec {
   audiences?: string[] | null;
   boundObjectRef?: BoundObjectReference | null;
   expirationSeconds?: number | null;
+  attestations?: Record<string, string[]>;
 }
 
 export interface TokenRequestStatus {
@@ -765,6 +766,7 @@ export interface HorizontalPodAutoscalerCondition {
   reason?: string;
   status: string;
   type: string;
+  observedGeneration?: number;
 }
 
 export interface HorizontalPodAutoscalerList {
@@ -932,6 +934,7 @@ export interface JobSpec {
   suspend?: boolean;
   template: PodTemplateSpec;
   ttlSecondsAfterFinished?: number;
+  scheduling?: JobSchedulingConfiguration;
 }
 
 export interface JobStatus {
@@ -1172,6 +1175,7 @@ export interface ClusterTrustBundleProjection {
   optional?: boolean;
   path: string;
   signerName?: string;
+  user?: number;
 }
 
 export interface ComponentCondition {
@@ -1241,6 +1245,7 @@ export interface ConfigMapVolumeSource {
   items?: KeyToPath[];
   name?: string;
   optional?: boolean;
+  defaultUser?: number;
 }
 
 export interface Container {
@@ -1365,16 +1370,19 @@ export interface DownwardAPIVolumeFile {
   mode?: number;
   path: string;
   resourceFieldRef?: ResourceFieldSelector;
+  user?: number;
 }
 
 export interface DownwardAPIVolumeSource {
   defaultMode?: number;
   items?: DownwardAPIVolumeFile[];
+  defaultUser?: number;
 }
 
 export interface EmptyDirVolumeSource {
   medium?: string;
   sizeLimit?: string;
+  mode?: number;
 }
 
 export interface EndpointAddress {
@@ -1551,6 +1559,7 @@ export interface GCEPersistentDiskVolumeSource {
 export interface GRPCAction {
   port: number;
   service?: string;
+  mode?: 'Plaintext' | 'TLS';
 }
 
 export interface GitRepoVolumeSource {
@@ -1578,6 +1587,7 @@ export interface HTTPGetAction {
   path?: string;
   port: number | string;
   scheme?: 'HTTP' | 'HTTPS';
+  protocol?: 'HTTP1' | 'HTTP2';
 }
 
 export interface HTTPHeader {
@@ -1640,6 +1650,7 @@ export interface KeyToPath {
   key: string;
   mode?: number;
   path: string;
+  user?: number;
 }
 
 export interface Lifecycle {
@@ -1772,7 +1783,8 @@ export interface NodeAffinity {
 export interface NodeAllocatableResourceClaimStatus {
   containers?: string[];
   resourceClaimName: string;
-  resources: Record<string, string>;
+  mapping?: NodeAllocatableMappedResources[];
+  overhead?: NodeAllocatableOverheadResources[];
 }
 
 export interface NodeCondition {
@@ -1843,6 +1855,7 @@ export interface NodeSpec {
   providerID?: string;
   taints?: Taint[];
   unschedulable?: boolean;
+  podPreemptionPolicy?: NodePodPreemptionPolicy;
 }
 
 export interface NodeStatus {
@@ -1948,6 +1961,7 @@ export interface PersistentVolumeClaimStatus {
   currentVolumeAttributesClassName?: string;
   modifyVolumeStatus?: ModifyVolumeStatus;
   phase?: 'Bound' | 'Lost' | 'Pending';
+  healthStatus?: VolumeHealthStatus;
 }
 
 export interface PersistentVolumeClaimTemplate {
@@ -2048,6 +2062,7 @@ export interface PodCertificateProjection {
   maxExpirationSeconds?: number;
   signerName: string;
   userAnnotations?: Record<string, string>;
+  user?: number;
 }
 
 export interface PodCondition {
@@ -2173,6 +2188,7 @@ export interface PodSpec {
   tolerations?: Toleration[];
   topologySpreadConstraints?: TopologySpreadConstraint[];
   volumes?: Volume[];
+  evictionResponders?: EvictionResponder[];
 }
 
 export interface PodStatus {
@@ -2197,6 +2213,7 @@ export interface PodStatus {
   resourceClaimStatuses?: PodResourceClaimStatus[];
   resources?: ResourceRequirements;
   startTime?: string;
+  volumeHealth?: PodVolumeHealth[];
 }
 
 export interface PodTemplate {
@@ -2251,6 +2268,7 @@ export interface Probe {
 export interface ProjectedVolumeSource {
   defaultMode?: number;
   sources?: VolumeProjection[] | null;
+  defaultUser?: number;
 }
 
 export interface QuobyteVolumeSource {
@@ -2469,6 +2487,7 @@ export interface SecretVolumeSource {
   items?: KeyToPath[];
   optional?: boolean;
   secretName?: string;
+  defaultUser?: number;
 }
 
 export interface SecurityContext {
@@ -2514,6 +2533,7 @@ export interface ServiceAccountTokenProjection {
   audience?: string;
   expirationSeconds?: number;
   path: string;
+  user?: number;
 }
 
 export interface ServiceList {
@@ -2689,6 +2709,7 @@ export interface VolumeMount {
   recursiveReadOnly?: string;
   subPath?: string;
   subPathExpr?: string;
+  bindMountOptions?: string[];
 }
 
 export interface VolumeMountStatus {
@@ -2847,7 +2868,7 @@ export interface FlowSchemaCondition {
   message?: string;
   reason?: string;
   status?: string;
-  type?: string;
+  type: string;
 }
 
 export interface FlowSchemaList {
@@ -2880,7 +2901,7 @@ export interface LimitResponse {
 export interface LimitedPriorityLevelConfiguration {
   borrowingLimitPercent?: number;
   lendablePercent?: number;
-  limitResponse?: LimitResponse;
+  limitResponse: LimitResponse;
   nominalConcurrencyShares?: number | null;
 }
 
@@ -2908,7 +2929,7 @@ export interface PriorityLevelConfigurationCondition {
   message?: string;
   reason?: string;
   status?: string;
-  type?: string;
+  type: string;
 }
 
 export interface PriorityLevelConfigurationList {
@@ -3365,10 +3386,10 @@ export interface Device {
   capacity?: Record<string, DeviceCapacity>;
   consumesCounters?: DeviceCounterConsumption[];
   name: string;
-  nodeAllocatableResourceMappings?: Record<string, NodeAllocatableResourceMapping>;
   nodeName?: string;
   nodeSelector?: NodeSelector;
   taints?: DeviceTaint[];
+  nodeAllocatableResources?: Record<string, NodeAllocatableResource>;
 }
 
 export interface DeviceAllocationConfiguration {
@@ -3461,6 +3482,7 @@ export interface DeviceRequestAllocationResult {
   request: string;
   shareID?: string;
   tolerations?: DeviceToleration[];
+  skipNodeOperations?: ('*' | 'NodePrepareResources' | 'NodeUnprepareResources')[];
 }
 
 export interface DeviceSelector {
@@ -3506,11 +3528,6 @@ export interface NetworkDeviceData {
   hardwareAddress?: string;
   interfaceName?: string;
   ips?: string[];
-}
-
-export interface NodeAllocatableResourceMapping {
-  allocationMultiplier?: string;
-  capacityKey?: string;
 }
 
 export interface OpaqueDeviceConfiguration {
@@ -3598,6 +3615,8 @@ export interface ResourceSliceSpec {
   perDeviceNodeSelection?: boolean;
   pool: ResourcePool;
   sharedCounters?: CounterSet[];
+  partitionTypeAttribute?: string;
+  skipNodeOperations?: ('*' | 'NodePrepareResources' | 'NodeUnprepareResources')[];
 }
 
 export interface PriorityClass {
@@ -3650,6 +3669,7 @@ export interface CSINode {
   kind: string;
   metadata: ObjectMeta;
   spec: CSINodeSpec;
+  status?: CSINodeStatus;
 }
 
 export interface CSINodeDriver {
@@ -4101,6 +4121,226 @@ export interface ApiregistrationServiceReference {
   port?: number;
 }
 
+export interface JobSchedulingConfiguration {
+  disruptionMode?: WorkloadPodGroupDisruptionMode;
+  resourceClaims?: WorkloadPodGroupResourceClaim[];
+  schedulingConstraints?: WorkloadPodGroupSchedulingConstraints;
+  schedulingPolicy?: WorkloadPodGroupSchedulingPolicy;
+}
+
+export interface ClusterTrustBundle {
+  apiVersion: string;
+  kind: string;
+  metadata: ObjectMeta;
+  spec: ClusterTrustBundleSpec;
+}
+
+export interface ClusterTrustBundleList {
+  apiVersion?: string;
+  items: ClusterTrustBundle[];
+  kind?: string;
+  metadata?: ListMeta;
+}
+
+export interface ClusterTrustBundleSpec {
+  signerName?: string;
+  trustBundle: string;
+}
+
+export interface PodCertificateRequest {
+  apiVersion: string;
+  kind: string;
+  metadata: ObjectMeta;
+  spec: PodCertificateRequestSpec;
+  status?: PodCertificateRequestStatus;
+}
+
+export interface PodCertificateRequestList {
+  apiVersion?: string;
+  items: PodCertificateRequest[];
+  kind?: string;
+  metadata?: ListMeta;
+}
+
+export interface PodCertificateRequestSpec {
+  maxExpirationSeconds?: number;
+  nodeName: string;
+  nodeUID: string;
+  podName: string;
+  podUID: string;
+  serviceAccountName: string;
+  serviceAccountUID: string;
+  signerName: string;
+  stubPKCS10Request: string;
+  unverifiedUserAnnotations?: Record<string, string>;
+}
+
+export interface PodCertificateRequestStatus {
+  beginRefreshAt?: string;
+  certificateChain?: string;
+  conditions?: Condition[];
+  notAfter?: string;
+  notBefore?: string;
+}
+
+export interface EvictionResponder {
+  name: string;
+  priority: number;
+}
+
+export interface NodeAllocatableMappedResources {
+  name: string;
+  quantity: string;
+}
+
+export interface NodeAllocatableOverheadResources {
+  name: string;
+  perContainer?: string;
+  perPod?: string;
+}
+
+export interface NodePodPreemptionPolicy {
+  disableResizePreemption?: string[];
+}
+
+export interface PodVolumeHealth {
+  healthConditions?: VolumeHealthCondition[];
+  lastTransitionTime?: string | null;
+  name: string;
+}
+
+export interface VolumeHealthCondition {
+  message?: string;
+  reason: string;
+  status: 'DataLoss' | 'Degraded' | 'Inaccessible';
+}
+
+export interface VolumeHealthStatus {
+  healthConditions?: VolumeHealthCondition[];
+  lastTransitionTime?: string | null;
+}
+
+export interface DeviceTaintRule {
+  apiVersion: string;
+  kind: string;
+  metadata: ObjectMeta;
+  spec: DeviceTaintRuleSpec;
+  status?: DeviceTaintRuleStatus;
+}
+
+export interface DeviceTaintRuleList {
+  apiVersion?: string;
+  items: DeviceTaintRule[];
+  kind?: string;
+  metadata?: ListMeta;
+}
+
+export interface DeviceTaintRuleSpec {
+  deviceSelector?: DeviceTaintSelector;
+  taint: DeviceTaint;
+}
+
+export interface DeviceTaintRuleStatus {
+  conditions?: Condition[];
+}
+
+export interface DeviceTaintSelector {
+  device?: string;
+  driver?: string;
+  pool?: string;
+}
+
+export interface NodeAllocatableMapping {
+  capacityKey?: string;
+  capacityMultiplier?: string;
+  deviceMultiplier?: string;
+}
+
+export interface NodeAllocatableOverhead {
+  perContainer?: string;
+  perPod?: string;
+}
+
+export interface NodeAllocatableResource {
+  mapping?: NodeAllocatableMapping;
+  overhead?: NodeAllocatableOverhead;
+}
+
+export interface TopologyConstraint {
+  key: string;
+}
+
+export interface WorkloadPodGroupDisruptionMode {
+  all?: Json;
+  single?: Json;
+}
+
+export interface WorkloadPodGroupGangSchedulingPolicy {
+  minCount?: number;
+}
+
+export interface WorkloadPodGroupResourceClaim {
+  name: string;
+  resourceClaimName?: string;
+  resourceClaimTemplateName?: string;
+}
+
+export interface WorkloadPodGroupSchedulingConstraints {
+  topology?: TopologyConstraint[];
+}
+
+export interface WorkloadPodGroupSchedulingPolicy {
+  basic?: Json;
+  gang?: WorkloadPodGroupGangSchedulingPolicy;
+}
+
+export interface CSINodeStatus {
+  storageHealth?: StorageHealth[];
+}
+
+export interface StorageHealth {
+  healthConditions?: StorageHealthCondition[];
+  name: string;
+}
+
+export interface StorageHealthCondition {
+  accessMode?: 'ReadOnlyMany' | 'ReadWriteMany' | 'ReadWriteOnce' | 'ReadWriteOncePod';
+  lastTransitionTime?: string | null;
+  message?: string;
+  reason: string;
+  status: 'StorageDegraded' | 'StorageUnreachable';
+  volumeMode?: 'Block' | 'Filesystem';
+}
+
+export interface StorageVersionMigration {
+  apiVersion: string;
+  kind: string;
+  metadata: ObjectMeta;
+  spec: StorageVersionMigrationSpec;
+  status?: StorageVersionMigrationStatus;
+}
+
+export interface StorageVersionMigrationList {
+  apiVersion?: string;
+  items: StorageVersionMigration[];
+  kind?: string;
+  metadata?: ListMeta;
+}
+
+export interface StorageVersionMigrationSpec {
+  resource: GroupResource;
+}
+
+export interface StorageVersionMigrationStatus {
+  conditions?: Condition[];
+  resourceVersion?: string;
+}
+
+export interface GroupResource {
+  group: string;
+  resource: string;
+}
+
 export interface BuiltInResources {
   bindings: Binding;
   componentstatuses: ComponentStatus;
@@ -4169,6 +4409,10 @@ export interface BuiltInResources {
   'resourceslices.resource.k8s.io': ResourceSlice;
   'flowschemas.flowcontrol.apiserver.k8s.io': FlowSchema;
   'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io': PriorityLevelConfiguration;
+  'clustertrustbundles.certificates.k8s.io': ClusterTrustBundle;
+  'podcertificaterequests.certificates.k8s.io': PodCertificateRequest;
+  'devicetaintrules.resource.k8s.io': DeviceTaintRule;
+  'storageversionmigrations.storagemigration.k8s.io': StorageVersionMigration;
 }
 
-export type BuiltInGroup = 'apiregistration.k8s.io' | 'apps' | 'events.k8s.io' | 'authentication.k8s.io' | 'authorization.k8s.io' | 'autoscaling' | 'batch' | 'certificates.k8s.io' | 'networking.k8s.io' | 'policy' | 'rbac.authorization.k8s.io' | 'storage.k8s.io' | 'admissionregistration.k8s.io' | 'apiextensions.k8s.io' | 'scheduling.k8s.io' | 'coordination.k8s.io' | 'node.k8s.io' | 'discovery.k8s.io' | 'resource.k8s.io' | 'flowcontrol.apiserver.k8s.io';
+export type BuiltInGroup = 'apiregistration.k8s.io' | 'apps' | 'events.k8s.io' | 'authentication.k8s.io' | 'authorization.k8s.io' | 'autoscaling' | 'batch' | 'certificates.k8s.io' | 'networking.k8s.io' | 'policy' | 'rbac.authorization.k8s.io' | 'storage.k8s.io' | 'admissionregistration.k8s.io' | 'apiextensions.k8s.io' | 'scheduling.k8s.io' | 'coordination.k8s.io' | 'node.k8s.io' | 'discovery.k8s.io' | 'resource.k8s.io' | 'flowcontrol.apiserver.k8s.io' | 'storagemigration.k8s.io';

@@ -81,7 +81,7 @@ export const validateDeviceConfigs = (
   ]);
 
 const operators = ['Equal', 'Exists'];
-const effects = ['NoExecute', 'NoSchedule', 'None'];
+export const deviceTaintEffects = ['NoExecute', 'NoSchedule', 'None'];
 
 export function validateDeviceToleration(at: FieldPath, { key, operator, value, effect }: Json): FieldError[] {
   const errors = key ? validateLabelKey(at.child('key'), key) : [];
@@ -91,7 +91,8 @@ export function validateDeviceToleration(at: FieldPath, { key, operator, value, 
     errors.push(invalidValue(at.child('value'), value, 'must be empty for operator `Exists`'));
   else if (operator === 'Equal')
     errors.push(...validateWithNameRule(isValidLabelValue, at.child('value'), value ?? ''));
-  if (effect && !effects.includes(effect)) errors.push(notSupported(at.child('effect'), effect, effects));
+  if (effect && !deviceTaintEffects.includes(effect))
+    errors.push(notSupported(at.child('effect'), effect, deviceTaintEffects));
   return errors;
 }
 

@@ -25,6 +25,7 @@ const nameRules: Record<NonNullable<Kind['nameRule']>, NameRule> = {
   dns1123label: isDNS1123Label,
   dns1035label: isDNS1035Label,
   pathSegment: isPathSegmentName,
+  custom: isPathSegmentName,
 };
 
 const metadataPath = FieldPath.root('metadata');

@@ -1,4 +1,4 @@
-// Admission plugins for CertificateSigningRequests: they check the permission to approve or sign for a signer, and
+// Admission plugins for certificates: they check the permission to approve, sign or attest for a signer, and
 // reject client certificates for system:masters.
 import { parseCertificateRequest } from '#lib/pki/x509.ts';
 import { deepEqual } from '#lib/json.ts';
@@ -18,7 +18,11 @@ const isCsrRequest = (
   request.subresource === subresource;
 
 /** Permission is granted for one signer or for all signers of a domain: `example.com/*`. */
-function isAuthorizedForSigner(verb: 'approve' | 'sign', signer: string, { context }: AdmissionRequest): boolean {
+function isAuthorizedForSigner(
+  verb: 'approve' | 'attest' | 'sign',
+  signer: string,
+  { context }: AdmissionRequest,
+): boolean {
   const names = [signer, `${signer.split('/')[0]}/*`];
   return names.some((name) => {
     const attributes = {
@@ -66,6 +70,20 @@ export const certificateSigning: AdmissionPlugin = {
       !deepEqual(signerFieldsOf(request.object), signerFieldsOf(request.old))
     )
       requireSignerPermission('sign', request);
+  },
+};
+
+export const clusterTrustBundleAttest: AdmissionPlugin = {
+  name: 'ClusterTrustBundleAttest',
+  validate(request) {
+    if (!isRequestFor(request, 'clustertrustbundles.certificates.k8s.io') || request.operation === 'DELETE') return;
+    const { signerName } = request.object.spec;
+    if (signerName && !isAuthorizedForSigner('attest', signerName, request))
+      throw forbidden(
+        request.resource,
+        request.name,
+        `user not permitted to attest for signerName ${JSON.stringify(signerName)}`,
+      );
   },
 };
 

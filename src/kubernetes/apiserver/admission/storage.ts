@@ -1,21 +1,12 @@
 // Admission plugins that set the default StorageClass and IngressClass, add protection finalizers to PVs and PVCs, and
 // check PVC expansion.
-import type { KubeObject } from '../../apimachinery/object.ts';
+import { findNewest, type KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { PersistentVolumeClaim } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
 const isDefault = (annotation: string) => (object: KubeObject) => object.metadata.annotations?.[annotation] === 'true';
-
-/** Returns the most recently created object. Ties are broken by name. */
-function newest(objects: KubeObject[]): KubeObject | undefined {
-  return objects.sort(
-    (a, b) =>
-      (b.metadata.creationTimestamp ?? '').localeCompare(a.metadata.creationTimestamp ?? '') ||
-      a.metadata.name.localeCompare(b.metadata.name),
-  )[0];
-}
 
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
@@ -28,7 +19,7 @@ export const defaultStorageClass: AdmissionPlugin = {
       object.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] !== undefined
     )
       return;
-    const found = newest(
+    const found = findNewest(
       createAdmissionReader(request)
         .list('storageclasses.storage.k8s.io')
         .filter(isDefault('storageclass.kubernetes.io/is-default-class')),
@@ -48,7 +39,7 @@ export const defaultIngressClass: AdmissionPlugin = {
       object.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined
     )
       return;
-    const found = newest(
+    const found = findNewest(
       createAdmissionReader(request)
         .list('ingressclasses.networking.k8s.io')
         .filter(isDefault('ingressclass.kubernetes.io/is-default-class')),

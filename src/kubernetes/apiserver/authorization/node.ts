@@ -25,6 +25,7 @@ const readable = new Set([
   'resourceslices',
   'resourceclaims',
   'certificatesigningrequests',
+  'clustertrustbundles',
 ]);
 
 const writable: Readonly<Record<string, readonly string[]>> = {

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
-import { builtInGroups, formatGroupVersion, type ResourceDefinition, type Subresource } from '../../apis/resources.ts';
+import { builtInApiOf, formatGroupVersion, type ResourceDefinition, type Subresource } from '../../apis/resources.ts';
 import type { RequestContext } from '../context.ts';
 import { compareKubeVersions } from '../customresources/resource.ts';
 
@@ -40,7 +40,7 @@ const groupCache = new WeakMap<readonly ResourceDefinition[], readonly Group[]>(
 
 function computeServedGroups(context: RequestContext): Group[] {
   const served = new Set(context.server.resources().map(formatGroupVersion));
-  const all = builtInGroups.flatMap((g) => {
+  const all = builtInApiOf(context.server.release()).groups.flatMap((g) => {
     const versions = g.versions.filter((v) => served.has(`${g.name}/${v}`));
     return versions.length > 0
       ? [{ ...g, versions, preferred: versions.includes(g.preferred) ? g.preferred : (versions[0] as string) }]

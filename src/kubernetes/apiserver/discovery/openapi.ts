@@ -7,9 +7,9 @@ import type { RequestContext } from '../context.ts';
 import { listGroupVersionResources } from './groups.ts';
 import { type OpenApiOperation, type OpenApiParameter, type OpenApiPath, buildOpenApiPaths } from './operations.ts';
 import { collectOpenApiSchemas } from './schemas.ts';
-import { baselineRelease } from '#releases/index.ts';
+import type { Release } from '#releases/index.ts';
 
-const info = { title: 'Kubernetes', version: baselineRelease.build.gitVersion };
+const infoOf = ({ build }: Release): Json => ({ title: 'Kubernetes', version: build.gitVersion });
 const v3 = { version: 3, prefix: '#/components/schemas/' } as const;
 const v2 = { version: 2, prefix: '#/definitions/' } as const;
 const responseContentTypes = ['application/json', 'application/yaml'];
@@ -108,21 +108,22 @@ export function buildOpenApiV3(context: RequestContext, group: string, v: string
     required: true,
     schema: { type: 'string', uniqueItems: true },
   });
-  return getOrBuildDocument(`${group}/${v}`, resources, () => ({
+  const release = context.server.release();
+  return getOrBuildDocument(`${release.name} ${group}/${v}`, resources, () => ({
     openapi: '3.0.0',
-    info,
+    info: infoOf(release),
     paths: document(resources.flatMap(buildOpenApiPaths), operationV3, parameter),
-    components: { schemas: collectOpenApiSchemas(resources, v3) },
+    components: { schemas: collectOpenApiSchemas(resources, v3, release) },
   }));
 }
 
 const groupVersionPath = (group: string, v: string): string => (group ? `apis/${group}/${v}` : `api/${v}`);
 
 /** The hash changes with the document's content, because clients cache a document by its URL. */
-function hashOf(path: string, resources: readonly ResourceDefinition[]): string {
+function hashOf(path: string, resources: readonly ResourceDefinition[], { build }: Release): string {
   const custom = resources.filter((r) => r.isCustom).map((r) => [r.kind, r.verbs, r.schema]);
   return createHash('sha512')
-    .update(`${baselineRelease.build.gitVersion} ${path} ${JSON.stringify(custom)}`)
+    .update(`${build.gitVersion} ${path} ${JSON.stringify(custom)}`)
     .digest('hex')
     .toUpperCase();
 }
@@ -139,7 +140,7 @@ export function buildOpenApiIndex(context: RequestContext): Json {
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([path, resources]) => [
           path,
-          { serverRelativeURL: `/openapi/v3/${path}?hash=${hashOf(path, resources)}` },
+          { serverRelativeURL: `/openapi/v3/${path}?hash=${hashOf(path, resources, context.server.release())}` },
         ]),
     ),
   };
@@ -148,10 +149,11 @@ export function buildOpenApiIndex(context: RequestContext): Json {
 export function buildOpenApiV2(context: RequestContext): Json {
   const resources = context.server.resources();
   const parameter = (name: string): Json => ({ name, in: 'path', required: true, type: 'string', uniqueItems: true });
-  return getOrBuildDocument('v2', resources, () => ({
+  const release = context.server.release();
+  return getOrBuildDocument(`${release.name} v2`, resources, () => ({
     swagger: '2.0',
-    info,
+    info: infoOf(release),
     paths: document(resources.flatMap(buildOpenApiPaths), operationV2, parameter),
-    definitions: collectOpenApiSchemas(resources, v2),
+    definitions: collectOpenApiSchemas(resources, v2, release),
   }));
 }

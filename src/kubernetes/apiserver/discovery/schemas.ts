@@ -5,6 +5,7 @@ import type { ResourceDefinition } from '../../apis/resources.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
 import { typeOfKind } from '../../apis/schema.ts';
 import { buildCustomResourceSchemas } from './customTypes.ts';
+import { newestRelease, type Release } from '#releases/index.ts';
 
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 export const patchType = `${meta}.Patch`;
@@ -56,16 +57,17 @@ function convertSchema(value: Json, dialect: OpenApiDialect, found: (name: strin
 }
 
 export const listTypeNameOf = (r: ResourceDefinition): string =>
-  r.isCustom ? `${r.typeName}List` : (typeOfKind(r.group, r.version, `${r.kind}List`) ?? '');
+  r.isCustom ? `${r.typeName}List` : (typeOfKind(r.group, r.version, `${r.kind}List`, newestRelease) ?? '');
 
 /** Returns the name of the type that a path accepts and returns. */
 export const typeNameForGvk = (gvk: { group: string; version: string; kind: string }): string =>
-  typeOfKind(gvk.group, gvk.version, gvk.kind) ?? '';
+  typeOfKind(gvk.group, gvk.version, gvk.kind, newestRelease) ?? '';
 
 /** Returns every schema that the resources reference, directly or transitively. */
 export function collectOpenApiSchemas(
   resources: readonly ResourceDefinition[],
   dialect: OpenApiDialect,
+  release: Release,
 ): Record<string, Json> {
   const own: Record<string, Json> = Object.assign(
     {},
@@ -82,7 +84,7 @@ export function collectOpenApiSchemas(
   const schemas: Record<string, Json> = {};
   const seen = new Set(wanted);
   for (const name of seen) {
-    const schema = own[name] ?? getDescribedSchema(name);
+    const schema = own[name] ?? getDescribedSchema(name, release);
     if (schema) schemas[name] = convertSchema(schema, dialect, (other) => seen.add(other));
   }
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)));

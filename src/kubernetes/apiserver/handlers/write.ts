@@ -97,7 +97,7 @@ export function createObject(context: ResourceContext, object: Json): KubeObject
     applySchemaDefaults(object, resource.schema, resource.typeName);
   }
   if (logic.generation === 'spec') object.metadata.generation = 1;
-  if (!resource.isCustom) dropDisabledFields(logic.resource, object, undefined, server.options.flags().featureGates);
+  if (!resource.isCustom) dropDisabledFields(logic.resource, object, undefined, server.options.flags());
   logic.prepareForCreate?.(object, strategyContext(context));
   throwIfInvalid(context, object, [
     ...validateMetadata(object, {
@@ -210,8 +210,7 @@ function prepareUpdate(context: ResourceContext, object: Json, old: KubeObject):
     };
     part.prepareForUpdate(object, old, strategyContext(context));
   } else if (info.subresource === '') {
-    if (!resource.isCustom)
-      dropDisabledFields(logic.resource, object, old, context.server.options.flags().featureGates);
+    if (!resource.isCustom) dropDisabledFields(logic.resource, object, old, context.server.options.flags());
     logic.prepareForUpdate?.(object, old, strategyContext(context));
   }
 }

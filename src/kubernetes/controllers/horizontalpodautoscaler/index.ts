@@ -6,7 +6,7 @@ import { fromLabelSelector, formatSelector } from '../../apimachinery/labels.ts'
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type { HPAScalingRules, HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus } from '../../apis/types.ts';
-import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
+import { type Component, type ComponentContext, watchResource, featuresOf } from '../../client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
@@ -63,6 +63,7 @@ class HpaSync {
   run(): void {
     const target = this.target();
     if (target) this.scale(target);
+    Object.assign(this.status, this.observedGeneration());
     if (deepEqual(this.status, this.hpa.status)) return;
     this.context.client.updateStatus(resource, this.hpa, (draft) => {
       draft.status = this.status as HorizontalPodAutoscalerStatus;
@@ -238,12 +239,18 @@ class HpaSync {
     this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${why}`);
   }
 
+  /** An object that was created before the upgrade to a release with generations has none until its spec changes. */
+  private observedGeneration(): { observedGeneration?: number } {
+    if (!featuresOf(this.context).hpaGeneration) return {};
+    return { observedGeneration: this.hpa.metadata.generation ?? 0 };
+  }
+
   private condition(type: string, holds: boolean, reason: string, message: string): void {
     const status = holds ? 'True' : 'False';
     const conditions = this.status.conditions ?? [];
     const history = conditions.find((c) => c.type === type);
     const lastTransitionTime = history?.status === status ? history.lastTransitionTime : formatTime(this.context.now);
-    const next = { type, status, lastTransitionTime, reason, message };
+    const next = { type, status, lastTransitionTime, reason, message, ...this.observedGeneration() };
     this.status.conditions = history ? conditions.map((c) => (c === history ? next : c)) : [...conditions, next];
   }
 

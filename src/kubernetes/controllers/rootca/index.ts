@@ -20,6 +20,12 @@ const source = { name: 'extension-apiserver-authentication', namespace: 'kube-sy
 const description =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
 
+export const isRootCaSource = ({ metadata }: ConfigMap): boolean =>
+  metadata.name === source.name && metadata.namespace === source.namespace;
+
+export const readRootCa = (client: Client): string | undefined =>
+  client.find('configmaps', source.name, source.namespace)?.data?.[source.key];
+
 export const rootCaPublisher: Component = {
   name: 'root-ca-certificate-publisher-controller',
   credential: controllerCredential('root-ca-cert-publisher'),
@@ -33,14 +39,12 @@ export const rootCaPublisher: Component = {
 function keysOf({ object }: ObjectChange<ConfigMap>, { client }: ComponentContext): string[] {
   const { name, namespace } = object.metadata;
   if (name === configMap && namespace) return [namespace];
-  return name === source.name && namespace === source.namespace
-    ? client.list('namespaces').map((n) => n.metadata.name)
-    : [];
+  return isRootCaSource(object) ? client.list('namespaces').map((n) => n.metadata.name) : [];
 }
 
 function publish(namespace: string, client: Client): void {
   if (client.find('namespaces', namespace)?.status?.phase !== 'Active') return;
-  const caBundle = client.find('configmaps', source.name, source.namespace)?.data?.[source.key];
+  const caBundle = readRootCa(client);
   if (!caBundle) return;
   const data = { 'ca.crt': caBundle };
   const known = client.find('configmaps', configMap, namespace);

@@ -1,8 +1,15 @@
 // Enumerates all listable and deletable resources, including custom ones, for controllers that handle every kind.
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { builtInResources, formatGroupVersion, formatGroupResource, splitGroupVersion } from '../../apis/resources.ts';
+import {
+  builtInApiOf,
+  builtInResources,
+  formatGroupVersion,
+  formatGroupResource,
+  splitGroupVersion,
+} from '../../apis/resources.ts';
 import type { CustomResourceDefinition } from '../../apis/types.ts';
 import type { Client, ComponentWatch } from '../../client/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 export interface DeletableResource {
   /** The resource name as passed to the client. */
@@ -42,7 +49,15 @@ function listCustomResources(client: Client): DeletableResource[] {
     });
 }
 
-export const allResources = (client: Client): DeletableResource[] => [...builtIn, ...listCustomResources(client)];
+function listServedBuiltIns(client: Client): DeletableResource[] {
+  const api = builtInApiOf(client.serverRelease?.() ?? baselineRelease);
+  return builtIn.filter(({ resource }) => api.findByName(resource));
+}
+
+export const allResources = (client: Client): DeletableResource[] => [
+  ...listServedBuiltIns(client),
+  ...listCustomResources(client),
+];
 export const ownableResources = (client: Client): DeletableResource[] =>
   allResources(client).filter(({ resource }) => !ignored.has(resource));
 

@@ -4,7 +4,7 @@ import { splitKey } from '../../apimachinery/object.ts';
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from '../../apis/types.ts';
-import { type Client, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
+import { type Client, type Component, type ComponentContext, watchResource, featuresOf } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
@@ -204,7 +204,10 @@ function writeStatus(view: StatefulSetSyncContext): void {
     alive.filter((pod) => revisionOfPod(pod) === revision.metadata.name).length;
   const counts = { ready: pods.filter(isReady).length, current: of(current), updated: of(update) };
   const done =
-    isRolling(set) && counts.updated === pods.length && counts.ready === pods.length && pods.length === replicasOf(set);
+    (isRolling(set) || featuresOf(context).onDeleteCompletesUpdate) &&
+    counts.updated === pods.length &&
+    counts.ready === pods.length &&
+    pods.length === replicasOf(set);
   const status: StatefulSetStatus = {
     replicas: pods.length,
     availableReplicas: pods.filter((pod) => isPodAvailable(view, pod)).length,

@@ -9,6 +9,7 @@ import { describeObject } from '#kubernetes/apis/describe/object.ts';
 import { describerFor } from '#kubernetes/apis/describers.ts';
 import type { ObjectOf } from '#kubernetes/apis/types.ts';
 import { cases, now } from './cases.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const sections = readFileSync(new URL('described.txt', import.meta.url), 'utf8').split(/^# (.*)\n/m);
 const textOf = (name: string): string | undefined => sections[sections.indexOf(name) + 1];
@@ -26,7 +27,12 @@ function readerOf(found: Record<string, KubeObject[]> = {}): DescribeReader {
 }
 
 test.each(cases)('%s', (name, resource, object, found) => {
-  const text = describeObject(describerFor(resource), object, { reader: readerOf(found), now, showEvents: true });
+  const text = describeObject(describerFor(resource), object, {
+    reader: readerOf(found),
+    now,
+    showEvents: true,
+    release: baselineRelease,
+  });
   expect(text).toBe(textOf(name));
 });
 

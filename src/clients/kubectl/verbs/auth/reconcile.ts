@@ -8,6 +8,7 @@ import { buildResources, fileOptionsOf, type ResourceInfo, requireFiles } from '
 import { createInfo, pathOfInfo, replaceInfo } from '../write.ts';
 import { formatPolicyRule, findUncoveredRules } from './rules.ts';
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 interface Change {
   /** The desired object. */
@@ -58,7 +59,7 @@ const changeOf = (call: KubectlCall, wanted: Json, current: Json | undefined): C
   wanted.roleRef ? bindingChange(call, wanted, current) : roleChange(call, wanted, current);
 
 function reconcileOne(call: KubectlCall, info: ResourceInfo, printer: ResourcePrinter): void {
-  const wanted = typedInfo(info).object;
+  const wanted = typedInfo(info, clientReleaseOf(call.environment)).object;
   // Non-RBAC objects are skipped.
   if (info.mapping.group !== 'rbac.authorization.k8s.io') return;
   const { code, body } = call.factory.response('GET', pathOfInfo(info));

@@ -10,6 +10,7 @@ import { commandDescriptionOf } from '../../help/descriptions.ts';
 import { flagDescription } from '../../help/flagDescriptions.ts';
 import { completeArguments, completeFlagValue } from './arguments.ts';
 import { type CompletionCandidates, completionDirectives, type CompletionWord } from './result.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 const files: CompletionCandidates = { words: [], directive: completionDirectives.usual };
 const isList = ({ type }: FlagDefinition): boolean => ['slice', 'array', 'map', 'pairs'].includes(type);
@@ -37,18 +38,18 @@ function search(call: KubectlCall, before: readonly string[], current: string): 
   const dashed = before.includes('--');
   const flag = dashed ? undefined : findPendingFlag(before, current);
   if (flag) {
-    const prefix = parsePrefix(flag.before, dashed);
+    const prefix = parsePrefix(call, flag.before, dashed);
     const definition = definitionOf(prefix.found, flag.name);
     if (flag.joined || !definition.alone)
       return completeFlagValue(callFor(call, prefix.parsed), prefix.found.command.command, definition.name, flag.text);
   }
-  const prefix = parsePrefix(before, dashed);
+  const prefix = parsePrefix(call, before, dashed);
   if (!dashed && current.startsWith('-')) return flagNames(prefix, current);
   return nouns(call, prefix, current);
 }
 
-function parsePrefix(before: readonly string[], dashed: boolean): ParsedPrefix {
-  const found = findCommand(before);
+function parsePrefix(call: KubectlCall, before: readonly string[], dashed: boolean): ParsedPrefix {
+  const found = findCommand(before, clientReleaseOf(call.environment));
   return { found, parsed: parseFlags(found.args, found.flags), dashed };
 }
 

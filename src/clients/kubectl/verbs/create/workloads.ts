@@ -5,6 +5,7 @@ import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '
 import { buildResources, type ResourceInfo } from '../../resources/index.ts';
 import { typedCopy } from '../../typedObjects.ts';
 import { argsAfterDash, defineCreateSubcommand, buildObjectMeta } from './shared.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 /** Derives a container name from an image: the last path segment, without tag or digest. */
 function nameOfImage(image: string): string {
@@ -74,7 +75,7 @@ const podTemplate = (call: KubectlCall, name: string, restartPolicy: string): Js
 function* fromCronJob(call: KubectlCall, name: string, source: string): Program<Json> {
   const infos = (yield* buildResources(call, { args: [source], flatten: true })).infos();
   if (infos.length !== 1) throw new CommandError('from must be an existing cronjob');
-  const cronJob = typedCopy((infos[0] as ResourceInfo).object);
+  const cronJob = typedCopy((infos[0] as ResourceInfo).object, clientReleaseOf(call.environment));
   if (cronJob.kind !== 'CronJob')
     throw new CommandError(`unknown object type *${(infos[0] as ResourceInfo).mapping.version}.${cronJob.kind}`);
   const { metadata, spec } = cronJob.spec.jobTemplate;

@@ -13,6 +13,7 @@ import {
   type ResourceInfo,
   type ResourceBuilderOptions,
 } from '../../resources/index.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 const noType =
   'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n';
@@ -83,6 +84,7 @@ function* run(call: KubectlCall): Program<number> {
     reader: call.factory.client(),
     now: call.environment.now(),
     showEvents,
+    release: clientReleaseOf(call.environment),
     zone: call.environment.zone,
   };
   if (failed && isNotFound(failed) && args.length === 2) {

@@ -5,6 +5,7 @@ import { fileOptionsOf } from '../../resources/index.ts';
 import { attachTo, resolveAttachTarget } from './attach.ts';
 import { findSingleResource, findAttachablePod, assertPodNotCompleted } from './find.ts';
 import { runRemote, negotiateTty } from './remote.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 interface ExecArguments {
   /** '' if the target comes from a file. */
@@ -12,12 +13,13 @@ interface ExecArguments {
   command: readonly string[];
 }
 
-/** Parses the target and the command after `--`. Other arguments before `--` are ignored. */
+/** Parses the target and the command after `--`. Earlier releases ignore other arguments before `--`. */
 function readArguments(call: KubectlCall): ExecArguments {
   const { args, argsLenAtDash: dash, flags } = call;
   const hasFiles = flags.list('filename').length > 0;
   const resource = args.length > 0 && dash !== 0 ? (args[0] as string) : '';
-  const separated = dash >= 0;
+  const { execRejectsExtraArguments } = clientReleaseOf(call.environment).features;
+  const separated = dash >= 0 && !(execRejectsExtraArguments && dash > 1);
   if (!separated && (args.length > 1 || (args.length > 0 && hasFiles)))
     throw usageError(call, 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
   const command = separated ? args.slice(dash) : [];

@@ -31,12 +31,13 @@ function fieldLines(
   columns: number,
   recursive: boolean,
   seen: readonly ExplainSchema[],
+  maxDepth: number,
 ): string {
   const owner = schemas.withFields(schema);
-  if (seen.includes(owner)) return '';
+  if (seen.includes(owner) || (maxDepth > 0 && seen.length >= maxDepth)) return '';
   const lines = schemas.fieldsOf(schema).map((field) => {
     const head = `${indent(`${field.name}\t<${typeOf(schemas, field.schema)}>${field.required && !recursive ? ' -required-' : ''}`, columns)}\n`;
-    if (recursive) return head + fieldLines(schemas, field.schema, columns + 3, true, [...seen, owner]);
+    if (recursive) return head + fieldLines(schemas, field.schema, columns + 3, true, [...seen, owner], maxDepth);
     const { description } = field.schema;
     return `${head}${description ? `${text(description, columns + 2)}\n` : ''}\n`;
   });
@@ -49,13 +50,14 @@ export function plaintextOpenApiV2(
   root: ExplainSchema,
   path: readonly string[],
   recursive: boolean,
+  maxDepth = 0,
 ): string {
   const version = of.group ? `${of.group}/${of.version}` : of.version;
   const head = `KIND:     ${of.kind}\nVERSION:  ${version}\n\n`;
   const name = path.at(-1);
   const found = schemas.at(root, path);
   if (!found) throw new CommandError(`field "${name}" does not exist`);
-  const fields = fieldLines(schemas, found.schema, 3, recursive, []);
+  const fields = fieldLines(schemas, found.schema, 3, recursive, [], maxDepth);
   const label = fields ? 'RESOURCE:' : 'FIELD:   ';
   const which = name === undefined ? '' : `${label} ${name} <${typeOf(schemas, found.schema)}>\n\n`;
   return `${head}${which}DESCRIPTION:\n${formatDescription(schemas, found.schema)}\n${fields ? `\nFIELDS:\n${fields}` : ''}`;

@@ -27,12 +27,13 @@ function fieldLines(
   columns: number,
   recursive: boolean,
   seen: readonly ExplainSchema[],
+  maxDepth: number,
 ): string {
   const owner = schemas.withFields(schema);
-  if (seen.includes(owner)) return '';
+  if (seen.includes(owner) || (maxDepth > 0 && seen.length >= maxDepth)) return '';
   const lines = schemas.fieldsOf(schema).map((field) => {
     const head = `${indent(`${field.name}\t<${schemas.typeOf(field.schema)}>${field.required ? ' -required-' : ''}`, columns)}\n${enumLine(schemas.enumOf(field.schema), columns)}`;
-    if (recursive) return head + fieldLines(schemas, field.schema, columns + 2, true, [...seen, owner]);
+    if (recursive) return head + fieldLines(schemas, field.schema, columns + 2, true, [...seen, owner], maxDepth);
     return `${head}${indent(wrap(field.schema.description || '<no description>', width), columns + 2)}\n\n`;
   });
   return lines.join('');
@@ -54,11 +55,12 @@ export function renderPlaintext(
   root: ExplainSchema,
   path: readonly string[],
   recursive: boolean,
+  maxDepth = 0,
 ): string {
   const found = schemas.at(root, path);
   const name = path.at(-1);
   if (!found) throw new CommandError(`field "${name}" does not exist`);
   const { schema } = found;
-  const fields = fieldLines(schemas, schema, 2, recursive, []);
+  const fields = fieldLines(schemas, schema, 2, recursive, [], maxDepth);
   return `${name === undefined ? '' : fieldHead(schemas, schema, name)}DESCRIPTION:\n${description(schemas, schema)}\n${fields ? `FIELDS:\n${fields}` : ''}\n`;
 }

@@ -3,6 +3,7 @@ import type { KubectlCall } from '../../call.ts';
 import { CommandError, usageError } from '../../errors.ts';
 import { type FilenameOptions, fileOptionsOf, hasFiles } from '../../resources/index.ts';
 import { checkRawPath } from '../raw.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 export interface GetOptions {
   args: readonly string[];
@@ -54,6 +55,10 @@ function validateOptions(call: KubectlCall, options: GetOptions): void {
   }
   if (call.flags.bool('show-labels') && options.output !== '' && options.output !== 'wide')
     throw new CommandError(`--show-labels option cannot be used with ${options.output} printer`);
+  const { rejectsLabelColumnsWithCustomColumns } = clientReleaseOf(call.environment).features;
+  const hasLabelColumns = call.flags.list('label-columns').length > 0;
+  if (rejectsLabelColumnsWithCustomColumns && hasLabelColumns && options.output.startsWith('custom-columns'))
+    throw new CommandError(`--label-columns option cannot be used with ${options.output} printer`);
   if (options.outputWatchEvents && !options.watch && !options.watchOnly)
     throw new CommandError('--output-watch-events option can only be used with --watch or --watch-only');
 }

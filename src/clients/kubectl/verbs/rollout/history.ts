@@ -14,6 +14,8 @@ import {
 } from './shared.ts';
 import { describePodTemplate } from './template.ts';
 import { typedObjectPrinter, typedPrinter } from '../../typedObjects.ts';
+import { clientReleaseOf } from '../../environment.ts';
+import type { Release } from '#releases/index.ts';
 
 const columns = { minwidth: 0, tabwidth: 8, padding: 2 };
 
@@ -38,10 +40,10 @@ function requireRevisionNumber(revisions: readonly WorkloadRevision[], number: n
   return found;
 }
 
-function formatHistory(revisions: readonly WorkloadRevision[], number: number): string {
+function formatHistory(revisions: readonly WorkloadRevision[], number: number, release: Release): string {
   if (revisions.length === 0) return 'No rollout history found.';
   return number > 0
-    ? describePodTemplate(requireRevisionNumber(revisions, number).template)
+    ? describePodTemplate(requireRevisionNumber(revisions, number).template, release)
     : formatRevisionTable(revisions);
 }
 
@@ -69,7 +71,7 @@ export const history: KubectlVerb = {
       else
         typedPrinter(
           call,
-          `${number > 0 ? `with revision #${number}` : ''}\n${formatHistory(revisions, number)}`,
+          `${number > 0 ? `with revision #${number}` : ''}\n${formatHistory(revisions, number, clientReleaseOf(call.environment))}`,
         ).print(info.object, call.environment.stdout);
     });
     return 0;

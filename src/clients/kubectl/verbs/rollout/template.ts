@@ -3,17 +3,19 @@
 import type { Json } from '#lib/json.ts';
 import { DescribeWriter } from '#kubernetes/apis/describe/describeWriter.ts';
 import { writePodTemplate } from '#kubernetes/apis/describe/podTemplate.ts';
+import type { Release } from '#releases/index.ts';
 
 class PlainDescription extends DescribeWriter {
   constructor(
+    release: Release,
     private readonly pieces: string[] = [],
     private readonly before = '',
   ) {
-    super();
+    super(release);
   }
 
   override nested(level: number): DescribeWriter {
-    return new PlainDescription(this.pieces, this.before + '  '.repeat(level));
+    return new PlainDescription(this.release, this.pieces, this.before + '  '.repeat(level));
   }
 
   override piece(text: string): void {
@@ -27,8 +29,8 @@ class PlainDescription extends DescribeWriter {
   }
 }
 
-export function describePodTemplate(template: Json): string {
-  const out = new PlainDescription();
+export function describePodTemplate(template: Json, release: Release): string {
+  const out = new PlainDescription(release);
   writePodTemplate(out, template);
   return out.text();
 }

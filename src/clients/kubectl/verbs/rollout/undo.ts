@@ -9,6 +9,7 @@ import { patchInfo } from '../write.ts';
 import { fetchLatest, findRolloutTargets, readerOf, requireResource, requireRollout } from './shared.ts';
 import { describePodTemplate } from './template.ts';
 import { typedPrinter } from '../../typedObjects.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 function findTargetRevision(
   rollout: RolloutHandler,
@@ -27,7 +28,7 @@ function rollBack(call: KubectlCall, info: ResourceInfo, rollout: RolloutHandler
   const object = fetchLatest(call, info);
   const revision = findTargetRevision(rollout, object, rollout.history(object, readerOf(call)), number);
   if (getDryRunStrategy(call) === 'client')
-    return `${rollout.preview}${describePodTemplate(revision.object.spec.template)}`;
+    return `${rollout.preview}${describePodTemplate(revision.object.spec.template, clientReleaseOf(call.environment))}`;
   const { type, patch, isCurrent, refusal } = rollout.restoration(object, revision);
   if (refusal) throw new CommandError(refusal);
   if (isCurrent) return `skipped rollback (current template already matches revision ${number})`;

@@ -11,6 +11,7 @@ import { buildResources, fileOptionsOf, type ResourceInfo, localResourceErrorMes
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';
 import { recordChangeCause } from '../changeCause.ts';
 import { patchInfo } from '../write.ts';
+import { clientReleaseOf } from '../../environment.ts';
 
 export const localWithServerDryRunError = (): CommandError =>
   new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
@@ -39,7 +40,7 @@ export function* findObjects(call: KubectlCall, args: readonly string[], refuseN
         allowEmptySelector: flags.bool('all'),
         latest: true,
       });
-  return result.infos().map(typedInfo);
+  return result.infos().map((info) => typedInfo(info, clientReleaseOf(call.environment)));
 }
 
 /**

@@ -5,6 +5,8 @@ import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
 import { checkSort, fetchMetrics, sortMetrics, metricsPath, type TopResourceUsage, usageOf } from './metrics.ts';
 import { formatUsage, measuredResources, printTable, formatUsagePercent } from './print.ts';
+import { clientReleaseOf } from '../../environment.ts';
+import { keyOf } from '#kubernetes/apimachinery/object.ts';
 
 /** The Pod age, in milliseconds, after which missing metrics are unexpected. */
 const metricsDelay = 120_000;
@@ -141,6 +143,15 @@ function printPods(call: KubectlCall, metrics: readonly Json[]): void {
   ]);
 }
 
+/** The Metrics API cannot select by the fields of a Pod, so the Pods are listed separately. */
+function fetchMetricsOfSelectedPods(call: KubectlCall, scope: string, query: Record<string, string>): Json[] {
+  const { fieldSelector: _, ...byLabel } = query;
+  const metrics = fetchMetrics(call, metricsPath(call) + scope, '', byLabel);
+  if (metrics.length === 0) return metrics;
+  const selected = new Set(call.factory.request('GET', `/api/v1${scope}`, { query }).items.map(keyOf));
+  return metrics.filter((each) => selected.has(keyOf(each)));
+}
+
 export const topPod: KubectlVerb = {
   command: 'top pod',
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
@@ -154,7 +165,10 @@ export const topPod: KubectlVerb = {
     const { namespace } = factory.namespace();
     const scope = flags.bool('all-namespaces') ? '/pods' : `/namespaces/${namespace}/pods`;
     const query = { ...(labelSelector ? { labelSelector } : {}), ...(fieldSelector ? { fieldSelector } : {}) };
-    const metrics = fetchMetrics(call, metricsPath(call) + scope, name, query);
+    const metrics =
+      fieldSelector && clientReleaseOf(call.environment).features.topSelectsPodsByField
+        ? fetchMetricsOfSelectedPods(call, scope, query)
+        : fetchMetrics(call, metricsPath(call) + scope, name, query);
     if (metrics.length > 0) {
       printPods(call, metrics);
       return 0;

@@ -1,6 +1,6 @@
 // CustomResourceDefinition: declares a user-defined kind.
 import { deepEqual, type Json } from '#lib/json.ts';
-import type { Kind } from '../../kind.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
 import { createdAt } from '../../support/columns.ts';
 import type { CustomResourceDefinition } from '../../types.ts';
 import { validateDefinition, validateDefinitionUpdate } from './validation.ts';
@@ -24,8 +24,27 @@ function storedVersions(definition: Json, before: readonly string[]): string[] {
   return storage === undefined || before.includes(storage) ? [...before] : [...before, storage];
 }
 
+function detailedRow(definition: CustomResourceDefinition): TableRowCell[] {
+  const { metadata, spec, status } = definition;
+  const served = spec.versions.filter((version) => version.served);
+  return [
+    metadata.name,
+    spec.scope,
+    served
+      .map(({ name, storage }) => (storage ? `${name}(storage)` : name))
+      .sort()
+      .join(','),
+    createdAt(definition),
+    spec.group,
+    spec.names.kind,
+    (spec.names.shortNames ?? []).join(','),
+    (status?.conditions ?? []).some((condition) => condition.type === 'Established' && condition.status === 'True'),
+  ];
+}
+
 export const customResourceDefinition: Kind<CustomResourceDefinition> = {
   resource: 'customresourcedefinitions.apiextensions.k8s.io',
+  forRelease: ({ features }) => (features.detailedCrdTable ? { row: detailedRow } : {}),
   generation: 'spec',
   bareFinalizers: true,
   applyDefaults: applyDefinitionDefaults,

@@ -44,7 +44,14 @@ export const statefulSet: Kind<StatefulSet> = {
   nameRule: 'dns1123label',
   generation: 'spec',
   podTemplate: ['spec', 'template'],
-  applyDefaults: applyStatefulSetDefaults,
+  forRelease: ({ featureGates }) => ({
+    applyDefaults: (object) => {
+      applyStatefulSetDefaults(object);
+      const { type, rollingUpdate } = object.spec.updateStrategy;
+      if (type === 'RollingUpdate' && rollingUpdate && featureGates.enabled.includes('MaxUnavailableStatefulSet'))
+        rollingUpdate.maxUnavailable ??= 1;
+    },
+  }),
   prepareForCreate: (object) => {
     object.status = { replicas: 0, availableReplicas: 0 };
   },

@@ -10,6 +10,7 @@ import { applyBehaviorDefaults, validateBehavior } from './behavior.ts';
 import { autoscalerRow } from './columns.ts';
 import { validateMetrics, validateReference } from './metrics.ts';
 import { fromV2, toV2 } from './versions.ts';
+import type { Release } from '#releases/index.ts';
 
 function applyDefaults(autoscaler: Json): void {
   autoscaler.spec ??= {};
@@ -23,10 +24,11 @@ function applyDefaults(autoscaler: Json): void {
 
 const atLeastOne = 'must be greater than or equal to 1';
 
-function validateBounds({ minReplicas, maxReplicas = 0 }: Json): FieldError[] {
+function validateBounds({ minReplicas, maxReplicas = 0 }: Json, lowest: number): FieldError[] {
   const most = specPath.child('maxReplicas');
   const errors: FieldError[] = [];
-  if (minReplicas < 1) errors.push(invalidValue(specPath.child('minReplicas'), minReplicas, atLeastOne));
+  if (minReplicas < lowest)
+    errors.push(invalidValue(specPath.child('minReplicas'), minReplicas, `must be greater than or equal to ${lowest}`));
   if (maxReplicas === 0) errors.push(required(most, 'must be set and greater than 0'));
   else if (maxReplicas < 1) errors.push(invalidValue(most, maxReplicas, atLeastOne));
   if (maxReplicas < minReplicas)
@@ -53,10 +55,10 @@ const statusAt = FieldPath.root('status');
 const statusErrors = ({ status = {} }: Json): FieldError[] =>
   ['currentReplicas', 'desiredReplicas'].flatMap((field) => validateNonNegative(statusAt.child(field), status[field]));
 
-function validateAutoscaler({ spec }: Json, old?: Json): FieldError[] {
+function validateAutoscaler({ features }: Release, { spec }: Json, old?: Json): FieldError[] {
   const target = specPath.child('scaleTargetRef');
   return [
-    ...validateBounds(spec),
+    ...validateBounds(spec, features.hpaScaleToZero ? 0 : 1),
     ...validateReference(target, spec.scaleTargetRef),
     ...(sameTarget(spec, old?.spec) ? [] : validateGroup(target.child('apiVersion'), spec.scaleTargetRef ?? {})),
     ...validateMetrics(specPath.child('metrics'), spec.metrics, spec.minReplicas),
@@ -64,15 +66,22 @@ function validateAutoscaler({ spec }: Json, old?: Json): FieldError[] {
   ];
 }
 
+/** `toStored` converts the served version to autoscaling/v2. */
+const createStrategy =
+  (toStored: (object: Json) => Json) =>
+  (release: Release): Partial<Kind<HorizontalPodAutoscaler>> => ({
+    generation: release.features.hpaGeneration ? 'spec' : 'none',
+    validate: (object) => validateAutoscaler(release, toStored(object)),
+    validateUpdate: (object, old) => validateAutoscaler(release, toStored(object), toStored(old)),
+  });
+
 export const horizontalPodAutoscaler: Kind<HorizontalPodAutoscaler> = {
   resource: 'horizontalpodautoscalers.autoscaling',
-  generation: 'none',
+  forRelease: createStrategy((object) => object),
   applyDefaults,
   prepareForCreate: (object) => {
     object.status = { currentMetrics: null, desiredReplicas: 0 };
   },
-  validate: (object) => validateAutoscaler(object),
-  validateUpdate: validateAutoscaler,
   validateUpdateOnly: true,
   validateStatusUpdate: statusErrors,
   row: autoscalerRow,
@@ -81,13 +90,11 @@ export const horizontalPodAutoscaler: Kind<HorizontalPodAutoscaler> = {
 /** autoscaling/v1, which supports only a CPU utilization target. */
 export const horizontalPodAutoscalerV1: Kind<HorizontalPodAutoscaler> = {
   resource: 'horizontalpodautoscalers.autoscaling/v1',
-  generation: 'none',
+  forRelease: createStrategy(toV2),
   applyDefaults: (object) => {
     object.spec ??= {};
     setDefaults(object.spec, { minReplicas: 1 });
   },
-  validate: (object) => validateAutoscaler(toV2(object)),
-  validateUpdate: (object, old) => validateAutoscaler(toV2(object), toV2(old)),
   validateUpdateOnly: true,
   validateStatusUpdate: statusErrors,
   row: (object, context) => autoscalerRow(toV2(object), context),

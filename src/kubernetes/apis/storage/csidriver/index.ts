@@ -11,6 +11,7 @@ import type { Kind } from '../../kind.ts';
 import { validateImmutableField, validateOptionalOneOf } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { CSIDriver } from '../../types.ts';
+import type { Release } from '#releases/index.ts';
 
 const specAt = FieldPath.root('spec');
 const modes = ['Persistent', 'Ephemeral'];
@@ -62,19 +63,22 @@ const validateCsiDriver = ({ spec = {} }: Json): FieldError[] => [
   ...validateTokenInSecrets(specAt.child('serviceAccountTokenInSecrets'), spec),
 ];
 
+function applyCsiDriverDefaults(object: Json, { featureGates }: Release): void {
+  object.spec ??= {};
+  const { spec } = object;
+  spec.attachRequired ??= true;
+  spec.podInfoOnMount ??= false;
+  spec.storageCapacity ??= false;
+  spec.fsGroupPolicy ??= 'ReadWriteOnceWithFSType';
+  if (!spec.volumeLifecycleModes?.length) spec.volumeLifecycleModes = ['Persistent'];
+  spec.requiresRepublish ??= false;
+  spec.seLinuxMount ??= false;
+  if (featureGates.enabled.includes('VolumeLimitScaling')) spec.preventPodSchedulingIfMissing ??= false;
+}
+
 export const csiDriver: Kind<CSIDriver> = {
   resource: 'csidrivers.storage.k8s.io',
-  applyDefaults: (object) => {
-    object.spec ??= {};
-    const { spec } = object;
-    spec.attachRequired ??= true;
-    spec.podInfoOnMount ??= false;
-    spec.storageCapacity ??= false;
-    spec.fsGroupPolicy ??= 'ReadWriteOnceWithFSType';
-    if (!spec.volumeLifecycleModes?.length) spec.volumeLifecycleModes = ['Persistent'];
-    spec.requiresRepublish ??= false;
-    spec.seLinuxMount ??= false;
-  },
+  forRelease: (release) => ({ applyDefaults: (object) => applyCsiDriverDefaults(object, release) }),
   validate: validateCsiDriver,
   validateUpdate: (object, old) => [
     ...validateCsiDriver(object),

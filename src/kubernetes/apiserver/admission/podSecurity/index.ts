@@ -18,7 +18,7 @@ import {
 import { containersOf, type PodLike } from './checks.ts';
 
 function warnAboutViolations({ context }: AdmissionRequest, level: LevelVersion, pod: PodLike): void {
-  const violations = evaluatePodSecurity(level, pod);
+  const violations = evaluatePodSecurity(level, pod, context.server.release());
   if (violations.length > 0)
     context.warn(
       `would violate PodSecurity ${JSON.stringify(formatLevelVersion(level))}: ${formatViolationDetails(violations)}`,
@@ -40,7 +40,7 @@ function validatePod(request: AdmissionRequest<Pod>): void {
   if (subresource !== '' && !request.resource.logic.parts?.[subresource]) return;
   if (operation === 'UPDATE' && old && !isSignificantUpdate(object, old)) return;
   const { enforce, warn } = getNamespacePolicy(request);
-  const violations = evaluatePodSecurity(enforce, object);
+  const violations = evaluatePodSecurity(enforce, object, request.context.server.release());
   if (violations.length > 0)
     throw forbidden(
       request.resource,
@@ -64,7 +64,7 @@ function warnAboutExistingPods(request: AdmissionRequest, enforce: LevelVersion)
   const pods = createAdmissionReader(request).list('pods', request.name);
   const found = new Map<string, string[]>();
   for (const pod of pods) {
-    const text = formatViolationReasons(evaluatePodSecurity(enforce, pod));
+    const text = formatViolationReasons(evaluatePodSecurity(enforce, pod, request.context.server.release()));
     if (text) found.set(text, [...(found.get(text) ?? []), pod.metadata.name]);
   }
   if (found.size === 0) return;

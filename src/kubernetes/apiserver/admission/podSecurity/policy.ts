@@ -3,6 +3,7 @@ import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors
 import { baselineChecks } from './baseline.ts';
 import type { PodSecurityCheck, PodLike, PodSecurityViolation } from './checks.ts';
 import { restrictedChecks } from './restricted.ts';
+import type { Release } from '#releases/index.ts';
 
 const levels = ['privileged', 'baseline', 'restricted'] as const;
 type PodSecurityLevel = (typeof levels)[number];
@@ -76,8 +77,13 @@ function checksOf(level: PodSecurityLevel, minor: number): PodSecurityCheck[] {
   return [...baselineChecks.filter((check) => appliesToVersion(check) && !overridden.has(check.id)), ...strict];
 }
 
-export function evaluatePodSecurity({ level, version }: LevelVersion, pod: PodLike): PodSecurityViolation[] {
-  const minor = minorOf(version);
+/** A policy version that is newer than the API server's release means `latest`. */
+export function evaluatePodSecurity(
+  { level, version }: LevelVersion,
+  pod: PodLike,
+  release: Release,
+): PodSecurityViolation[] {
+  const minor = Math.min(minorOf(version), minorOf(`v${release.name}`));
   return checksOf(level, minor).flatMap((check) => check.find(pod, minor) ?? []);
 }
 

@@ -8,7 +8,7 @@ import { parseArgvFlags } from '#linux/host/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { fileFlag } from './files.ts';
 import { commonFlagNames } from './flags.ts';
-import { controlPlaneImage, klog } from './program.ts';
+import { controlPlaneImage, imageReleaseOf, klog } from './program.ts';
 
 const kubeProxyFlagNames =
   'bind-address bind-address-hard-fail cleanup cluster-cidr config config-sync-period conntrack-max-per-core conntrack-min conntrack-tcp-timeout-close-wait conntrack-tcp-timeout-established detect-local-mode healthz-bind-address hostname-override init-only iptables-masquerade-bit iptables-min-sync-period iptables-sync-period ipvs-scheduler ipvs-strict-arp masquerade-all metrics-bind-address nodeport-addresses oom-score-adj pod-bridge-interface pod-interface-name-prefix proxy-mode proxy-port-range write-config-to master kube-api-burst kube-api-qps';
@@ -44,11 +44,25 @@ function loadConfig(path: string, read: FileReader): void {
   if (config.clientConnection?.kubeconfig) loadKubeconfig(config.clientConnection.kubeconfig, read);
 }
 
-function proxyModeOf({ argv, file }: ContainerStartContext): string {
+function configuredModeOf({ argv, file }: ContainerStartContext): string | undefined {
   const flags = parseArgvFlags(argv.slice(1));
-  return (
-    /^mode: *["']?(\w+)/m.exec(file(flags.get('config') ?? '') ?? '')?.[1] ?? (flags.get('proxy-mode') || 'iptables')
-  );
+  return /^mode: *["']?(\w+)/m.exec(file(flags.get('config') ?? '') ?? '')?.[1] ?? flags.get('proxy-mode');
+}
+
+const proxyModeOf = (start: ContainerStartContext): string => configuredModeOf(start) || 'iptables';
+
+const defaultModeWarning =
+  "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you must explicitly specify 'mode: iptables' in the kube-proxy config file, or '--proxy-mode iptables' on the kube-proxy command line.";
+const ipvsWarning =
+  "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead.";
+
+/** Returns the startup log of the releases that announce the move to nftables, for the two modes that it affects. */
+function formatModeWarnings(start: ContainerStartContext): string {
+  const line = (severity: 'I' | 'E', number: number, text: string): string =>
+    `${klog(start, severity, `server_linux.go:${number}`, 100)} "${text}"`;
+  const mode = configuredModeOf(start);
+  if (mode === 'ipvs') return `${line('I', 191, 'Using ipvs Proxier')}\n${line('E', 193, ipvsWarning)}`;
+  return `${mode ? '' : `${line('E', 141, defaultModeWarning)}\n`}${line('I', 144, 'Using iptables Proxier')}`;
 }
 
 export const kubeProxy = controlPlaneImage('kube-proxy', { megabytes: 25.7 }, [1, 19], {
@@ -57,6 +71,7 @@ export const kubeProxy = controlPlaneImage('kube-proxy', { megabytes: 25.7 }, [1
   ports: () => [10249, 10256],
   log(start) {
     const mode = proxyModeOf(start);
+    if (mode !== 'nftables' && imageReleaseOf(start).features.warnsAboutProxyMode) return formatModeWarnings(start);
     if (mode === 'ipvs') return `${klog(start, 'I', 'server_linux.go:194', 100)} "Using ipvs Proxier"`;
     return mode === 'nftables'
       ? `${klog(start, 'I', 'server_linux.go:254', 100)} "Using nftables Proxier"`

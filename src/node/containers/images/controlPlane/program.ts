@@ -9,6 +9,8 @@ import { createFailingProgram, createPrintingProgram, createServingProgram } fro
 import type { Image, ImageRepository, ProgramFactory } from '../image.ts';
 import { resolveImageVersion } from '../image.ts';
 import type { FileCheck, Flags } from './files.ts';
+import { acceptsFlag, findFeatureGateError } from '#releases/commandLine.ts';
+import { type Release, releaseOf } from '#releases/index.ts';
 
 export type { Flags } from './files.ts';
 
@@ -60,12 +62,19 @@ function commandFailed(start: ContainerStartContext, error: string): ContainerPr
 
 export const portIn = (flags: Flags, name: string, fallback: number): number => Number(flags.get(name) ?? fallback);
 
+export const imageReleaseOf = ({ image }: ContainerStartContext): Release => releaseOf(image.replace(/^.*:/, ''));
+
 function findStartupError(
   { flags: known, rules = [], files }: ControlPlaneProgramSpec,
   flags: Flags,
   read: FileReader,
+  start: ContainerStartContext,
 ): { flag: string } | { error: string } | undefined {
-  for (const flag of flags.keys()) if (!known.includes(flag)) return { flag };
+  const release = imageReleaseOf(start);
+  const program = start.argv[0]?.split('/').at(-1) ?? '';
+  for (const flag of flags.keys()) if (!acceptsFlag(release, program, flag, known.includes(flag))) return { flag };
+  const gateError = findFeatureGateError(release, flags.get('feature-gates'));
+  if (gateError) return { error: gateError };
   for (const rule of rules) {
     const error = rule(flags);
     if (error) return { error };
@@ -93,7 +102,7 @@ const run =
       );
     // The start is replayed whenever the log is read. A run that has got past its startup has passed the checks.
     const hasStarted = start.past !== undefined && start.past.until >= start.at + spec.startsIn;
-    const problem = hasStarted ? undefined : findStartupError(spec, flags, read);
+    const problem = hasStarted ? undefined : findStartupError(spec, flags, read, start);
     if (problem && 'flag' in problem)
       return (
         spec.unknownFlag?.(start, problem.flag) ??

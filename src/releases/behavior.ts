@@ -1,0 +1,54 @@
+// Named differences in kubectl, the API server and the other components. See features.ts.
+
+export interface KubectlFeatures {
+  /** `describe` prints `successThreshold=` and `failureThreshold=` instead of `#success=` and `#failure=`. */
+  readonly describesProbeThresholdsByName: boolean;
+  /** `describe statefulset` prints the Service name, the Pod management policy and the PVC retention policy. */
+  readonly describesStatefulSetPolicies: boolean;
+  /** `run` validates in a new order and without usage hints, and prints the Pod before the Service. */
+  readonly runWithoutGenerators: boolean;
+  /** `exec` rejects more than one argument before `--`. */
+  readonly execRejectsExtraArguments: boolean;
+  /** `get` rejects --label-columns together with custom columns. */
+  readonly rejectsLabelColumnsWithCustomColumns: boolean;
+  /** The error for an unknown resource type names the group. */
+  readonly namesGroupOfUnknownResource: boolean;
+  /** `top pod` applies --field-selector to the Pods instead of sending it to the Metrics API. */
+  readonly topSelectsPodsByField: boolean;
+  /** `cluster-info dump` creates files that only their owner can read. */
+  readonly dumpsPrivateFiles: boolean;
+}
+
+export interface ApiServerFeatures {
+  /** A HorizontalPodAutoscaler has a generation, which its status and conditions report as observed. */
+  readonly hpaGeneration: boolean;
+  /** A HorizontalPodAutoscaler with an Object or External metric may have `minReplicas: 0`. */
+  readonly hpaScaleToZero: boolean;
+  /** The table of CustomResourceDefinitions has their scope and versions. */
+  readonly detailedCrdTable: boolean;
+  /** A list of StorageClasses marks only the one that new PVCs get as `(default)`. */
+  readonly marksEffectiveDefaultStorageClass: boolean;
+}
+
+export interface ComponentFeatures {
+  /** The controller manager sets the `Unused` condition of bound PVCs. */
+  readonly pvcUnusedCondition: boolean;
+  /** The controller manager publishes the API server's CA as a ClusterTrustBundle. */
+  readonly clusterTrustBundlePublisher: boolean;
+  /** The controller manager carries out StorageVersionMigrations. */
+  readonly storageVersionMigrator: boolean;
+  /** A StatefulSet with the OnDelete strategy also advances `status.currentRevision`. */
+  readonly onDeleteCompletesUpdate: boolean;
+  /** The scheduler reports the node and the number of victims that preemption found. */
+  readonly reportsPreemptionPlacement: boolean;
+  /** kube-proxy logs a warning if no mode is set, and the removal schedule of the ipvs mode. */
+  readonly warnsAboutProxyMode: boolean;
+  /** The kubelet allows the sysctls `tcp_slow_start_after_idle` and `tcp_notsent_lowat`. */
+  readonly safeTcpTuningSysctls: boolean;
+  /** The kubelet explains why PodReadyToStartContainers is False. */
+  readonly explainsSandboxCondition: boolean;
+  /** The kubelet reports missing pull Secrets only after a pull has failed. */
+  readonly reportsPullSecretsOnFailure: boolean;
+  /** The kubelet reports the ephemeral-storage capacity in bytes instead of Ki. */
+  readonly decimalStorageCapacity: boolean;
+}
