@@ -36,5 +36,11 @@ export function releaseOf(version: string | undefined, fallback = baselineReleas
   return releases.find(({ name }) => minorOf(name) >= minor) ?? (releases.at(-1) as Release);
 }
 
+/** Returns the first release whose etcd has at least the minor version of `version`, such as `3.5.1`. */
+export function releaseOfEtcd(version: string): Release {
+  const etcdMinorOf = (text: string): number => Number(text.split('.')[1]);
+  return releases.find(({ tools }) => etcdMinorOf(tools.etcd.version) >= etcdMinorOf(version)) ?? currentRelease;
+}
+
 /** Returns the release from which a cluster is upgraded to `release`. The oldest release is its own predecessor. */
 export const previousRelease = (release: Release): Release => releases[releases.indexOf(release) - 1] ?? release;

@@ -1,5 +1,6 @@
 // The data that describes one minor release of Kubernetes.
 import type { ReleaseFeatures } from './features.ts';
+import type { ReleaseTools } from './tools.ts';
 
 /** The build information that a binary reports in its version.Info. */
 export interface BuildInfo {
@@ -17,6 +18,7 @@ export interface Release {
   readonly build: BuildInfo;
   /** The build of the user's own kubectl. */
   readonly kubectlBuild: BuildInfo;
+  readonly tools: ReleaseTools;
   /** The patch versions in the package repository, newest first. */
   readonly patches: readonly number[];
   /** The other packages in the repository, which all patch versions share. */

@@ -23,13 +23,15 @@ export interface CobraManual extends CobraGrammar {
   name: string;
   /** Returns the description printed before the usage in help output. If absent, help prints only the usage. */
   about?(path: string): string;
+  /** Printed after the usage in help output. */
+  helpFooter?: string;
   /** Formats a command's usage, for programs with a custom template. */
   usage?(path: string, flags: ShownFlags): string;
 }
 
 const widthOf = (text: string): number => [...text].length;
 
-function flagList(flags: readonly NamedCobraFlag[]): string {
+export function formatFlagList(flags: readonly NamedCobraFlag[]): string {
   const heads = flags.map(
     ({ name, short, value }) => `${short ? `  -${short}, ` : '      '}--${name}${value ? ` ${value}` : ''}`,
   );
@@ -39,7 +41,7 @@ function flagList(flags: readonly NamedCobraFlag[]): string {
   return flags.map((flag, i) => (heads[i] as string).padEnd(width) + text(flag)).join('');
 }
 
-const visibleFlags = (flags: readonly NamedCobraFlag[]): NamedCobraFlag[] =>
+export const visibleFlags = (flags: readonly NamedCobraFlag[]): NamedCobraFlag[] =>
   [...new Map(flags.map((flag) => [flag.name, flag])).values()]
     .filter(({ deprecated }) => !deprecated)
     .sort((a, b) => byCodePoint(a.name, b.name));
@@ -82,8 +84,13 @@ const synopsis = (program: string, path: string, { use = ' [flags]' }: CommandFa
 export const synopsisOf = ({ name, facts }: Pick<CobraManual, 'name' | 'facts'>, path: string): string =>
   synopsis(name, path, facts.commands[path] as CommandFact);
 
-/** cobra's default usage template. */
-function standardUsage({ name: program, facts }: CobraManual, path: string, { own, global }: ShownFlags): string {
+/** cobra's default usage template. `groups` maps the title of each section to its commands, separated by spaces. */
+export function formatStandardUsage(
+  { name: program, facts }: CobraManual,
+  path: string,
+  { own, global }: ShownFlags,
+  groups?: Readonly<Record<string, string>>,
+): string {
   const command = facts.commands[path] as CommandFact;
   const whole = `${program} ${path}`.trimEnd();
   const children = subcommandsOf(facts, path);
@@ -99,9 +106,11 @@ function standardUsage({ name: program, facts }: CobraManual, path: string, { ow
   const parts = [`Usage:\n${lines.map((line) => `  ${line}\n`).join('')}`];
   if (command.aliases?.length) parts.push(`Aliases:\n  ${[commandNameOf(path), ...command.aliases].join(', ')}\n`);
   if (command.example) parts.push(`Examples:\n${command.example}\n`);
-  if (below.length > 0) parts.push(`Available Commands:\n${rows(below, shortOf, 11)}`);
-  parts.push(`Flags:\n${flagList(own)}`);
-  if (global.length > 0) parts.push(`Global Flags:\n${flagList(global)}`);
+  for (const [title, names] of Object.entries(groups ?? {}))
+    parts.push(`${title}\n${rows(names.split(' '), shortOf, 11)}`);
+  if (!groups && below.length > 0) parts.push(`Available Commands:\n${rows(below, shortOf, 11)}`);
+  if (own.length > 0) parts.push(`Flags:\n${formatFlagList(own)}`);
+  if (global.length > 0) parts.push(`Global Flags:\n${formatFlagList(global)}`);
   const widest = Math.max(...children.map((each) => `${program} ${each}`.length));
   if (topics.length > 0)
     parts.push(`Additional help topics:\n${rows(topics, shortOf, widest, (each) => `${program} ${each}`)}`);
@@ -112,10 +121,10 @@ function standardUsage({ name: program, facts }: CobraManual, path: string, { ow
 /** `help` is whether to list --help, which cobra adds only to the command being run. */
 export function formatCobraUsage(manual: CobraManual, path: string, help = true): string {
   const flags = shownFlags(manual, path, help);
-  return manual.usage?.(path, flags) ?? standardUsage(manual, path, flags);
+  return manual.usage?.(path, flags) ?? formatStandardUsage(manual, path, flags);
 }
 
 export function formatCobraHelp(manual: CobraManual, path: string): string {
   const about = manual.about ? `${manual.about(path)}\n\n` : '';
-  return isTopic(manual.facts, path) ? about : about + formatCobraUsage(manual, path);
+  return isTopic(manual.facts, path) ? about : about + formatCobraUsage(manual, path) + (manual.helpFooter ?? '');
 }

@@ -60,6 +60,8 @@ export type CobraAction<From extends CobraInvocation = CommandCall, Waits = Shel
 
 export interface CobraApp<From extends CobraInvocation = CommandCall, Waits = ShellWait, Answers = ShellWaitResult>
   extends CobraManual {
+  /** The version of a program that is simulated in several versions. */
+  version?: string;
   /** Keyed by command path. A command without an action prints its help. */
   actions: Readonly<Record<string, CobraAction<From, Waits, Answers>>>;
   /**

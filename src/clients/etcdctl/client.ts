@@ -14,7 +14,7 @@ import { seededInt } from '#lib/sim/index.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
 import { type CobraContext, CobraError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
-import { log, readEnvironment, version } from './settings.ts';
+import { log, readEnvironment, clientVersionOf } from './settings.ts';
 
 interface TlsConfig {
   certificate: string | undefined;
@@ -259,7 +259,7 @@ export const deadlineOf = ({ context: { call, flags } }: EtcdctlClient): number 
   call.shell.machine.now() + flags.duration('command-timeout');
 
 function logFailure(
-  { context: { call }, endpoints, logger }: EtcdctlClient,
+  { context: { app, call }, endpoints, logger }: EtcdctlClient,
   path: string,
   { code, logged }: EtcdRpcFailure,
 ): void {
@@ -267,7 +267,7 @@ function logFailure(
   const error = `rpc error: code = ${code} desc = ${logged}`;
   log(call, 'warn', {
     logger,
-    caller: `v3@v${version}/retry_interceptor.go:65`,
+    caller: `v3@v${clientVersionOf({ app })}/retry_interceptor.go:65`,
     msg: 'retrying of unary invoker failed',
     target,
     method: `/etcdserverpb.${path}`,

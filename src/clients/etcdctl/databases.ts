@@ -5,6 +5,7 @@ import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.
 import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
 import { formatEtcdTable } from './table.ts';
+import { clientVersionOf, toMinorVersion } from './settings.ts';
 
 /** Writes a log line in the tools' tab-separated console format rather than JSON. */
 export function logInfoLine(
@@ -85,13 +86,14 @@ function printValues(
 export const snapshotStatus: CobraAction = (context) => {
   const [path, ...more] = context.args;
   if (path === undefined || more.length > 0) throw badArguments('snapshot status requires exactly one argument');
-  const { hash, revision, keys, size } = verifyDatabase(readText(context, path, 'stat'));
+  const { hash, revision, keys, size, storageVersion } = verifyDatabase(readText(context, path, 'stat'));
+  const version = storageVersion ?? `${toMinorVersion(clientVersionOf(context))}.0`;
   printValues(context, [
     ['hash', 'hash', 'Hash', hash.toString(16), hash],
     ['revision', 'revision', 'Revision', revision, revision],
     ['total keys', 'totalKey', 'Keys', keys, keys],
     ['total size', 'totalSize', 'Size', humanBytes(size), size],
-    ['version', 'version', 'Version', '3.6.0', '3.6.0'],
+    ['version', 'version', 'Version', version, version],
   ]);
 };
 
@@ -157,6 +159,7 @@ export const migrate: CobraAction = (context) => {
   if (Number(target.split('.')[1]) < 5)
     throw badArguments(`target version ${JSON.stringify(target)} not supported. Minimal "3.5"`);
   openDatabase(context, directory);
-  if (target !== '3.6') throw new CobraError('cannot downgrade storage, WAL contains newer entries');
-  logInfoLine(context, 'etcdutl/migrate_command.go:147', 'storage version up-to-date', { 'storage-version': '3.6' });
+  if (target !== toMinorVersion(clientVersionOf(context)))
+    throw new CobraError('cannot downgrade storage, WAL contains newer entries');
+  logInfoLine(context, 'etcdutl/migrate_command.go:147', 'storage version up-to-date', { 'storage-version': target });
 };

@@ -1,5 +1,5 @@
 // etcdctl, the etcd client. It reaches etcd only over the network, whether it runs on a host or in a container.
-import type { ShellCommand } from '#linux/shell/index.ts';
+import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '../cobra/index.ts';
 import { completionGenerators } from '../cobra/completion.ts';
@@ -12,11 +12,13 @@ import { grant, keepAlive, list as leaseList, revoke, timeToLive } from './lease
 import { add, list as memberList, moveLeader, promote, remove, update } from './members.ts';
 import { makeMirror } from './mirror.ts';
 import { elect, lock } from './session.ts';
-import { version } from './settings.ts';
+import { printVersion } from './settings.ts';
 import { save } from './snapshot.ts';
 import { txn } from './txn.ts';
 import { createUsageFormatter } from './usage.ts';
 import { watch } from './watch.ts';
+import { releaseOfEtcd } from '#releases/index.ts';
+import { withGroupedHelp } from './groupedHelp.ts';
 
 const completion: CobraAction = ({ call, args }) => {
   const [shell] = args;
@@ -56,10 +58,13 @@ const actions: Readonly<Record<string, CobraAction>> = {
   put,
   'snapshot save': save,
   txn,
-  version: ({ call }) => call.out.push(`etcdctl version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`),
+  version: printVersion,
   watch,
 };
 
-const app: CobraApp = { name: 'etcdctl', facts, takesPrefixes: true, actions, usage: createUsageFormatter(facts) };
-
-export const etcdctl: ShellCommand = (call) => runCobraApp(app, call);
+export function runEtcdctl(call: CommandCall, version: string): ShellProgram<number> {
+  const usage = createUsageFormatter(facts, version);
+  const app: CobraApp = { name: 'etcdctl', version, facts, takesPrefixes: true, actions, usage };
+  const { commandGroups } = releaseOfEtcd(version).tools.etcd;
+  return runCobraApp(commandGroups ? withGroupedHelp(app, commandGroups) : app, call);
+}

@@ -1,10 +1,12 @@
 // etcdutl, which operates directly on etcd's data files while etcd is not using them.
-import type { ShellCommand } from '#linux/shell/index.ts';
-import { type CobraAction, type CobraApp, runCobraApp } from '../cobra/index.ts';
+import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { type CobraAction, runCobraApp } from '../cobra/index.ts';
 import { defrag, hashkv, migrate, snapshotStatus } from './databases.ts';
 import facts from './etcdutl.json' with { type: 'json' };
 import { restore } from './restore.ts';
-import { version } from './settings.ts';
+import { printVersion } from './settings.ts';
+import { releaseOfEtcd } from '#releases/index.ts';
+import type { CobraFacts } from '../cobra/grammar.ts';
 
 const actions: Readonly<Record<string, CobraAction>> = {
   defrag,
@@ -12,9 +14,15 @@ const actions: Readonly<Record<string, CobraAction>> = {
   migrate,
   'snapshot restore': restore,
   'snapshot status': snapshotStatus,
-  version: ({ call }) => call.out.push(`etcdutl version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`),
+  version: printVersion,
 };
 
-const app: CobraApp = { name: 'etcdutl', facts, takesPrefixes: true, actions };
+const withTimeoutFlag = (): CobraFacts => ({
+  flags: facts.flags,
+  commands: { ...facts.commands, '': { ...facts.commands[''], persistent: ['timeout', 'write-out'] } },
+});
 
-export const etcdutl: ShellCommand = (call) => runCobraApp(app, call);
+export function runEtcdutl(call: CommandCall, version: string): ShellProgram<number> {
+  const own = releaseOfEtcd(version).features.etcdutlHasTimeout ? withTimeoutFlag() : facts;
+  return runCobraApp({ name: 'etcdutl', version, facts: own, takesPrefixes: true, actions }, call);
+}

@@ -2,9 +2,19 @@
 import type { FlagDefinition } from '../kubectl/grammar/flagTypes.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { type CommandFact, toFlagDefinition, inheritedFlagsOf } from '../cobra/grammar.ts';
-import { type CobraContext, CobraError, type ParsedFlags } from '../cobra/index.ts';
+import { type CobraAction, type CobraContext, CobraError, type ParsedFlags } from '../cobra/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 
-export const version = '3.6.8';
+export const clientVersionOf = ({ app }: Pick<CobraContext, 'app'>): string =>
+  app.version ?? baselineRelease.tools.etcd.version;
+
+/** The major and minor version, which is also that of the API and the storage. */
+export const toMinorVersion = (version: string): string => version.replace(/\.\d+$/, '');
+
+export const printVersion: CobraAction = (context) => {
+  const version = clientVersionOf(context);
+  context.call.out.push(`${context.app.name} version: ${version}\nAPI version: ${toMinorVersion(version)}\n`);
+};
 
 /** Writes a log line in zap's JSON format; `fields` follow the message. */
 export function log(
@@ -33,7 +43,7 @@ interface CommandFactWithCallSite extends CommandFact {
 }
 
 /** Builds the Go stack trace that a fatal log line includes. */
-function formatStackTrace({ asks: [way = '', caller = ''] = [] }: CommandFactWithCallSite): string {
+function formatStackTrace({ asks: [way = '', caller = ''] = [] }: CommandFactWithCallSite, version: string): string {
   const frames = ['clientConfigFromCmd global.go:105', ...(clientFrames[way] ?? []), caller].map((frame) =>
     frame.split(' '),
   );
@@ -70,7 +80,8 @@ function trySetFlag(flags: ParsedFlags, flag: FlagDefinition, text: string): voi
  * Sets flags from ETCDCTL_* variables. Warns about unknown variables, and fails if the same flag is also on the command
  * line.
  */
-export function readEnvironment({ app: { facts }, call, path, flags }: CobraContext): void {
+export function readEnvironment({ app, call, path, flags }: CobraContext): void {
+  const { facts } = app;
   const known = new Map(inheritedFlagsOf(facts, path).map((flag) => [variableOf(flag.name), toFlagDefinition(flag)]));
   for (const [variable, text] of Object.entries(call.env)) {
     const flag = known.get(variable);
@@ -81,7 +92,7 @@ export function readEnvironment({ app: { facts }, call, path, flags }: CobraCont
         caller: 'flags/flag.go:86',
         msg,
         'environment-variable': variable,
-        stacktrace: formatStackTrace(facts.commands[path] as CommandFactWithCallSite),
+        stacktrace: formatStackTrace(facts.commands[path] as CommandFactWithCallSite, clientVersionOf({ app })),
       });
       throw new CobraError('');
     }

@@ -5,7 +5,7 @@ import { type CobraAction, CobraError } from '../cobra/index.ts';
 import { attemptEtcdRpc, type EtcdctlClient, createEtcdClient, deadlineOf, formatElapsed } from './client.ts';
 import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
-import { log, version } from './settings.ts';
+import { log, clientVersionOf } from './settings.ts';
 
 /** The exit code when the snapshot could not be completed. */
 const interruptedExitCode = 5;
@@ -43,7 +43,11 @@ export const save: CobraAction = function* (context) {
   const logSnapshot = (caller: string, msg: string, fields: object = {}): void =>
     log(call, 'info', { caller: `snapshot/v3_snapshot.go:${caller}`, msg, ...fields });
   const logClient = (line: number, msg: string): void =>
-    log(call, 'info', { logger: client.logger, caller: `v3@v${version}/maintenance.go:${line}`, msg });
+    log(call, 'info', {
+      logger: client.logger,
+      caller: `v3@v${clientVersionOf(client.context)}/maintenance.go:${line}`,
+      msg,
+    });
   try {
     files.write(part, '');
     files.chmod(part, mode);

@@ -9,7 +9,7 @@ import {
   type NamedCobraFlag,
 } from '../cobra/grammar.ts';
 import type { ShownFlags } from '../cobra/help.ts';
-import { version } from './settings.ts';
+import { toMinorVersion } from './settings.ts';
 
 interface EtcdctlFacts extends CobraFacts {
   /** `choice` is the placeholder printed after the name of a command that only groups subcommands. */
@@ -34,7 +34,7 @@ const listSubcommands = (facts: CobraFacts, path: string, from = path.length): s
     .join('');
 
 export const createUsageFormatter =
-  (facts: EtcdctlFacts) =>
+  (facts: EtcdctlFacts, version: string) =>
   (path: string, { own, global }: ShownFlags): string => {
     const { short, long, example, choice, use = ' [flags]' } = facts.commands[path] ?? { short: '' };
     const commands = listSubcommands(facts, path);
@@ -43,7 +43,7 @@ export const createUsageFormatter =
       `NAME:\n${indented(`${path || 'etcdctl'} - ${short}`)}\n`,
       `USAGE:\n${indented(`etcdctl ${path}`.trimEnd() + words)}\n`,
       path === '' && `VERSION:\n${indented(version)}\n`,
-      commands && `API VERSION:\n${indented(version.replace(/\.\d+$/, ''))}\n`,
+      commands && `API VERSION:\n${indented(toMinorVersion(version))}\n`,
       example && `Examples:\n${example}\n`,
       commands && `COMMANDS:\n${commands}`,
       long && `DESCRIPTION:\n${indented(long)}\n`,

@@ -1,5 +1,5 @@
 // etcd's HTTP endpoints: /health, /livez, /readyz, /version and a subset of /metrics.
-import { databaseSize, isLearner, type EtcdRequestContext } from '#kubernetes/etcd/server/index.ts';
+import { databaseSize, isLearner, type EtcdRequestContext, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
 import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
 
 type Check = readonly [name: string, problem: string | undefined];
@@ -55,11 +55,11 @@ function metricsOf(serving: EtcdRequestContext): string {
 export function handleEtcdHttpRequest(serving: EtcdRequestContext | undefined, { path }: WebRequest): WebResponse {
   const [pathname = '/', search = ''] = path.split('?');
   const query = new URLSearchParams(search);
-  if (pathname === '/version')
-    return {
-      status: 200,
-      body: JSON.stringify({ etcdserver: serving?.version ?? '', etcdcluster: '3.6.0', storage: '3.6.0' }),
-    };
+  if (pathname === '/version') {
+    const storage = serving ? storageVersionOf(serving.version) : 'unknown';
+    const etcdcluster = serving ? storage : 'not_decided';
+    return { status: 200, body: JSON.stringify({ etcdserver: serving?.version ?? '', etcdcluster, storage }) };
+  }
   if (!serving) return { status: 503, body: '' };
   if (pathname === '/metrics')
     return { status: 200, body: metricsOf(serving), headers: { 'Content-Type': 'text/plain; version=0.0.4' } };

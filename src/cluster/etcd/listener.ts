@@ -6,8 +6,15 @@ import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
 import type { CommandLine } from '#kubernetes/client/index.ts';
 import type { ClusterState } from '../state.ts';
 import { Etcd } from '#kubernetes/etcd/index.ts';
-import { handleEtcdRequest, type EtcdRequestContext } from '#kubernetes/etcd/server/index.ts';
-import { findCommandLine, parseDatabaseFile, serializeDatabaseFile, type HostState } from '#linux/host/index.ts';
+import { handleEtcdRequest, type EtcdRequestContext, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
+import {
+  findCommandLine,
+  parseDatabaseFile,
+  serializeDatabaseFile,
+  type HostState,
+  findProgramByArgv,
+  initialReleaseOf,
+} from '#linux/host/index.ts';
 import { getProgramCommandLine } from '../profiles/programs.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
 import type { PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
@@ -24,15 +31,21 @@ export interface EtcdListenerDeps {
   etcd: Etcd;
 }
 
-const version = '3.6.8';
 const defaultQuotaBytes = 2_147_483_648;
 /** A snapshot file ends with its SHA-256 digest. */
 const digestLength = 32;
 
-function snapshotOf({ state }: EtcdListenerDeps): string {
+/** Returns the version in the tag of the running image, or that of the host's tools if etcd runs without one. */
+function serverVersionOn(host: HostState): string {
+  const argv = findCommandLine(host, 'etcd');
+  const image = (argv && findProgramByArgv(host, argv)?.run?.image) ?? '';
+  return /:v?(\d+\.\d+\.\d+)[^:/]*$/.exec(image)?.[1] ?? initialReleaseOf(host).tools.etcd.version;
+}
+
+function snapshotOf({ state }: EtcdListenerDeps, storageVersion: string): string {
   const data = state.data ?? { closed: {} };
   const head = parseDatabaseFile(saveDatabaseImage(data.closed, state.etcd));
-  return head ? serializeDatabaseFile({ ...head, bytes: head.size + digestLength }) : '';
+  return head ? serializeDatabaseFile({ ...head, storageVersion, bytes: head.size + digestLength }) : '';
 }
 
 /** Returns the member's state for handling a request, or undefined if it has not reached a quorum since it started. */
@@ -44,6 +57,7 @@ function servingOn(host: HostState, deps: EtcdListenerDeps, flags: CommandLine):
   const connected = new Map(
     Object.values(members).flatMap(({ id, since }) => (since === undefined ? [] : [[id, since]])),
   );
+  const version = serverVersionOn(host);
   return {
     member: own.id,
     etcd,
@@ -54,7 +68,7 @@ function servingOn(host: HostState, deps: EtcdListenerDeps, flags: CommandLine):
     version,
     quota: flags.number('quota-backend-bytes', 0) || defaultQuotaBytes,
     bytesOf: encodeStoredValue,
-    snapshot: () => snapshotOf(deps),
+    snapshot: () => snapshotOf(deps, storageVersionOf(version)),
     lead: (member) => setEtcdLeader(state, member),
   };
 }

@@ -24,7 +24,7 @@ import {
 } from './files.ts';
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
 
 const osRelease = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
@@ -37,10 +37,10 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-const runtimeConfig = `version = 3
+const formatRuntimeConfig = (profile: ClusterProfile): string => `version = 3
 
 [plugins."io.containerd.cri.v1.images".pinned_images]
-  sandbox = "registry.k8s.io/pause:3.10.2"
+  sandbox = "registry.k8s.io/pause:${releaseOfProfile(profile).images.pause}"
 
 [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
   SystemdCgroup = true
@@ -79,7 +79,7 @@ const buildSystemFiles = ({ nodes, balancer }: ClusterProfile, { name }: Profile
   '/etc/crictl.yaml': createFileEntry(
     `runtime-endpoint: ${socket}\nimage-endpoint: ${socket}\ntimeout: 2\ndebug: false\n`,
   ),
-  '/etc/containerd/config.toml': createFileEntry(runtimeConfig),
+  '/etc/containerd/config.toml': createFileEntry(formatRuntimeConfig(profile)),
   '/etc/default/kubelet': createFileEntry('KUBELET_EXTRA_ARGS=\n'),
   '/etc/fstab': createFileEntry(root),
   ...buildKernelConfigFiles(),

@@ -16,7 +16,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
 import kubeadm from './facts/kubeadm.json' with { type: 'json' };
 import type { Pki } from './pki.ts';
-import type { ClusterProfile } from './profile.ts';
+import { type ClusterProfile, releaseOfProfile } from './profile.ts';
 
 /** Each controller has a separate ServiceAccount (--use-service-account-credentials). */
 const controllerAccounts = (): KubeObject[] =>
@@ -37,7 +37,7 @@ export function kubeadmObjects(profile: ClusterProfile, pki: Pki, now: Instant):
     ...bootstrapRules().flatMap(({ objects }) => objects),
     adminBinding(),
     ...buildCoreDnsObjects(cluster, cluster.kubernetesVersion),
-    ...buildKubeProxyObjects(cluster, controlPlaneUrlOf(config)),
+    ...buildKubeProxyObjects(cluster, releaseOfProfile(profile), controlPlaneUrlOf(config)),
     // A profile's bootstrap tokens never expire.
     ...profile.tokens.map((token) =>
       buildBootstrapTokenSecret(

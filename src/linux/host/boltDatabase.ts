@@ -5,6 +5,8 @@
 const metaPageHeader = '\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed\x02\0\0\0';
 
 export interface BoltDatabaseHeader {
+  /** Set in a snapshot. Other files have the storage version of the program that reads them. */
+  storageVersion?: string;
   /** The file size in bytes. */
   bytes: number;
   /** The key under which the cluster stores the database's contents. */

@@ -1,6 +1,5 @@
 // The table of commands available on hosts, in addition to the shell's standard tools.
-import { etcdctl } from '#clients/etcdctl/etcdctl.ts';
-import { etcdutl } from '#clients/etcdctl/etcdutl.ts';
+import { etcdctl, etcdutl } from './etcdClients.ts';
 import { type ShellCommand, tools } from '#linux/shell/index.ts';
 import { helm, kubectl } from './apiClients.ts';
 import { containerd } from './containerdProgram.ts';

@@ -1,8 +1,10 @@
 // Kubernetes v1.36, which is checked against recordings of a real cluster.
 import type { Release } from '../release.ts';
+import { tools } from './tools.ts';
 
 export const v1_36: Release = {
   name: '1.36',
+  tools,
   build: {
     gitVersion: 'v1.36.2',
     gitCommit: '9e6f5d4cc49f7d5d2b3a1c5d1e7f7f2c0a8b6e43',
@@ -19,6 +21,7 @@ export const v1_36: Release = {
   packages: { 'cri-tools': '1.36.0-1.1', 'kubernetes-cni': '1.9.0-1.1' },
   images: { coredns: 'v1.14.2', etcd: '3.6.8-0', pause: '3.10.2' },
   features: {
+    etcdutlHasTimeout: false,
     kubeadmSetsProxyMode: false,
   },
 };

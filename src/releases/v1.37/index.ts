@@ -1,22 +1,24 @@
 // Kubernetes v1.37, which is derived from the changelog and the source code. See docs/kubernetes-versions.md.
 import type { BuildInfo, Release } from '../release.ts';
+import { tools } from './tools.ts';
 
-/** The commit and the date are invented, because no binary was recorded. */
 const build: BuildInfo = {
   gitVersion: 'v1.37.2',
-  gitCommit: '4c1f7a90d2b85e36a7c09f41be5d3268f0a7c5d9',
-  buildDate: '2026-10-21T10:00:00Z',
+  gitCommit: 'c50e5395f1ae2d4a2c05f28fdcc38c0916cc1a32',
+  buildDate: '2026-10-27T12:01:04Z',
   goVersion: 'go1.26.10',
 };
 
 export const v1_37: Release = {
   name: '1.37',
+  tools,
   build,
   kubectlBuild: build,
   patches: [3, 2, 1, 0],
   packages: { 'cri-tools': '1.37.0-1.1', 'kubernetes-cni': '1.9.1-1.1' },
   images: { coredns: 'v1.14.6', etcd: '3.7.0-0', pause: '3.10.2' },
   features: {
+    etcdutlHasTimeout: true,
     kubeadmSetsProxyMode: true,
   },
 };

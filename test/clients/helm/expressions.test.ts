@@ -1,9 +1,10 @@
 // Compares template expressions with the output and errors of helm v4.2 (expressions.json).
 import { describe, expect, it } from 'vitest';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
-import { defaultCapabilities } from '#clients/helm/engine/capabilities.ts';
+import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
 import { renderChart } from '#clients/helm/engine/render.ts';
 import expressions from './expressions.json' with { type: 'json' };
+import { baselineRelease } from '#releases/index.ts';
 
 const files = {
   'Chart.yaml': 'apiVersion: v2\nname: c\nversion: 0.1.0\nappVersion: "2"\n',
@@ -23,7 +24,12 @@ function renderExpression(expression: string): string {
     const { manifests } = renderChart(
       chart,
       {},
-      { release, capabilities: defaultCapabilities, log: () => {}, now: () => Date.parse('2026-11-21T01:00:00Z') },
+      {
+        release,
+        capabilities: defaultCapabilitiesOf(baselineRelease),
+        log: () => {},
+        now: () => Date.parse('2026-11-21T01:00:00Z'),
+      },
     );
     return (manifests[0]?.text ?? '').replace(/^a: \|-\n( {2})?/, '').trimEnd();
   } catch (error) {

@@ -4,8 +4,9 @@ import { buildChartFiles } from '#kubernetes/addons/charts/chart.ts';
 import { registries, repositories } from '#kubernetes/addons/charts/repositories.ts';
 import { lookUpImage } from '#node/containers/index.ts';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
-import { defaultCapabilities } from '#clients/helm/engine/capabilities.ts';
+import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
 import { renderChart } from '#clients/helm/engine/render.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const sources = new Set([...Object.values(repositories), ...Object.values(registries)].flat());
 const release = { name: 'shop', namespace: 'default', revision: 1, isInstall: true, isUpgrade: false };
@@ -21,7 +22,7 @@ it.each(
   const { manifests } = renderChart(
     chart,
     {},
-    { release, capabilities: defaultCapabilities, log: () => {}, now: () => 0 },
+    { release, capabilities: defaultCapabilitiesOf(baselineRelease), log: () => {}, now: () => 0 },
   );
   const images = manifests.flatMap(({ text }) =>
     [...text.matchAll(/^ +image: "?([^"\n]+)"?$/gm)].map(([, image]) => image as string),

@@ -1,7 +1,7 @@
 // helm install: installs a chart as a new release.
 import { parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { atLeast, type HelmCall, type HelmCommand, type Program } from '../call.ts';
-import { defaultCapabilities } from '../engine/capabilities.ts';
+import { defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { createHelmTemplateFunctions } from '../engine/functions/index.ts';
 import { createRenderContext } from '../engine/render.ts';
 import { log, createLogger } from '../log.ts';
@@ -18,11 +18,13 @@ import {
 } from '../releases/releaseContext.ts';
 import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { wrapHelmError, formatHelmError } from '../errors.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 /** Renders the release name from --name-template. */
 function renderNameTemplate(template: string, call: HelmCall): string {
   const { now, zone } = call.environment;
-  const site = createRenderContext({ capabilities: defaultCapabilities, log: createLogger(call), now, zone });
+  const capabilities = defaultCapabilitiesOf(clientReleaseOf(call.environment));
+  const site = createRenderContext({ capabilities, log: createLogger(call), now, zone });
   return parseGoTemplate(template, { name: 'name-template', functions: createHelmTemplateFunctions(site) }).execute(
     undefined,
   );

@@ -1,10 +1,11 @@
 // helm lint: checks charts for problems.
 import { atLeast, CobraError, type KubectlFileSystem, type HelmCall, type HelmCommand } from '../call.ts';
-import { type KubeVersion, parseKubeVersion, defaultCapabilities } from '../engine/capabilities.ts';
+import { type KubeVersion, parseKubeVersion, defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { resolveNamespace } from '../kube/factory.ts';
 import { findingsIn } from '../lint/index.ts';
 import { createLogger } from '../log.ts';
 import { readUserValues, type HelmValues } from '../values/index.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 /** Yields the paths of all chart directories and archives under a directory. */
 function* findSubcharts(files: KubectlFileSystem, folder: string): Generator<string> {
@@ -36,6 +37,7 @@ function lintChart(call: HelmCall, path: string, values: HelmValues, kubeVersion
       files: environment.files,
       cwd: environment.cwd,
       now: environment.now,
+      release: clientReleaseOf(environment),
       zone: environment.zone,
       log: createLogger(call),
       namespace: resolveNamespace(call),
@@ -68,7 +70,9 @@ export const lint: HelmCommand = {
         : []),
     ];
     const version = flags.string('kube-version');
-    const kubeVersion = version ? parseKubeVersion(version) : defaultCapabilities.kubeVersion;
+    const kubeVersion = version
+      ? parseKubeVersion(version)
+      : defaultCapabilitiesOf(clientReleaseOf(call.environment)).kubeVersion;
     const values = yield* readUserValues(flags, environment);
     const results = paths.map((path) => ({ path, ...lintChart(call, path, values, kubeVersion) }));
     const shown = results.filter(({ isFine }) => !flags.bool('quiet') || !isFine);

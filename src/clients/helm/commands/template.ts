@@ -2,7 +2,7 @@
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, CobraError, type HelmCall, type HelmCommand } from '../call.ts';
 import { compilePathPattern } from '../chart/patterns.ts';
-import { type HelmCapabilities, parseKubeVersion, defaultCapabilities } from '../engine/capabilities.ts';
+import { type HelmCapabilities, parseKubeVersion, defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { splitManifests, addSourceHeader } from '../engine/manifests.ts';
 import { type TemplateLookup, renderChart, type RenderedChart, RenderError } from '../engine/render.ts';
 import { resolveNamespace } from '../kube/factory.ts';
@@ -13,6 +13,7 @@ import { discoverCapabilities } from '../releases/rendering.ts';
 import { validateReleaseName, connectReleaseContext } from '../releases/releaseContext.ts';
 import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { resolveNameAndChart } from './install.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 /**
  * Returns the capabilities from the flags. With --validate or --dry-run=server, queries the cluster instead and enables
@@ -21,10 +22,11 @@ import { resolveNameAndChart } from './install.ts';
 function resolveCapabilities(call: HelmCall): { capabilities: HelmCapabilities; lookup?: TemplateLookup } {
   const { flags } = call;
   const version = flags.string('kube-version');
-  const kubeVersion = version ? parseKubeVersion(version) : defaultCapabilities.kubeVersion;
+  const defaults = defaultCapabilitiesOf(clientReleaseOf(call.environment));
+  const kubeVersion = version ? parseKubeVersion(version) : defaults.kubeVersion;
   if (!flags.bool('validate') && parseDryRunFlag(call, true) === 'client')
     return {
-      capabilities: { kubeVersion, apiVersions: [...defaultCapabilities.apiVersions, ...flags.list('api-versions')] },
+      capabilities: { ...defaults, kubeVersion, apiVersions: [...defaults.apiVersions, ...flags.list('api-versions')] },
     };
   const releaseContext = connectReleaseContext(call);
   return {

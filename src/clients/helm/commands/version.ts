@@ -1,13 +1,14 @@
 // helm version: prints the build information.
 import { parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { goQuote } from '#kubernetes/apimachinery/index.ts';
-import { helmBuildInfo } from '../build.ts';
 import { exactly, type HelmCommand } from '../call.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 export const version: HelmCommand = {
   path: 'version',
   takes: exactly(0),
-  run({ flags, print }) {
+  run({ environment, flags, print }) {
+    const helmBuildInfo = clientReleaseOf(environment).tools.helm.build;
     const template = flags.string('template');
     if (template) print(parseGoTemplate(template, { name: '_' }).execute(helmBuildInfo));
     else if (flags.bool('short')) print(`${helmBuildInfo.Version}+g${helmBuildInfo.GitCommit.slice(0, 7)}\n`);

@@ -3,16 +3,17 @@ import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoType, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
-import { helmBuildInfo } from '../build.ts';
+import type { Release } from '#releases/index.ts';
 
 export interface KubeVersion {
-  /** As the API server reports it: `v1.36.2`. */
+  /** As the API server reports it: `v1.2.3`. */
   Version: string;
   Major: string;
   Minor: string;
 }
 
 export interface HelmCapabilities {
+  helmVersion: Release['tools']['helm']['build'];
   kubeVersion: KubeVersion;
   /** Group versions such as `apps/v1`. When read from a cluster, also kinds such as `apps/v1/Deployment`. */
   apiVersions: readonly string[];
@@ -44,15 +45,16 @@ const groups: Readonly<Record<string, string>> = {
 };
 
 /** The capabilities that Helm assumes when it does not query a cluster. */
-export const defaultCapabilities: HelmCapabilities = {
-  kubeVersion: { Version: 'v1.36.0', Major: '1', Minor: '36' },
+export const defaultCapabilitiesOf = ({ tools: { helm } }: Release): HelmCapabilities => ({
+  helmVersion: helm.build,
+  kubeVersion: parseKubeVersion(`${helm.build.KubeClientVersion}.0`),
   apiVersions: [
     'v1',
-    ...Object.entries(groups).flatMap(([group, versions]) =>
+    ...Object.entries({ ...groups, ...helm.apiGroups }).flatMap(([group, versions]) =>
       versions.split(' ').map((version) => `${group}/${version}`),
     ),
   ],
-};
+});
 
 /** Parses the value of --kube-version. */
 export function parseKubeVersion(text: string): KubeVersion {
@@ -86,12 +88,12 @@ const capabilitiesType: GoType = { name: '*common.Capabilities', kind: 'ptr' };
 const buildType: GoType = { name: 'version.BuildInfo', kind: 'struct' };
 
 /** Returns the `.Capabilities` object for templates. */
-export const toTemplateCapabilities = ({ kubeVersion, apiVersions }: HelmCapabilities): Json =>
+export const toTemplateCapabilities = ({ helmVersion, kubeVersion, apiVersions }: HelmCapabilities): Json =>
   withGoType(
     {
       KubeVersion: withGoType({ ...kubeVersion }, versionType),
       APIVersions: withGoType([...apiVersions], versionsType),
-      HelmVersion: withGoType({ ...helmBuildInfo }, buildType),
+      HelmVersion: withGoType({ ...helmVersion }, buildType),
     },
     capabilitiesType,
   );

@@ -2,6 +2,7 @@
 import type { KubectlFileSystem } from '../call.ts';
 import type { HelmLogger } from '../chart/chart.ts';
 import type { KubeVersion } from '../engine/capabilities.ts';
+import type { Release } from '#releases/index.ts';
 
 export type LintSeverity = 'INFO' | 'WARNING' | 'ERROR';
 
@@ -13,6 +14,8 @@ export interface LintFinding {
 }
 
 export interface LintOptions {
+  /** The release whose Helm runs the command. */
+  release: Release;
   files: KubectlFileSystem;
   cwd: string;
   now(): number;

@@ -13,7 +13,7 @@ import { yamlDocuments } from '#lib/yaml/yaml.ts';
 import { crdsOf, chartFullPath, chartFileText } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import { processDependencies } from '../chart/dependencies.ts';
-import { defaultCapabilities } from '../engine/capabilities.ts';
+import { defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { createRenderContext } from '../engine/render.ts';
 import { renderTemplates } from '../engine/templates.ts';
 import { checkValues } from '../values/check.ts';
@@ -111,7 +111,10 @@ function renderForLint(chart: Chart, values: HelmValues, options: LintOptions): 
   processDependencies(chart, values, log);
   const all = coalesceValues(chart, coalesceValues(chart, values, log), log);
   if (!skipsSchema) checkValues(chart, all);
-  const context = createRenderContext({ ...options, capabilities: { ...defaultCapabilities, kubeVersion } });
+  const context = createRenderContext({
+    ...options,
+    capabilities: { ...defaultCapabilitiesOf(options.release), kubeVersion },
+  });
   return renderTemplates(
     chart,
     all,

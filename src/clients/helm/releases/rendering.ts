@@ -1,6 +1,6 @@
 // Renders the manifest, hooks and notes of a release revision.
 import type { Chart } from '../chart/types.ts';
-import { type HelmCapabilities, defaultCapabilities } from '../engine/capabilities.ts';
+import { type HelmCapabilities, defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { type HelmManifest, addSourceHeader } from '../engine/manifests.ts';
 import { type HelmHook as RenderedHook, type ReleaseOptions, renderChart } from '../engine/render.ts';
 import { discoverApiVersions, lookupResource } from '../kube/templateQueries.ts';
@@ -8,6 +8,7 @@ import { createLogger } from '../log.ts';
 import type { HelmValues } from '../values/index.ts';
 import type { ReleaseHook } from './release.ts';
 import type { ReleaseContext } from './releaseContext.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 export type HelmDryRunMode = 'none' | 'client' | 'server';
 
@@ -20,10 +21,11 @@ export interface ReleaseRenderOptions {
 }
 
 /** Discovers the cluster's current capabilities, bypassing the discovery cache. */
-export function discoverCapabilities({ cluster }: ReleaseContext): HelmCapabilities {
+export function discoverCapabilities({ call, cluster }: ReleaseContext): HelmCapabilities {
   cluster.factory.forgetDiscovery();
   const { gitVersion, major, minor } = cluster.version();
   return {
+    helmVersion: clientReleaseOf(call.environment).tools.helm.build,
     kubeVersion: { Version: gitVersion, Major: major, Minor: minor },
     apiVersions: discoverApiVersions(cluster),
   };
@@ -63,7 +65,7 @@ export function renderRelease(
   const isOffline = options.dryRun === 'client';
   const rendered = renderChart(chart, values, {
     release,
-    capabilities: isOffline ? defaultCapabilities : discoverCapabilities(context),
+    capabilities: isOffline ? defaultCapabilitiesOf(clientReleaseOf(call.environment)) : discoverCapabilities(context),
     ...(isOffline ? {} : { lookup: (...args) => lookupResource(cluster, ...args) }),
     log: createLogger(call),
     now: call.environment.now,

@@ -84,3 +84,4 @@ export function handleEtcdRequest(context: EtcdRequestContext, name: string, req
     throw error;
   }
 }
+export { storageVersionOf } from './maintenance.ts';

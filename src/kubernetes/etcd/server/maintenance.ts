@@ -21,7 +21,7 @@ import {
 import { databaseSize } from './size.ts';
 
 /** Returns a release's storage version: `3.6.8` uses `3.6.0`. */
-const storageVersion = (version: string): string => version.replace(/\.\d+$/, '.0');
+export const storageVersionOf = (version: string): string => version.replace(/\.\d+$/, '.0');
 
 const alarmNames = ['NONE', 'NOSPACE', 'CORRUPT'];
 const formatAlarm = ({ memberID, alarm }: EtcdAlarmMember): string =>
@@ -49,7 +49,7 @@ export function status(context: EtcdRequestContext): EtcdStatusResponse {
     ...(errors.length > 0 ? { errors } : {}),
     dbSizeInUse: used,
     ...(isLearner(context) ? { isLearner: true } : {}),
-    storageVersion: storageVersion(version),
+    storageVersion: storageVersionOf(version),
     dbSizeQuota: quota,
     downgradeInfo: {},
   };
@@ -97,7 +97,7 @@ export function alarms(context: EtcdRequestContext, { action }: { action: 'GET' 
 }
 
 export const snapshot = (context: EtcdRequestContext): SnapshotResponse => ({
-  version: storageVersion(context.version),
+  version: storageVersionOf(context.version),
   blob: context.snapshot(),
 });
 

@@ -1,6 +1,6 @@
 // crictl: a client that calls a host's container runtime over CRI, as the kubelet does.
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { withRpcErrorHandling } from '../containerdClient.ts';
+import { machineOf, withRpcErrorHandling } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveApp, type UrfaveAppSpec, runUrfaveApp } from '../urfave/index.ts';
 import { completion, info, runtimeConfig, update, updateRuntimeConfig, version } from './runtimeInfo.ts';
@@ -18,6 +18,7 @@ import { inspectp, pods } from './pods.ts';
 import { portForward } from './portForward.ts';
 import { stats, statsp } from './stats.ts';
 import { attach, exec } from './streams.ts';
+import { type HostState, initialReleaseOf } from '#linux/host/index.ts';
 
 const actions: Readonly<Record<string, UrfaveAction>> = {
   attach,
@@ -56,11 +57,16 @@ const actions: Readonly<Record<string, UrfaveAction>> = {
   version,
 };
 
-const app: UrfaveApp = {
-  spec: spec as UrfaveAppSpec,
+const app: Omit<UrfaveApp, 'spec'> = {
   actions: withRpcErrorHandling(actions),
   before: checkConfig,
   fail: (call, message) => writeLogrusLine(call, 'fatal', message),
 };
 
-export const crictl: ShellCommand = (call) => runUrfaveApp(app, call);
+function versionOn(host: HostState): string {
+  const installed = host.packages?.['cri-tools']?.version ?? initialReleaseOf(host).packages['cri-tools'];
+  return `v${installed.replace(/-.*$/, '')}`;
+}
+
+export const crictl: ShellCommand = (call) =>
+  runUrfaveApp({ ...app, spec: { ...spec, version: versionOn(machineOf(call).host) } as UrfaveAppSpec }, call);

@@ -7,7 +7,7 @@ import { type InitConfiguration, controlPlaneUrlOf } from './phases/configuratio
 import { kubeSystemNamespace } from './phases/objects.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { printLines, getInstalledVersion } from './host.ts';
+import { printLines, getInstalledVersion, getKubeadmRelease } from './host.ts';
 import { createOrUpdate } from './initData.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
@@ -28,6 +28,16 @@ function* mergeCoreDnsObjects(
       yield patches.apply('corednsdeployment', { ...object, spec: { ...object.spec, replicas } });
     } else if (object.kind !== 'ConfigMap' || corefile === undefined || corefile === object.data.Corefile) yield object;
   }
+}
+
+function* patchKubeProxyObjects(
+  _: Client,
+  { call, patches }: KubeadmWriteContext,
+  objects: readonly KubeObject[],
+): Generator<KubeObject> {
+  const isTarget = getKubeadmRelease(call).tools.kubeadm.addOnPatchTargets.includes('kubeproxydaemonset');
+  for (const object of objects)
+    yield isTarget && object.kind === 'DaemonSet' ? patches.apply('kubeproxydaemonset', object) : object;
 }
 
 export interface KubeadmAddOn {
@@ -51,8 +61,10 @@ export const addOns: readonly KubeadmAddOn[] = [
   {
     name: 'kube-proxy',
     title: 'kube-proxy',
-    objects: (_, config) => buildKubeProxyObjects(config.cluster, controlPlaneUrlOf(config), config.kubeProxy),
+    objects: (call, config) =>
+      buildKubeProxyObjects(config.cluster, getKubeadmRelease(call), controlPlaneUrlOf(config), config.kubeProxy),
     order: ['ConfigMap', 'DaemonSet', 'ServiceAccount', 'ClusterRoleBinding', 'Role', 'RoleBinding'],
+    changed: patchKubeProxyObjects,
   },
 ];
 

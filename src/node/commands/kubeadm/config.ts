@@ -10,24 +10,20 @@ import {
   serializeInitConfiguration,
 } from './phases/configuration.ts';
 import { joinConfiguration, resetConfiguration, upgradeConfiguration } from './phases/commandConfigurations.ts';
-import { parseKubeadmVersion } from './phases/versions.ts';
 import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
 import { parseConfigDocuments } from './documents.ts';
-import { filesOf, getInstalledVersion } from './host.ts';
+import { filesOf, getKubeadmRelease } from './host.ts';
 import { initConfigFromDocuments, joinConfigFromDocuments } from './loadConfig.ts';
 
 /** A placeholder for the bootstrap token. */
 const token = 'abcdef.0123456789abcdef';
 
 /** The Kubernetes minor release of this kubeadm, with patch version 0. */
-const defaultKubernetesVersion = (call: CommandCall): string => {
-  const { major, minor } = parseKubeadmVersion(getInstalledVersion(call)) ?? { major: 1, minor: 36 };
-  return `${major}.${minor}.0`;
-};
+const defaultKubernetesVersion = (call: CommandCall): string => `${getKubeadmRelease(call).name}.0`;
 
-const componentKinds: Readonly<Record<string, typeof kubeletConfiguration>> = {
+const componentKinds: Readonly<Record<string, typeof kubeProxyConfiguration>> = {
   KubeProxyConfiguration: kubeProxyConfiguration,
   KubeletConfiguration: kubeletConfiguration,
 };
@@ -46,9 +42,10 @@ const printInit: CobraAction = ({ call, flags }) => {
     cluster,
   );
   call.out.push(
-    [serializeInitConfiguration(init), ...kinds.map((kind) => toYaml(getOwn(componentKinds, kind)?.(cluster)))].join(
-      '---\n',
-    ),
+    [
+      serializeInitConfiguration(init),
+      ...kinds.map((kind) => toYaml(getOwn(componentKinds, kind)?.(cluster, getKubeadmRelease(call)))),
+    ].join('---\n'),
   );
 };
 
@@ -75,8 +72,18 @@ function readFileFromFlag({ call, flags }: CobraContext, flag: string): string {
 }
 
 /** Loads a configuration as kubeadm would and serializes it in canonical form. */
-function* normalizeConfig(call: CommandCall, text: string, allowsDeprecated: boolean): ShellProgram<string> {
-  const documents = parseConfigDocuments(call, text, { isStrict: true, allowsDeprecated, source: '' });
+function* normalizeConfig(
+  { call, flags }: CobraContext,
+  text: string,
+  allowsDeprecated: boolean,
+): ShellProgram<string> {
+  const allowsExperimental = flags.bool('allow-experimental-api');
+  const documents = parseConfigDocuments(call, text, {
+    isStrict: true,
+    allowsDeprecated,
+    allowsExperimental,
+    source: '',
+  });
   const { JoinConfiguration: join, ResetConfiguration: reset, UpgradeConfiguration: upgrade } = documents;
   const found: string[] = [];
   if (documents.InitConfiguration || documents.ClusterConfiguration)
@@ -94,13 +101,13 @@ function* normalizeConfig(call: CommandCall, text: string, allowsDeprecated: boo
 
 const validate: CobraAction = function* (context) {
   const { call, flags } = context;
-  yield* normalizeConfig(call, readFileFromFlag(context, 'config'), flags.bool('allow-deprecated-api'));
+  yield* normalizeConfig(context, readFileFromFlag(context, 'config'), flags.bool('allow-deprecated-api'));
   call.out.push('ok\n');
 };
 
 const migrate: CobraAction = function* (context) {
   const { call, flags } = context;
-  const text = yield* normalizeConfig(call, readFileFromFlag(context, 'old-config'), true);
+  const text = yield* normalizeConfig(context, readFileFromFlag(context, 'old-config'), true);
   const path = flags.string('new-config');
   if (path) filesOf(call).writeFile(path, text, 0o644);
   else call.out.push(text);

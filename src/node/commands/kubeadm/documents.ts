@@ -10,10 +10,9 @@ import { apiVersion as current } from './phases/configuration.ts';
 import { unmarshalDocument } from './phases/fields.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { filesOf, logKlogWarning } from './host.ts';
+import { filesOf, logKlogWarning, getKubeadmRelease } from './host.ts';
 
 const group = 'kubeadm.k8s.io';
-const deprecated = 'v1beta3';
 const ownKinds = [
   'InitConfiguration',
   'ClusterConfiguration',
@@ -26,14 +25,6 @@ const componentKinds: Readonly<Record<string, string>> = {
   'kubeproxy.config.k8s.io': 'KubeProxyConfiguration',
 };
 export const kubeadmScheme = 'k8s.io/kubernetes/cmd/kubeadm/app/apis/kubeadm/scheme/scheme.go:31';
-/** Unsupported API versions, with the last kubeadm release that could read each. */
-const removedVersions: Readonly<Record<string, string>> = {
-  v1alpha1: 'v1.11',
-  v1alpha2: 'v1.12',
-  v1alpha3: 'v1.14',
-  v1beta1: 'v1.15',
-  v1beta2: 'v1.22',
-};
 
 /** Documents by kind, with `apiVersion` and `kind` removed. */
 export type KubeadmConfigDocuments = Partial<Record<string, Json>>;
@@ -42,6 +33,7 @@ export type KubeadmConfigDocuments = Partial<Record<string, Json>>;
 export interface ConfigParseOptions {
   isStrict?: boolean;
   allowsDeprecated?: boolean;
+  allowsExperimental?: boolean;
   source: string;
 }
 
@@ -61,20 +53,25 @@ const migrateHint =
 function checkVersion(
   call: CommandCall,
   { version, kind }: ReturnType<typeof parseGroupVersionKind>,
-  { allowsDeprecated }: ConfigParseOptions,
+  { allowsDeprecated, allowsExperimental }: ConfigParseOptions,
 ): void {
+  const { deprecatedApi, experimentalApi, removedApis } = getKubeadmRelease(call).tools.kubeadm;
   const spec = `API spec: ${goQuote(`${group}/${version}`)} (kind: ${goQuote(kind)})`;
-  if (getOwn(removedVersions, version))
+  if (getOwn(removedApis, version))
     throw new CobraError(
-      `your configuration file uses an old ${spec}. Please use kubeadm ${getOwn(removedVersions, version)} instead and run ${migrateHint}`,
+      `your configuration file uses an old ${spec}. Please use kubeadm ${getOwn(removedApis, version)} instead and run ${migrateHint}`,
     );
-  if (version === deprecated && !allowsDeprecated)
+  if (version === deprecatedApi && !allowsDeprecated)
     logKlogWarning(
       call,
       'common.go:100',
       `your configuration file uses a deprecated ${spec}. Please use ${migrateHint}`,
     );
-  if (version !== deprecated && `${group}/${version}` !== current)
+  if (version === experimentalApi && !allowsExperimental)
+    throw new CobraError(
+      `experimental ${spec} is not allowed. You can use the --allow-experimental-api flag if the command supports it`,
+    );
+  if (version !== deprecatedApi && version !== experimentalApi && `${group}/${version}` !== current)
     throw new CobraError(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(`${group}/${version}`)} in scheme ${goQuote(kubeadmScheme)}`,
     );
@@ -140,7 +137,7 @@ function decodeDocument(call: CommandCall, document: Json, reading: ConfigParseO
   if (gvk.group === group) checkVersion(call, gvk, reading);
   const isKnown = gvk.group === group ? ownKinds.includes(gvk.kind) : getOwn(componentKinds, gvk.group) === gvk.kind;
   if (isKnown)
-    return gvk.group === group && gvk.version === deprecated
+    return gvk.group === group && gvk.version === getKubeadmRelease(call).tools.kubeadm.deprecatedApi
       ? decodeDeprecated(document)
       : checkFields(call, document, reading);
   if (reading.isStrict) throw new CobraError(`unknown configuration APIs: []schema.GroupVersionKind{${gvkText(gvk)}}`);

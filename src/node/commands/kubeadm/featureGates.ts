@@ -2,8 +2,7 @@
 import { getOwn } from '#lib/json.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { featureGates } from './phases/validation.ts';
-import { logKlogWarning } from './host.ts';
+import { logKlogWarning, getKubeadmRelease } from './host.ts';
 
 const booleanValues: Readonly<Record<string, boolean>> = {
   1: true,
@@ -26,8 +25,9 @@ export function parseFeatureGatesFlag(call: CommandCall, text: string): { featur
     const [, name, value] = /^([^=]*)=(.*)$/s.exec(pair)?.map((part) => part.trim()) ?? [];
     if (name === undefined || value === undefined)
       throw new CobraError(`missing bool value for feature-gate key:${pair}`);
-    if (!featureGates.includes(name)) throw new CobraError(`unrecognized feature-gate key: ${name}`);
-    if (name === 'PublicKeysECDSA')
+    const description = getOwn(getKubeadmRelease(call).tools.kubeadm.featureGates, name);
+    if (description === undefined) throw new CobraError(`unrecognized feature-gate key: ${name}`);
+    if (description.startsWith('DEPRECATED'))
       logKlogWarning(
         call,
         'features.go:153',

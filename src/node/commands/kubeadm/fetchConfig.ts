@@ -8,7 +8,7 @@ import { notRegistered, readTypeMeta, unmarshalConfig } from '#kubernetes/compon
 import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { CobraError } from '#clients/cobra/index.ts';
-import { findNonRecommendedSettings } from './phases/componentConfigs.ts';
+import { findNonRecommendedSettings, withDefaultProxyMode } from './phases/componentConfigs.ts';
 import {
   apiVersion,
   clusterConfiguration,
@@ -23,7 +23,15 @@ import { machineOf } from '../containerdClient.ts';
 import { parseCurrentContext } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { parseConfigDocuments, kubeadmScheme } from './documents.ts';
-import { pathExists, kubeletDir, kubernetesDir, printLines, tryReadHostFile, logKlogWarning } from './host.ts';
+import {
+  pathExists,
+  kubeletDir,
+  kubernetesDir,
+  printLines,
+  tryReadHostFile,
+  logKlogWarning,
+  getKubeadmRelease,
+} from './host.ts';
 
 const system = 'kube-system';
 
@@ -99,13 +107,18 @@ export interface FetchInitOptions {
   endpoint: boolean;
 }
 
+const ipvsWarning =
+  "The 'ipvs' mode of kube-proxy is deprecated since v1.35. Use the 'nftables' mode on newer Linux kernels, or the 'iptables' mode on older ones.";
+
 /** Warns about kubelet and kube-proxy settings that differ from kubeadm's recommended values. */
 export function warnAboutNonRecommendedValues(
   call: CommandCall,
   { cluster, localAPIEndpoint, kubelet, kubeProxy }: InitConfiguration,
 ): void {
+  const release = getKubeadmRelease(call);
   for (const { kind, field, recommended, provided } of findNonRecommendedSettings(
     cluster,
+    release,
     localAPIEndpoint.advertiseAddress,
     {
       kubelet,
@@ -118,6 +131,8 @@ export function warnAboutNonRecommendedValues(
       `The recommended value for "${field}" in "${kind}" is: ${recommended}; the provided value is: ${provided}`,
     );
   }
+  if (release.features.kubeadmSetsProxyMode && kubeProxy?.mode === 'ipvs')
+    logKlogWarning(call, 'kubeproxy.go:137', ipvsWarning);
 }
 
 /** Parses and validates the ClusterConfiguration, which may have been edited by hand. */
@@ -135,7 +150,8 @@ function parseClusterConfiguration(call: CommandCall, text: string): Json {
     if (error !== undefined) throw new CobraError(error);
     const given = readTypeMeta(document);
     const meta = { apiVersion: given.apiVersion || expected.apiVersion, kind: given.kind || expected.kind };
-    if (meta.kind !== expected.kind || !/^kubeadm\.k8s\.io\/v1beta[34]$/.test(meta.apiVersion))
+    const { deprecatedApi } = getKubeadmRelease(call).tools.kubeadm;
+    if (meta.kind !== expected.kind || ![apiVersion, `kubeadm.k8s.io/${deprecatedApi}`].includes(meta.apiVersion))
       throw notRegistered(meta, kubeadmScheme);
     return parseConfigDocuments(call, JSON.stringify({ ...document, ...meta }), { source, allowsDeprecated: true })
       .ClusterConfiguration;
@@ -156,7 +172,10 @@ export function fetchInitConfigurationQuietly(
     );
   const cluster = parseClusterConfiguration(call, text);
   const components = {
-    kubeProxy: componentConfig(call, client, 'kube-proxy', 'config.conf', 'KubeProxyConfiguration'),
+    kubeProxy: withDefaultProxyMode(
+      componentConfig(call, client, 'kube-proxy', 'config.conf', 'KubeProxyConfiguration'),
+      getKubeadmRelease(call),
+    ),
     kubelet: componentConfig(call, client, 'kubelet-config', 'kubelet', 'KubeletConfiguration'),
   };
   const own = registration ? fetchNodeRegistration(call, client) : {};

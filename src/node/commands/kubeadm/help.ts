@@ -1,5 +1,6 @@
 // Builds the description of a command for kubeadm's help.
 import { subcommandsOf, type CommandFact, type CobraFacts, commandNameOf } from '#clients/cobra/grammar.ts';
+import type { Release } from '#releases/index.ts';
 
 export interface KubeadmFacts extends CobraFacts {
   texts: Readonly<Record<string, string>>;
@@ -29,6 +30,15 @@ function formatPhaseList(facts: CobraFacts, path: string): string {
   const use = `${commandNameOf(path)}${(facts.commands[path]?.use ?? '').replace(/ \[flags\]$/, '')}`;
   const lines = phases.map(({ level, name, short }) => `${'  '.repeat(level)}${name.padEnd(width)}${short}\n`);
   return `\n\nThe "${use}" command executes the following phases:\n\`\`\`\n${lines.join('')}\`\`\``;
+}
+
+/** Fills in the lists that differ between releases in the descriptions of the flags. */
+export function describeFlags({ flags }: CobraFacts, { tools: { kubeadm } }: Release): CobraFacts['flags'] {
+  const gates = Object.entries(kubeadm.featureGates).map(([name, text]) => `${name}=true|false (${text})`);
+  const targets = kubeadm.addOnPatchTargets.map((target) => `"${target}"`);
+  const fill = (usage: string): string =>
+    usage.replace('FEATURE_GATES', gates.join('\n')).replace('ADD_ON_TARGETS', targets.join(', '));
+  return Object.fromEntries(Object.entries(flags).map(([key, flag]) => [key, { ...flag, usage: fill(flag.usage) }]));
 }
 
 export const createCommandDescriber =

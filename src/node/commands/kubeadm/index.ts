@@ -6,7 +6,7 @@ import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '#clien
 import { nextPid } from '#linux/host/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
-import { createCommandDescriber, type KubeadmFacts } from './help.ts';
+import { createCommandDescriber, describeFlags, type KubeadmFacts } from './help.ts';
 import { actions as certs } from './certs.ts';
 import commands from './commands.json' with { type: 'json' };
 import { createCompletionAction } from './completion.ts';
@@ -20,6 +20,7 @@ import { actions as upgrade } from './upgrade.ts';
 import { actions as plan } from './upgradePlan.ts';
 import { actions as users } from './users.ts';
 import { actions as version } from './version.ts';
+import { getKubeadmRelease } from './host.ts';
 
 const facts: KubeadmFacts = commands;
 
@@ -77,7 +78,8 @@ export const kubeadm: ShellCommand = function* (call) {
   }
   nextPid(host);
   try {
-    return yield* runCobraApp(app, call);
+    const flags = describeFlags(facts, getKubeadmRelease(call));
+    return yield* runCobraApp({ ...app, facts: { ...facts, flags } }, call);
   } catch (error) {
     if (!(error instanceof ConfigFileError || error instanceof ApiError)) throw error;
     app.fail?.(call, error.message);

@@ -13,7 +13,12 @@ import {
   initConfiguration,
   type NodeRegistration,
 } from './phases/configuration.ts';
-import { mergeOverDefaults, kubeletConfiguration, kubeProxyConfiguration } from './phases/componentConfigs.ts';
+import {
+  mergeOverDefaults,
+  withDefaultProxyMode,
+  kubeletConfiguration,
+  kubeProxyConfiguration,
+} from './phases/componentConfigs.ts';
 import { type JoinConfiguration, joinConfiguration } from './phases/commandConfigurations.ts';
 import {
   formatAggregateErrors,
@@ -25,7 +30,7 @@ import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
 import { warnAboutNonRecommendedValues } from './fetchConfig.ts';
 import { type KubeadmConfigDocuments, parseConfigDocuments, readConfig } from './documents.ts';
-import { seededRandomInt, logKlogWarning } from './host.ts';
+import { seededRandomInt, logKlogWarning, getKubeadmRelease } from './host.ts';
 import { resolveDeployableVersion } from './release.ts';
 
 const letters = 'abcdefghijklmnopqrstuvwxyz0123456789';
@@ -112,7 +117,7 @@ function warnAboutValidityPeriods(
 function* defaultAndValidate(call: CommandCall, config: InitConfiguration): ShellProgram<InitConfiguration> {
   const whole = yield* applyDynamicDefaults(call, config);
   warnAboutValidityPeriods(call, whole.cluster);
-  const errorMessage = formatAggregateErrors(validateInitConfiguration(whole));
+  const errorMessage = formatAggregateErrors(validateInitConfiguration(whole, getKubeadmRelease(call)));
   if (errorMessage) throw new CobraError(errorMessage);
   return whole;
 }
@@ -134,9 +139,17 @@ export function* initConfigFromDocuments(
   if (!init && !given)
     throw new CobraError('no InitConfiguration or ClusterConfiguration kind was found in the configuration file');
   const cluster = clusterConfiguration(given);
+  const release = getKubeadmRelease(call);
   const own = {
     ...(kubelet ? { kubelet: mergeOverDefaults(kubeletConfiguration(cluster), kubelet) } : {}),
-    ...(kubeProxy ? { kubeProxy: mergeOverDefaults(kubeProxyConfiguration(cluster), kubeProxy) } : {}),
+    ...(kubeProxy
+      ? {
+          kubeProxy: withDefaultProxyMode(
+            mergeOverDefaults(kubeProxyConfiguration(cluster, release), kubeProxy),
+            release,
+          ),
+        }
+      : {}),
   };
   const config = yield* defaultAndValidate(call, { ...initConfiguration(init, cluster), ...own });
   warnAboutNonRecommendedValues(call, config);

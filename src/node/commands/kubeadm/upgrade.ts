@@ -113,7 +113,7 @@ const formatBulletList = (sentences: readonly string[]): string =>
 function checkSkew(data: UpgradeData): void {
   const { call, client, config, flags } = data;
   const text = config.cluster.kubernetesVersion;
-  const cluster = getClusterVersion(client);
+  const cluster = getClusterVersion(call, client);
   printLines(
     call,
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${text}"`,

@@ -4,9 +4,9 @@ import type { Client } from '#kubernetes/client/index.ts';
 import type { ParsedFlags } from '#clients/cobra/index.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
-import { compareVersions, type KubeadmVersion, parseKubeadmVersion } from './phases/versions.ts';
+import { compareVersions, offsetMinorVersion, type KubeadmVersion, parseKubeadmVersion } from './phases/versions.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { printLines } from './host.ts';
+import { getInstalledVersion, printLines } from './host.ts';
 import { runPreflightChecks } from './preflight.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
@@ -45,11 +45,11 @@ export const getKubeletVersions = (client: Client): NodesByVersion =>
   );
 
 /** Returns the version of the newest API server. */
-export function getClusterVersion(client: Client): KubeadmVersion {
+export function getClusterVersion(call: CommandCall, client: Client): KubeadmVersion {
   const all = [...getComponentVersions(client, 'kube-apiserver').keys()].flatMap(
     (text) => parseKubeadmVersion(text) ?? [],
   );
-  return all.sort(compareVersions).at(-1) ?? { major: 1, minor: 36, patch: 0, pre: '' };
+  return all.sort(compareVersions).at(-1) ?? offsetMinorVersion(getInstalledVersion(call), 0);
 }
 
 /** Refuses the upgrade if a control plane node is not Ready. */

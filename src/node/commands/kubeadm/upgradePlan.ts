@@ -137,7 +137,7 @@ const plan: CobraAction = function* (context) {
     ignored,
   );
   printProgress('[upgrade] Fetching available versions to upgrade to');
-  const current = getClusterVersion(client);
+  const current = getClusterVersion(call, client);
   printProgress(`[upgrade/versions] Cluster version: ${formatKubeadmVersion(current)}`);
   const own = getInstalledVersion(call);
   printProgress(`[upgrade/versions] kubeadm version: ${own}`);

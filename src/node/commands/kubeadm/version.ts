@@ -5,19 +5,20 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import { type CobraAction, CobraError } from '#clients/cobra/index.ts';
 import { formatVersionInfo } from '#clients/kubectl/serverVersion.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { printLines, getInstalledVersion } from './host.ts';
+import { printLines, getInstalledVersion, getKubeadmRelease } from './host.ts';
 
 function infoOf(call: CommandCall): Json {
   const gitVersion = getInstalledVersion(call);
   const [major, minor] = gitVersion.slice(1).split('.');
+  const { buildDate, goVersion } = getKubeadmRelease(call).build;
   return {
     major,
     minor,
     gitVersion,
     gitCommit: createHash('sha1').update(gitVersion).digest('hex'),
     gitTreeState: 'clean',
-    buildDate: '2026-06-10T10:00:00Z',
-    goVersion: 'go1.26.3',
+    buildDate,
+    goVersion,
     compiler: 'gc',
     platform: 'linux/amd64',
   };

@@ -21,6 +21,7 @@ import {
   printLines,
   tryReadHostFile,
   logKlogWarning,
+  getKubeadmRelease,
 } from './host.ts';
 import { getStringFlag } from './loadConfig.ts';
 
@@ -75,7 +76,7 @@ class KubeadmPatchManager {
     const found: KubeadmPatchFile[] = [];
     const names: { used: string[]; ignored: string[] } = { used: [], ignored: [] };
     for (const [name, file] of this.filesBelow(path)) {
-      const about = parsePatchFileName(name);
+      const about = parsePatchFileName(name, getKubeadmRelease(call));
       const text = tryReadHostFile(call, file) ?? '';
       if ('ignored' in about || text === '') {
         this.log(

@@ -55,7 +55,7 @@ function fromFile(call: CommandCall, path: string): PackageSelection {
   return { name: found.name, offer: { version: found.version, minor: '', from: path } };
 }
 
-/** Resolves an argument such as `kubeadm=1.36.3-*` to the newest matching version. */
+/** Resolves an argument such as `kubeadm=1.2.3-*` to the newest matching version. */
 function selectPackage(
   call: CommandCall,
   word: string,

@@ -8,6 +8,7 @@ import type { ClusterConfiguration } from './configuration.ts';
 import facts from './facts/addons.json' with { type: 'json' };
 import { dnsImage, kubernetesImageOf } from './images.ts';
 import { signUnlessUserSupplied } from './objects.ts';
+import type { Release } from '#releases/index.ts';
 
 const copyObjects = (objects: unknown): KubeObject[] => deepCopy(objects as KubeObject[]);
 
@@ -44,8 +45,9 @@ users:
 
 export function buildKubeProxyObjects(
   cluster: ClusterConfiguration,
+  kubeadm: Release,
   server: string,
-  config: Json = kubeProxyConfiguration(cluster),
+  config: Json = kubeProxyConfiguration(cluster, kubeadm),
 ): KubeObject[] {
   return copyObjects(facts.kubeProxy).map((object) => {
     if (object.kind === 'DaemonSet')
@@ -53,6 +55,6 @@ export function buildKubeProxyObjects(
     if (object.kind !== 'ConfigMap') return object;
     const text = toYaml(config);
     const map = { ...object, data: { 'kubeconfig.conf': kubeconfigFor(server), 'config.conf': text.trimEnd() } };
-    return signUnlessUserSupplied(map, text !== toYaml(kubeProxyConfiguration(cluster)));
+    return signUnlessUserSupplied(map, text !== toYaml(kubeProxyConfiguration(cluster, kubeadm)));
   });
 }

@@ -6,6 +6,7 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import { getIndexedIp } from './certificates.ts';
 import type { ClusterConfiguration } from './configuration.ts';
 import facts from './facts/componentConfigs.json' with { type: 'json' };
+import type { Release } from '#releases/index.ts';
 
 /**
  * The KubeletConfiguration as stored in the cluster. It omits the container runtime, which is specific to each node.
@@ -17,10 +18,13 @@ export const kubeletConfiguration = ({ certificatesDir, networking }: ClusterCon
   clusterDomain: networking.dnsDomain,
 });
 
-export const kubeProxyConfiguration = ({ networking: { podSubnet = '' } }: ClusterConfiguration): Json => ({
-  ...facts.kubeProxy,
-  clusterCIDR: podSubnet,
-});
+export const withDefaultProxyMode = (config: Json, { features }: Release): Json =>
+  config && features.kubeadmSetsProxyMode ? { ...config, mode: config.mode || 'iptables' } : config;
+
+export const kubeProxyConfiguration = (
+  { networking: { podSubnet = '' } }: ClusterConfiguration,
+  kubeadm: Release,
+): Json => withDefaultProxyMode({ ...facts.kubeProxy, clusterCIDR: podSubnet }, kubeadm);
 
 export const serializeKubeletConfiguration = (cluster: ClusterConfiguration): string =>
   toYaml(kubeletConfiguration(cluster));
@@ -43,10 +47,11 @@ const getAtPath = (value: Json, path: string): Json => path.split('.').reduce((i
  */
 export function* findNonRecommendedSettings(
   cluster: ClusterConfiguration,
+  kubeadm: Release,
   address: string,
   { kubelet = {}, kubeProxy = {} }: { kubelet?: Json; kubeProxy?: Json },
 ): Generator<Difference> {
-  const defaults = { kubeProxy: kubeProxyConfiguration(cluster), kubelet: kubeletConfiguration(cluster) };
+  const defaults = { kubeProxy: kubeProxyConfiguration(cluster, kubeadm), kubelet: kubeletConfiguration(cluster) };
   const checks = [
     ...['clusterCIDR', 'clientConnection.kubeconfig'].map((field) => [
       'KubeProxyConfiguration',

@@ -7,16 +7,16 @@ import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts'
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { parseWith, wrapError } from '#kubernetes/componentconfig/errors.ts';
+import type { Release } from '#releases/index.ts';
 
-const targets = [
+const commonTargets = [
   'etcd',
   'kube-apiserver',
   'kube-controller-manager',
   'kube-scheduler',
   'kubeletconfiguration',
-  'corednsdeployment',
 ] as const;
-export type KubeadmPatchTarget = (typeof targets)[number];
+export type KubeadmPatchTarget = (typeof commonTargets)[number] | 'corednsdeployment' | 'kubeproxydaemonset';
 
 /** The MIME type and implementation of each patch type. */
 const patchTypes = {
@@ -46,9 +46,13 @@ const formatList = (names: readonly string[]): string => `[${names.join(' ')}]`;
  * Parses a file name such as `kube-apiserver0+merge.yaml` into its target and patch type, or returns the reason why the
  * file is ignored.
  */
-export function parsePatchFileName(name: string): Pick<KubeadmPatchFile, 'target' | 'kind'> | { ignored: string } {
+export function parsePatchFileName(
+  name: string,
+  { tools }: Release,
+): Pick<KubeadmPatchFile, 'target' | 'kind'> | { ignored: string } {
   if (!/.\.(json|yaml)$/.test(name)) return { ignored: 'the file extension must be one of [json yaml]' };
   const known = Object.keys(patchTypes);
+  const targets = [...commonTargets, ...tools.kubeadm.addOnPatchTargets];
   const [, target, , plus, kind] =
     new RegExp(`^(${targets.join('|')})([^.+\\n]*)?(\\+)?(${known.join('|')})?`).exec(name) ?? [];
   if (target === undefined) return { ignored: `unknown target, must be one of ${formatList(targets)}` };

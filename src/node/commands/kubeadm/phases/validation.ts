@@ -12,6 +12,7 @@ import {
   getArgValue,
 } from './configuration.ts';
 import type { JoinConfiguration, ResetConfiguration } from './commandConfigurations.ts';
+import type { Release } from '#releases/index.ts';
 
 export const tokenPattern = String.raw`\A([a-z0-9]{6})\.([a-z0-9]{16})\z`;
 export const tokenIDPattern = String.raw`\A([a-z0-9]{6})\z`;
@@ -21,7 +22,6 @@ export const isToken = (text: string): boolean => /^[a-z0-9]{6}\.[a-z0-9]{16}$/.
 export const isTokenID = (text: string): boolean => /^[a-z0-9]{6}$/.test(text);
 
 const algorithms = ['ECDSA-P256', 'ECDSA-P384', 'RSA-2048', 'RSA-3072', 'RSA-4096'];
-export const featureGates = ['NodeLocalCRISocket', 'PublicKeysECDSA', 'RootlessControlPlane'];
 
 /** Formats errors like a Go aggregate error. A single error is printed without brackets; no errors yield undefined. */
 export function formatAggregateErrors(errors: readonly FieldError[]): string | undefined {
@@ -193,7 +193,7 @@ const validateImageRepository = (text: string | undefined, at: string): FieldErr
     () => invalidValue(at, text, 'invalid image repository format'),
   );
 
-function validateClusterConfiguration(cluster: ClusterConfiguration): FieldError[] {
+function validateClusterConfiguration(cluster: ClusterConfiguration, { tools }: Release): FieldError[] {
   const {
     apiServer,
     certificatesDir,
@@ -221,7 +221,7 @@ function validateClusterConfiguration(cluster: ClusterConfiguration): FieldError
     ...validateExtraArgs(scheduler.extraArgs, 'scheduler.extraArgs'),
     ...validateAbsolutePath(certificatesDir, 'certificatesDir'),
     ...Object.keys(gates).flatMap((name) =>
-      errorIf(!featureGates.includes(name), () =>
+      errorIf(!Object.hasOwn(tools.kubeadm.featureGates, name), () =>
         invalidValue('featureGates', gates, `${name} is not a valid feature name.`),
       ),
     ),
@@ -270,10 +270,10 @@ function validateCertificateKey(key: string | undefined, at: string): FieldError
   );
 }
 
-export const validateInitConfiguration = (config: InitConfiguration): FieldError[] => [
+export const validateInitConfiguration = (config: InitConfiguration, kubeadm: Release): FieldError[] => [
   ...validateNodeRegistration(config.nodeRegistration),
   ...config.bootstrapTokens.flatMap((each, i) => validateBootstrapToken(each, `bootstrapTokens.${i}`)),
-  ...validateClusterConfiguration(config.cluster),
+  ...validateClusterConfiguration(config.cluster, kubeadm),
   ...validateApiEndpoint(config.localAPIEndpoint, 'localAPIEndpoint'),
   ...validateCertificateKey(config.certificateKey, 'certificateKey'),
 ];

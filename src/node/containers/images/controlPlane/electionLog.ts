@@ -4,11 +4,12 @@ import type { ApiClientStatus } from '#linux/host/index.ts';
 import { type Instant, seededInt } from '#lib/sim/index.ts';
 import type { ProgramLogLine, ContainerStartContext } from '../../program.ts';
 import { type Flags, buildKlogLine as line } from './program.ts';
+import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
 
 /** The ways in which the two programs' logs differ. */
 export interface ElectionLogProfile {
   name: string;
-  /** Startup lines, each with its milliseconds since the start, its severity, and its source location and message. */
+  /** Startup lines, each with its milliseconds since the start, its severity, and its source location and message. `VERSION` stands for the program's version. */
   begins: readonly (readonly [after: number, severity: KlogSeverity, text: string])[];
   /** The lines logged when the program loses its Lease. */
   lost: readonly (readonly [severity: KlogSeverity, text: string])[];
@@ -137,7 +138,7 @@ export const hasYetToSync = ({ standings = [] }: ContainerStartContext, until: I
 /** Returns a function that generates the program's log up to a given time. */
 export function createElectionLog(
   profile: ElectionLogProfile,
-  { standings = [], at: since, key }: ContainerStartContext,
+  { standings = [], at: since, key, image }: ContainerStartContext,
   flags: Flags,
 ): (until: Instant) => ProgramLogLine[] {
   const lock = `${flags.get('leader-elect-resource-namespace') ?? 'kube-system'}/${flags.get('leader-elect-resource-name') ?? profile.name}`;
@@ -162,7 +163,10 @@ export function createElectionLog(
   }
 
   return (until) => {
-    const startupLines = profile.begins.map(([after, severity, text]) => line(since + after, severity, text));
+    const version = `v${resolveKubernetesVersion(image)}`;
+    const startupLines = profile.begins.map(([after, severity, text]) =>
+      line(since + after, severity, text.replace('VERSION', version)),
+    );
     const others = standings.flatMap((standing, i) =>
       linesOf(standing, i, Math.min(standings[i + 1]?.at ?? until, until)),
     );

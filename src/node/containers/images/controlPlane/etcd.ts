@@ -1,12 +1,15 @@
 // The etcd image.
 import { parseArgvFlags } from '#linux/host/index.ts';
 import { createFailingProgram } from '../../serving.ts';
-import { etcdctl } from '#clients/etcdctl/etcdctl.ts';
-import { etcdutl } from '#clients/etcdctl/etcdutl.ts';
+import { runEtcdctl } from '#clients/etcdctl/etcdctl.ts';
+import { runEtcdutl } from '#clients/etcdctl/etcdutl.ts';
 import { buildEtcdStartupLog } from './etcdStartLog.ts';
 import { resolveImageVersion } from '../image.ts';
 import { keyPair, readableFile } from './files.ts';
 import { controlPlaneImage, type Flags } from './program.ts';
+import type { ShellCommand } from '#linux/shell/index.ts';
+import { worldOf } from '../../shell/tools/common.ts';
+import { releaseOfEtcd, releases } from '#releases/index.ts';
 
 const etcdFlags =
   'advertise-client-urls auth-token auto-compaction-mode auto-compaction-retention auto-tls backend-batch-interval backend-batch-limit bcrypt-cost cert-file cipher-suites client-cert-allowed-hostname client-cert-auth client-cert-file client-crl-file client-key-file compact-hash-check-enabled compaction-batch-limit config-file corrupt-check-time cors data-dir discovery discovery-endpoints discovery-fallback discovery-srv discovery-token election-timeout enable-grpc-gateway enable-pprof experimental-initial-corrupt-check experimental-watch-progress-notify-interval feature-gates force-new-cluster heartbeat-interval help host-whitelist initial-advertise-peer-urls initial-cluster initial-cluster-state initial-cluster-token initial-election-tick-advance key-file listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-format log-level log-outputs logger max-concurrent-streams max-learners max-request-bytes max-snapshots max-txn-ops max-wals metrics name peer-auto-tls peer-cert-allowed-cn peer-cert-allowed-hostname peer-cert-file peer-client-cert-auth peer-crl-file peer-key-file peer-skip-client-san-verification peer-trusted-ca-file pre-vote quota-backend-bytes self-signed-cert-validity snapshot-catchup-entries snapshot-count socket-reuse-address socket-reuse-port strict-reconfig-check tls-max-version tls-min-version trusted-ca-file unsafe-no-fsync version wal-dir warning-apply-duration watch-progress-notify-interval';
@@ -16,8 +19,20 @@ const portsIn = (text: string | undefined): number[] =>
 const clientPorts = (flags: Flags): number[] => portsIn(flags.get('listen-client-urls') ?? 'http://localhost:2379');
 const peerPorts = (flags: Flags): number[] => portsIn(flags.get('listen-peer-urls') ?? 'http://localhost:2380');
 
-const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-6]\.\d+(-\d+)?$/ }, [22, 58], {
+const versionOf = (image: string): string =>
+  resolveImageVersion(image, releases.map(({ tools }) => tools.etcd.version).reverse());
+
+const etcdctl: ShellCommand = (call) => runEtcdctl(call, versionOf(worldOf(call).start.image));
+const etcdutl: ShellCommand = (call) => runEtcdutl(call, versionOf(worldOf(call).start.image));
+
+function formatVersion(version: string): string {
+  const { gitSha, goVersion } = releaseOfEtcd(version).tools.etcd;
+  return `etcd Version: ${version}\nGit SHA: ${gitSha}\nGo Version: ${goVersion}\nGo OS/Arch: linux/amd64`;
+}
+
+const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-7]\.\d+(-\d+)?$/ }, [22, 58], {
   flags: etcdFlags.split(' '),
+  removedFlags: (image) => releaseOfEtcd(versionOf(image)).tools.etcd.removedFlags,
   // A CA file without certificates is not an error: etcd starts and trusts no client.
   files: [
     keyPair('cert-file', 'key-file'),
@@ -28,7 +43,7 @@ const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-6]\.\d+
   ports: (flags) => [...clientPorts(flags), ...portsIn(flags.get('listen-metrics-urls')), ...peerPorts(flags)],
   mute: (flags) => [...clientPorts(flags), ...peerPorts(flags)],
   log: (start) =>
-    buildEtcdStartupLog(start.argv, parseArgvFlags(start.argv.slice(1)))
+    buildEtcdStartupLog(start.argv, parseArgvFlags(start.argv.slice(1)), versionOf(start.image))
       .map(({ level, ...rest }) =>
         JSON.stringify({ level, ts: new Date(start.at + 200).toISOString().replace('Z', '000Z'), ...rest }),
       )
@@ -52,8 +67,7 @@ const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-6]\.\d+
         error,
       }),
     ]),
-  version: (start) =>
-    `etcd Version: ${resolveImageVersion(start.image, ['3.6.8'])}\nGit SHA: 8d4f3c5\nGo Version: go1.24.11\nGo OS/Arch: linux/amd64`,
+  version: (start) => formatVersion(versionOf(start.image)),
 });
 
 export const etcd = {

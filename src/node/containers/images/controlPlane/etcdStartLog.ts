@@ -70,11 +70,11 @@ const servingOf = (url: string): [caller: string, msg: string] =>
     ? ['embed/serve.go:275', 'serving client traffic securely']
     : ['embed/serve.go:210', 'serving client traffic insecurely; this is strongly discouraged!'];
 
-export function buildEtcdStartupLog(argv: readonly string[], flags: Flags): EtcdLogLine[] {
+export function buildEtcdStartupLog(argv: readonly string[], flags: Flags, etcdVersion: string): EtcdLogLine[] {
   const { member, addresses, cluster } = resolveConfig(flags);
   const bare = (url: string): string => url.replace(/^\w+:\/\//, '');
   const version = {
-    'etcd-version': '3.6.8',
+    'etcd-version': etcdVersion,
     'git-sha': '4e814e2',
     'go-version': 'go1.26.11',
     'go-os': 'linux',

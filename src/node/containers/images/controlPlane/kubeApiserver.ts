@@ -1,6 +1,6 @@
 // The kube-apiserver image.
 import { secureServingFlagNames, commonFlagNames } from './flags.ts';
-import { resolveImageVersion } from '../image.ts';
+import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
 import { kubeApiserverFiles } from './kubeApiserverFiles.ts';
 import { controlPlaneImage, type Flags, klog, portIn } from './program.ts';
 
@@ -39,7 +39,7 @@ export const kubeApiserver = controlPlaneImage('kube-apiserver', { megabytes: 27
   ],
   ports: (flags) => [portIn(flags, 'secure-port', 6443)],
   // The "serving" line is not logged here: it depends on reaching etcd, which is determined outside the container.
-  log: (start) => `${klog(start, 'I', 'server.go:187', 900)} Version: v${resolveImageVersion(start.image, ['1.36.2'])}`,
+  log: (start) => `${klog(start, 'I', 'server.go:187', 900)} Version: v${resolveKubernetesVersion(start.image)}`,
   startsIn: 2000,
   answersElsewhere: true,
 });

@@ -15,7 +15,7 @@ const logProfile: ElectionLogProfile = {
   begins: [
     [100, 'I', 'serving.go:411 Generated self-signed cert in-memory'],
     [180, 'E', 'options.go:205 The manifest file is empty, ignoring.'],
-    [205, 'I', 'controllermanager.go:211 "Starting" version="v1.36.2"'],
+    [205, 'I', 'controllermanager.go:211 "Starting" version="VERSION"'],
     [206, 'I', 'controllermanager.go:213 "Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
     [
       223,

@@ -25,7 +25,7 @@ const logProfile: ElectionLogProfile = {
   begins: [
     [150, 'I', 'serving.go:411 Generated self-signed cert in-memory'],
     [560, 'E', 'options.go:205 The manifest file is empty, ignoring.'],
-    [600, 'I', 'server.go:183 "Starting Kubernetes Scheduler" version="v1.36.2"'],
+    [600, 'I', 'server.go:183 "Starting Kubernetes Scheduler" version="VERSION"'],
     [601, 'I', 'server.go:185 "Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
     [
       605,

@@ -7,7 +7,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ProgramLogLine, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
 import type { Image, ImageRepository, ProgramFactory } from '../image.ts';
-import { resolveImageVersion } from '../image.ts';
+import { kubernetesTags, resolveKubernetesVersion } from '../kubernetesVersions.ts';
 import type { FileCheck, Flags } from './files.ts';
 
 export type { Flags } from './files.ts';
@@ -16,6 +16,8 @@ export type { Flags } from './files.ts';
 export interface ControlPlaneProgramSpec {
   /** The names of all accepted flags. */
   flags: readonly string[];
+  /** Returns the flags in `flags` that the version in an image no longer accepts. */
+  removedFlags?(image: string): readonly string[];
   /** The files that it loads at startup, in order. */
   files: readonly FileCheck[];
   /** Flag validations that run before any file is opened. */
@@ -89,11 +91,12 @@ const run =
     if (flags.has('version'))
       return createPrintingProgram(
         start,
-        spec.version?.(start) ?? `Kubernetes v${resolveImageVersion(start.image, ['1.36.2'])}`,
+        spec.version?.(start) ?? `Kubernetes v${resolveKubernetesVersion(start.image)}`,
       );
     // The start is replayed whenever the log is read. A run that has got past its startup has passed the checks.
     const hasStarted = start.past !== undefined && start.past.until >= start.at + spec.startsIn;
-    const problem = hasStarted ? undefined : findStartupError(spec, flags, read);
+    const removed = spec.removedFlags?.(start.image).find((flag) => flags.has(flag));
+    const problem = hasStarted ? undefined : removed ? { flag: removed } : findStartupError(spec, flags, read);
     if (problem && 'flag' in problem)
       return (
         spec.unknownFlag?.(start, problem.flag) ??
@@ -124,12 +127,9 @@ const run =
     };
   };
 
-/** Matches the tags of Kubernetes release images. */
-const kubernetesTagPattern = /^v1\.(\d|1\d|2\d|3[0-6])\.\d+$/;
-
 export const controlPlaneImage = (
   program: string,
-  { megabytes, tags = kubernetesTagPattern }: Omit<ImageRepository, 'tags'> & Partial<ImageRepository>,
+  { megabytes, tags = kubernetesTags() }: Omit<ImageRepository, 'tags'> & Partial<ImageRepository>,
   idle: Image['idle'],
   spec: ControlPlaneProgramSpec,
 ): Image => ({

@@ -8,6 +8,7 @@ import { type CoreDnsConfig, loadCoreDnsConfig, handleDnsRequest } from './confi
 import { createCorefileEnvironment } from './corefile.ts';
 import { serviceCatalogOf } from './plugin.ts';
 import { type Corefile, formatConfigHashLine, type CorefileReload, detectCorefileReload } from './reloading.ts';
+import { releases } from '#releases/index.ts';
 
 /** The first log line, printed before the Corefile is read. */
 const maxProcsLine = 'maxprocs: Leaving GOMAXPROCS=2: CPU quota undefined';
@@ -20,7 +21,7 @@ const formatServedZones = ({ zones }: CoreDnsConfig): string[] =>
     .map(({ name, port }) => `${name}:${port}`);
 
 function versionLines({ image }: ContainerStartContext): string[] {
-  const version = resolveImageVersion(image, ['1.14.2']);
+  const version = resolveImageVersion(image, releases.map(({ images }) => images.coredns.slice(1)).reverse());
   return [`CoreDNS-${version}`, 'linux/amd64, go1.26.1, dd1df4f'];
 }
 

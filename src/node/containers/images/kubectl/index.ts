@@ -7,6 +7,7 @@ import { worldOf } from '../../shell/tools/common.ts';
 import { resolveFromContainer, connectFromContainer } from './connect.ts';
 import { type Image, releaseTags } from '../image.ts';
 import { createKubectlEnvironment } from './environment.ts';
+import { kubernetesTags } from '../kubernetesVersions.ts';
 
 /** Interval in ms at which a waiting command checks for changes. */
 const pollIntervalMs = 1_000;
@@ -23,6 +24,7 @@ function* runInContainer(call: CommandCall, run: Run, path: string): ShellProgra
     ...createKubectlEnvironment(call),
     user: world.user,
     program: path,
+    version: /:v?(1\.\d+\.\d+)$/.exec(world.start.image)?.[1]?.replace(/^/, 'v'),
     width: world.columns,
     connect: (server) => connectFromContainer(world, server),
     knowsName: (name) => resolveFromContainer(world, name) !== undefined,
@@ -66,7 +68,7 @@ export const kubectlAlone: Image = {
   system: 'scratch',
   repositories: {
     'rancher/kubectl': { tags: /^v1\.(1\d|2\d|3[0-5])\.\d+$/, megabytes: 18 },
-    'registry.k8s.io/kubectl': { tags: /^v1\.(2[89]|3[0-6])\.\d+$/, megabytes: 19 },
+    'registry.k8s.io/kubectl': { tags: kubernetesTags(28), megabytes: 19 },
   },
 };
 
@@ -89,7 +91,7 @@ export const helmOnAlpine: Image = {
   command: ['bash'],
   commands: { kubectl, helm },
   repositories: {
-    'alpine/k8s': { tags: /^1\.(1\d|2\d|3[0-6])\.\d+$/, megabytes: 260 },
+    'alpine/k8s': { tags: kubernetesTags(10, ''), megabytes: 260 },
     'dtzar/helm-kubectl': { tags: releaseTags, megabytes: 60 },
   },
 };

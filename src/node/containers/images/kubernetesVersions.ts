@@ -1,0 +1,14 @@
+// The tags of images that are released together with Kubernetes.
+import { releases } from '#releases/index.ts';
+import { resolveImageVersion } from './image.ts';
+
+/** Matches the patch versions of every minor version from `oldestMinor` to the newest release. */
+export function kubernetesTags(oldestMinor = 0, prefix = 'v'): RegExp {
+  const newestMinor = Number(releases.at(-1)?.name.split('.')[1]);
+  const minors = Array.from({ length: newestMinor - oldestMinor + 1 }, (_, i) => oldestMinor + i);
+  return new RegExp(`^${prefix}1\\.(${minors.join('|')})\\.\\d+$`);
+}
+
+/** Returns the version in an image's tag, without the `v` prefix. */
+export const resolveKubernetesVersion = (image: string): string =>
+  resolveImageVersion(image, releases.map(({ build }) => build.gitVersion.slice(1)).reverse());
