@@ -145,8 +145,9 @@ const labCache = new Map<string, Lab | undefined>();
 
 /** Returns one lab, without scanning the other labs' directories if the prebuilt data is current. */
 export function readLab(id: string): Lab | undefined {
-  if (!labCache.has(id)) labCache.set(id, findLab(id));
-  return labCache.get(id);
+  const key = `${getChosenRelease().name} ${id}`;
+  if (!labCache.has(key)) labCache.set(key, findLab(id));
+  return labCache.get(key);
 }
 
 function findLab(id: string): Lab | undefined {

@@ -25,6 +25,7 @@ import {
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
 import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
+import type { Release } from '#releases/index.ts';
 
 const osRelease = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
@@ -37,10 +38,10 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-const formatRuntimeConfig = (profile: ClusterProfile): string => `version = 3
+const formatRuntimeConfig = ({ images }: Release): string => `version = 3
 
 [plugins."io.containerd.cri.v1.images".pinned_images]
-  sandbox = "registry.k8s.io/pause:${releaseOfProfile(profile).images.pause}"
+  sandbox = "registry.k8s.io/pause:${images.pause}"
 
 [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
   SystemdCgroup = true
@@ -70,7 +71,11 @@ export const buildKernelConfigFiles = (): HostFileMap => ({
   '/etc/modules-load.d/k8s.conf': createFileEntry('overlay\nbr_netfilter\n'),
 });
 
-const buildSystemFiles = ({ nodes, balancer }: ClusterProfile, { name }: ProfileNode): HostFileMap => ({
+const buildSystemFiles = (
+  { nodes, balancer }: ClusterProfile,
+  { name }: ProfileNode,
+  release: Release,
+): HostFileMap => ({
   '/etc/hostname': createFileEntry(`${name}\n`),
   '/etc/hosts': createFileEntry(
     `127.0.0.1 localhost\n${[...nodes, ...(balancer ? [balancer] : [])].map((node) => `${node.address} ${node.name}\n`).join('')}`,
@@ -79,7 +84,7 @@ const buildSystemFiles = ({ nodes, balancer }: ClusterProfile, { name }: Profile
   '/etc/crictl.yaml': createFileEntry(
     `runtime-endpoint: ${socket}\nimage-endpoint: ${socket}\ntimeout: 2\ndebug: false\n`,
   ),
-  '/etc/containerd/config.toml': createFileEntry(formatRuntimeConfig(profile)),
+  '/etc/containerd/config.toml': createFileEntry(formatRuntimeConfig(release)),
   '/etc/default/kubelet': createFileEntry('KUBELET_EXTRA_ARGS=\n'),
   '/etc/fstab': createFileEntry(root),
   ...buildKernelConfigFiles(),
@@ -205,7 +210,7 @@ const buildRootSshFiles = ({ rootKey }: ClusterProfile): HostFileMap =>
       };
 
 export const buildNodeFiles = (profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Instant): HostFileMap => ({
-  ...buildSystemFiles(profile, node),
+  ...buildSystemFiles(profile, node, releaseOfProfile(profile)),
   ...buildRootSshFiles(profile),
   ...networkFiles(profile, node),
   ...buildKubeletFiles(profile, node, pki, now),
