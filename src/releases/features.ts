@@ -2,6 +2,8 @@
 import type { ApiServerFeatures, ComponentFeatures, KubectlFeatures } from './behavior.ts';
 
 export interface ReleaseFeatures extends KubectlFeatures, ApiServerFeatures, ComponentFeatures {
+  /** etcdutl has the global flag --timeout. */
+  readonly etcdutlHasTimeout: boolean;
   /** kubeadm writes `mode: iptables` to a KubeProxyConfiguration that has no mode, and warns about `ipvs`. */
   readonly kubeadmSetsProxyMode: boolean;
 }

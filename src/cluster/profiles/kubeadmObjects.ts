@@ -38,7 +38,7 @@ export function kubeadmObjects(profile: ClusterProfile, pki: Pki, now: Instant):
     ...bootstrapRules().flatMap(({ objects }) => objects),
     adminBinding(),
     ...buildCoreDnsObjects(cluster, cluster.kubernetesVersion),
-    ...buildKubeProxyObjects(cluster, controlPlaneUrlOf(config)),
+    ...buildKubeProxyObjects(cluster, releaseOfProfile(profile), controlPlaneUrlOf(config)),
     // A profile's bootstrap tokens never expire.
     ...profile.tokens.map((token) =>
       buildBootstrapTokenSecret(

@@ -1,8 +1,10 @@
 // Kubernetes v1.36, which is checked against recordings of a real cluster.
 import type { Release } from '../release.ts';
+import { tools } from './tools.ts';
 
 export const v1_36: Release = {
   name: '1.36',
+  tools,
   build: {
     gitVersion: 'v1.36.2',
     gitCommit: '9e6f5d4cc49f7d5d2b3a1c5d1e7f7f2c0a8b6e43',
@@ -45,6 +47,7 @@ export const v1_36: Release = {
     reportsPullSecretsOnFailure: false,
     decimalStorageCapacity: false,
 
+    etcdutlHasTimeout: false,
     kubeadmSetsProxyMode: false,
   },
 };
