@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
-import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 
-const logic = findBuiltInByName('customresourcedefinitions.apiextensions.k8s.io')?.logic;
+const logic = builtInApiOf(baselineRelease).findByName('customresourcedefinitions.apiextensions.k8s.io')?.logic;
 
 function definition(spec: Json, version: Json = {}): Json {
   const versions = [

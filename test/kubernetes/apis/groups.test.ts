@@ -4,12 +4,13 @@ import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
-import { findBuiltInByKind, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 function read(manifest: string): { info: ResourceDefinition; object: Json } {
   const document = parseYamlDocuments(manifest)[0] as Json;
   const [version = '', group = ''] = document.apiVersion.split('/').reverse();
-  const info = findBuiltInByKind({ group, version, kind: document.kind });
+  const info = builtInApiOf(baselineRelease).findByKind({ group, version, kind: document.kind });
   if (!info) throw new Error(`no kind ${document.kind}`);
   const object: Json = { metadata: { name: 'x' }, ...decode(document, info.typeName, info.schema).value };
   applySchemaDefaults(object, info.schema);

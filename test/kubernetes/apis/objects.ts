@@ -1,7 +1,8 @@
 // Test helpers that build objects from manifests as the API server does: decoded, defaulted and prepared for creation.
 import { parseAllDocuments } from 'yaml';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
-import { builtInResources, formatGroupVersion, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf, formatGroupVersion, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { type FieldError, formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
@@ -11,7 +12,7 @@ export const uid = '11111111-2222-3333-4444-555555555555';
 const context = { now: Date.UTC(2026, 10, 21), user: 'someone' };
 
 export function resourceOf(object: Json): ResourceDefinition {
-  const info = builtInResources.find(
+  const info = builtInApiOf(baselineRelease).resources.find(
     (candidate) => candidate.kind === object.kind && formatGroupVersion(candidate) === object.apiVersion,
   );
   if (!info) throw new Error(`no resource for ${object.apiVersion} ${object.kind}`);

@@ -5,7 +5,8 @@ import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
-import { findBuiltInByKind } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 
 const recorded = new URL('../../recorded/', import.meta.url);
@@ -39,7 +40,7 @@ function gvkOf({ apiVersion, kind }: Json): { group: string; version: string; ki
 
 /** Returns the output of `kubectl apply` for a rejected create. */
 function formatRejection(document: Json): string {
-  const info = findBuiltInByKind(gvkOf(document));
+  const info = builtInApiOf(baselineRelease).findByKind(gvkOf(document));
   if (!info) throw new Error(`no kind ${document.kind}`);
   const object = {
     ...decode(document, info.typeName, info.schema).value,

@@ -1,7 +1,8 @@
 // Tests table rows against a real API server's, for kinds with nontrivial cells.
 import { expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import { findBuiltInByName, builtInResources } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const now = Date.parse('2026-11-21T02:00:00Z');
 const metadata = { name: 'x', namespace: 'default', creationTimestamp: '2026-11-21T01:45:00Z' };
@@ -127,7 +128,7 @@ const rows: [resource: string, object: Json, cells: string][] = [
 ];
 
 test.each(rows)('%s', (resource, object, cells) => {
-  const row = findBuiltInByName(resource)?.logic.row?.(
+  const row = builtInApiOf(baselineRelease).findByName(resource)?.logic.row?.(
     { spec: {}, ...object, metadata: { ...metadata, ...object.metadata } },
     { now },
   );
@@ -135,7 +136,7 @@ test.each(rows)('%s', (resource, object, cells) => {
 });
 
 test('every kind has a cell for every column', () => {
-  const wrong = builtInResources.filter((info) => {
+  const wrong = builtInApiOf(baselineRelease).resources.filter((info) => {
     const row = info.logic.row?.({ metadata, spec: {}, status: {} }, { now });
     return row && row.length !== info.columns.length;
   });

@@ -2,10 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const logicOf = (resource: string) => {
-  const info = findBuiltInByName(resource);
+  const info = builtInApiOf(baselineRelease).findByName(resource);
   if (!info) throw new Error(`no resource ${resource}`);
   return info.logic;
 };

@@ -1,7 +1,8 @@
 // Detects a lab's changes to objects that it does not own, for labs that can run on a real cluster.
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { builtInResources, formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { builtInApiOf, formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { baselineRelease } from '#releases/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab, ClusterObjectRef, LabCluster } from '#practice/labs/index.ts';
 import { namespacesIn } from '#practice/session/real/guard.ts';
@@ -18,7 +19,7 @@ const volatileResources = new Set([
   'componentstatuses',
 ]);
 const listed = [
-  ...new Set(builtInResources.filter(({ verbs }) => verbs.includes('list')).map(formatGroupResource)),
+  ...new Set(builtInApiOf(baselineRelease).resources.filter(({ verbs }) => verbs.includes('list')).map(formatGroupResource)),
 ].filter((name) => !volatileResources.has(name));
 
 /** Strips the status and the server-managed metadata. */
