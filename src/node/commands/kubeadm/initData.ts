@@ -48,6 +48,7 @@ export function createOrUpdate(client: Client, object: KubeObject): void {
     client.update(resource, old, (draft) => {
       const { metadata, ...rest } = object as Json;
       Object.assign(draft, rest);
+      if (metadata.labels) draft.metadata.labels = { ...draft.metadata.labels, ...metadata.labels };
       draft.metadata.annotations = { ...draft.metadata.annotations, ...metadata.annotations };
       if (Object.keys(draft.metadata.annotations ?? {}).length === 0) delete draft.metadata.annotations;
     });

@@ -92,10 +92,10 @@ it('upgrades a cluster from v1.36 to v1.37 with the commands of the official pag
     Kustomize Version: v5.8.1
     Server Version: v1.37.2
     controlplane Ready v1.37.2
-    node01 Ready v1.36.2
+    node01 Ready v1.37.2
         mode: iptables
-    0
-    Error: open /etc/kubernetes/pki/etcd/server.crt: no such file or directory
+    1
+    3.7.0
     "
   `);
 });
@@ -162,8 +162,9 @@ it('kubeadm v1.37 has its own images, API versions, feature gates and kube-proxy
       'sudo kubeadm upgrade apply v1.37.2 --yes --patches patches 2>&1 | grep Applied.patch; kubectl get ds -A -l patched=here -o name',
     ),
   ).toMatchInlineSnapshot(`
-    "error: unknown flag: --patches
-    To see the stack trace of this error execute with --v=5 or higher
+    "[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"
+    [patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeproxydaemonset"
+    daemonset.apps/kube-proxy
     "
   `);
 });
@@ -189,7 +190,7 @@ it('a v1.37 host has etcd 3.7 and the matching crictl and Helm', async () => {
   ).toMatchInlineSnapshot(`
     "Snapshot saved at /tmp/s.db
     Server version 3.7.0
-    [0;32m"3.7.0"[0m
+    3.7.0
     "
   `);
   expect(await run('etcdctl --help')).toMatchInlineSnapshot(`
