@@ -41,6 +41,8 @@ export interface ComponentFeatures {
   readonly onDeleteCompletesUpdate: boolean;
   /** The scheduler reports the node and the number of victims that preemption found. */
   readonly reportsPreemptionPlacement: boolean;
+  /** The scheduler no longer adds `no new claims to deallocate` to the reason that a Pod is unschedulable. */
+  readonly omitsDeallocationNote: boolean;
   /** kube-proxy logs a warning if no mode is set, and the removal schedule of the ipvs mode. */
   readonly warnsAboutProxyMode: boolean;
   /** The kubelet allows the sysctls `tcp_slow_start_after_idle` and `tcp_notsent_lowat`. */

@@ -109,7 +109,12 @@ it('knows the new fields, and drops those of disabled feature gates', async () =
 
 it('prints the tables of CRDs and StorageClasses differently', async () => {
   const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } };
-  const spec = { group: 'example.com', scope: 'Cluster', names: { plural: 'boats', kind: 'Boat' }, versions: [version] };
+  const spec = {
+    group: 'example.com',
+    scope: 'Cluster',
+    names: { plural: 'boats', kind: 'Boat' },
+    versions: [version],
+  };
   const makeDefault = 'storageclass.kubernetes.io/is-default-class=true --overwrite > /dev/null';
   expect(
     await compareReleases(
@@ -145,7 +150,9 @@ it('gives an autoscaler a generation, and lets it scale to zero', async () => {
   expect(
     await compareReleases(
       create('autoscaling/v2', 'HorizontalPodAutoscaler', 'cpu', { spec }),
-      create('autoscaling/v2', 'HorizontalPodAutoscaler', 'queue', { spec: { ...spec, metrics: [{ type: 'External', external }] } }),
+      create('autoscaling/v2', 'HorizontalPodAutoscaler', 'queue', {
+        spec: { ...spec, metrics: [{ type: 'External', external }] },
+      }),
       'kubectl create deployment web --image=nginx; kubectl autoscale deployment web --max=2',
       `kubectl patch hpa web -p '{"spec":{"maxReplicas":3}}'; sleep 20`,
       'kubectl get hpa web -o jsonpath="[{.metadata.generation} {.status.observedGeneration} {.status.conditions[0].observedGeneration}]"; echo',
@@ -178,13 +185,19 @@ it('validates and prints the new kinds', async () => {
   const uids = { podUID: '1', serviceAccountUID: '2', nodeUID: '3' };
   expect(
     await run(
-      create(certificates, 'ClusterTrustBundle', 'roots', { spec: { signerName: 'example.com/web', trustBundle: 'text' } }),
+      create(certificates, 'ClusterTrustBundle', 'roots', {
+        spec: { signerName: 'example.com/web', trustBundle: 'text' },
+      }),
       create(certificates, 'PodCertificateRequest', 'web', { spec: { ...request, maxExpirationSeconds: 60 } }),
       'openssl genrsa -out key.pem 2048; stub=$(openssl req -new -key key.pem -subj /CN=web | grep -v -e ----- | tr -d "\\n")',
-      create(certificates, 'PodCertificateRequest', 'web', { spec: { ...request, ...uids, stubPKCS10Request: "'$stub'" } }),
+      create(certificates, 'PodCertificateRequest', 'web', {
+        spec: { ...request, ...uids, stubPKCS10Request: "'$stub'" },
+      }),
       'kubectl get podcertificaterequests -o wide',
       create('resource.k8s.io/v1', 'DeviceTaintRule', 'bad', { spec: { taint: { key: 'broken', effect: 'Evict' } } }),
-      create('resource.k8s.io/v1', 'DeviceTaintRule', 'gpu', { spec: { taint: { key: 'broken', effect: 'NoSchedule' } } }),
+      create('resource.k8s.io/v1', 'DeviceTaintRule', 'gpu', {
+        spec: { taint: { key: 'broken', effect: 'NoSchedule' } },
+      }),
       'kubectl get devicetaintrules | sed -E "s/[0-9]s/Ns/g"',
       create('storagemigration.k8s.io/v1', 'StorageVersionMigration', 'none', {}),
     ),

@@ -39,7 +39,7 @@ it('completes the update of a StatefulSet with the OnDelete strategy', async () 
     await compareReleases(
       `${createStatefulSet({ updateStrategy: { type: 'OnDelete' } })}; sleep 30`,
       'kubectl set image statefulset db db=httpd; kubectl delete pod db-0; sleep 30',
-      `kubectl get statefulset db -o json | jq '.status | .currentRevision == .updateRevision'`,
+      `kubectl get statefulset db -o json | jq '.status | .currentRevision == .updateRevision' | cat`,
     ),
   ).toMatchInlineSnapshot(`
     "# v1.36
@@ -56,7 +56,7 @@ it('completes the update of a StatefulSet with the OnDelete strategy', async () 
   `);
 });
 
-it('reports the node that preemption found', async () => {
+it('explains scheduling failures and preemption differently', async () => {
   const onWorker = { nodeSelector: { 'kubernetes.io/hostname': 'node01' } };
   const port = { ports: [{ containerPort: 80, hostPort: 8080 }] };
   expect(
@@ -64,6 +64,8 @@ it('reports the node that preemption found', async () => {
       `${createPod('low', onWorker, port)}; sleep 20`,
       `${createPod('high', { ...onWorker, priorityClassName: 'system-cluster-critical' }, port)}; sleep 20`,
       `${printEvents('high', 'FailedScheduling')} | head -1`,
+      createPod('nowhere', { nodeSelector: { disk: 'ssd' } }),
+      printEvents('nowhere', 'FailedScheduling'),
     ),
   ).toMatchInlineSnapshot(`
     "# v1.36
@@ -82,7 +84,11 @@ it('changes the status and the Events that the kubelet writes', async () => {
   const imagePullSecrets = [{ name: 'missing' }];
   expect(
     await compareReleases(
-      createPod('waiting', { volumes: [{ name: 'config', configMap: { name: 'missing' } }] }, { volumeMounts: [{ name: 'config', mountPath: '/config' }] }),
+      createPod(
+        'waiting',
+        { volumes: [{ name: 'config', configMap: { name: 'missing' } }] },
+        { volumeMounts: [{ name: 'config', mountPath: '/config' }] },
+      ),
       createPod('public', { imagePullSecrets }, { imagePullPolicy: 'Always' }),
       `${createPod('typo', { imagePullSecrets }, { image: 'nginx:typo' })}; sleep 30`,
       printConditions('pod waiting', '[{.status} {.reason} {.message}]', 'PodReadyToStartContainers'),
@@ -113,13 +119,19 @@ it('changes the status and the Events that the kubelet writes', async () => {
 it('projects ClusterTrustBundles, and waits for a Pod certificate', async () => {
   const run = await logIn('1.37');
   const mount = (name: string, source: object): string =>
-    createPod(name, { volumes: [{ name: 'tls', projected: { sources: [source] } }] }, { volumeMounts: [{ name: 'tls', mountPath: '/tls' }] });
+    createPod(
+      name,
+      { volumes: [{ name: 'tls', projected: { sources: [source] } }] },
+      { volumeMounts: [{ name: 'tls', mountPath: '/tls' }] },
+    );
   const signerName = 'kubernetes.io/kube-apiserver-serving';
   expect(
     await run(
       mount('found', { clusterTrustBundle: { signerName, labelSelector: {}, path: 'ca.crt' } }),
       mount('missing', { clusterTrustBundle: { name: 'roots', path: 'ca.crt' } }),
-      mount('unsigned', { podCertificate: { signerName: 'example.com/pods', keyType: 'ED25519', credentialBundlePath: 'pod.pem' } }),
+      mount('unsigned', {
+        podCertificate: { signerName: 'example.com/pods', keyType: 'ED25519', credentialBundlePath: 'pod.pem' },
+      }),
       'sleep 30; kubectl exec found -- cat /tls/ca.crt | diff - /etc/kubernetes/pki/ca.crt && echo same',
       printEvents('missing', 'FailedMount'),
       printEvents('unsigned', 'FailedMount'),
@@ -138,9 +150,18 @@ it('projects ClusterTrustBundles, and waits for a Pod certificate', async () => 
 it('encrypts the existing Secrets with a StorageVersionMigration', async () => {
   const run = await logIn('1.37');
   const migrate = (resource: string): string =>
-    create('storagemigration.k8s.io/v1', 'StorageVersionMigration', resource, { spec: { resource: { group: '', resource } } });
-  const providers = [{ aescbc: { keys: [{ name: 'first', secret: Buffer.alloc(32).toString('base64') }] } }, { identity: {} }];
-  const config = { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources: [{ resources: ['secrets'], providers }] };
+    create('storagemigration.k8s.io/v1', 'StorageVersionMigration', resource, {
+      spec: { resource: { group: '', resource } },
+    });
+  const providers = [
+    { aescbc: { keys: [{ name: 'first', secret: Buffer.alloc(32).toString('base64') }] } },
+    { identity: {} },
+  ];
+  const config = {
+    apiVersion: 'apiserver.config.k8s.io/v1',
+    kind: 'EncryptionConfiguration',
+    resources: [{ resources: ['secrets'], providers }],
+  };
   const etcd = '/etc/kubernetes/pki/etcd';
   const countEncrypted = `sudo etcdctl --cacert ${etcd}/ca.crt --cert ${etcd}/server.crt --key ${etcd}/server.key get /registry/secrets/default/login | grep -ac k8s:enc:aescbc`;
   await run(

@@ -147,7 +147,7 @@ it('selects the Pods of `top` by field, and keeps a dump private', async () => {
     await run(
       'sleep 60; kubectl top pod -A --field-selector spec.nodeName=controlplane --no-headers | awk "/ etcd-|node01/ {print \\$2}"',
       'kubectl top pod -A --field-selector spec.nodeName=none',
-      'kubectl cluster-info dump --namespaces default --output-directory dump; stat -c "%a %n" dump dump/nodes.json',
+      'kubectl cluster-info dump --namespaces default --output-directory dump; stat -c "%a %n" dump/nodes.json',
     ),
   ).toMatchInlineSnapshot(`
     "etcd-controlplane

@@ -142,11 +142,7 @@ function handleSchedulingFailure(
   context: ComponentContext,
 ): void {
   const preemption = findVictims(pod, nodes, diagnosis, plugins, lister);
-  const placement =
-    preemption.victims.length > 0 && featuresOf(context).reportsPreemptionPlacement
-      ? `found a potential placement for pod on node ${preemption.node}, preempting ${preemption.victims.length} victims`
-      : '';
-  const message = formatSchedulingFailure(nodes.length, diagnosis, preemption.message || placement);
+  const message = formatSchedulingFailure(nodes.length, diagnosis, preemption, featuresOf(context));
   recordFailedScheduling(name, pod, message, lister, context);
   preemptVictims(pod, preemption, lister, context, name);
   markUnschedulable(pod, message, preemption.node, context);

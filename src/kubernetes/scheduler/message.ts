@@ -1,6 +1,7 @@
 // Builds the message that explains why a Pod could not be scheduled.
 import type { Diagnosis } from './cycle.ts';
 import type { FilterRejection } from './framework.ts';
+import type { Release } from '#releases/index.ts';
 
 /** Formats a summary such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
 export function formatUnavailableNodes(total: number, rejections: Iterable<FilterRejection>): string {
@@ -15,9 +16,23 @@ const noClaims = 'no new claims to deallocate';
 /** Appended by the same plugin when the cycle ended before it processed the Pod. */
 const notPrepared = 'not found';
 
-export function formatSchedulingFailure(total: number, diagnosis: Diagnosis, preemption: string): string {
+/** The outcome of preemption: the node and the Pods to evict from it, or else the reason that there are none. */
+interface PreemptionOutcome {
+  message: string;
+  node?: string | undefined;
+  victims: readonly unknown[];
+}
+
+export function formatSchedulingFailure(
+  total: number,
+  diagnosis: Diagnosis,
+  { message, node, victims }: PreemptionOutcome,
+  features: Release['features'],
+): string {
   if (total === 0) return 'no nodes available to schedule pods';
   if (diagnosis.reject) return `0/${total} nodes are available: ${diagnosis.reject.reasons.join(', ')}. ${notPrepared}`;
   const why = formatUnavailableNodes(total, diagnosis.nodes.values());
-  return preemption ? `${why} ${noClaims}, preemption: ${preemption}` : why;
+  if (message) return `${why} ${features.omitsDeallocationNote ? '' : `${noClaims}, `}preemption: ${message}`;
+  if (!node || !features.reportsPreemptionPlacement) return why;
+  return `${why} preemption: found a potential placement for pod on node ${node}, preempting ${victims.length} victims`;
 }

@@ -42,6 +42,7 @@ export const v1_36: Release = {
     storageVersionMigrator: false,
     onDeleteCompletesUpdate: false,
     reportsPreemptionPlacement: false,
+    omitsDeallocationNote: false,
     warnsAboutProxyMode: false,
     explainsSandboxCondition: false,
     reportsPullSecretsOnFailure: false,

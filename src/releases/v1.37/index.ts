@@ -40,6 +40,7 @@ export const v1_37: Release = {
     storageVersionMigrator: true,
     onDeleteCompletesUpdate: true,
     reportsPreemptionPlacement: true,
+    omitsDeallocationNote: true,
     warnsAboutProxyMode: true,
     explainsSandboxCondition: true,
     reportsPullSecretsOnFailure: true,

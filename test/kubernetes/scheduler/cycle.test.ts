@@ -10,6 +10,7 @@ import { defaultSchedulerPlugins } from '#kubernetes/scheduler/plugins/index.ts'
 import { findVictims } from '#kubernetes/scheduler/preemption.ts';
 import { takeSnapshot } from '#kubernetes/scheduler/snapshot.ts';
 import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const node = (name: string, more: Json = {}): Node => ({
   apiVersion: 'v1',
@@ -44,7 +45,7 @@ function schedule(wanted: Pod, objects: Record<string, KubeObject[]> = {}): stri
   const preemption = findVictims(wanted, nodes, outcome.diagnosis, defaultSchedulerPlugins, lister);
   return preemption.node
     ? `${preemption.node} without ${preemption.victims.map((v) => v.metadata.name)}`
-    : formatSchedulingFailure(nodes.length, outcome.diagnosis, preemption.message);
+    : formatSchedulingFailure(nodes.length, outcome.diagnosis, preemption, baselineRelease.features);
 }
 
 const notHelpful =
