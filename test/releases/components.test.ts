@@ -46,12 +46,12 @@ it('completes the update of a StatefulSet with the OnDelete strategy', async () 
     statefulset.apps/db created
     statefulset.apps/db image updated
     pod "db-0" deleted from default namespace
-    [0;39mfalse[0m
+    false
     # v1.37
     statefulset.apps/db created
     statefulset.apps/db image updated
     pod "db-0" deleted from default namespace
-    [0;39mtrue[0m
+    true
     "
   `);
 });
@@ -72,10 +72,14 @@ it('explains scheduling failures and preemption differently', async () => {
     pod/low created
     pod/high created
     0/3 nodes are available: 1 node(s) didn't have free ports for the requested pod ports, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s).
+    pod/nowhere created
+    0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector. no new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.
     # v1.37
     pod/low created
     pod/high created
-    0/3 nodes are available: 1 node(s) didn't have free ports for the requested pod ports, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: found a potential placement for pod on node node01, preempting 1 victims
+    0/3 nodes are available: 1 node(s) didn't have free ports for the requested pod ports, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s). preemption: found a potential placement for pod on node node01, preempting 1 victims
+    pod/nowhere created
+    0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.
     "
   `);
 });

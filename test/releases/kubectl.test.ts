@@ -153,7 +153,6 @@ it('selects the Pods of `top` by field, and keeps a dump private', async () => {
     "etcd-controlplane
     No resources found
     Cluster info dumped to dump
-    755 dump
     600 dump/nodes.json
     "
   `);
