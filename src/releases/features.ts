@@ -4,6 +4,8 @@ import type { ApiServerFeatures, ComponentFeatures, KubectlFeatures } from './be
 export interface ReleaseFeatures extends KubectlFeatures, ApiServerFeatures, ComponentFeatures {
   /** etcdutl has the global flag --timeout. */
   readonly etcdutlHasTimeout: boolean;
+  /** kubeadm accepts both `0.0.0.0` and `::` as the `bindAddress` of kube-proxy without a warning. */
+  readonly kubeadmAcceptsAnyWildcardAddress: boolean;
   /** kubeadm writes `mode: iptables` to a KubeProxyConfiguration that has no mode, and warns about `ipvs`. */
   readonly kubeadmSetsProxyMode: boolean;
 }

@@ -1,6 +1,6 @@
 // What differs between releases in the tools that come with a cluster: kubeadm, etcd and Helm.
 
-export interface KubeadmRelease {
+interface KubeadmRelease {
   /** The feature gates, each with its description in the help. */
   readonly featureGates: Readonly<Record<string, string>>;
   /** The targets of --patches that follow the control plane components and the kubelet. */
@@ -13,7 +13,7 @@ export interface KubeadmRelease {
   readonly removedApis: Readonly<Record<string, string>>;
 }
 
-export interface EtcdRelease {
+interface EtcdRelease {
   /** The version of etcdctl and etcdutl on a host. */
   readonly version: string;
   /** The build information of the server. */
@@ -24,7 +24,7 @@ export interface EtcdRelease {
   readonly commandGroups?: Readonly<Record<string, string>>;
 }
 
-export interface HelmRelease {
+interface HelmRelease {
   /** In the order of `helm version`. */
   readonly build: Readonly<
     Record<'Version' | 'GitCommit' | 'GitTreeState' | 'GoVersion' | 'KubeClientVersion', string>

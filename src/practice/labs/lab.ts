@@ -2,6 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import type { IncidentPlan } from './incidents/types.ts';
+import type { VersionedContent } from './versionedContent.ts';
 
 export const domains = {
   'cluster-architecture': 'Cluster Architecture, Installation & Configuration',
@@ -34,11 +35,6 @@ export type ValueLists = Readonly<Record<string, readonly (PlaceholderValue | Pl
 export interface DocsLink {
   title: string;
   url: string;
-}
-
-export interface VersionedContent {
-  /** `current` or a minor version. Read it with `declaredReleaseOf`. In a lab with its values, it is the attempt's. */
-  kubernetes?: string | number | undefined;
 }
 
 export interface Lab extends VersionedContent {

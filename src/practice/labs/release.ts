@@ -1,4 +1,4 @@
-// The `kubernetes` key of labs, drills, exams, incidents and tutorials, and the placeholders for version numbers.
+// Resolves the `kubernetes` key to a release, and defines the placeholders for version numbers.
 import {
   baselineRelease,
   findSelectableRelease,
@@ -8,7 +8,8 @@ import {
   selectableReleases,
 } from '#releases/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
-import type { PlaceholderValues, VersionedContent } from './lab.ts';
+import type { PlaceholderValues } from './lab.ts';
+import type { VersionedContent } from './versionedContent.ts';
 
 const names = selectableReleases.map(({ name }) => name);
 

@@ -49,6 +49,7 @@ export const v1_36: Release = {
     decimalStorageCapacity: false,
 
     etcdutlHasTimeout: false,
+    kubeadmAcceptsAnyWildcardAddress: false,
     kubeadmSetsProxyMode: false,
   },
 };

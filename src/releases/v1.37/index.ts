@@ -47,6 +47,7 @@ export const v1_37: Release = {
     decimalStorageCapacity: true,
 
     etcdutlHasTimeout: true,
+    kubeadmAcceptsAnyWildcardAddress: true,
     kubeadmSetsProxyMode: true,
   },
 };

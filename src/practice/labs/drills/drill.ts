@@ -1,7 +1,8 @@
 // The definition of a drill: one small timed task that is graded after every command.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from '../checks/kind.ts';
-import type { Lab, ValueLists, VersionedContent } from '../lab.ts';
+import type { Lab, ValueLists } from '../lab.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 
 export const drillGroups = {
   pods: 'Pods',

@@ -2,9 +2,10 @@
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ExamDomain, PlaceholderValues, VersionedContent } from '../lab.ts';
+import type { ExamDomain, PlaceholderValues } from '../lab.ts';
 import type { SavedTerminalState } from '../progress.ts';
 import type { LabSnapshot } from '../snapshot.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 
 export interface PlannedTask {
   n: number;

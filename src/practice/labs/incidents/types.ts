@@ -2,7 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { FaultLayer } from './layers.ts';
 import type { SymptomName } from './symptoms.ts';
-import type { VersionedContent } from '../lab.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 
 /** A script that runs as root: on the base host if it is a string. */
 export type InjectionStep = string | { host: string; run: string };

@@ -80,7 +80,10 @@ it('upgrades a cluster from v1.36 to v1.37 with the commands of the official pag
     expect(await run('hostname')).toBe(`${host}\n`);
   };
   await enter('node01');
-  for (const line of [switchRepository, upgradeKubeadm, 'sudo kubeadm upgrade node']) await succeed(line);
+  for (const line of [switchRepository, upgradeKubeadm]) await succeed(line);
+  const upgraded = await run('sudo kubeadm upgrade node');
+  expect(upgraded).toContain('The kubelet configuration for this node was successfully upgraded!');
+  expect(upgraded).not.toContain('bindAddress');
   await enter('controlplane');
   await succeed('kubectl drain node01 --ignore-daemonsets --delete-emptydir-data');
   await enter('node01');

@@ -71,12 +71,13 @@ export function* findNonRecommendedSettings(
       'healthzPort',
     ].map((field) => ['KubeletConfiguration', field, getAtPath(defaults.kubelet, field), getAtPath(kubelet, field)]),
   ];
-  checks.unshift([
-    'KubeProxyConfiguration',
-    'bindAddress',
-    address.includes('.') ? '0.0.0.0' : '::',
-    kubeProxy.bindAddress,
-  ]);
+  if (!kubeadm.features.kubeadmAcceptsAnyWildcardAddress || !['0.0.0.0', '::'].includes(kubeProxy.bindAddress))
+    checks.unshift([
+      'KubeProxyConfiguration',
+      'bindAddress',
+      address.includes('.') ? '0.0.0.0' : '::',
+      kubeProxy.bindAddress,
+    ]);
   for (const [kind, field, recommended, provided] of checks) {
     if (
       provided === undefined ||
