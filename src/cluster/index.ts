@@ -20,7 +20,7 @@ import { compactEtcdIfDue } from './compaction.ts';
 import { ClusterListeners } from './listeners.ts';
 import { type EnqueueReconcile, reconcilesAfterHostChange, hostProcessName, rebootDuration } from './hostLifecycle.ts';
 import { isComponentHealthy, isKubeletDisconnected, leaseRenewInterval } from './health.ts';
-import { createInitialState } from './initialState.ts';
+import { type ClusterOptions, createInitialState } from './initialState.ts';
 import { createKubeletCaller } from './kubeletAccess.ts';
 import { startRecording } from './recording.ts';
 import { networkIn, apiServerNetworking } from './network.ts';
@@ -36,22 +36,17 @@ import { createKubeletApi, type KubeletApiDeps, type PodNetworkFactory } from '#
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { finishHostReboot, shutDownHost, type HostState, findHostOfNode } from '#linux/host/index.ts';
-import { initialClusterAge, buildInitialObjects, type ProfileName } from './profiles/index.ts';
+import { initialClusterAge, buildInitialObjects } from './profiles/index.ts';
 import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts';
 import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
 import { type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 export type { ClusterState } from './state.ts';
+export type { ClusterOptions };
 export { profileNames } from './profiles/names.ts';
-
-export interface ClusterOptions {
-  profile: ProfileName;
-  seed?: string;
-  /** The cluster's creation time. */
-  now: Instant;
-}
 
 /** How long after a resume controllers run their periodic resyncs, in milliseconds. */
 const resumeDelayMs = 1_000;
@@ -81,9 +76,9 @@ export class Cluster {
   private readonly booking: EnqueueReconcile = (...args) => this.simulation.enqueue(...args);
 
   /** Creates the initial state of a cluster as kubeadm leaves it. */
-  static create({ profile, seed = 'cka-lab', now }: ClusterOptions): ClusterState {
-    const state = createInitialState(profile, seed, now);
-    createInitialObjects(new Cluster(state).server, buildInitialObjects(profile, state.pki, now), now);
+  static create({ profile, release = baselineRelease, seed = 'cka-lab', now }: ClusterOptions): ClusterState {
+    const state = createInitialState(profile, release, seed, now);
+    createInitialObjects(new Cluster(state).server, buildInitialObjects(profile, release, state.pki, now), now);
     return state;
   }
 
@@ -339,6 +334,7 @@ export class Cluster {
           else if (request.method !== 'GET') this.limiter.refillIdle();
           return server.request(request);
         },
+        release: () => this.server.release(),
         poll: (cursor) => this.reach(node).poll(cursor),
         openCache: (reader, verb, resource) => this.reach(node).openCache(reader, verb, resource),
       },

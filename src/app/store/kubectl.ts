@@ -16,6 +16,7 @@ import { connectThroughLease, type LabLease, openLab, type LabProfile } from './
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from './report.ts';
 import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from './stdio.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 
 const userName = (): string =>
   process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
@@ -50,6 +51,7 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
     home: home.replaceAll(sep, '/'),
     windows: process.platform === 'win32',
     user: userName(),
+    version: selectedReleaseOf(lease.cluster.state).kubectlBuild.gitVersion,
     ...(process.argv[1] ? { program: process.argv[1] } : {}),
     terminal,
     ...(terminal ? { width: process.stdout.columns } : {}),

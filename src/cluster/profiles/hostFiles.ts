@@ -24,7 +24,8 @@ import {
 } from './files.ts';
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
+import type { Release } from '#releases/index.ts';
 
 const osRelease = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
@@ -37,10 +38,10 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-const runtimeConfig = `version = 3
+const formatRuntimeConfig = ({ images }: Release): string => `version = 3
 
 [plugins."io.containerd.cri.v1.images".pinned_images]
-  sandbox = "registry.k8s.io/pause:3.10.2"
+  sandbox = "registry.k8s.io/pause:${images.pause}"
 
 [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
   SystemdCgroup = true
@@ -58,20 +59,11 @@ export const buildUnpreparedHostFiles = (name: string): HostFileMap => ({
   '/swap.img': { ...createPrivateFile(''), size: 2 ** 31 },
 });
 
-const source = '/etc/apt/sources.list.d/kubernetes.list';
 /** The Kubernetes APT source and keyring, which an administrator adds manually. */
-export const kubernetesAptFiles = [source, '/etc/apt/keyrings/kubernetes-apt-keyring.gpg'];
-const keyring = kubernetesAptFiles[1];
-
-/** Overrides the APT source for a profile that is not on the latest Kubernetes version. */
-const buildAptSourceFiles = ({ version }: ClusterProfile): HostFileMap =>
-  version === undefined
-    ? {}
-    : {
-        [source]: createFileEntry(
-          `deb [signed-by=${keyring}] https://pkgs.k8s.io/core:/stable:/${version.replace(/\.\d+$/, '')}/deb/ /\n`,
-        ),
-      };
+export const kubernetesAptFiles = [
+  '/etc/apt/sources.list.d/kubernetes.list',
+  '/etc/apt/keyrings/kubernetes-apt-keyring.gpg',
+];
 
 /** The kernel settings that Pod traffic needs. */
 export const buildKernelConfigFiles = (): HostFileMap => ({
@@ -79,7 +71,11 @@ export const buildKernelConfigFiles = (): HostFileMap => ({
   '/etc/modules-load.d/k8s.conf': createFileEntry('overlay\nbr_netfilter\n'),
 });
 
-const buildSystemFiles = ({ nodes, balancer }: ClusterProfile, { name }: ProfileNode): HostFileMap => ({
+const buildSystemFiles = (
+  { nodes, balancer }: ClusterProfile,
+  { name }: ProfileNode,
+  release: Release,
+): HostFileMap => ({
   '/etc/hostname': createFileEntry(`${name}\n`),
   '/etc/hosts': createFileEntry(
     `127.0.0.1 localhost\n${[...nodes, ...(balancer ? [balancer] : [])].map((node) => `${node.address} ${node.name}\n`).join('')}`,
@@ -88,7 +84,7 @@ const buildSystemFiles = ({ nodes, balancer }: ClusterProfile, { name }: Profile
   '/etc/crictl.yaml': createFileEntry(
     `runtime-endpoint: ${socket}\nimage-endpoint: ${socket}\ntimeout: 2\ndebug: false\n`,
   ),
-  '/etc/containerd/config.toml': createFileEntry(runtimeConfig),
+  '/etc/containerd/config.toml': createFileEntry(formatRuntimeConfig(release)),
   '/etc/default/kubelet': createFileEntry('KUBELET_EXTRA_ARGS=\n'),
   '/etc/fstab': createFileEntry(root),
   ...buildKernelConfigFiles(),
@@ -214,8 +210,7 @@ const buildRootSshFiles = ({ rootKey }: ClusterProfile): HostFileMap =>
       };
 
 export const buildNodeFiles = (profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Instant): HostFileMap => ({
-  ...buildSystemFiles(profile, node),
-  ...buildAptSourceFiles(profile),
+  ...buildSystemFiles(profile, node, releaseOfProfile(profile)),
   ...buildRootSshFiles(profile),
   ...networkFiles(profile, node),
   ...buildKubeletFiles(profile, node, pki, now),

@@ -8,10 +8,11 @@ import { buildAddonObjects } from './addonObjects.ts';
 import { bootstrapObjects, buildNodeObject, buildApiServerObjects } from './bootstrapObjects.ts';
 import { createHosts } from './hosts.ts';
 import { kubeadmObjects } from './kubeadmObjects.ts';
-import { type Hostnames, type ProfileName, profiles } from './names.ts';
+import { type Hostnames, type ProfileName, profiles, resolveProfile } from './names.ts';
 import { createPki, type Pki } from './pki.ts';
-import type { ClusterProfile } from './profile.ts';
+import { type ClusterProfile, releaseOfProfile } from './profile.ts';
 import { getProgramCommandLine, findRunningInstance } from './programs.ts';
+import type { Release } from '#releases/index.ts';
 
 export {
   createBaseHost,
@@ -59,8 +60,8 @@ export function createProfilePki(
   );
 }
 
-export const createProfileHosts = (profile: ProfileName, pki: Pki, now: Instant): HostState[] =>
-  createHosts(profiles[profile], pki, now);
+export const createProfileHosts = (profile: ProfileName, selected: Release, pki: Pki, now: Instant): HostState[] =>
+  createHosts(resolveProfile(profile, selected), pki, now);
 
 export interface InitialObject {
   resource: string;
@@ -105,15 +106,16 @@ export function controlPlaneInitialObjects(
   name: ProfileName,
   pki: Pki,
   now: Instant,
+  release: Release,
   hosts: readonly HostState[] = [],
 ): InitialObject[] {
-  const objects = buildApiServerObjects(...applyApiServerFlags(profiles[name], pki, hosts), now);
+  const objects = buildApiServerObjects(...applyApiServerFlags(profiles[name], pki, hosts), now, release);
   return withResources(objects.map((object) => ({ object, manager: bootstrapFieldManager(object) })));
 }
 
 /** All initial objects of the cluster, in a valid creation order. An object that has a status is created with it. */
-export function buildInitialObjects(name: ProfileName, pki: Pki, now: Instant): InitialObject[] {
-  const profile: ClusterProfile = profiles[name];
+export function buildInitialObjects(name: ProfileName, selected: Release, pki: Pki, now: Instant): InitialObject[] {
+  const profile = resolveProfile(name, selected);
   if (profile.nodes.length === 0) return [];
   const installed = [
     ...profile.nodes.map(buildNodeObject),
@@ -121,14 +123,14 @@ export function buildInitialObjects(name: ProfileName, pki: Pki, now: Instant): 
     ...buildAddonObjects(profile),
   ];
   return [
-    ...controlPlaneInitialObjects(name, pki, now),
+    ...controlPlaneInitialObjects(name, pki, now, releaseOfProfile(profile)),
     ...withResources(installed.map((object) => ({ object, manager: 'kubeadm' }))),
   ];
 }
 
-/** The objects that every API server of this version creates for itself. */
-export const apiServerInitialObjects = (now: Instant): InitialObject[] =>
-  withResources(bootstrapObjects(now).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
+/** The objects that every API server of a release creates for itself. */
+export const apiServerInitialObjects = (now: Instant, release: Release): InitialObject[] =>
+  withResources(bootstrapObjects(now, release).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
 
 function withResources(made: readonly Pick<InitialObject, 'object' | 'manager'>[]): InitialObject[] {
   const resources = new Map(

@@ -12,6 +12,7 @@ import { playground1, playground2 } from './playground.ts';
 import type { ClusterProfile } from './profile.ts';
 import { solo } from './solo.ts';
 import { standard } from './standard.ts';
+import { previousRelease, type Release } from '#releases/index.ts';
 
 export const profiles = {
   standard,
@@ -32,6 +33,12 @@ export const profiles = {
 export type ProfileName = keyof typeof profiles;
 
 export const profileNames = Object.keys(profiles) as ProfileName[];
+
+/** Returns a profile for the selected release. */
+export function resolveProfile(name: ProfileName, selected: Release): ClusterProfile {
+  const profile: ClusterProfile = profiles[name];
+  return { ...profile, release: profile.isOutdated ? previousRelease(selected) : selected };
+}
 
 /** New hostnames, keyed by the names in a profile. */
 export type Hostnames = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@ import { explainMissingImage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { lookUpImage, type RegistryImage, getPullAuthError } from '../containers/index.ts';
-import type { ContainerSlot } from '#linux/host/index.ts';
+import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import { registryCredentialsFor, reportMissingPullSecrets } from './pullSecrets.ts';
 import { resolveImageFromHost } from './registryConnection.ts';
 import { pickDuration } from './timing.ts';
@@ -47,7 +47,7 @@ export function ensureImage(work: PodSyncContext, container: Container, slot: Co
       return true;
     }
     if (container.imagePullPolicy === 'Never') return reportNeverPull(work, container, slot);
-    reportMissingPullSecrets(work);
+    if (!kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
     recordPodEvent(work, { reason: 'Pulling', message: `Pulling image "${container.image}"`, container });
     const range =
       'error' in image || refusal ? ([600, 1800] as const) : isPresent ? ([400, 900] as const) : image.pullTime;
@@ -111,6 +111,7 @@ function reportPullFailure(work: PodSyncContext, container: Container, slot: Con
   recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
   const notice = 'error' in lookUpImage(container.image!) && explainMissingImage(container.image!);
   if (notice) recordPodEvent(work, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
+  if (kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
   return false;
 }
 

@@ -113,6 +113,7 @@ export {
   tutorialStateOf,
 } from './tutorials/progress.ts';
 export { taskHosts, withLocalPaths } from './task.ts';
-export { drawValues, allLabVariants, fillPlaceholders, withValues } from './values.ts';
+export { declaredReleaseOf, pinRelease } from './release.ts';
+export { drawValues, allLabVariants, fillPlaceholders, hasValues, withReleaseValues, withValues } from './values.ts';
 export { splitCommandLine } from './splitCommandLine.ts';
 export type { LabCommandResult, LabCluster, LabScript } from './labCluster.ts';

@@ -3,6 +3,7 @@ import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import type { IncidentPlan } from './incidents/types.ts';
 import type { LabHostFile, LabPage, LabSource, LabStep } from './steps/types.ts';
+import type { VersionedContent } from './versionedContent.ts';
 
 export const domains = {
   'cluster-architecture': 'Cluster Architecture, Installation & Configuration',
@@ -37,7 +38,7 @@ export interface DocsLink {
   url: string;
 }
 
-export interface Lab {
+export interface Lab extends VersionedContent {
   id: string;
   title: string;
   domain: ExamDomain;

@@ -3,6 +3,7 @@ import {
   ensureLabRecord,
   firstPageOf,
   givenFilesOf,
+  hasValues,
   type Lab,
   type Opened,
   type PlaceholderValues,
@@ -35,7 +36,7 @@ export function enterLab(desk: SessionStore, labTemplate: Lab, kept?: Placeholde
     draft.opened = {
       lab: lab.id,
       startedAt: desk.now(),
-      ...(labTemplate.values ? { values } : {}),
+      ...(hasValues(labTemplate) ? { values } : {}),
       ...(attempt === undefined ? {} : { attempt }),
       ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
       hints: 0,

@@ -46,6 +46,9 @@ export {
 } from '../labs/index.ts';
 export {
   allLabVariants,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
   type Drill,
   type SolutionLine,
   drillGroups,
@@ -272,7 +275,7 @@ export class Session {
   /** Restarts the current lab, resetting its cluster, files, hints and timer. */
   reset(): OpenLab {
     const { lab } = this.opened();
-    enterLab(this.desk, this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values);
+    enterLab(this.desk, this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values ?? {});
     return this.opened();
   }
 

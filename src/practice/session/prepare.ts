@@ -10,6 +10,7 @@ import {
   captureLabSnapshot,
   type LabSnapshot,
   type SetupReport,
+  declaredReleaseOf,
 } from '../labs/index.ts';
 import { deployApplication, deploymentKeyOf } from './incidentApplication.ts';
 import { injectIncident } from './incidentInjection.ts';
@@ -33,8 +34,10 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
 /** Runs the lab's setup on a new cluster. */
 export function prepareNewLabCluster(desk: SessionStore, lab: Lab): PreparedLabCluster {
   const { profile, incident } = lab;
-  const deployed = incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, manifest: incident.manifest }));
-  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile));
+  const release = declaredReleaseOf(lab);
+  const deployed =
+    incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
+  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile, release));
 }
 
 function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {

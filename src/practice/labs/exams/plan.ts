@@ -5,6 +5,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ExamDomain, PlaceholderValues } from '../lab.ts';
 import type { SavedTerminalState } from '../progress.ts';
 import type { LabSnapshot } from '../snapshot.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 
 export interface PlannedTask {
   n: number;
@@ -15,7 +16,8 @@ export interface PlannedTask {
   domain: ExamDomain;
 }
 
-export interface ExamPlan {
+/** If it names a Kubernetes version, its labs with `kubernetes: current` run on that version. */
+export interface ExamPlan extends VersionedContent {
   /** For example `mock-a`. */
   id: string;
   title: string;
