@@ -2,9 +2,10 @@
 import { join } from 'node:path';
 import { printable } from '#lib/formats/printable.ts';
 import { type Course, type CourseEntry, readCourse } from '#practice/scenarios/course.ts';
-import { ScenarioError } from '#practice/scenarios/directory.ts';
+import { type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
 import { isScenario, loadScenario } from '#practice/scenarios/index.ts';
-import { type Lab, SessionError } from '#practice/session/index.ts';
+import { type Lab, pinRelease, SessionError } from '#practice/session/index.ts';
+import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory } from './scenarioDirectory.ts';
 
 function withScenarioErrors<Result>(path: string, work: () => Result): Result {
@@ -16,10 +17,13 @@ function withScenarioErrors<Result>(path: string, work: () => Result): Result {
   }
 }
 
+const loadOnChosenRelease = (directory: ScenarioDirectory, course?: string): Lab =>
+  pinRelease(loadScenario(directory, course), getChosenRelease());
+
 export const readScenarioOrCourse = (path: string): { lab: Lab } | { course: Course } =>
   withScenarioErrors(path, () => {
     const directory = openScenarioDirectory(path);
-    return isScenario(directory) ? { lab: loadScenario(directory) } : { course: readCourse(directory) };
+    return isScenario(directory) ? { lab: loadOnChosenRelease(directory) } : { course: readCourse(directory) };
   });
 
 export const directoryOfEntry = ({ directory }: Course, { path }: CourseEntry): string => join(directory, path);
@@ -27,7 +31,7 @@ export const directoryOfEntry = ({ directory }: Course, { path }: CourseEntry): 
 export const readCourseScenario = (course: Course, { path, error }: CourseEntry): Lab =>
   withScenarioErrors(path, () => {
     if (error !== undefined) throw new ScenarioError(error);
-    return loadScenario(openScenarioDirectory(course.directory).open(path), course.directory);
+    return loadOnChosenRelease(openScenarioDirectory(course.directory).open(path), course.directory);
   });
 
 /** Returns the first scenario that the user has not completed and that can be opened, or else the first one. */

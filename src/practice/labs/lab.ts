@@ -96,6 +96,8 @@ export interface Lab extends VersionedContent {
   finish?: LabPage;
   /** The directory in which the output of background scripts is stored on the host. */
   logDirectory?: string;
+  /** Set for an imported scenario, in which text such as `__NAME__` is not a placeholder. */
+  isVerbatim?: true;
   /** Set if `cka-lab play` opened the lab. Such a lab is untrusted, and does not count toward progress. */
   source?: LabSource;
 }

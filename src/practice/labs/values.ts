@@ -88,7 +88,7 @@ export function withValues(lab: Lab, drawn: PlaceholderValues): Lab {
   if (lab.kubernetes === undefined) return { ...fillPlaceholders(text, own), ...lists };
   const release = releaseOfAttempt(drawn);
   const all = { ...releaseValuesOf(release), ...withReleaseValues(own, release) };
-  return { ...fillPlaceholders(text, all), ...lists, kubernetes: release.name };
+  return { ...(lab.isVerbatim ? text : fillPlaceholders(text, all)), ...lists, kubernetes: release.name };
 }
 
 /** Every variant of the lab that a user can get. */

@@ -94,6 +94,8 @@ export function convertKillercodaScenario(directory: ScenarioDirectory): { lab: 
     ...stepLabDefaults,
     id: directory.name,
     title: toPrintableLine(title ?? directory.name),
+    kubernetes: 'current',
+    isVerbatim: true,
     profile,
     login: loginHost,
     logDirectory: '/var/log/killercoda',

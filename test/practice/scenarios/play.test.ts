@@ -1,5 +1,6 @@
 // Playing Killercoda scenarios: steps, the environment, and the scripts with their limits.
 import { describe, expect, it } from 'vitest';
+import { currentRelease } from '#releases/index.ts';
 import { bakery, play, writeScenario } from './fixture.ts';
 
 const terminalAdvice = 'Run `cka-lab ssh controlplane` to open the terminal, and';
@@ -99,6 +100,12 @@ err
 out
 error: Metrics API not available
 `);
+  });
+
+  it('runs the current release, and leaves placeholders in the scenario alone', async () => {
+    const { type, setup } = play(writeScenario({ 'foreground.sh': 'echo __K8S_VERSION__' }));
+    expect(setup()).toBe('__K8S_VERSION__');
+    expect(await type('kubelet --version')).toContain(`Kubernetes v${currentRelease.name}.`);
   });
 
   it('taints the control plane node for a scenario that removes the taint', async () => {
