@@ -1,5 +1,6 @@
 // Runs a lab's setup steps (kubectl commands, commands on hosts, and waits) on a new cluster, then lets the cluster
 // settle.
+import { printable } from '#lib/formats/printable.ts';
 import type { Lab } from './lab.ts';
 import { splitCommandLine } from './splitCommandLine.ts';
 import { type LabCluster, resolveLabHostname } from './labCluster.ts';
@@ -62,5 +63,5 @@ export function runSetupStep(line: string, world: LabCluster, files: Readonly<Re
     command === 'kubectl'
       ? world.kubectl(argv, files)
       : world.shell(resolveLabHostname(world, argv[0] ?? ''), argv.slice(1).join(' '));
-  if (status !== 0) throw new PreparationError(line, trimErrorOutput(stderr));
+  if (status !== 0) throw new PreparationError(line, printable(trimErrorOutput(stderr)));
 }

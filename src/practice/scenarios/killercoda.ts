@@ -16,6 +16,7 @@ import {
   hostOfAssets,
   listPlatformFiles,
   listPlatformSetup,
+  logDirectory,
   loginHost,
   replaceTrafficLinks,
 } from './platform.ts';
@@ -98,7 +99,7 @@ export function convertKillercodaScenario(directory: ScenarioDirectory): { lab: 
     isVerbatim: true,
     profile,
     login: loginHost,
-    logDirectory: '/var/log/killercoda',
+    logDirectory,
     prepare: listPlatformSetup(profile, texts),
     hostFiles: [...platformFiles.map(({ text: _, ...entry }) => entry), ...assets.hostFiles],
     files: Object.fromEntries(files),

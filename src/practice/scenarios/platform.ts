@@ -9,6 +9,8 @@ const [controlPlane, worker] = profiles.playground2.nodes.map(({ name, address }
 
 export const loginHost = controlPlane.name;
 
+export const logDirectory = '/var/log/killercoda';
+
 export function chooseProfile(imageId: string | undefined, warnings: string[]): Lab['profile'] {
   if (imageId === undefined) warnings.push('index.json names no backend. The scenario runs on a kubeadm cluster.');
   else if (!imageId.startsWith('kubernetes-kubeadm-'))
@@ -40,10 +42,7 @@ const removesTaint = /\btaint\b[^\n]{0,200}node-role\.kubernetes\.io\/control-pl
 export function listPlatformSetup(profile: Lab['profile'], texts: readonly string[]): string[] {
   // Removing a taint that is not there is an error, which would abort such a scenario's setup.
   const expectsTaint = profile === 'playground2' && texts.some((text) => removesTaint.test(text));
-  return [
-    `ssh ${loginHost} mkdir -p /ks /var/log/killercoda`,
-    ...(expectsTaint ? [`kubectl taint node ${loginHost} ${controlPlaneTaint}`] : []),
-  ];
+  return expectsTaint ? [`kubectl taint node ${loginHost} ${controlPlaneTaint}`] : [];
 }
 
 const readyMarkers = ['/ks/.k8sfinished', '/ks/.initfinished'];
@@ -60,6 +59,7 @@ export function listPlatformFiles(texts: readonly string[]): (LabHostFile & { te
   const entry = (path: string, text: string, mode = '0644') => ({ file: path, host: loginHost, path, mode, text });
   return [
     entry('/etc/killercoda/host', `http://${controlPlane.address}:PORT\n`),
+    ...['/ks', logDirectory].map((directory) => entry(`${directory}/.keep`, '')),
     // The alias k exists only in interactive shells.
     entry('/usr/local/bin/k', '#!/bin/bash\nexec kubectl "$@"\n', '0755'),
     ...readyMarkers.filter((path) => !isCreated(path)).map((path) => entry(path, '')),

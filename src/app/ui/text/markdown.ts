@@ -171,7 +171,7 @@ function code({ text, lang }: Tokens.Code, width: number, theme: Theme): string[
     theme,
     languageOfFence(lang),
   );
-  const label = / (\[►\d+\])$/.exec(lang ?? '')?.[1];
+  const label = / (\[\u25ba\d+\])$/.exec(lang ?? '')?.[1];
   if (label === undefined) return lines;
   const inline = `${lines[0]} ${label}`;
   return lines.length === 1 && widthOf(inline) <= width ? [inline] : [label, ...lines];

@@ -21,8 +21,11 @@ import { answerUnattended } from './unattended.ts';
 const costOf = (program: string | undefined): number => (/(?:^|\/)(?:kubectl|helm)$/.test(program ?? '') ? 500 : 5);
 /** The shortest wait in a loop, in milliseconds. */
 const shortestRepeatedWait = 250;
-/** A long computation yields regularly. Each time after the first few costs a second, up to a total. */
-const computation = { free: 20, costMs: 1000, limit: 1200 };
+/**
+ * Loops and long computations yield regularly. After the first few, each yield costs time, and more within one command,
+ * which does more work between two yields.
+ */
+const yieldCosts = { free: 20, inLoopMs: 1000, inCommandMs: 8000, limit: 1200 };
 
 /** With eval, a loop can run new text forever. Beyond this many texts, every command counts as repeated. */
 const maxSources = 500;
@@ -43,6 +46,8 @@ export class ScriptProcess implements ShellObserver {
   private isFirstSleep = false;
   private debt = 0;
   private yields = 0;
+  /** Whether a command has started since the last yield. */
+  private hasStartedCommand = false;
 
   constructor(
     private readonly cluster: Cluster,
@@ -69,6 +74,7 @@ export class ScriptProcess implements ShellObserver {
   onCommand(shell: ShellPosition, [name]: readonly string[]): Wait | undefined {
     const { now } = this.cluster;
     if (this.status === undefined) this.trace.recordCommand(shell);
+    this.hasStartedCommand = true;
     const places = this.seen.get(shell.source) ?? new Set();
     const isNew = !places.has(shell.place) && this.seen.size < maxSources;
     this.isFirstSleep = isNew && name === 'sleep';
@@ -110,8 +116,10 @@ export class ScriptProcess implements ShellObserver {
     this.wakesOnChange = wait.for === 'change' && until > now;
     if (until <= now) {
       this.yields += 1;
-      if (this.yields <= computation.free) return false;
-      this.wakesAt = this.yields > computation.limit ? Number.POSITIVE_INFINITY : now + computation.costMs;
+      const cost = this.hasStartedCommand ? yieldCosts.inLoopMs : yieldCosts.inCommandMs;
+      this.hasStartedCommand = false;
+      if (this.yields <= yieldCosts.free) return false;
+      this.wakesAt = this.yields > yieldCosts.limit ? Number.POSITIVE_INFINITY : now + cost;
     } else this.wakesAt = this.isFirstSleep || this.wakesOnChange ? until : Math.max(until, now + shortestRepeatedWait);
     if (this.isFirstSleep && this.wakesAt <= limit) this.progressedAt = Math.max(this.progressedAt, this.wakesAt);
     this.isFirstSleep = false;

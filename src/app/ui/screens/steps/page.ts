@@ -55,7 +55,7 @@ export class PageView {
   lines(width: number, theme: Theme): readonly string[] {
     const typed = this.typed && formatBlockLabel(this.typed.number);
     this.shownLines = renderMarkdown(this.markdown, width, theme).map((line) =>
-      line.replace(/\[►\d+\]/g, (label) => (label === typed ? theme.chosen(label) : theme.key(label))),
+      line.replace(/\[\u25ba\d+\]/g, (label) => (label === typed ? theme.chosen(label) : theme.key(label))),
     );
     return this.shownLines;
   }
