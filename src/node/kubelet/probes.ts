@@ -4,7 +4,8 @@ import type { Container, Probe } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import { execWithTimeout, type ContainerProgram } from '../containers/index.ts';
 import { type ContainerSlot, type ProbeRecord, nodeNameOf } from '#linux/host/index.ts';
-import type { WebRequest } from '#lib/wire/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import type { NetworkClient, WebRequest } from '#lib/wire/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { resolveContainerPort, buildHttpGetRequest } from './httpGet.ts';
 import { predictProgram, buildProgramStart } from './programs.ts';
@@ -52,11 +53,13 @@ function probeOnce(
     return undefined;
   }
   const program = work.host.runtime === 'hollow' ? undefined : slot.run && predictProgram(work, container, slot.run);
-  const problem = work.host.runtime === 'hollow' ? undefined : runProbe(work, container, probe, program);
+  const { problem, isRemote }: ProbeResult =
+    work.host.runtime === 'hollow' ? {} : runProbe(work, container, probe, program);
   const period = (probe.periodSeconds ?? 10) * 1000;
   record.next += Math.max(1, Math.ceil((now - record.next + 1) / period)) * period;
-  if (problem === undefined) return recordProbeSuccess(work, slot, probeType, probe, record, program, period);
-  return recordProbeFailure(work, container, slot, probeType, probe, record, problem);
+  if (problem !== undefined) return recordProbeFailure(work, container, slot, probeType, probe, record, problem);
+  const change = (): Instant | undefined => (isRemote ? now : program?.next?.(now));
+  return recordProbeSuccess(work, slot, probeType, probe, record, change, period);
 }
 
 function recordProbeSuccess(
@@ -65,7 +68,7 @@ function recordProbeSuccess(
   probeType: ProbeType,
   probe: Probe,
   record: ProbeRecord,
-  program: ContainerProgram | undefined,
+  nextPossibleChange: () => Instant | undefined,
   period: number,
 ): undefined {
   record.successes++;
@@ -74,8 +77,8 @@ function recordProbeSuccess(
   if (!record.passed) work.looks.push(record.next);
   else if (probeType === 'startup') work.looks.push(work.now + 1);
   else {
-    // The result cannot change until the program's next action, so skip to the first probe after it.
-    const change = program?.next?.(work.now);
+    // Skip to the first probe whose result can be different.
+    const change = nextPossibleChange();
     if (change === undefined || !slot.run) record.next = never;
     else {
       while (record.next < change) record.next += period;
@@ -163,8 +166,49 @@ function httpProbeStatus(
   return program?.respond?.(port, request.path, now, request).status ?? 200;
 }
 
-/** Runs a probe. Returns its failure message, or undefined if it succeeds. */
+interface ProbeResult {
+  /** The failure message; undefined if the probe succeeded. */
+  problem?: string | undefined;
+  /** Whether the probe connected to an address outside the Pod, so that its result can change at any time. */
+  isRemote?: boolean;
+}
+
 function runProbe(
+  work: PodSyncContext,
+  container: Container,
+  probe: Probe,
+  program: ContainerProgram | undefined,
+): ProbeResult {
+  const run = getOwn(work.record.containers, container.name)?.run;
+  if (!probe.exec) return { problem: runNetworkProbe(work, container, probe, program) };
+  if (!program || !run) return {};
+  catchUpPod(work);
+  const start = buildProgramStart(work, container, run);
+  let isRemote = false;
+  const { network } = start;
+  const observed: NetworkClient | undefined = network && {
+    respondsToPing(ip, ...rest) {
+      isRemote ||= ip !== start.ip;
+      return network.respondsToPing(ip, ...rest);
+    },
+    catalogue: (isWatching) => network.catalogue(isWatching),
+    connect(ip, ...rest) {
+      isRemote ||= ip !== start.ip && !ip.startsWith('127.');
+      return network.connect(ip, ...rest);
+    },
+  };
+  const { code, output } = execWithTimeout(
+    observed ? { ...start, network: observed } : start,
+    program,
+    probe.exec.command ?? [],
+    work.now,
+    (probe.timeoutSeconds ?? 1) * 1000,
+  );
+  return { problem: code === 0 ? undefined : output, isRemote };
+}
+
+/** Runs an HTTP, TCP or gRPC probe. Returns its failure message, or undefined if it succeeds. */
+function runNetworkProbe(
   work: PodSyncContext,
   container: Container,
   probe: Probe,
@@ -202,15 +246,5 @@ function runProbe(
       ? undefined
       : `timeout: failed to connect service "${record.sandbox?.ip}:${port}" within ${probe.timeoutSeconds ?? 1}s: context deadline exceeded`;
   }
-  const run = getOwn(work.record.containers, container.name)?.run;
-  if (!program || !run) return undefined;
-  catchUpPod(work);
-  const { code, output } = execWithTimeout(
-    buildProgramStart(work, container, run),
-    program,
-    probe.exec?.command ?? [],
-    now,
-    (probe.timeoutSeconds ?? 1) * 1000,
-  );
-  return code === 0 ? undefined : output;
+  return undefined;
 }

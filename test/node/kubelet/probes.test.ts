@@ -50,3 +50,18 @@ test('a server can turn unhealthy later, and gRPC probes pass only on gRPC serve
     'web     Readiness probe failed: timeout: failed to connect service "IP:80" within 1s: context deadline exceeded\n',
   );
 });
+
+test('an exec probe that connects to a Service follows the state of that Service', () => {
+  const { type, apply, pass } = createKubectlTerminal();
+  type('create deployment back --image=nginx');
+  type('expose deployment back --port=80');
+  apply(
+    '{apiVersion: v1, kind: Pod, metadata: {name: front}, spec: {containers: [{name: a, image: nginx, readinessProbe: {exec: {command: [curl, -fsS, back]}}}]}}',
+  );
+  const readyAfterScaling = (replicas: number): string => {
+    type(`scale deployment back --replicas=${replicas}`);
+    pass(45);
+    return type('get pod front -o jsonpath={.status.containerStatuses[0].ready}');
+  };
+  expect([1, 0, 1].map(readyAfterScaling)).toEqual(['true', 'false', 'true']);
+});
