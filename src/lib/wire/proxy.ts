@@ -49,8 +49,8 @@ export interface ProxyRoute {
   rewrite?: { host?: string; path?: PathRewrite };
   request?: HeaderChanges;
   response?: HeaderChanges;
-  /** Upstreams that receive a copy of each request. Their responses are discarded. */
-  mirrors?: readonly ProxyUpstream[];
+  /** Upstreams that receive a copy of each request, or of `percent` of them. Their responses are discarded. */
+  mirrors?: readonly (ProxyUpstream & { percent?: number })[];
   /** One upstream is selected by weight. */
   upstreams?: readonly ProxyUpstream[];
   /** The route's name in the log. */

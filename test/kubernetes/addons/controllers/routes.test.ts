@@ -58,7 +58,7 @@ const start = {
 const manner = { forwarded: () => ({}), access: () => '' };
 
 /** Returns the results of requests to a Gateway with one listener for all hostnames and one for *.lab. */
-function sendRequests(routes: readonly Json[], requests: readonly string[]): Record<string, string> {
+function sendRequests(routes: readonly Json[], requests: readonly string[], proxy = start): Record<string, string> {
   const listeners = [
     { name: 'all', port: 80, protocol: 'HTTP' },
     { name: 'lab', port: 81, protocol: 'HTTP', hostname: '*.lab' },
@@ -69,7 +69,7 @@ function sendRequests(routes: readonly Json[], requests: readonly string[]): Rec
     routes: routes.map((spec, i) => object('HTTPRoute', `r${i}`, { parentRefs: [{ name: 'gate' }], ...spec })),
   });
   const { respond } = createProxyHandlers(
-    start,
+    proxy,
     buildGatewayProxyConfiguration(graph.gateways[0] as GraphGateway, graph),
     manner,
   );
@@ -195,4 +195,29 @@ it('filters rewrite or redirect requests, and an invalid backend returns 500', (
     'm.lab/nobody': '500',
     'm.lab/nothing': '500',
   });
+});
+
+it.each([
+  [{}, 100, 100],
+  [{ percent: 0 }, 0, 0],
+  [{ percent: 25 }, 15, 35],
+  [{ fraction: { numerator: 3, denominator: 4 } }, 65, 85],
+])('a mirror filter with %j copies that share of the requests', (share, least, most) => {
+  const filters = [{ type: 'RequestMirror', requestMirror: { backendRef: { name: 'bran', port: 80 }, ...share } }];
+  let copies = 0;
+  const network = start.network as NonNullable<ContainerStartContext['network']>;
+  const connect: typeof network.connect = (ip, ...rest) => {
+    if (ip === addresses.bran) copies++;
+    return network.connect(ip, ...rest);
+  };
+  for (let served = 0; served < 100; served++)
+    expect(
+      sendRequests([{ rules: [{ filters, backendRefs: to('corn') }] }], ['m.lab/x'], {
+        ...start,
+        served,
+        network: { ...network, connect },
+      }),
+    ).toEqual({ 'm.lab/x': 'corn /x m.lab' });
+  expect(copies).toBeGreaterThanOrEqual(least);
+  expect(copies).toBeLessThanOrEqual(most);
 });

@@ -57,6 +57,11 @@ const redirect = ({ scheme, hostname, port, statusCode = 302, path }: Json): Pro
   ...pathChange(path),
 });
 
+function mirroredShare({ percent, fraction }: Json): { percent?: number } {
+  if (fraction) return { percent: (100 * fraction.numerator) / (fraction.denominator ?? 100) };
+  return percent === undefined ? {} : { percent };
+}
+
 const filters: Readonly<Record<string, (filter: Json) => Partial<ProxyRoute>>> = {
   RequestHeaderModifier: ({ requestHeaderModifier }) => ({ request: headerChanges(requestHeaderModifier) }),
   ResponseHeaderModifier: ({ responseHeaderModifier }) => ({ response: headerChanges(responseHeaderModifier) }),
@@ -72,7 +77,11 @@ function buildProxyRoutes({ object, backends, mirrors }: GraphRoute): ProxyRoute
   const { name, namespace } = object.metadata;
   return ((object.spec.rules ?? []) as Json[]).flatMap((rule, i) => {
     const filtered = ((rule.filters ?? []) as Json[]).map((filter) => filters[filter.type]?.(filter) ?? {});
-    const copies = (mirrors[i] ?? []).map(({ upstream }) => upstream);
+    const mirrorFilters = ((rule.filters ?? []) as Json[]).filter(({ type }) => type === 'RequestMirror');
+    const copies = (mirrors[i] ?? []).map(({ upstream }, j) => ({
+      ...upstream,
+      ...mirroredShare(mirrorFilters[j].requestMirror),
+    }));
     const common = {
       name: `${namespace}__${name}_rule${i}`,
       upstreams: (backends[i] ?? []).map(({ upstream }) => upstream),

@@ -169,7 +169,9 @@ function forwardRequest(context: ProxyRequestContext, route: ProxyRoute, behavio
     client: start.ip,
     ...(request.body === undefined ? {} : { body: request.body }),
   };
-  for (const mirror of route.mirrors ?? []) sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
+  for (const { percent = 100, ...mirror } of route.mirrors ?? [])
+    if (seededInt(10_000, ...start.key, 'mirror', mirror.name, context.at, start.served ?? 0) < percent * 100)
+      sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
   const upstream = pickUpstream(context, route.upstreams ?? []);
   if (!upstream) return page(500);
   context.upstream = upstream;
