@@ -2,6 +2,7 @@
 // parameters.
 import type { ContainerProgram, StartFailure } from './program.ts';
 import { getImageFiles } from './images/rootfs.ts';
+import { applyImageToStart } from './start.ts';
 import { imageOf, lookUpImage } from './registry.ts';
 import { getPathKind } from './shell/directories.ts';
 
@@ -71,3 +72,7 @@ export const getImageUserName = (image: string): string | undefined => imageOf(i
 
 /** Returns the UID that the image runs as when the Pod specifies none; 0 is root. */
 export const getImageUid = (image: string): number => imageOf(image).user ?? 0;
+
+/** Adds the files and the environment of the container's image. */
+export const withImageContents = (start: ContainerStartContext): ContainerStartContext =>
+  applyImageToStart(start, imageOf(start.image));

@@ -93,6 +93,8 @@ export interface ContainerStartContext {
   network?: NetworkClient;
   /** Returns the visible processes of other containers. This program's first process has PID `before` + 1. */
   companions?(): readonly SharedProcess[];
+  /** The environment and files of another container of the Pod, given the PID of one of its visible processes. */
+  containerOfProcess?(pid: number): ContainerStartContext | undefined;
   before?: number;
   /** Returns the host's listening sockets, if the container uses the host network. */
   sockets?(): readonly OpenSocket[];

@@ -57,7 +57,11 @@ export function sharedNamespacesOf(
   work: PodSyncContext,
   container: Container,
   run: ContainerRun,
-): Pick<ContainerStartContext, 'companions' | 'before' | 'links' | 'routes' | 'sockets' | 'wire'> {
+  inspectContainer: (name: string) => ContainerStartContext | undefined,
+): Pick<
+  ContainerStartContext,
+  'companions' | 'containerOfProcess' | 'before' | 'links' | 'routes' | 'sockets' | 'wire'
+> {
   const { host } = work;
   const shared = visibleProcesses(work, container);
   if (!shared) return networkOf(work, run, 0);
@@ -73,5 +77,9 @@ export function sharedNamespacesOf(
       // Signals can reach the other containers of the same Pod.
       ...(name !== undefined && !work.spec.hostPID ? { outside: pid } : {}),
     }));
-  return { before, companions, ...networkOf(work, run, before) };
+  const containerOfProcess = (pid: number): ContainerStartContext | undefined => {
+    const name = others.find((each) => each.pid === pid + base && each.pod === work.record.uid)?.container;
+    return name === undefined ? undefined : inspectContainer(name);
+  };
+  return { before, companions, containerOfProcess, ...networkOf(work, run, before) };
 }

@@ -11,6 +11,7 @@ import {
   type ContainerStartContext,
   type StartFailure,
   startProgram,
+  withImageContents,
 } from '../containers/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
@@ -96,9 +97,16 @@ export function buildProgramStart(
     ...(run.memory === undefined ? {} : { memory: run.memory }),
     served: run.served ?? 0,
     ...(run.signal ? { signal: run.signal } : {}),
-    ...sharedNamespacesOf(work, container, run),
+    ...sharedNamespacesOf(work, container, run, (name) => inspectContainer(work, name)),
     key: [record.uid, container.name, run.id],
   };
+}
+
+/** A container's environment and files, including those of its image, as /proc shows them to the Pod's other containers. */
+function inspectContainer(work: PodSyncContext, name: string): ContainerStartContext | undefined {
+  const container = allContainers(work.spec).find((each) => each.name === name);
+  const run = getOwn(work.record.containers, name)?.run;
+  return container && run && withImageContents(buildProgramStart(work, container, run));
 }
 
 /** The ports that a program wants on the host network and that are already in use. */

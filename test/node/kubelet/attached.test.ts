@@ -105,3 +105,25 @@ describe('through the API server', () => {
     expect(containers[0].cpu.usageNanoCores).toBeLessThan(2_000_000);
   });
 });
+
+test("debug --target shows the target's environment and files in /proc", () => {
+  const { type, apply, pass } = createKubectlTerminal();
+  type('create configmap settings --from-literal=app.conf=verbose');
+  apply(`
+apiVersion: v1
+kind: Pod
+metadata: {name: bare}
+spec:
+  containers: [{name: app, image: registry.k8s.io/pause, env: [{name: STAGE, value: test}], volumeMounts: [{name: c, mountPath: /etc/app}]}]
+  volumes: [{name: c, configMap: {name: settings}}]
+`);
+  type('debug bare --image=busybox --target=app -c look -- sleep 600');
+  pass(10);
+  const run = (command: string): string => type(`exec bare -c look -- ${command}`);
+  expect(run('ls /proc/1/root/etc/app')).toBe('app.conf\n');
+  expect(run('cat /proc/1/root/etc/app/app.conf')).toBe('verbose');
+  expect(run('readlink /proc/1/root')).toBe('/\n');
+  expect(run('cat /proc/1/environ').split('\0')).toContain('STAGE=test');
+  expect(run('cat /proc/self/environ').split('\0')).not.toContain('STAGE=test');
+  expect(run('ls /etc/app')).toBe('ls: /etc/app: No such file or directory\ncommand terminated with exit code 1\n');
+});

@@ -104,6 +104,13 @@ export class ContainerFileTree {
     return mount && (first === '..data' || first === mount.folder) ? [mount.path, ...rest].join('/') : path;
   }
 
+  /** Resolves a path under /proc/PID/root, where PID belongs to another container, in that container's files. */
+  protected inOtherContainer(path: string): { files: ContainerFileTree; path: string } | undefined {
+    const [, pid, rest = '/'] = (path.startsWith('/proc/') && /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path)) || [];
+    const other = pid === undefined ? undefined : this.start.containerOfProcess?.(Number(pid));
+    return other && { files: new ContainerFileTree(other, this.now), path: rest };
+  }
+
   /** Returns the target of a symlink at the top level of such a volume. */
   private linkAt(path: string): string | undefined {
     const mount = this.mountOf(path);
@@ -127,6 +134,8 @@ export class ContainerFileTree {
 
   /** Looks up a path without recording it in the replay log, for observers outside the program. */
   peek(requestedPath: string): FileEntry | undefined {
+    const other = this.inOtherContainer(requestedPath);
+    if (other) return other.path === '/' ? { directory: true, link: '/' } : other.files.peek(other.path);
     const path = this.behind(requestedPath);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
     if (procEntry)
@@ -217,6 +226,8 @@ export class ContainerFileTree {
   }
 
   private list(requestedPath: string): string[] {
+    const other = this.inOtherContainer(requestedPath);
+    if (other) return other.files.list(other.path);
     const path = this.behind(requestedPath);
     const prefix = path === '/' ? '/' : `${path}/`;
     const names = new Set<string>();

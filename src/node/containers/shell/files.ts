@@ -177,6 +177,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
 
   /** Returns the error for writing to a path, or undefined if it is writable. */
   private refusal(path: string): FileError | undefined {
+    if (this.inOtherContainer(path)) return new FileError('EROFS');
     const mount = this.mountOf(path);
     if (mount ? mount.readOnly : this.start.readOnly && !isIn(path, '/dev')) return new FileError('EROFS');
     if (!this.entry(parentOf(path))?.directory) return new FileError('ENOENT');

@@ -101,7 +101,9 @@ export function createContainerProc(world: ContainerWorld): ProcFilesystem {
     ...row,
     uid: person.uid,
     gid: person.gid,
-    environment: Object.entries(start.env).map(([name, value]) => `${name}=${value}`),
+    environment: Object.entries((start.containerOfProcess?.(row.pid) ?? start).env).map(
+      ([name, value]) => `${name}=${value}`,
+    ),
     sockets: listSockets(world).filter(({ pid }) => pid === row.pid),
     says: 'pipe',
     oomScore: start.oomScore ?? 0,
