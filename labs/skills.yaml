@@ -74,7 +74,7 @@ workloads-scheduling:
     configmaps: ConfigMaps
     secrets: Secrets
   Configure workload autoscaling:
-    autoscaling: Horizontal Pod autoscaling
+    autoscaling: Pod autoscaling
   Understand the primitives used to create robust, self-healing, application deployments:
     pods: Pods and sidecar containers
     manifests: Write and edit manifests

@@ -14,6 +14,7 @@ import { localPath } from './localPath.ts';
 import { metallb } from './metallb.ts';
 import { metricsServer } from './metricsServer.ts';
 import { nginxGateway, nginxGatewayDefinitions } from './nginxGateway.ts';
+import { verticalPodAutoscalerDefinitions, verticalPodAutoscalerRbac } from './verticalPodAutoscaler.ts';
 import { weave } from './weave.ts';
 
 /** Returns a file's contents in the tagged release, or undefined if that release has no such file. */
@@ -92,6 +93,15 @@ const projects: readonly Project[] = [
     tags: /^v0\.[78]\.\d+$/,
     newest: 'v0.8.1',
     attached: { 'components.yaml': (tag) => documents(metricsServer(tag)) },
+  },
+  {
+    repository: 'kubernetes/autoscaler',
+    tags: /^((refs\/heads\/)?vpa-release-1\.[0-7]|vertical-pod-autoscaler(-|\/v)1\.[0-7]\.\d)$/,
+    newest: 'vertical-pod-autoscaler-1.7.1',
+    files: {
+      'vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml': (tag) => documents(verticalPodAutoscalerDefinitions(tag)),
+      'vertical-pod-autoscaler/deploy/vpa-rbac.yaml': (tag) => documents(verticalPodAutoscalerRbac(tag)),
+    },
   },
   {
     repository: 'rancher/local-path-provisioner',

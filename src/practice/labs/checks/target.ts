@@ -72,12 +72,12 @@ export function resolveWithVariables(
 const singular = (resource: string): string =>
   (resource.split('.')[0] as string).replace(/(?<=s)es$|ies$|s$/, (end) => (end === 'ies' ? 'y' : ''));
 
-const gatewayKinds = ['Gateway', 'GatewayClass', 'HTTPRoute', 'GRPCRoute', 'ReferenceGrant'];
+const addonKinds = ['Gateway', 'GatewayClass', 'HTTPRoute', 'GRPCRoute', 'ReferenceGrant', 'VerticalPodAutoscaler'];
 
-/** The kind of a built-in or Gateway API resource; for other custom resources, the singular name. */
+/** The kind of a built-in resource or a well-known add-on; for other custom resources, the singular name. */
 export const kindOfResource = (resource: string): string =>
   findBuiltInByName(resource)?.kind ??
-  gatewayKinds.find((kind) => kind.toLowerCase() === singular(resource)) ??
+  addonKinds.find((kind) => kind.toLowerCase() === singular(resource)) ??
   singular(resource);
 
 /** Describes a target, such as `Deployment sorter in namespace freight`. */
