@@ -1,0 +1,107 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ca-encrypt-secrets
+title: Encrypt Secrets at rest
+domain: cluster-architecture
+competency: Create and manage Kubernetes clusters using kubeadm
+skills: [static-pods, secrets]
+pages: [control-plane-settings, secrets]
+docs:
+  - {title: Encrypting Confidential Data at Rest, url: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/}
+difficulty: 3
+minutes: 12
+profile: solo
+host: controlplane
+namespace: vineyard
+values:
+  provider: [aescbc, secretbox]
+  key: [harvest, vintage]
+task: |
+  **Context**
+
+  An audit found that the cluster stores Secrets in etcd without encryption. `etcdctl` is installed on `controlplane`.
+
+  **Task**
+
+  1. On `controlplane`, create the encryption configuration `/etc/kubernetes/encryption/config.yaml`. It must encrypt
+     Secrets with the provider `__PROVIDER__` and a new key named `__KEY__`.
+  2. Configure kube-apiserver to use this file, so that all new Secrets are encrypted.
+  3. Ensure that the existing Secrets in namespace `vineyard` are also encrypted in etcd.
+
+  Do not change the data of any Secret. The Secrets in all namespaces must remain readable.
+hints:
+  - Generate a key with `head -c 32 /dev/urandom | base64`. The first provider encrypts, and `identity` after it lets the API server read unencrypted Secrets.
+  - Add `--encryption-provider-config` to the kube-apiserver manifest. The container also needs a `hostPath` volume and a mount for the directory.
+  - A Secret is encrypted only when it is written. Run `kubectl get secrets -n vineyard -o json | kubectl replace -f -`.
+prepare:
+  - kubectl create namespace vineyard
+  - kubectl create secret generic cellar-door -n vineyard --from-literal=code=4417
+  - kubectl create secret generic supplier-api -n vineyard --from-literal=token=oak-barrel-92
+  - kubectl create secret generic guest-wifi -n default --from-literal=password=grapevine
+checks:
+  - id: new
+    kind: host
+    title: New Secrets are encrypted
+    why: Without encryption, anyone with access to etcd or to a backup can read every Secret.
+    weight: 45
+    host: controlplane
+    run:
+      created: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf create secret generic encryption-test -n default --from-literal=a=b
+      stored: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/default/encryption-test
+    conditions:
+      - that: '"/etc/kubernetes/encryption/config.yaml" in host.files'
+        expect: the file /etc/kubernetes/encryption/config.yaml
+        found: '"the file does not exist"'
+      - that: created.status == 0
+        expect: an API server that accepts new Secrets
+        found: '"kube-apiserver is not running, or rejects the request"'
+      - that: stored.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
+        expect: a new Secret encrypted with __PROVIDER__ and the key __KEY__
+        found: >-
+          stored.stdout == "" ? "the Secret is not in etcd" :
+          stored.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
+  - id: existing
+    kind: host
+    title: The existing Secrets in vineyard are encrypted
+    why: The API server encrypts an object only when it is written, so older Secrets stay unencrypted.
+    weight: 30
+    host: controlplane
+    run:
+      door: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/cellar-door
+      supplier: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/supplier-api
+    conditions:
+      - that: door.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
+        expect: cellar-door encrypted with __PROVIDER__ and the key __KEY__
+        found: >-
+          door.stdout == "" ? "the Secret is not in etcd" :
+          door.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
+      - that: supplier.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
+        expect: supplier-api encrypted with __PROVIDER__ and the key __KEY__
+        found: >-
+          supplier.stdout == "" ? "the Secret is not in etcd" :
+          supplier.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
+  - id: readable
+    kind: host
+    kept: true
+    title: All Secrets are readable and have their original data
+    why: The API server can read a Secret only if one of the configured providers matches the way it was stored.
+    weight: 25
+    host: controlplane
+    run:
+      listed: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf get secrets -A -o jsonpath='{.items[*].data}'
+    conditions:
+      - that: listed.status == 0
+        expect: the Secrets of all namespaces can be listed
+        found: '"the request fails"'
+      - that: '["NDQxNw==", "b2FrLWJhcnJlbC05Mg==", "Z3JhcGV2aW5l"].all(data, listed.stdout.contains(data))'
+        expect: the original data in cellar-door, supplier-api and guest-wifi
+        found: '"a Secret was changed or deleted"'
+explanation: |
+  kube-apiserver encrypts with the first provider in the list, and tries all of them to decrypt. If `identity` is first,
+  nothing is encrypted. If it is missing, the Secrets that are still unencrypted become unreadable.
+
+  The API server runs in a static Pod, so it can read the file only through a `hostPath` volume. Without one, it exits at
+  startup, and `crictl logs` shows the error.
+
+  Existing Secrets are encrypted when they are next written, which `kubectl replace` does without changing them. To verify,
+  run `etcdctl get /registry/secrets/vineyard/cellar-door` with the etcd certificates. The value must start with
+  `k8s:enc:__PROVIDER__:v1:__KEY__:`.

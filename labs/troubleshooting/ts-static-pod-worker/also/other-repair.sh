@@ -1,0 +1,1 @@
+ssh __NODE__ 'cd /etc/kubernetes/manifests && __OTHER_REPAIR__'

@@ -1,0 +1,113 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ts-static-pod-worker
+title: Static Pod does not start on a worker node
+domain: troubleshooting
+competency: Troubleshoot clusters and nodes
+skills: [kubelet, static-pods, pod-failures]
+pages: [static-pods, kubelet]
+docs:
+  - {title: Create static Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/}
+  - {title: Troubleshooting Clusters, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/}
+difficulty: 2
+minutes: 6
+host: __NODE__
+hosts: [controlplane]
+values:
+  node: [node01, node02]
+  # The fault and the repairs run in /etc/kubernetes/manifests.
+  cause:
+    - fault: 'mkdir -p /etc/kubelet.d && sed -i "s,^staticPodPath:.*,staticPodPath: /etc/kubelet.d," /var/lib/kubelet/config.yaml && systemctl restart kubelet'
+      repair: 'sudo sed -i "s,^staticPodPath:.*,staticPodPath: /etc/kubernetes/manifests," /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet'
+      other_repair: sudo mv foghorn.yaml /etc/kubelet.d/
+      finding: The kubelet watches `/etc/kubelet.d`, as set by `staticPodPath` in `/var/lib/kubelet/config.yaml`.
+    - fault: 'sed -i "s/^    image:/     image:/" foghorn.yaml'
+      repair: 'sudo sed -i "s/^ *image:/    image:/" foghorn.yaml'
+      other_repair: 'sudo sed -i "s/^ *image:/    image:/" foghorn.yaml && sudo systemctl restart kubelet'
+      finding: The manifest is not valid YAML, because the `image` line is indented too far.
+    - fault: sed -i s/nginx:/ngnix:/ foghorn.yaml
+      repair: sudo sed -i s/ngnix:/nginx:/ foghorn.yaml
+      other_repair: sudo sed -i s/ngnix:/nginx:/ foghorn.yaml && sudo systemctl restart kubelet
+      finding: The image name in the manifest is misspelled, so the image cannot be pulled.
+    - fault: sed -e s/1.29/1.29-rc0/ -e s/coastal/trial/ foghorn.yaml > foghorn.yaml.orig
+      repair: sudo mv foghorn.yaml.orig /root/
+      other_repair: sudo rm foghorn.yaml.orig
+      finding: The kubelet also loads `foghorn.yaml.orig`, which defines a Pod with the same name and an image that does not exist.
+task: |
+  **Context**
+
+  The manifest `/etc/kubernetes/manifests/foghorn.yaml` on the node `__NODE__` defines the static Pod `foghorn` in
+  namespace `default`. The Pod is not running.
+
+  **Task**
+
+  1. Find and fix the cause, so that the static Pod runs on `__NODE__` with the image `nginx:1.29` and the environment
+     variables in `foghorn.yaml`.
+  2. Ensure that the Pod also runs after a reboot of the node.
+
+  Do not create the Pod through the API server.
+hints:
+  - Run `kubectl get pods -o wide` on `controlplane`. If there is a mirror Pod, describe it. If there is none, the kubelet has not loaded the manifest.
+  - On `__NODE__`, check `journalctl -u kubelet`, the `staticPodPath` in `/var/lib/kubelet/config.yaml`, and every file in that directory.
+  - __FINDING__
+prepare:
+  - >-
+    ssh __NODE__ 'cd /etc/kubernetes/manifests &&
+    printf "%s\n" "apiVersion: v1" "kind: Pod" "metadata:" "  name: foghorn" "  namespace: default" "spec:" "  containers:"
+    "  - name: foghorn" "    image: nginx:1.29" "    env:" "    - name: CHANNEL" "      value: coastal" > foghorn.yaml && __FAULT__'
+  - sleep 30
+checks:
+  - id: runs
+    kind: converge
+    title: The static Pod is running
+    why: Only the kubelet can start a static Pod, and it reports problems with a manifest only in its own log.
+    weight: 60
+    resource: pods
+    namespace: default
+    name: foghorn-__NODE__
+    within: 60
+    conditions:
+      - that: 'object.metadata.?annotations[?"kubernetes.io/config.source"].orValue("api") == "file"'
+        expect: a static Pod
+        found: '"a regular Pod created through the API server"'
+      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+        expect: a running and ready Pod
+        found: object.status.?containerStatuses[?0].?state.?waiting.?reason.orValue("the Pod is not ready")
+      - that: object.spec.containers.map(c, c.image) == ["nginx:1.29"]
+        expect: the image nginx:1.29
+      - that: object.spec.containers[0].?env.orValue([]).exists(e, e.name == "CHANNEL" && e.?value.orValue("") == "coastal")
+        expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
+        found: object.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue(""))
+  - id: reboot
+    kind: converge
+    title: The static Pod runs after a reboot
+    why: After a reboot, the kubelet reads its configuration and all manifests again, which undoes a temporary fix.
+    weight: 40
+    first:
+      - ssh __NODE__ reboot
+      - sleep 90
+    resource: pods
+    namespace: default
+    name: foghorn-__NODE__
+    within: 10
+    hold: 0
+    conditions:
+      - that: 'object.metadata.?annotations[?"kubernetes.io/config.source"].orValue("api") == "file"'
+        expect: a static Pod
+        found: '"a regular Pod created through the API server"'
+      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+        expect: a running and ready Pod
+        found: object.status.?containerStatuses[?0].?state.?waiting.?reason.orValue("the Pod is not ready")
+      - that: object.spec.containers.map(c, c.image) == ["nginx:1.29"]
+        expect: the image nginx:1.29
+      - that: object.spec.containers[0].?env.orValue([]).exists(e, e.name == "CHANNEL" && e.?value.orValue("") == "coastal")
+        expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
+        found: object.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue(""))
+explanation: |
+  __FINDING__
+
+  To troubleshoot a static Pod, first look for its mirror Pod. If it exists, the kubelet has loaded a manifest, and
+  `kubectl describe` shows why the container does not start. If it does not exist, the kubelet either watches another
+  directory or has rejected the file, which it reports in `journalctl -u kubelet`.
+
+  The kubelet loads every file in `staticPodPath` whose name does not start with a dot, whatever its extension, so keep
+  backups in another directory. Editing or deleting the mirror Pod has no effect on the static Pod.

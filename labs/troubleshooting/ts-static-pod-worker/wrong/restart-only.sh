@@ -1,0 +1,2 @@
+# Restarts the kubelet without fixing the cause.
+ssh __NODE__ sudo systemctl restart kubelet

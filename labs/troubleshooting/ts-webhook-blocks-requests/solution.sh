@@ -1,0 +1,4 @@
+kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations
+kubectl delete mutatingwebhookconfiguration __MUTATING__
+kubectl delete validatingwebhookconfiguration __VALIDATING__
+kubectl scale deployment ovens -n bakery --replicas=__COUNT__

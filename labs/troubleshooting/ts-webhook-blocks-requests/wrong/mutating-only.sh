@@ -1,0 +1,3 @@
+# The validating webhook of the same add-on still rejects the requests.
+kubectl delete mutatingwebhookconfiguration __MUTATING__
+kubectl scale deployment ovens -n bakery --replicas=__COUNT__

@@ -1,0 +1,134 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-affinity-rules
+title: Configure Pod affinity and weighted node affinity
+domain: workloads-scheduling
+competency: Configure Pod admission and scheduling (limits, node affinity, etc.)
+skills: [pod-placement]
+pages: [node-affinity, topology-spread]
+docs:
+  - {title: Assigning Pods to Nodes, url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/}
+difficulty: 2
+minutes: 8
+namespace: studio
+values:
+  weights: [{high: 80, low: 20}, {high: 60, low: 35}]
+  nodes: [{cache_node: node01, other_node: node02}, {cache_node: node02, other_node: node01}]
+task: |
+  **Context**
+
+  The namespace `studio` has the Deployments `frame-cache`, `previewer` and `renderer`. The Pod of `frame-cache` is
+  sometimes moved to another node.
+
+  **Task**
+
+  1. Configure `previewer` so that its Pods can only be scheduled on a node that runs a Pod of `frame-cache`.
+  2. Configure `renderer` to prefer nodes with the label `disk=nvme` with weight `__HIGH__`, and nodes with the label
+     `power=solar` with weight `__LOW__`. Its Pods must still be able to run on nodes that have neither label.
+  3. Ensure that both Deployments are fully rolled out.
+
+  Do not modify `frame-cache`.
+hints:
+  - Pod affinity selects nodes by the Pods that run on them, and node affinity by their labels. See `kubectl explain pod.spec.affinity`.
+  - For `previewer`, use a required `podAffinity` term with the labels of `frame-cache` and the topology key `kubernetes.io/hostname`.
+  - For `renderer`, use two entries in `nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution`, each with a `weight` and a `preference`.
+prepare:
+  - kubectl label node __OTHER_NODE__ disk=nvme
+  - kubectl label node __CACHE_NODE__ power=solar
+  - kubectl apply -f studio.yaml
+checks:
+  - id: together
+    kind: converge
+    title: previewer is required to run next to frame-cache
+    why: A preferred rule is only one of several scores, so the scheduler can still choose another node.
+    weight: 25
+    resource: deployments.apps
+    namespace: studio
+    name: previewer
+    with:
+      pods: {resource: pods, namespace: studio, selector: app=previewer}
+    conditions:
+      - that: >-
+          object.spec.template.spec.?affinity.?podAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t,
+          t.topologyKey == "kubernetes.io/hostname")
+        expect: a mandatory rule that places the Pods on the same node as other Pods
+        found: '"no such rule in the Pod template"'
+      - that: object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+        expect: a completed rollout
+        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
+      - that: size(pods) > 0 && pods.all(p, p.spec.?nodeName.orValue("") == "__CACHE_NODE__")
+        expect: all Pods on __CACHE_NODE__, with frame-cache
+        found: pods.map(p, p.spec.?nodeName.orValue("no node"))
+  - id: follows
+    kind: converge
+    title: New previewer Pods follow frame-cache to another node
+    why: A rule that names a node, or that selects the wrong Pods, stops working when the cache moves.
+    weight: 25
+    first:
+      - >-
+        kubectl patch deployment frame-cache -n studio
+        -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"__OTHER_NODE__"}}}}}'
+      - sleep 20
+      - kubectl scale deployment previewer -n studio --replicas=5
+    resource: pods
+    namespace: studio
+    selector: app=previewer
+    within: 10
+    hold: 0
+    conditions:
+      - that: size(objects.filter(p, p.spec.?nodeName.orValue("") == "__OTHER_NODE__" && p.spec.?affinity.?podAffinity.hasValue())) >= 3
+        expect: new Pods on the node to which frame-cache has moved
+        found: '"new Pods do not follow frame-cache"'
+  - id: preferences
+    kind: converge
+    title: renderer has both node preferences
+    why: The scheduler adds the weight of each matching term, and a term with two expressions matches only if both do.
+    weight: 40
+    resource: deployments.apps
+    namespace: studio
+    name: renderer
+    within: 45
+    conditions:
+      - that: >-
+          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t, t.weight == __HIGH__ &&
+          size(t.preference.?matchExpressions.orValue([])) == 1 && t.preference.matchExpressions.all(e,
+          e.key == "disk" && e.operator == "In" && e.values == ["nvme"]))
+        expect: a preference for disk=nvme with weight __HIGH__
+        found: >-
+          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(t,
+          t.preference.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(",")).join(" and ") +
+          " with weight " + string(t.weight))
+      - that: >-
+          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t, t.weight == __LOW__ &&
+          size(t.preference.?matchExpressions.orValue([])) == 1 && t.preference.matchExpressions.all(e,
+          e.key == "power" && e.operator == "In" && e.values == ["solar"]))
+        expect: a preference for power=solar with weight __LOW__
+        found: >-
+          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(t,
+          t.preference.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(",")).join(" and ") +
+          " with weight " + string(t.weight))
+      - that: >-
+          !(object.spec.template.spec.?nodeSelector.orValue({}).map(key, key) +
+          object.spec.template.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([]).map(t,
+          t.?matchExpressions.orValue([]).map(e, e.key)).flatten()).exists(key, key in ["disk", "power"])
+        expect: Pods that can also run on a node with neither label
+        found: '"a mandatory rule for these labels"'
+      - that: object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+        expect: a completed rollout
+        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
+  - id: cache-kept
+    kind: unchanged
+    title: frame-cache is unchanged
+    why: Changing the Pod template restarts the cache, which discards its contents.
+    weight: 10
+    resource: deployments.apps
+    namespace: studio
+    name: frame-cache
+    fields: [spec]
+explanation: |
+  A required Pod affinity term allows only the topology domains that already run a matching Pod. With the topology key
+  `kubernetes.io/hostname`, each node is its own domain. A `nodeSelector` gives the same placement today, but not after the
+  cache has moved. Affinity is evaluated only during scheduling, so running Pods do not follow the cache.
+
+  Preferred node affinity never excludes a node. For each node, the scheduler adds the weights of the matching terms and
+  combines the sum with its other scores. Expressions within one term must all match, so independent preferences need
+  separate terms.

@@ -1,0 +1,25 @@
+# Adds a sidecar container where a co-located container is required, or the reverse.
+kubectl patch deployment gauge -n estuary --patch '
+spec:
+  template:
+    spec:
+      containers:
+        - name: gauge
+          volumeMounts:
+            - {name: logs, mountPath: /var/log/gauge}
+      volumes:
+        - name: logs
+          emptyDir: {}
+'
+kubectl patch deployment gauge -n estuary --patch '
+spec:
+  template:
+    spec:
+      __OTHER_FIELD__:
+        - name: __NAME__
+          image: busybox:1.37__OTHER_POLICY__
+          command: [sh, -c, "tail -n +1 -F /var/log/gauge/readings.log"]
+          volumeMounts:
+            - {name: logs, mountPath: /var/log/gauge}
+'
+kubectl rollout status deployment gauge -n estuary

@@ -1,0 +1,95 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-one-pod-per-node
+title: Run at most one Pod per node
+domain: workloads-scheduling
+competency: Configure Pod admission and scheduling (limits, node affinity, etc.)
+skills: [pod-placement, deployments]
+pages: [topology-spread, node-affinity]
+docs:
+  - {title: Assigning Pods to Nodes, url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/}
+difficulty: 2
+minutes: 6
+namespace: airfield
+values:
+  app: [windsock, altimeter]
+  size: [{count: 3, pending: 1}, {count: 4, pending: 2}]
+task: |
+  **Context**
+
+  Two instances of the application `__APP__` must never run on the same node. The cluster has two worker nodes, and more
+  will be added later.
+
+  **Task**
+
+  1. Create a Deployment named `__APP__` in namespace `airfield` with __COUNT__ replicas of the image `nginx:1.29`.
+  2. Add a scheduling rule based on Pod labels that allows at most one of its Pods on each node. Each worker node must
+     run one Pod, and the remaining __PENDING__ must stay `Pending`.
+
+  Do not run the Pods on the control plane node.
+hints:
+  - See `kubectl explain pod.spec.affinity.podAntiAffinity`. A preferred rule lets Pods share a node when no other node is available.
+  - The rule's `labelSelector` must match the Deployment's own Pods, and its `topologyKey` must be a label that is different on every node.
+  - Use `requiredDuringSchedulingIgnoredDuringExecution` with `kubernetes.io/hostname`. If you add the rule to a running Deployment, the old Pods block the new ones, so scale it to 0 and back.
+prepare:
+  - kubectl create namespace airfield
+checks:
+  - id: deployment
+    kind: object
+    title: The Deployment has __COUNT__ replicas
+    why: The scheduler places the Pending replicas as soon as new nodes join the cluster.
+    weight: 20
+    resource: deployments.apps
+    namespace: airfield
+    name: __APP__
+    conditions:
+      - that: object.spec.replicas == __COUNT__
+        expect: __COUNT__ replicas
+      - that: object.spec.template.spec.containers.map(c, c.image) == ["nginx:1.29"]
+        expect: one container with the image nginx:1.29
+  - id: rule
+    kind: object
+    title: A mandatory rule keeps the Pods on separate nodes
+    why: A preference only affects the ranking of nodes, so Pods share a node when there are more replicas than nodes.
+    weight: 30
+    resource: deployments.apps
+    namespace: airfield
+    name: __APP__
+    conditions:
+      - that: >-
+          (object.spec.template.spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]) +
+          object.spec.template.spec.?topologySpreadConstraints.orValue([]).filter(t, t.whenUnsatisfiable == "DoNotSchedule" && t.maxSkew == 1))
+          .exists(t, t.topologyKey == "kubernetes.io/hostname" && has(t.labelSelector))
+        expect: a mandatory rule that selects Pods by label and applies to each node
+        found: '"no such rule in the Pod template"'
+  - id: placement
+    kind: converge
+    title: Each worker node runs one Pod, and the others are Pending
+    why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
+    weight: 50
+    resource: pods
+    namespace: airfield
+    with:
+      deployment: {resource: deployments.apps, namespace: airfield, name: __APP__}
+    within: 60
+    conditions:
+      - that: >-
+          ["node01", "node02"].all(node, size(objects.filter(p, p.metadata.name.startsWith("__APP__-") &&
+          p.spec.?nodeName.orValue("") == node && p.status.phase == "Running")) == 1) &&
+          size(objects.filter(p, p.metadata.name.startsWith("__APP__-") && has(p.spec.nodeName))) == 2
+        expect: one running Pod on each worker node, and none on other nodes
+        found: objects.map(p, p.status.phase + " on " + p.spec.?nodeName.orValue("no node"))
+      - that: size(objects.filter(p, p.metadata.name.startsWith("__APP__-") && !has(p.spec.nodeName))) == __PENDING__
+        expect: __PENDING__ Pending
+      - that: deployment.status.?updatedReplicas.orValue(0) == deployment.status.replicas
+        expect: only Pods of the current Pod template
+        found: '"a rollout that has not replaced all Pods"'
+explanation: |
+  A required Pod anti-affinity rule excludes every node that already runs a Pod that matches its selector. With the
+  topology key `kubernetes.io/hostname` and a selector for the Deployment's own Pods, each node runs at most one replica.
+  The other replicas stay `Pending`, with a `FailedScheduling` Event, until a node is added.
+
+  A topology spread constraint with `maxSkew: 1` has the same effect here, but only because the empty control plane node
+  counts as a domain. A DaemonSet also runs one Pod per node, but has no replica count.
+
+  With required anti-affinity and no free node, a rolling update cannot place its new Pod. Allow it to remove an old Pod
+  first (`maxUnavailable`), or use the `Recreate` strategy.

@@ -1,0 +1,120 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-pod-to-deployment
+title: Convert a Pod to a Deployment and replace a Pod
+domain: workloads-scheduling
+competency: Understand the primitives used to create robust, self-healing, application deployments
+skills: [manifests, deployments, pods]
+pages: [deployments, changing]
+docs:
+  - {title: Deployments, url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/}
+  - {title: Pods, url: https://kubernetes.io/docs/concepts/workloads/pods/}
+difficulty: 2
+minutes: 8
+namespace: post-office
+values:
+  count: [3, 2]
+  rate: [express, priority]
+task: |
+  **Context**
+
+  The Pods `sorter` and `stamper` in namespace `post-office` were created without a controller, and their manifests are lost.
+
+  **Task**
+
+  1. Create a Deployment named `sorter` with __COUNT__ replicas in the same namespace. Its Pods must have the labels, container
+     and volumes of the Pod `sorter`, and must not be tied to a specific node.
+  2. Delete the Pod `sorter`.
+  3. Change the environment variable `RATE` of the Pod `stamper` to `__RATE__`. It must remain a standalone Pod with the
+     same name, labels and other settings.
+hints:
+  - '`kubectl get pod sorter -n post-office -o yaml` prints the labels and the spec for the Pod template. Leave out `nodeName`.'
+  - The environment of an existing Pod is immutable, so you must delete the Pod and create it again.
+  - Save `stamper` to a file, edit the value, and run `kubectl replace --force -f FILE`.
+prepare:
+  - kubectl apply -f post-office.yaml
+  - kubectl create -f pods.yaml
+checks:
+  - id: template
+    kind: object
+    title: The Pod template matches the original Pod
+    why: The Service selects the Pods by their labels, and the application needs its environment and configuration.
+    weight: 30
+    resource: deployments.apps
+    namespace: post-office
+    name: sorter
+    conditions:
+      - that: object.spec.template.metadata.labels[?"app"].orValue("") == "sorter" && object.spec.template.metadata.labels[?"tier"].orValue("") == "mail"
+        expect: the labels of the Pod sorter
+        found: object.spec.template.metadata.labels.map(key, key + "=" + object.spec.template.metadata.labels[key])
+      - that: object.spec.template.spec.containers.map(c, c.name + " with " + c.image) == ["sorter with nginx:1.29"]
+        expect: the container sorter with nginx:1.29
+      - that: object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue("")) == ["DISTRICT=riverside"]
+        expect: the environment variables of the Pod sorter
+      - that: >-
+          object.spec.template.spec.?volumes.orValue([]).exists(v, v.?configMap.?name.orValue("") == "routes" &&
+          object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath == "/etc/routes"))
+        expect: the volume and the volume mount of the Pod sorter
+        found: '"the ConfigMap routes is not mounted at /etc/routes"'
+  - id: replicas
+    kind: converge
+    title: __COUNT__ replicas are available, and can run on any node
+    why: A template with a nodeName bypasses the scheduler, so all replicas fail together with that node.
+    weight: 20
+    resource: deployments.apps
+    namespace: post-office
+    name: sorter
+    conditions:
+      - that: '!has(object.spec.template.spec.nodeName) && !object.spec.template.spec.?nodeSelector[?"kubernetes.io/hostname"].hasValue()'
+        expect: a Pod template that is not tied to a node
+        found: '"a Pod template that names a node"'
+      - that: object.spec.replicas == __COUNT__ && object.status.?availableReplicas.orValue(0) == __COUNT__
+        expect: __COUNT__ available replicas
+        found: object.status.?availableReplicas.orValue(0)
+  - id: deleted
+    kind: absent
+    goal: true
+    title: The standalone Pod sorter is deleted
+    why: A Deployment does not adopt the Pod, so it would keep receiving traffic and miss every update.
+    weight: 10
+    resource: pods
+    namespace: post-office
+    name: sorter
+    where: '!has(object.metadata.deletionTimestamp)'
+    expect: no Pod named sorter
+  - id: rate
+    kind: converge
+    title: stamper runs with the new value
+    why: A container reads its environment when it starts, and the API server rejects changes to the environment of a Pod.
+    weight: 30
+    resource: pods
+    namespace: post-office
+    name: stamper
+    within: 30
+    conditions:
+      - that: object.spec.containers[0].?env.orValue([]).filter(e, e.name == "RATE").map(e, e.?value.orValue("")) == ["__RATE__"]
+        expect: RATE=__RATE__
+      - that: object.status.phase == "Running"
+        expect: a Running Pod
+  - id: stamper-kept
+    kind: unchanged
+    anew: true
+    title: stamper keeps its other settings
+    why: A Pod that is recreated from memory easily loses labels, environment variables or resource requests.
+    weight: 10
+    resource: pods
+    namespace: post-office
+    name: stamper
+    condition:
+      that: >-
+        old.metadata.labels.all(key, object.metadata.labels[key] == old.metadata.labels[key]) && !has(object.metadata.ownerReferences) &&
+        object.spec.containers.map(c, [c.name, c.image, c.resources, c.env.filter(e, e.name != "RATE")]) ==
+        old.spec.containers.map(c, [c.name, c.image, c.resources, c.env.filter(e, e.name != "RATE")])
+      expect: the original labels, container name, image, resources and other environment variables of stamper
+explanation: |
+  The `template` of a Deployment has the same `metadata.labels` and `spec` as a Pod. When you copy them from a running Pod,
+  remove `nodeName`, which the scheduler added. The `kube-api-access` volume was also added automatically, and you can leave
+  it out. The Deployment does not adopt the original Pod, because its ReplicaSet also selects the label `pod-template-hash`.
+
+  Only a few fields of a Pod can be changed, such as the images. For any other field, the Pod must be recreated.
+  `kubectl replace --force` deletes it and creates it from the file. If `kubectl edit` rejects a change, it saves your
+  version to a temporary file, which you can pass to the same command.

@@ -1,0 +1,102 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-readiness-dependency
+title: Make readiness depend on another Service
+domain: workloads-scheduling
+competency: Understand the primitives used to create robust, self-healing, application deployments
+skills: [probes, services]
+pages: [probes]
+docs:
+  - {title: 'Configure Liveness, Readiness and Startup Probes', url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/}
+difficulty: 2
+minutes: 6
+profile: solo
+namespace: theater
+values:
+  backend: [{back: seat-map, port: 8080}, {back: price-list, port: 9090}]
+task: |
+  **Context**
+
+  In namespace `theater`, the Deployment `box-office` cannot serve requests without the Service `__BACK__`. The
+  Deployment behind that Service is scaled to 0, but the `box-office` Pod is still reported as ready.
+
+  **Task**
+
+  1. Add an `exec` probe to `box-office`, so that its Pod is ready only while the Service `__BACK__` responds to HTTP
+     requests. The Pod's readiness must follow a change within 60 seconds. The image includes `wget` and `curl`.
+  2. Scale the Deployment `__BACK__` to 1 replica, and ensure that `box-office` becomes ready.
+
+  Do not let an outage of `__BACK__` restart the container.
+hints:
+  - A readiness probe controls whether a Pod receives traffic. A liveness probe restarts the container.
+  - An `exec` probe runs in the container, so it can use the DNS name of the Service. Look up the port with `kubectl get service -n theater`.
+  - 'Use a `readinessProbe` with the command `wget -q -T 2 -O /dev/null http://__BACK__:__PORT__`, and set `timeoutSeconds` to 3.'
+prepare:
+  - kubectl apply -f theater.yaml
+checks:
+  - id: ready
+    kind: converge
+    title: box-office is ready while __BACK__ responds
+    why: A probe that never succeeds keeps the Pod out of its Service and blocks every rollout.
+    weight: 35
+    resource: deployments.apps
+    namespace: theater
+    name: box-office
+    with:
+      backend: {resource: deployments.apps, namespace: theater, name: __BACK__}
+    within: 90
+    conditions:
+      - that: backend.status.?availableReplicas.orValue(0) == 1
+        expect: 1 available replica of __BACK__
+      - that: object.spec.template.spec.containers.exists(c, c.?readinessProbe.?exec.hasValue())
+        expect: an exec probe that controls the readiness of box-office
+        found: '"no such probe"'
+      - that: object.status.?readyReplicas.orValue(0) > 0 && object.status.readyReplicas == object.status.replicas && object.status.?updatedReplicas.orValue(0) == object.status.replicas
+        expect: a ready Pod with the probe
+        found: '"the Pod with the probe is not ready"'
+  - id: outage
+    kind: converge
+    title: box-office is not ready during an outage, and keeps running
+    why: A ready Pod keeps receiving requests that it cannot serve, and a restart does not fix another application.
+    weight: 40
+    first:
+      - kubectl scale deployment __BACK__ -n theater --replicas=1
+      - sleep 70
+      - kubectl scale deployment __BACK__ -n theater --replicas=0
+    resource: pods
+    namespace: theater
+    selector: app=box-office
+    within: 65
+    hold: 40
+    conditions:
+      - that: size(objects) > 0 && !objects.exists(p, p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+        expect: no ready box-office Pod 60 seconds after __BACK__ stops responding
+        found: 'size(objects) == 0 ? "no Pods" : "a ready Pod"'
+      - that: objects.all(p, p.status.containerStatuses.all(c, has(c.state.running) && c.restartCount == 0))
+        expect: a container that keeps running during the outage
+        found: '"the container was restarted"'
+  - id: recovery
+    kind: converge
+    title: box-office becomes ready again after an outage
+    why: A replacement Pod has a new IP address, so only a probe that uses the Service can succeed again.
+    weight: 25
+    first:
+      - kubectl scale deployment __BACK__ -n theater --replicas=0
+      - sleep 45
+      - kubectl scale deployment __BACK__ -n theater --replicas=1
+    resource: pods
+    namespace: theater
+    selector: app=box-office
+    within: 75
+    conditions:
+      - that: objects.exists(p, p.spec.containers.exists(c, has(c.readinessProbe)) && p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+        expect: a Pod whose probe succeeds within 60 seconds after __BACK__ responds again
+        found: '"no ready Pod with such a probe"'
+explanation: |
+  The kubelet runs a readiness probe for the whole life of a container. After `failureThreshold` consecutive failures, the
+  Pod is removed from the endpoints of its Services, and after one success it is added again. The container keeps running,
+  whereas a failing liveness probe would restart it.
+
+  An `httpGet` probe is sent by the kubelet, to the Pod's own IP address by default, and the kubelet does not use the
+  cluster DNS. An `exec` probe runs inside the container, where the name of the Service resolves.
+
+  Use this pattern with care: an outage of the dependency makes all replicas unready at the same time.

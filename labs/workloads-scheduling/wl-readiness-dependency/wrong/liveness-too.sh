@@ -1,0 +1,26 @@
+# The additional liveness probe restarts the container during an outage.
+kubectl scale deployment __BACK__ -n theater --replicas=1
+kubectl patch deployment box-office -n theater --patch '
+spec:
+  template:
+    spec:
+      containers:
+        - name: box-office
+          readinessProbe:
+            exec:
+              command: [wget, -q, -T, "2", -O, /dev/null, "http://__BACK__:__PORT__"]
+            periodSeconds: 5
+            timeoutSeconds: 3
+'
+kubectl patch deployment box-office -n theater --patch '
+spec:
+  template:
+    spec:
+      containers:
+        - name: box-office
+          livenessProbe:
+            exec:
+              command: [wget, -q, -T, "2", -O, /dev/null, "http://__BACK__:__PORT__"]
+            periodSeconds: 5
+            timeoutSeconds: 3
+'

@@ -1,0 +1,101 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-resize-in-place
+title: Resize a running Pod
+domain: workloads-scheduling
+competency: Configure Pod admission and scheduling (limits, node affinity, etc.)
+skills: [resources, pods]
+pages: [resources]
+docs:
+  - {title: Resize CPU and Memory Resources assigned to Containers, url: https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/}
+difficulty: 1
+minutes: 4
+profile: solo
+namespace: weather
+values:
+  size: [{cpu: 250, memory: 192}, {cpu: 300, memory: 256}]
+task: |
+  **Context**
+
+  The container `model` of the Pod `forecast` in namespace `weather` is in the middle of a long computation and needs more
+  resources. A restart would discard its progress.
+
+  **Task**
+
+  1. Set the CPU request and limit of the container `model` to `__CPU__m`.
+  2. Set its memory request and limit to `__MEMORY__Mi`.
+
+  Do not recreate the Pod or restart its containers. Do not change the resources of the container `uploader`.
+hints:
+  - A regular update cannot change the resources of a Pod, but the `resize` subresource can.
+  - A resize must not change the Pod's QoS class, so change each request together with its limit.
+  - Run `kubectl edit pod forecast -n weather --subresource=resize`.
+prepare:
+  - kubectl apply -f weather.yaml
+checks:
+  - id: cpu
+    kind: converge
+    title: model has the new CPU resources
+    why: A container is throttled at its CPU limit, even if the node has idle CPUs.
+    weight: 25
+    resource: pods
+    namespace: weather
+    name: forecast
+    within: 20
+    hold: 0
+    conditions:
+      - that: >-
+          object.status.containerStatuses.exists(c, c.name == "model" &&
+          [c.resources.requests.cpu, c.resources.limits.cpu].all(amount, quantity(amount) == quantity("__CPU__m")))
+        expect: a request and a limit of __CPU__m in the running container
+        found: >-
+          object.status.containerStatuses.filter(c, c.name == "model").map(c,
+          "request " + c.?resources.?requests.?cpu.orValue("not set") + ", limit " + c.?resources.?limits.?cpu.orValue("not set"))
+  - id: memory
+    kind: converge
+    title: model has the new memory resources
+    why: A container that exceeds its memory limit is killed.
+    weight: 25
+    resource: pods
+    namespace: weather
+    name: forecast
+    within: 20
+    hold: 0
+    conditions:
+      - that: >-
+          object.status.containerStatuses.exists(c, c.name == "model" &&
+          [c.resources.requests.memory, c.resources.limits.memory].all(amount, quantity(amount) == quantity("__MEMORY__Mi")))
+        expect: a request and a limit of __MEMORY__Mi in the running container
+        found: >-
+          object.status.containerStatuses.filter(c, c.name == "model").map(c,
+          "request " + c.?resources.?requests.?memory.orValue("not set") + ", limit " + c.?resources.?limits.?memory.orValue("not set"))
+  - id: not-restarted
+    kind: unchanged
+    title: The containers were not restarted
+    why: A new container starts the computation from the beginning.
+    weight: 40
+    resource: pods
+    namespace: weather
+    name: forecast
+    condition:
+      that: object.status.containerStatuses.map(c, c.containerID) == old.status.containerStatuses.map(c, c.containerID)
+      expect: the original containers
+  - id: uploader-kept
+    kind: unchanged
+    anew: true
+    title: The resources of uploader are unchanged
+    why: Requests reserve capacity on the node, even if the container does not use it.
+    weight: 10
+    resource: pods
+    namespace: weather
+    name: forecast
+    condition:
+      that: object.spec.containers.filter(c, c.name == "uploader").map(c, c.resources) == [old.spec.containers[0].resources]
+      expect: the original resources of uploader
+explanation: |
+  The `resize` subresource changes the CPU and memory of a running Pod. Both `kubectl patch` and `kubectl edit` accept
+  `--subresource=resize`. The kubelet updates the container's cgroup without a restart, unless the container's
+  `resizePolicy` requires one. `spec.containers[].resources` shows the desired values, and
+  `status.containerStatuses[].resources` the values in effect.
+
+  A resize cannot change the QoS class. This Pod is `Guaranteed`, so its requests must stay equal to its limits.
+  `kubectl replace --force` also results in the new values, but in a new Pod.

@@ -1,0 +1,8 @@
+# Raising only the limits would change the QoS class, so the API server rejects the resize.
+kubectl patch pod forecast -n weather --subresource=resize --patch '
+spec:
+  containers:
+    - name: model
+      resources:
+        limits: {cpu: __CPU__m, memory: __MEMORY__Mi}
+'

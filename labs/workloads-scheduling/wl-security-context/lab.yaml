@@ -1,0 +1,115 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-security-context
+title: Configure a container's security context
+domain: workloads-scheduling
+competency: Configure Pod admission and scheduling (limits, node affinity, etc.)
+skills: [pod-security, volumes]
+pages: [pod-security]
+docs:
+  - {title: Configure a Security Context for a Pod or Container, url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/}
+difficulty: 2
+minutes: 6
+profile: solo
+namespace: waterworks
+values:
+  identity: [{user: 2100, group: 3100}, {user: 1500, group: 4200}]
+  capability: [NET_BIND_SERVICE, NET_RAW]
+task: |
+  **Context**
+
+  The container of the Deployment `meter` in namespace `waterworks` runs as root. It writes temporary files to
+  `/var/spool/meter`, and exits if it cannot.
+
+  **Task**
+
+  1. Run the container with user ID `__USER__` and primary group ID `__GROUP__`.
+  2. Drop all Linux capabilities, and add only `__CAPABILITY__`.
+  3. Make the container's root file system read-only.
+  4. Ensure that the Deployment is rolled out and that its Pod keeps running.
+
+  Do not change the container's image or command.
+hints:
+  - See `kubectl explain pod.spec.containers.securityContext`. Capabilities and the read-only root file system can only be set on a container.
+  - Use `runAsUser`, `runAsGroup`, `capabilities` and `readOnlyRootFilesystem`. Then read the log of the new Pod.
+  - Volumes stay writable. Mount an `emptyDir` volume at `/var/spool/meter`.
+prepare:
+  - kubectl apply -f waterworks.yaml
+checks:
+  - id: identity
+    kind: object
+    title: The container runs with the required user and group
+    why: A process that escapes from a container as root is also root on the node.
+    weight: 25
+    resource: deployments.apps
+    namespace: waterworks
+    name: meter
+    conditions:
+      - that: object.spec.template.spec.containers[0].?securityContext.?runAsUser.orValue(object.spec.template.spec.securityContext.?runAsUser.orValue(0)) == __USER__
+        expect: user ID __USER__
+      - that: object.spec.template.spec.containers[0].?securityContext.?runAsGroup.orValue(object.spec.template.spec.securityContext.?runAsGroup.orValue(0)) == __GROUP__
+        expect: primary group ID __GROUP__
+  - id: capabilities
+    kind: object
+    title: __CAPABILITY__ is the only capability
+    why: The container runtime grants a default set of capabilities, which remains unless it is dropped.
+    weight: 25
+    resource: deployments.apps
+    namespace: waterworks
+    name: meter
+    conditions:
+      - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([]).exists(c, c.upperAscii() == "ALL")
+        expect: all capabilities dropped
+        found: object.spec.template.spec.containers[0].?securityContext.?capabilities.?drop.orValue([])
+      - that: object.spec.template.spec.containers[0].?securityContext.?capabilities.?add.orValue([]).map(c, c.upperAscii()) == ["__CAPABILITY__"]
+        expect: only __CAPABILITY__ added
+      - that: '!object.spec.template.spec.containers[0].?securityContext.?privileged.orValue(false)'
+        expect: no other capabilities
+        found: '"a privileged container, which has all capabilities"'
+  - id: read-only
+    kind: object
+    title: The root file system is read-only
+    why: A writable root file system lets an attacker replace programs or install tools in the container.
+    weight: 15
+    resource: deployments.apps
+    namespace: waterworks
+    name: meter
+    conditions:
+      - that: object.spec.template.spec.containers[0].?securityContext.?readOnlyRootFilesystem.orValue(false)
+        expect: a read-only root file system
+        found: '"a writable root file system"'
+  - id: runs
+    kind: converge
+    title: The restricted Pod keeps running
+    why: An application that writes files crashes on a read-only root file system unless it has a writable volume.
+    weight: 25
+    resource: deployments.apps
+    namespace: waterworks
+    name: meter
+    within: 45
+    hold: 30
+    conditions:
+      - that: object.spec.template.spec.containers[0].?securityContext.?readOnlyRootFilesystem.orValue(false)
+        expect: a Pod with a read-only root file system
+        found: '"a Pod with a writable root file system"'
+      - that: object.spec.replicas > 0 && object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+        expect: a completed rollout, and a Pod that stays available
+        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
+  - id: container-kept
+    kind: unchanged
+    anew: true
+    title: The image and command are unchanged
+    why: A security context restricts an application without any change to the application itself.
+    weight: 10
+    resource: deployments.apps
+    namespace: waterworks
+    name: meter
+    condition:
+      that: object.spec.template.spec.containers.map(c, [c.image, c.command]) == old.spec.template.spec.containers.map(c, [c.image, c.command])
+      expect: the original image and command
+explanation: |
+  `runAsUser` and `runAsGroup` can be set for the Pod or for a container, and the container's value takes precedence.
+  `fsGroup` is different: it adds a supplementary group and sets the group of volumes. `capabilities` and
+  `readOnlyRootFilesystem` exist only in a container's security context. Capability names have no `CAP_` prefix.
+
+  A read-only root file system does not affect volumes, so mount one at each directory that the application writes to.
+  Check the result with `kubectl exec deploy/meter -n waterworks -- id`.

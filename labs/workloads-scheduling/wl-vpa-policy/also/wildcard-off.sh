@@ -1,0 +1,22 @@
+kubectl apply -f - <<'EOF'
+apiVersion: autoscaling.k8s.io/v1
+kind: VerticalPodAutoscaler
+metadata:
+  name: kiln
+  namespace: pottery
+spec:
+  targetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: kiln
+  updatePolicy:
+    updateMode: __MODE__
+  resourcePolicy:
+    containerPolicies:
+      - containerName: controller
+        minAllowed: {cpu: __CPU__m, memory: 64Mi}
+        maxAllowed: {cpu: 1, memory: __MEMORY__Mi}
+      - containerName: "*"
+        mode: "Off"
+EOF
+kubectl get vpa -n pottery

@@ -1,0 +1,21 @@
+# A container without a policy is still scaled.
+kubectl apply -f - <<'EOF'
+apiVersion: autoscaling.k8s.io/v1
+kind: VerticalPodAutoscaler
+metadata:
+  name: kiln
+  namespace: pottery
+spec:
+  targetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: kiln
+  updatePolicy:
+    updateMode: __MODE__
+  resourcePolicy:
+    containerPolicies:
+      - containerName: controller
+        minAllowed: {cpu: __CPU__m, memory: 64Mi}
+        maxAllowed: {cpu: "1", memory: __MEMORY__Mi}
+EOF
+kubectl get vpa -n pottery

@@ -1,0 +1,23 @@
+# Recreate evicts running Pods to apply every recommendation.
+kubectl apply -f - <<'EOF'
+apiVersion: autoscaling.k8s.io/v1
+kind: VerticalPodAutoscaler
+metadata:
+  name: kiln
+  namespace: pottery
+spec:
+  targetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: kiln
+  updatePolicy:
+    updateMode: Recreate
+  resourcePolicy:
+    containerPolicies:
+      - containerName: controller
+        minAllowed: {cpu: __CPU__m, memory: 64Mi}
+        maxAllowed: {cpu: "1", memory: __MEMORY__Mi}
+      - containerName: __AGENT__
+        mode: "Off"
+EOF
+kubectl get vpa -n pottery
