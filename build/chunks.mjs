@@ -88,6 +88,8 @@ export const sharedChunks = {
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
+    'src/linux/shell/python/',
+    'src/linux/shell/python/modules/',
     'src/node/containers/images/python/',
     'src/node/containers/images/sql/execute.ts',
     'src/node/containers/images/sql/expressions.ts',
@@ -137,6 +139,7 @@ export const appChunks = {
   real: ['src/practice/session/real/'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
+    'src/practice/session/commandEnvironment.ts',
     'src/practice/session/hostScript.ts',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',
