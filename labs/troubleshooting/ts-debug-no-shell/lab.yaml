@@ -3,7 +3,7 @@ id: ts-debug-no-shell
 title: Inspect a container that has no shell
 domain: troubleshooting
 competency: Troubleshoot clusters and nodes
-skills: [pod-failures, inspect-resources]
+skills: [inspect-resources, pod-failures]
 pages: [pods]
 docs:
   - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}

@@ -1,6 +1,6 @@
 // The public API of the container simulation, in which a container's behavior is a function of its image and start
 // parameters.
-import type { ContainerProgram, StartFailure } from './program.ts';
+import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { getImageFiles } from './images/rootfs.ts';
 import { applyImageToStart } from './start.ts';
 import { imageOf, lookUpImage } from './registry.ts';

@@ -125,5 +125,7 @@ spec:
   expect(run('readlink /proc/1/root')).toBe('/\n');
   expect(run('cat /proc/1/environ').split('\0')).toContain('STAGE=test');
   expect(run('cat /proc/self/environ').split('\0')).not.toContain('STAGE=test');
-  expect(run('ls /etc/app')).toBe('ls: /etc/app: No such file or directory\ncommand terminated with exit code 1\n');
+  expect(run('ls /etc/app')).toBe(
+    'ls: /etc/app: No such file or directory\ncommand terminated with exit code 1\n[1]\n',
+  );
 });
