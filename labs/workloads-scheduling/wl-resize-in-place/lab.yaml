@@ -7,7 +7,7 @@ skills: [resources, pods]
 pages: [resources]
 docs:
   - {title: Resize CPU and Memory Resources assigned to Containers, url: https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/}
-difficulty: 1
+difficulty: 2
 minutes: 4
 profile: solo
 namespace: weather
