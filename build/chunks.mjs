@@ -82,6 +82,7 @@ export const sharedChunks = {
     'src/app/store/attempts/states.ts',
     'src/app/store/listen.ts',
     'src/app/store/migrations.ts',
+    'src/app/store/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
@@ -117,7 +118,10 @@ export const sharedChunks = {
     'src/node/runtime/stats.ts',
     'src/node/runtime/status.ts',
     'src/lib/formats/toml.ts',
+    'src/kubernetes/addons/controllers/argocd/sync.ts',
     'src/kubernetes/addons/controllers/calico/sync.ts',
+    'src/kubernetes/addons/controllers/certmanager/sync.ts',
+    'src/kubernetes/addons/controllers/traefik/sync.ts',
     'src/kubernetes/addons/controllers/csi/sync.ts',
     'src/kubernetes/addons/controllers/gateway/sync.ts',
     'src/kubernetes/addons/controllers/ingressnginx/sync.ts',
@@ -137,10 +141,13 @@ export const sharedChunks = {
 export const appChunks = {
   /** Labs on real clusters. */
   real: ['src/practice/session/real/'],
+  /** The importer of Killercoda scenarios. */
+  scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/commandEnvironment.ts',
     'src/practice/session/hostScript.ts',
+    'src/practice/session/scripts/',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',

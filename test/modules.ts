@@ -1,10 +1,10 @@
 // The import rules of src/, enforced by tidy.test.ts and explained in docs/architecture.md.
 
 /** The top-level directories. Each may import only from itself and from the directories before it. */
-export const layers = ['lib', 'linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice', 'app'];
+export const layers = ['lib', 'releases', 'linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice', 'app'];
 
 export interface ModuleRule {
-  /** The modules that it may import, including their submodules. Every module may import itself and lib/. */
+  /** The modules that it may import, including their submodules. Every module may import itself, lib/ and releases/. */
   imports: readonly string[];
   /** The packages and Node.js modules that it may import. Defaults to node:crypto. */
   packages?: readonly string[];
@@ -26,6 +26,7 @@ const computerRule: ModuleRule = {
     'node/commands',
     'cluster',
     'practice/session',
+    'practice/scenarios',
     'practice/i18n',
     'practice/dashboard',
     'practice/trace',
@@ -49,6 +50,8 @@ const computerRule: ModuleRule = {
 
 export const modules: Readonly<Record<string, ModuleRule>> = {
   lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 're2js'] },
+
+  releases: { imports: [] },
 
   'linux/host': { imports: [] },
   'linux/shell': { imports: ['linux/host'], packages: ['unbash', 'diff', 're2js', 'yaml', 'node:crypto', 'node:zlib'] },
@@ -142,6 +145,10 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto'],
   },
   'practice/study': { imports: ['practice/labs'], packages: ['ts-fsrs'] },
+  'practice/scenarios': {
+    imports: ['practice/labs', 'cluster', 'linux/shell', 'node/commands'],
+    packages: ['unbash'],
+  },
   'practice/trace': {
     imports: [
       ...api,
@@ -179,6 +186,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     imports: [
       ...computer,
       'practice/session',
+      'practice/scenarios',
       'practice/i18n',
       'practice/dashboard',
       'practice/study',

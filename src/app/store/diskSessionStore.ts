@@ -5,6 +5,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { Cluster } from '#cluster/index.ts';
 import { parseIncidentId, type SessionStore, Session, SessionError } from '#practice/session/index.ts';
+import { playedLabPrefix } from '#practice/session/steps.ts';
 import {
   deleteSandboxBackup,
   markSwitchFinished,
@@ -45,6 +46,7 @@ import { ExamFile, LabsFile, ProgressFile } from './progress.ts';
 import { warn } from './report.ts';
 import { decodeSavedCluster } from './savedCluster.ts';
 import { SaveFile } from './saveFile.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 
 type State = ReturnType<SessionStore['createCluster']>;
 
@@ -114,7 +116,8 @@ function restoreSandbox(lease: LabLease, home: string, isOver = (): boolean => t
     isLeft = isOver();
     if (!isLeft || !lease.isGuest) return undefined;
     leaveAttempt = new DiskAttemptStore(home).prepareToLeave(lease.cluster.state);
-    const { state, kubeconfig } = loadSandboxBackup(home) ?? createSandbox(lease.cluster.state.profile);
+    const { state, kubeconfig } =
+      loadSandboxBackup(home) ?? createSandbox(lease.cluster.state.profile, selectedReleaseOf(lease.cluster.state));
     installKubeconfig(lease.folder, kubeconfig);
     return advanceWhileIdle(state);
   };
@@ -216,7 +219,8 @@ export function createDiskSessionStore(
   return {
     labs: () => readLabs(),
     findLab: readLab,
-    labInUse: (id) => (parseIncidentId(id) ? undefined : readLab(id)) ?? kept.read()?.[id],
+    labInUse: (id) =>
+      (parseIncidentId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)) ?? kept.read()?.[id],
     saveLabs: (labs) => kept.change(() => Object.fromEntries(labs.map((lab) => [lab.id, lab]))),
     exams: () => readExams(),
     drills: () => readDrills(),
@@ -231,7 +235,7 @@ export function createDiskSessionStore(
     ...createSuspendedClusterStore(shelf),
     attempts: new DiskAttemptStore(home),
     drillRoom: createDrillSlot(drills),
-    createCluster: (profile) => createClusterState(profile, Date.now()),
+    createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
     loadDeployedCluster,
     enter: (state, note, end) =>
       switchToCluster(lease, home, state, {

@@ -27,6 +27,10 @@ export interface AppShell {
   readonly hasExited: boolean;
   /** Whether another window has replaced the cluster that this shell was opened on. */
   readonly isReplaced?: boolean;
+  /** Whether the output may come from a third party's scripts. */
+  readonly isUntrusted?: boolean;
+  /** Applies what a lab's foreground script has changed, such as the directory. */
+  applyLoginChanges?(): void;
   /** The command history, oldest first. */
   readonly history: readonly string[];
   /** Whether the text is an incomplete command. */
@@ -71,6 +75,8 @@ export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' |
 
 export interface AppDeps {
   session: Session;
+  /** The Kubernetes version of new clusters and of the built-in labs. */
+  kubernetes: string;
   /** Returns an observer for the cluster in use. */
   observeCluster(): AppClusterObserver;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */

@@ -1,6 +1,5 @@
 // The table of commands available on hosts, in addition to the shell's standard tools.
-import { etcdctl } from '#clients/etcdctl/etcdctl.ts';
-import { etcdutl } from '#clients/etcdctl/etcdutl.ts';
+import { etcdctl, etcdutl } from './etcdClients.ts';
 import { type ShellCommand, tools } from '#linux/shell/index.ts';
 import { helm, kubectl } from './apiClients.ts';
 import { containerd } from './containerdProgram.ts';
@@ -10,6 +9,7 @@ import { ctr } from './ctr/index.ts';
 import { dmesg } from './dmesg.ts';
 import { editor, pager } from './editors.ts';
 import { hostnamectl } from './hostnamectl.ts';
+import { withImageNotice } from './imageNotice.ts';
 import { iptables, iptablesSave } from './iptables/index.ts';
 import { ipvsadm } from './ipvsadm.ts';
 import { journalctl } from './journalctl.ts';
@@ -52,9 +52,9 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   'apt-mark': aptMark,
   bash: createInteractiveBash(logins, tools.bash as ShellCommand),
   containerd,
-  crictl,
+  crictl: withImageNotice(crictl),
   crontab,
-  ctr,
+  ctr: withImageNotice(ctr),
   dmesg,
   dpkg,
   'dpkg-query': dpkgQuery,
@@ -79,7 +79,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   modprobe,
   more: pager,
   nano: editor,
-  nerdctl,
+  nerdctl: withImageNotice(nerdctl),
   openssl,
   python3,
   reboot,

@@ -2,6 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from '../checks/kind.ts';
 import type { Lab, ValueLists } from '../lab.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 
 export const drillGroups = {
   pods: 'Pods',
@@ -26,7 +27,7 @@ export const drillGroups = {
 
 export type DrillGroup = keyof typeof drillGroups;
 
-export interface Drill {
+export interface Drill extends VersionedContent {
   id: string;
   group: DrillGroup;
   /** A short label that names the command, such as `run --expose`. */
@@ -69,6 +70,7 @@ export const drillToLab = (drill: Drill): Lab => ({
   difficulty: 1,
   minutes: 1,
   profile: drill.profile,
+  kubernetes: drill.kubernetes,
   task: drill.goal,
   hints: [],
   prepare: drill.prepare,
