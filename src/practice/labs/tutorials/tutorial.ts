@@ -3,7 +3,8 @@ import type { ObjectCheckSpec } from '../checks/object.ts';
 import type { CheckSpec, Finding } from '../checks/kind.ts';
 import { lookUpTarget } from '../checks/target.ts';
 import { gradeLab } from '../grade.ts';
-import type { Lab, VersionedContent } from '../versionedContent.ts';
+import type { Lab } from '../lab.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
 
