@@ -1,6 +1,7 @@
 // The scenario for the invariant tests: a list of user actions, each followed by a delay.
 import type { ApiClient } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { baselineRelease, currentRelease } from '#releases/index.ts';
 
 export type ScenarioProfile = ClusterState['profile'];
 
@@ -82,8 +83,14 @@ export const scenarioSteps: readonly ScenarioStep[] = [
 export const createAdminClient = (cluster: Cluster): ApiClient =>
   cluster.client('kubectl', { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] });
 
+/** One profile runs the recorded release and the other the current one, so that the laws cover both. */
 export const createInitialState = (profile: ScenarioProfile, seed = 'laws'): ClusterState =>
-  Cluster.create({ profile, seed, now: scenarioStartTime });
+  Cluster.create({
+    profile,
+    seed,
+    now: scenarioStartTime,
+    release: profile === 'plain' ? baselineRelease : currentRelease,
+  });
 
 export type AdvanceStrategy = (cluster: Cluster, until: number) => Cluster;
 
