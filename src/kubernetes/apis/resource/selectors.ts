@@ -81,7 +81,10 @@ export const validateDeviceConfigs = (
   ]);
 
 const operators = ['Equal', 'Exists'];
-export const deviceTaintEffects = ['NoExecute', 'NoSchedule', 'None'];
+const effects = ['NoExecute', 'NoSchedule', 'None'];
+
+export const validateTaintEffect = (at: FieldPath, effect: string): FieldError[] =>
+  effects.includes(effect) ? [] : [notSupported(at, effect, effects)];
 
 export function validateDeviceToleration(at: FieldPath, { key, operator, value, effect }: Json): FieldError[] {
   const errors = key ? validateLabelKey(at.child('key'), key) : [];
@@ -91,8 +94,7 @@ export function validateDeviceToleration(at: FieldPath, { key, operator, value, 
     errors.push(invalidValue(at.child('value'), value, 'must be empty for operator `Exists`'));
   else if (operator === 'Equal')
     errors.push(...validateWithNameRule(isValidLabelValue, at.child('value'), value ?? ''));
-  if (effect && !deviceTaintEffects.includes(effect))
-    errors.push(notSupported(at.child('effect'), effect, deviceTaintEffects));
+  if (effect) errors.push(...validateTaintEffect(at.child('effect'), effect));
   return errors;
 }
 
