@@ -6,6 +6,8 @@ import {
   type ApiServer,
   apiServiceAvailabilityController,
   customResourceControllers,
+  createDefaultServiceCidrController,
+  createIpAddressRepairController,
   createKubernetesServiceController,
 } from '#kubernetes/apiserver/index.ts';
 import {
@@ -126,10 +128,13 @@ export function createClusterComponents(
       'kube-controller-manager',
       leaderCredentialOf('kube-controller-manager', hosts),
     );
+  const readServiceRange = (): string => around.server.options.flags().serviceCIDR;
   for (const controller of [
     ...customResourceControllers,
     apiServiceAvailabilityController,
-    createKubernetesServiceController(() => listMasterLeases(around.server)),
+    createKubernetesServiceController(() => listMasterLeases(around.server), readServiceRange),
+    createDefaultServiceCidrController(readServiceRange),
+    createIpAddressRepairController(),
   ])
     add(controller, 'kube-apiserver', 'kube-apiserver');
   add(localPathProvisioner, 'local-path-provisioner', 'local-path-provisioner');

@@ -2,6 +2,7 @@
 import bootstrap from '#kubernetes/apis/facts/bootstrap.json' with { type: 'json' };
 import discovery from '#kubernetes/apis/facts/discovery.json' with { type: 'json' };
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { parseServiceRanges } from '#kubernetes/apis/networking/servicecidr/ranges.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { getIndexedIp } from '#node/commands/kubeadm/phases/certificates.ts';
 import { controlPlanesOf } from './configuration.ts';
@@ -110,7 +111,7 @@ const serviceCIDR = (profile: ClusterProfile): KubeObject => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'ServiceCIDR',
   metadata: { name: 'kubernetes' },
-  spec: { cidrs: [profile.serviceCIDR] },
+  spec: { cidrs: parseServiceRanges(profile.serviceCIDR) },
 });
 
 /** The ConfigMap in which the API server publishes the CAs that it trusts. */

@@ -58,7 +58,9 @@ import { recordRejectedRequest, recordWrite, writesByRevision } from './writeLog
 
 export { apiServiceAvailabilityController } from './aggregation/availability.ts';
 export type { ApiServerDeps, ApiServerState, WriteRecord } from './context.ts';
+export { createDefaultServiceCidrController } from './defaultServiceCidr.ts';
 export { handleHealthCheck } from './discovery/health.ts';
+export { createIpAddressRepairController } from './ipAddressRepair.ts';
 export {
   createKubernetesServiceController,
   type LiveApiServers,

@@ -3,6 +3,7 @@
 import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
 import type { Json } from '#lib/json.ts';
 import { isReason } from '../apimachinery/status.ts';
+import { parseServiceRanges } from '../apis/networking/servicecidr/ranges.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../client/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 
@@ -17,12 +18,12 @@ const isKubernetesServiceDeletion = ({ type, object }: ObjectChange): boolean =>
   type === 'DELETED' && object.metadata.name === name && object.metadata.namespace === namespace;
 const keys = (change: ObjectChange): string[] => (isKubernetesServiceDeletion(change) ? [kubernetesServiceKey] : []);
 
-/** Builds the Service as it is created at first startup, with the first address of the current Service CIDR. */
-function service(client: Client): Json {
+/** Builds the Service as it is created at first startup, with the first address of --service-cluster-ip-range. */
+function service(rangeFlag: string): Json {
   const bootstrapService = (bootstrap as Json[]).find(
     (object) => object.kind === 'Service' && object.metadata.name === name,
   );
-  const [cidr = ''] = client.find('servicecidrs.networking.k8s.io', name)?.spec.cidrs ?? [];
+  const [cidr = ''] = parseServiceRanges(rangeFlag);
   const [, start, last] = /^(.*\.)(\d+)\/\d+$/.exec(cidr) ?? [];
   const clusterIP = start ? `${start}${Number(last) + 1}` : bootstrapService.spec.clusterIP;
   return { ...bootstrapService, spec: { ...bootstrapService.spec, clusterIP, clusterIPs: [clusterIP] } };
@@ -86,7 +87,10 @@ function updateEndpoints(client: Client, addresses: readonly string[]): void {
 
 const roundUpToInterval = (at: Instant): Instant => Math.ceil(at / interval) * interval;
 
-export const createKubernetesServiceController = (masters: () => LiveApiServers): Component => ({
+export const createKubernetesServiceController = (
+  masters: () => LiveApiServers,
+  readRangeFlag: () => string,
+): Component => ({
   name: kubernetesServiceControllerName,
   credential: { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] },
   watches: [
@@ -99,7 +103,7 @@ export const createKubernetesServiceController = (masters: () => LiveApiServers)
     const missing = ['services', 'endpoints', slices].some((resource) => !client.find(resource, name, namespace));
     // A missing object is recreated at the next interval, not immediately.
     if (missing && roundUpToInterval(now) !== now) return roundUpToInterval(now);
-    ensure(client, 'services', () => service(client));
+    ensure(client, 'services', () => service(readRangeFlag()));
     const { addresses, until } = masters();
     if (addresses.length > 0) updateEndpoints(client, addresses);
     return until && roundUpToInterval(until);

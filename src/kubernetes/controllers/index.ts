@@ -28,6 +28,7 @@ import { resourceQuota } from './resourcequota/index.ts';
 import { rootCaPublisher } from './rootca/index.ts';
 import { serviceAccount } from './serviceaccount/index.ts';
 import { serviceAccountToken } from './serviceaccounttoken/index.ts';
+import { serviceCidr } from './servicecidr/index.ts';
 import { statefulSet } from './statefulset/index.ts';
 import { taintEviction } from './tainteviction/index.ts';
 import { ttlAfterFinished } from './ttlafterfinished/index.ts';
@@ -74,4 +75,5 @@ export const controllers: readonly Component[] = [
   serviceAccountToken,
   bootstrapSigner,
   tokenCleaner,
+  serviceCidr,
 ];

@@ -237,6 +237,13 @@ const controllerKinds: readonly StepKind[] = [
 
 /** Fallback kinds that match any actor. */
 const fallbackKinds: readonly StepKind[] = [
+  // An IPAddress only records the cluster IP that its Service already shows.
+  {
+    name: 'noted',
+    why: 'other',
+    isMinor: true,
+    of: ({ resource }) => resource === 'ipaddresses.networking.k8s.io' && none,
+  },
   { name: 'made', why: 'other', of: ({ type }) => type === 'ADDED' && none },
   { name: 'removed', why: 'other', of: (change) => isDeletion(change) && none },
   { name: 'noted', why: 'other', isMinor: true, of: () => none },

@@ -7,21 +7,8 @@ import { internalError, invalid } from '../../apimachinery/status.ts';
 import { needsHealthCheckPort, normalizeClusterIps, validateClusterIps } from '../../apis/core/service/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { ResourceContext } from '../context.ts';
+import { checkClusterIp, pickClusterIp } from './clusterIpAllocator.ts';
 import type { RegistryHooks } from './hooks.ts';
-
-interface IpRange {
-  /** The first address of the range, as an integer. */
-  base: number;
-  size: number;
-}
-
-const ipToNumber = (ip: string): number => ip.split('.').reduce((n, part) => n * 256 + Number(part), 0);
-const numberToIp = (n: number): string => [24, 16, 8, 0].map((shift) => Math.floor(n / 2 ** shift) % 256).join('.');
-
-function rangeOf(cidr: string): IpRange {
-  const [ip = '', bits = '32'] = cidr.split('/');
-  return { base: ipToNumber(ip), size: 2 ** (32 - Number(bits)) };
-}
 
 const listOtherServices = (context: ResourceContext, object: Json): KubeObject[] =>
   context.server.storage
@@ -30,46 +17,6 @@ const listOtherServices = (context: ResourceContext, object: Json): KubeObject[]
 
 const invalidServiceError = (object: Json, field: string, value: unknown, why: string) =>
   invalid({ group: '', resource: 'Service' }, object.metadata.name, [invalidValue(field, value, why)]);
-
-/**
- * Allocates dynamically from the upper part of the range. The first min(max(16, size/16), 256) addresses are reserved
- * for explicitly requested IPs.
- */
-function pickAddress(context: ResourceContext, object: Json, taken: ReadonlySet<string>): string {
-  const { base, size } = rangeOf(context.server.options.flags().serviceCIDR);
-  // A dry run does not allocate an address.
-  if (context.dryRun) return numberToIp(base);
-  const offset = Math.min(Math.max(16, size / 16), 256);
-  const dynamicSize = size - offset - 1;
-  const start = seededInt(
-    Math.min(dynamicSize, 0xffff),
-    context.server.options.seed,
-    'cluster-ip',
-    object.metadata.namespace,
-    object.metadata.name,
-  );
-  for (let i = 0; i < dynamicSize; i++) {
-    const address = numberToIp(base + offset + ((start + i) % dynamicSize));
-    if (!taken.has(address)) return address;
-  }
-  throw internalError('failed to allocate a serviceIP: range is full');
-}
-
-function checkAddress(context: ResourceContext, object: Json, address: string, taken: ReadonlySet<string>): void {
-  const { serviceCIDR } = context.server.options.flags();
-  const { base, size } = rangeOf(serviceCIDR);
-  const n = ipToNumber(address);
-  const why = `failed to allocate IP ${address}: `;
-  if (n <= base || n >= base + size - 1) {
-    // The message differs: a dry run checks against a single range, while a real request looks for a matching range.
-    const outside = context.dryRun
-      ? `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${serviceCIDR}`
-      : 'the provided network does not match the current range';
-    throw invalidServiceError(object, 'spec.clusterIPs', [address], why + outside);
-  }
-  if (taken.has(address) && !context.dryRun)
-    throw invalidServiceError(object, 'spec.clusterIPs', [address], `${why}provided IP is already allocated`);
-}
 
 function allocateAddress(context: ResourceContext, object: Json, old: KubeObject | undefined): void {
   const { spec } = object;
@@ -83,8 +30,11 @@ function allocateAddress(context: ResourceContext, object: Json, old: KubeObject
   // An allocated address is immutable. Validation rejects any attempt to change it.
   if (spec.clusterIP !== 'None' && !old?.spec.clusterIP) {
     const taken = new Set(listOtherServices(context, object).map((s) => s.spec.clusterIP));
-    if (spec.clusterIP && /^\d+(\.\d+){3}$/.test(spec.clusterIP)) checkAddress(context, object, spec.clusterIP, taken);
-    else spec.clusterIP ||= pickAddress(context, object, taken);
+    const requested: string = spec.clusterIP ?? '';
+    const why = /^\d+(\.\d+){3}$/.test(requested) && checkClusterIp(context, requested, taken);
+    if (why)
+      throw invalidServiceError(object, 'spec.clusterIPs', [requested], `failed to allocate IP ${requested}: ${why}`);
+    spec.clusterIP ||= pickClusterIp(context, object, taken);
   }
   spec.clusterIPs ??= [spec.clusterIP];
   if (spec.clusterIPs.length === 0) spec.clusterIPs = [spec.clusterIP];
