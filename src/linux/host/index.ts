@@ -149,7 +149,7 @@ export {
   unitNames,
   wantedBy,
 } from './unitFiles.ts';
-export { buildSpawnFailure, findSpawnFailure } from './spawning.ts';
+export { buildSpawnFailure, findSpawnFailure, programNameAt } from './spawning.ts';
 export type { SystemdUnit } from './unit.ts';
 export {
   recordUnitExit,

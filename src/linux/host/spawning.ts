@@ -14,16 +14,28 @@ const isTool = (host: HostState, path: string): boolean =>
 /** The kernel follows at most this many symbolic links in one path lookup. */
 const maxSymlinks = 40;
 
-function checkExecutable(host: HostState, path: string, links = 0): string | undefined {
-  if (links > maxSymlinks) return 'Too many levels of symbolic links';
-  const file = fileAt(host, path.replace(/^\/(s?bin)\//, '/usr/$1/'));
-  if (!file) return isTool(host, path) ? undefined : 'No such file or directory';
-  if (file.link !== undefined)
-    return checkExecutable(
-      host,
-      file.link.startsWith('/') ? file.link : `${path.slice(0, path.lastIndexOf('/'))}/${file.link}`,
-      links + 1,
-    );
+const programFileAt = (host: HostState, path: string) => fileAt(host, path.replace(/^\/(s?bin)\//, '/usr/$1/'));
+
+/** Follows symbolic links to the path that they lead to. Returns undefined if there are too many. */
+function followLinks(host: HostState, path: string, links = 0): string | undefined {
+  if (links > maxSymlinks) return undefined;
+  const link = programFileAt(host, path)?.link;
+  if (link === undefined) return path;
+  return followLinks(host, link.startsWith('/') ? link : `${path.slice(0, path.lastIndexOf('/'))}/${link}`, links + 1);
+}
+
+/** Returns the name of the program that a path runs, also if the path is a copy of its binary or a link to it. */
+export function programNameAt(host: HostState, path: string): string | undefined {
+  const target = followLinks(host, path);
+  const file = target === undefined ? undefined : programFileAt(host, target);
+  return file && parseExecutableName(file.text);
+}
+
+function checkExecutable(host: HostState, path: string): string | undefined {
+  const target = followLinks(host, path);
+  if (target === undefined) return 'Too many levels of symbolic links';
+  const file = programFileAt(host, target);
+  if (!file) return isTool(host, target) ? undefined : 'No such file or directory';
   if (file.directory || (file.mode & 0o111) === 0) return 'Permission denied';
   return file.text.startsWith('#!') || parseExecutableName(file.text) !== undefined ? undefined : 'Exec format error';
 }

@@ -13,6 +13,7 @@ import {
   isDirectory,
   buildSpawnFailure,
   processesOf,
+  programNameAt,
   readFile,
 } from '#linux/host/index.ts';
 import { isCriAvailable, formatUnknownServiceError } from '../runtime/index.ts';
@@ -135,7 +136,8 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
 /** Returns undefined if the kubelet can start. */
 function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
-  if (argv[0] !== program) return { noProgram: argv[0] ?? '' };
+  const [path = ''] = argv;
+  if (path !== program && programNameAt(host, path) !== 'kubelet') return { noProgram: path };
   const flagError = validateFlags(argv.slice(1));
   if (flagError) return failed(flagError);
   const flags = parseArgvFlags(argv.slice(1));
