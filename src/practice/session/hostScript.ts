@@ -6,6 +6,12 @@ import { type DriverWait, CallbackSink, ShellInterpreter, TextSource } from '#li
 import { createCommandEnvironment } from './commandEnvironment.ts';
 import { runWithFileWatch } from './hostFileWatcher.ts';
 
+/**
+ * A busy loop yields without letting time pass. After this many such yields in a row, each further one takes a second,
+ * so that `timeout` can end the loop.
+ */
+const maxInstantYields = 100;
+
 /** Advances the simulated clock to satisfy a wait. Returns the reason if that is not possible. */
 function advanceForWait(wait: DriverWait, cluster: Cluster): string | undefined {
   if (wait.for === 'instant') cluster.advance(wait.at);
@@ -39,8 +45,12 @@ export function runScriptOnHost(cluster: Cluster, hostName: string, text: string
   );
   let step = program.next();
   let givenUp: string | undefined;
-  for (; !step.done; step = givenUp === undefined ? program.next() : program.return(255))
-    givenUp = advanceForWait(step.value, cluster);
+  let instantYields = 0;
+  for (; !step.done; step = givenUp === undefined ? program.next() : program.return(255)) {
+    instantYields = step.value.for === 'instant' && step.value.at <= cluster.now ? instantYields + 1 : 0;
+    if (instantYields > maxInstantYields) cluster.advance(cluster.now + 1000);
+    else givenUp = advanceForWait(step.value, cluster);
+  }
   cluster.touch(hostName);
   if (givenUp !== undefined) return { ...result, status: 255, stderr: `${result.stderr}${givenUp}\n`, givenUp };
   return { ...result, status: step.value };

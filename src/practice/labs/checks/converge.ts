@@ -9,7 +9,7 @@ import { evaluateObjectCheck, type ObjectCheckSpec, objectFields } from './objec
 import { targetVariableName } from './target.ts';
 
 /** A command of `first`, with the text to show if it fails. */
-interface TestStep {
+export interface TestStep {
   run: string;
   expect: string;
   found?: string;
@@ -41,7 +41,7 @@ function* pollConditions(spec: ConvergeSpec, world: LabCluster): Generator<Check
 
 const nonEmpty: JsonSchema = { type: 'string', minLength: 1 };
 
-const firstField: JsonSchema = {
+export const firstField: JsonSchema = {
   type: 'array',
   minItems: 1,
   description: 'Commands to run on the copy first: kubectl commands, `ssh HOST COMMAND`, `sleep SECONDS` or `rest`',
@@ -67,8 +67,8 @@ const lastErrorLine = (stderr: string): string | undefined =>
  * Runs the commands of `first`. A failure is reported without the command, which belongs to the grader and not to the
  * user's cluster.
  */
-function runTestSteps(
-  { first = [], title }: ConvergeSpec,
+export function runTestSteps(
+  { first = [], title }: Pick<ConvergeSpec, 'first' | 'title'>,
   copy: LabCluster,
   files: CheckContext['files'],
 ): Finding | undefined {

@@ -17,7 +17,7 @@ interface FileSpec extends CheckSpec {
   conditions: CheckCondition[];
 }
 
-const lines = (text: string): string[] =>
+export const normalizeLines = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim().replace(/\s+/g, ' '))
@@ -27,13 +27,13 @@ const lines = (text: string): string[] =>
 const parsers = {
   text: (text: string): Json => text.trim(),
   /** Lines in order. Extra spaces and empty lines are ignored. */
-  lines: (text: string): Json => lines(text),
+  lines: (text: string): Json => normalizeLines(text),
   /**
    * Names separated by newlines, spaces or commas. A kind prefix and a header line, as kubectl prints them, are
    * ignored.
    */
   names: (text: string): Json =>
-    lines(text)
+    normalizeLines(text)
       .filter((line, i) => i > 0 || !/^[A-Z][A-Z-]*$/.test(line))
       .flatMap((line) => line.split(/[ ,]+/))
       .filter((name) => name !== '')
@@ -88,6 +88,16 @@ function findMisplacedFile(path: string, world: LabCluster, host = 'base'): Omit
 const isLikelyTypo = (found: string, wanted: string): boolean =>
   editDistance(found, wanted) <= Math.floor(wanted.replace(/\.[^.]*$/, '').length / 5);
 
+/** The finding for an answer file that is missing (`text` is undefined) or empty. */
+export function reportUnwrittenFile(text: string | undefined, path: string, world: LabCluster, host?: string): Finding {
+  const expected = describeFile(path, host && resolveLabHostname(world, host));
+  if (text !== undefined) return { expected, found: 'the file is empty', slip: 'unwritten' };
+  return {
+    expected,
+    ...(findMisplacedFile(path, world, host) ?? { found: 'the file does not exist', slip: 'unwritten' }),
+  };
+}
+
 export const file: CheckKind<FileSpec> = {
   kind: 'file',
   description: 'An answer file; conditions see its content as `value`',
@@ -112,15 +122,8 @@ export const file: CheckKind<FileSpec> = {
   anywhere: isInWorkingDirectory,
   run({ path, host, as, conditions, with: others }, { world, readFile }) {
     const text = readFile(path, host);
+    if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));
-    if (text === undefined)
-      return [
-        {
-          expected,
-          ...(findMisplacedFile(path, world, host) ?? { found: 'the file does not exist', slip: 'unwritten' }),
-        },
-      ];
-    if (text.trim() === '') return [{ expected, found: 'the file is empty', slip: 'unwritten' }];
     const value = parsers[as](text);
     if (value === undefined)
       return [

@@ -9,6 +9,7 @@ import { history } from './history.ts';
 import { host } from './host.ts';
 import type { CheckKind } from './kind.ts';
 import { object } from './object.ts';
+import { output } from './output.ts';
 import { probe } from './probe.ts';
 import { reboot } from './reboot.ts';
 import { unchanged } from './unchanged.ts';
@@ -20,6 +21,7 @@ export const checkKinds: readonly CheckKind<any>[] = [
   unchanged,
   authz,
   file,
+  output,
   converge,
   probe,
   dns,
