@@ -1,6 +1,38 @@
 // Small practice charts, served by the repository in the lab network. All of their versions are installable.
 import type { ChartSource } from './chart.ts';
-import { buildSchemalessCrds } from '../definitions.ts';
+import { buildCrd, buildSchemalessCrds, stringSchema } from '../definitions.ts';
+
+const buildVaultletCrd = () =>
+  buildCrd({
+    group: 'keeper.example.com',
+    kind: 'Vaultlet',
+    shortNames: ['vl'],
+    version: 'v1',
+    about: 'Vaultlet is a small replicated secret store.',
+    needsSpec: true,
+    spec: {
+      description: 'The desired state of the secret store.',
+      type: 'object',
+      required: ['members'],
+      properties: {
+        members: { description: 'Number of members that store the secrets.', type: 'integer', minimum: 1, maximum: 5 },
+        seal: {
+          ...stringSchema(
+            'How the store is unsealed after a restart: manually with key shares (shamir), automatically by another store (transit), or automatically by a hardware security module (pkcs11). Defaults to shamir.',
+          ),
+          enum: ['shamir', 'transit', 'pkcs11'],
+          default: 'shamir',
+        },
+      },
+    },
+    status: { type: 'object', properties: { phase: stringSchema(), ready: stringSchema() } },
+    columns: [
+      { name: 'Members', type: 'integer', jsonPath: '.spec.members' },
+      { name: 'Phase', type: 'string', jsonPath: '.status.phase' },
+      { name: 'Ready', type: 'string', jsonPath: '.status.ready' },
+      { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+    ],
+  });
 
 export const practiceCharts: readonly ChartSource[] = [
   {
@@ -16,6 +48,19 @@ export const practiceCharts: readonly ChartSource[] = [
       { name: 'bridge', image: 'nginx', port: 80 },
       { name: 'lookout', image: 'nginx' },
     ],
+  },
+  {
+    name: 'keeper',
+    description: 'An example operator for replicated secret stores',
+    versions: ['0.7.0 v1.4.3', '0.6.2 v1.4.2', '0.6.1 v1.4.1'],
+    definitions: { documents: [buildVaultletCrd()] },
+    rules: [
+      { apiGroups: ['keeper.example.com'], resources: ['vaultlets'], verbs: ['get', 'list', 'watch'] },
+      { apiGroups: ['keeper.example.com'], resources: ['vaultlets/status'], verbs: ['get', 'update', 'patch'] },
+      { apiGroups: ['apps'], resources: ['statefulsets'], verbs: ['get', 'list', 'watch', 'create', 'update'] },
+      { apiGroups: [''], resources: ['events'], verbs: ['create', 'patch'] },
+    ],
+    parts: [{ image: 'registry.example.com/keeper/operator' }],
   },
   {
     name: 'kiosk',

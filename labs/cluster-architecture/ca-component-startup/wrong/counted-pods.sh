@@ -1,0 +1,11 @@
+# Guesses from the number of Pods instead of checking their owners.
+cat > components.txt <<'EOF'
+kubelet=systemd
+etcd=static-pod
+kube-scheduler=static-pod
+kube-proxy=daemonset
+coredns=deployment
+__STATIC__=static-pod
+__DAEMON__=deployment
+__DEPLOYED__=daemonset
+EOF

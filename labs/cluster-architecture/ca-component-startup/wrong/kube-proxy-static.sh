@@ -1,0 +1,11 @@
+# Assumes that kube-proxy is a static Pod like the control plane components.
+cat > components.txt <<'EOF'
+kubelet=systemd
+etcd=static-pod
+kube-scheduler=static-pod
+kube-proxy=static-pod
+coredns=deployment
+__STATIC__=static-pod
+__DAEMON__=daemonset
+__DEPLOYED__=deployment
+EOF

@@ -1,0 +1,13 @@
+helm repo add lab http://charts.lab:8080
+helm install __RELEASE__ lab/keeper --version __VERSION__ -n keeper-system --create-namespace --wait
+kubectl explain vaultlet.spec
+cat <<'EOF' | kubectl apply -f -
+apiVersion: keeper.example.com/v1
+kind: Vaultlet
+metadata:
+  name: payroll
+  namespace: __NS__
+spec:
+  members: __MEMBERS__
+  seal: __SEAL__
+EOF

@@ -1,0 +1,13 @@
+# Deletes the default ServiceCIDR, so that addresses are allocated only from the new one.
+ssh controlplane "sudo sed -i 's,--service-cluster-ip-range=.*,--service-cluster-ip-range=__NET__.0.0/16,' /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-controller-manager.yaml"
+sleep 60
+cat <<'EOF' | kubectl apply -f -
+apiVersion: networking.k8s.io/v1
+kind: ServiceCIDR
+metadata:
+  name: __RANGE__
+spec:
+  cidrs: [__NET__.0.0/16]
+EOF
+kubectl delete servicecidr kubernetes --wait=false
+kubectl expose deployment timetable -n __NS__ --name=timetable-new --port=80

@@ -1,0 +1,128 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: sn-service-cidr-change
+title: Change the Service IP range
+domain: services-networking
+competency: Use ClusterIP, NodePort, LoadBalancer service types and endpoints
+skills: [services, static-pods]
+pages: [services, control-plane-settings]
+docs:
+  - {title: Extend Service IP Ranges, url: https://kubernetes.io/docs/tasks/network/extend-service-ip-ranges/}
+  - {title: Kubernetes Default ServiceCIDR Reconfiguration, url: https://kubernetes.io/docs/tasks/network/reconfigure-default-service-ip-ranges/}
+difficulty: 3
+minutes: 12
+profile: solo
+host: controlplane
+namespace: __NS__
+values:
+  ns: [ferry, tramway]
+  net: ['10.128', '172.21']
+  range: [services-east, services-next]
+task: |
+  **Context**
+
+  The cluster's Services are moving to the IP range `__NET__.0.0/16`. Existing Services will be migrated later.
+
+  **Task**
+
+  1. Configure kube-apiserver and kube-controller-manager to use only the new Service IP range.
+  2. Create a ServiceCIDR `__RANGE__` for the new range.
+  3. In namespace `__NS__`, expose the Deployment `timetable` on port `80` with a second Service, `timetable-new`. Its
+     cluster IP must be in the new range.
+
+  Do not delete or recreate the existing Service `timetable`.
+hints:
+  - Both static Pod manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`. Wait for both components to restart.
+  - The API server allocates cluster IPs from the ServiceCIDR objects, and the flag does not update them. See `kubectl get servicecidrs,ipaddresses`.
+  - While two ServiceCIDRs are ready, a new Service can get an address from either. Request one with `kubectl expose --cluster-ip`.
+prepare:
+  - kubectl apply -f timetable.yaml
+checks:
+  - id: apiserver
+    kind: host
+    title: kube-apiserver runs with the new range
+    why: The API server recreates the default ServiceCIDR and the kubernetes Service from this flag.
+    weight: 20
+    host: controlplane
+    within: 90
+    conditions:
+      - that: host.processes["kube-apiserver"].flags["service-cluster-ip-range"] == "__NET__.0.0/16"
+        expect: kube-apiserver running with the Service IP range __NET__.0.0/16
+        found: '"kube-apiserver" in host.processes ? host.processes["kube-apiserver"].flags[?"service-cluster-ip-range"].orValue("not set") : "kube-apiserver is not running"'
+  - id: controller-manager
+    kind: host
+    title: kube-controller-manager runs with the new range
+    why: The controller manager uses this flag to keep the Pod CIDRs of nodes out of the Service IP range.
+    weight: 20
+    host: controlplane
+    within: 90
+    conditions:
+      - that: host.processes["kube-controller-manager"].flags["service-cluster-ip-range"] == "__NET__.0.0/16"
+        expect: kube-controller-manager running with the Service IP range __NET__.0.0/16
+        found: '"kube-controller-manager" in host.processes ? host.processes["kube-controller-manager"].flags[?"service-cluster-ip-range"].orValue("not set") : "kube-controller-manager is not running"'
+  - id: range
+    kind: converge
+    title: The ServiceCIDR __RANGE__ exists
+    why: The API server allocates cluster IPs only from ServiceCIDRs, whatever its flag says.
+    weight: 20
+    resource: servicecidrs.networking.k8s.io
+    name: __RANGE__
+    within: 90
+    hold: 0
+    conditions:
+      - that: object.spec.cidrs == ["__NET__.0.0/16"]
+        expect: the range __NET__.0.0/16
+      - that: '!has(object.metadata.deletionTimestamp)'
+        expect: a ServiceCIDR that accepts new allocations
+        found: '"it is being deleted"'
+  - id: address
+    kind: converge
+    title: timetable-new has a cluster IP in the new range
+    why: A Service that gets its address from the old range has to be recreated during the migration.
+    weight: 20
+    resource: services
+    namespace: __NS__
+    name: timetable-new
+    within: 90
+    hold: 0
+    conditions:
+      - that: object.spec.clusterIP.startsWith("__NET__.")
+        expect: a cluster IP in __NET__.0.0/16
+        found: object.spec.clusterIP
+  - id: traffic
+    kind: converge
+    title: timetable-new forwards port 80 to the Deployment
+    why: A Service with the wrong selector or target port has an address but serves no requests.
+    weight: 10
+    resource: endpointslices.discovery.k8s.io
+    namespace: __NS__
+    selector: kubernetes.io/service-name=timetable-new
+    with:
+      service: {resource: services, namespace: __NS__, name: timetable-new}
+    within: 90
+    hold: 0
+    conditions:
+      - that: service.spec.ports.exists(p, p.port == 80 && p.protocol == "TCP")
+        expect: a Service timetable-new with port 80
+        found: service.spec.ports.map(p, p.port)
+      - that: objects.exists(s, s.ports.exists(p, p.port == 80) && s.endpoints.exists(e, e.targetRef.name.startsWith("timetable-")))
+        expect: port 80 of the timetable Pods as endpoints
+        found: '"no such endpoints"'
+  - id: existing
+    kind: unchanged
+    title: The existing Service keeps its address
+    why: Clients that have cached the old cluster IP lose their connection if the Service is recreated.
+    weight: 10
+    resource: services
+    namespace: __NS__
+    name: timetable
+    fields: [spec.clusterIP]
+explanation: |
+  The API server allocates cluster IPs from the ready ServiceCIDRs, and records each one as an IPAddress. It uses
+  `--service-cluster-ip-range` to create the ServiceCIDR `kubernetes` if that is missing, but never changes its range.
+  After you change only the flag, new Services therefore still get addresses from the old range.
+
+  With two ServiceCIDRs, a new Service can get an address from either. You can request an address, or delete the old
+  ServiceCIDR. A finalizer keeps a deleted ServiceCIDR while its addresses are in use, but it accepts no new allocations.
+
+  A cluster IP is immutable, so `timetable` keeps its old address, as `kubectl get ipaddresses` shows. A complete
+  migration also recreates every Service, reissues the API server's certificate and updates the kubelets' `clusterDNS`.

@@ -1,0 +1,9 @@
+show() { ssh __NODE__ "sudo openssl x509 -noout -in $1 $2"; }
+client=/var/lib/kubelet/pki/kubelet-client-current.pem
+server=/var/lib/kubelet/pki/kubelet.crt
+{
+  echo "client-issuer=$(show $client -issuer | sed 's/.*CN *= *//')"
+  echo "client-usage=$(show $client '-ext extendedKeyUsage' | tail -1 | xargs)"
+  echo "server-issuer=$(show $server -issuer | sed 's/.*CN *= *//')"
+  echo "server-usage=$(show $server '-ext extendedKeyUsage' | tail -1 | xargs)"
+} > kubelet-certs.txt

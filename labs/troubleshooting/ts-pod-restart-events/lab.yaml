@@ -1,0 +1,107 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ts-pod-restart-events
+title: Compare the Events of a Pod deletion and a restart
+domain: troubleshooting
+competency: Troubleshoot clusters and nodes
+skills: [inspect-resources, crictl]
+pages: [pods, crictl]
+docs:
+  - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}
+  - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
+difficulty: 2
+minutes: 8
+namespace: __NS__
+host: __SECOND__
+values:
+  ns: [weather, tides]
+  agent: [barometer, floatgauge]
+  nodes:
+    - {first: node01, second: node02}
+    - {first: node02, second: node01}
+task: |
+  **Context**
+
+  A runbook needs sample Events from the DaemonSet `__AGENT__` in namespace `__NS__`.
+
+  **Task**
+
+  1. Delete its Pod on `__FIRST__`, and wait until the replacement is running. Write the Events of the old and the new Pod
+     to `~/pod-deleted.log`.
+  2. On `__SECOND__`, stop the container of its Pod with `crictl`, and wait until it has restarted. Write the Events of
+     that Pod to `~/container-stopped.log`.
+
+  Use one line per Event that includes the reason and the Pod's name, as `kubectl get events` prints it.
+
+  Do not delete the Pod on `__SECOND__`. Do not include Events of other Pods in either file.
+hints:
+  - '`kubectl get pods -o wide` shows which Pod is on which node. Save the first file before you start the second step.'
+  - On the node, find the container with `sudo crictl ps`, and stop it with `sudo crictl stop ID`.
+  - '`kubectl get events --field-selector involvedObject.name=POD` and `kubectl events --for pod/POD` show the Events of one Pod.'
+prepare:
+  - kubectl apply -f daemonset.yaml
+  # The Events of the first start expire after an hour.
+  - sleep 3900
+checks:
+  - id: deleted
+    kind: file
+    title: pod-deleted.log contains the Events of the replacement
+    why: A deleted Pod is replaced by a new one with another name, so its Events belong to two objects.
+    weight: 40
+    path: pod-deleted.log
+    as: lines
+    with:
+      pods: {resource: pods, namespace: __NS__, selector: app=__AGENT__}
+    conditions:
+      - that: value.exists(l, l.contains("Killing") && l.matches("__AGENT__-[a-z0-9]{5}"))
+        expect: the Event of the deleted Pod
+        found: '"no line for the termination of a Pod"'
+      - that: >-
+          pods.exists(p, p.spec.nodeName == "__FIRST__" && value.exists(l, l.contains("Scheduled") && l.contains(p.metadata.name))) &&
+          pods.exists(p, p.spec.nodeName == "__FIRST__" && value.exists(l, l.contains("Started") && l.contains(p.metadata.name)))
+        expect: the Events of the new Pod on __FIRST__, from scheduling to start
+        found: '"some or all of them are missing"'
+      - that: '!pods.exists(p, p.spec.nodeName == "__SECOND__" && value.exists(l, l.contains(p.metadata.name)))'
+        expect: no Events of other Pods
+        found: '"events of the Pod on __SECOND__"'
+  - id: restarted
+    kind: history
+    title: The container was restarted in the same Pod
+    why: The kubelet restarts a stopped container in place, so the Pod keeps its name, node and IP address.
+    weight: 20
+    resource: pods
+    namespace: __NS__
+    selector: app=__AGENT__
+    ever:
+      - that: >-
+          objects.exists(p, p.spec.?nodeName.orValue("") == "__SECOND__" && begin.exists(b, b.metadata.uid == p.metadata.uid) &&
+          p.status.containerStatuses.exists(c, c.restartCount > 0))
+        expect: a container restart in the original Pod on __SECOND__
+        found: 'begin.exists(b, b.spec.nodeName == "__SECOND__" && objects.exists(p, p.metadata.uid == b.metadata.uid)) ? "no restart" : "that Pod was deleted"'
+  - id: stopped
+    kind: file
+    title: container-stopped.log contains the Events of the restart
+    why: A container restart involves neither the scheduler nor a controller, so only the kubelet reports Events.
+    weight: 40
+    path: container-stopped.log
+    as: lines
+    with:
+      pods: {resource: pods, namespace: __NS__, selector: app=__AGENT__}
+    conditions:
+      - that: >-
+          pods.exists(p, p.spec.nodeName == "__SECOND__" && value.exists(l, l.contains("Created") && l.contains(p.metadata.name))) &&
+          pods.exists(p, p.spec.nodeName == "__SECOND__" && value.exists(l, l.contains("Started") && l.contains(p.metadata.name)))
+        expect: the Events of the container's restart on __SECOND__
+        found: '"some or all of them are missing"'
+      - that: >-
+          value.filter(l, l.matches("__AGENT__-[a-z0-9]{5}"))
+          .all(l, pods.exists(p, p.spec.nodeName == "__SECOND__" && l.contains(p.metadata.name)))
+        expect: no Events of other Pods
+        found: '"events of a Pod on __FIRST__"'
+explanation: |
+  Deleting a Pod involves three components. The kubelet stops the container (`Killing`), the DaemonSet controller creates
+  a new Pod (`SuccessfulCreate`), and the scheduler binds it (`Scheduled`). The kubelet then reports `Pulled`, `Created`
+  and `Started`.
+
+  A container that is stopped through the runtime causes only those last three Events. The Pod still exists, so the
+  kubelet starts a new container in it and increments its restart count. There is no `Killing` Event, because the kubelet
+  did not stop the container.

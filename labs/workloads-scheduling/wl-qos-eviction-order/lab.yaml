@@ -1,0 +1,97 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: wl-qos-eviction-order
+title: Identify the Pods that are evicted first
+domain: workloads-scheduling
+competency: Configure Pod admission and scheduling (limits, node affinity, etc.)
+skills: [resources, output-formats]
+pages: [resources]
+docs:
+  - {title: Pod Quality of Service Classes, url: https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/}
+  - {title: Node-pressure Eviction, url: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/}
+difficulty: 2
+minutes: 7
+namespace: __NS__
+values:
+  ns: [cannery, smokehouse]
+  names:
+    - {unset: brine, single: labeler, limited: sorter, partial: packer, critical: ledger}
+    - {unset: packer, single: sorter, limited: labeler, partial: ledger, critical: brine}
+task: |
+  **Context**
+
+  The nodes are running low on memory. All Pods in namespace `__NS__` have the same priority.
+
+  **Task**
+
+  1. Find the Pods in this namespace whose quality of service (QoS) class makes them the first candidates for eviction.
+     Write their names to `~/evicted-first.txt`, one per line.
+  2. Change the Deployment `__CRITICAL__` so that its Pods have the QoS class that is evicted last.
+
+  Do not change any resource requests, and do not modify the other workloads.
+hints:
+  - Kubernetes derives a Pod's QoS class from the requests and limits of all of its containers, and stores it in `.status.qosClass`.
+  - '`BestEffort` Pods are evicted first and `Guaranteed` Pods last. Show the class with `-o custom-columns=NAME:.metadata.name,QOS:.status.qosClass`.'
+  - A Pod is `Guaranteed` only if every container has CPU and memory limits that equal its requests.
+prepare:
+  - kubectl apply -f workloads.yaml
+checks:
+  - id: first
+    kind: file
+    title: evicted-first.txt lists the correct Pods
+    why: A Pod without requests exceeds them as soon as it uses any memory, so the kubelet evicts it first.
+    weight: 45
+    path: evicted-first.txt
+    as: names
+    with:
+      pods: {resource: pods, namespace: __NS__}
+    conditions:
+      - that: value.distinct().sort() == pods.filter(p, p.status.?qosClass.orValue("") == "BestEffort").map(p, p.metadata.name).sort()
+        expect: the names of all Pods in the QoS class that is evicted first, and no others
+        found: value
+  - id: protected
+    kind: converge
+    title: The Pods of __CRITICAL__ are evicted last
+    why: A single container without matching limits lowers the QoS class of the whole Pod.
+    weight: 40
+    resource: pods
+    namespace: __NS__
+    selector: app=__CRITICAL__
+    within: 90
+    conditions:
+      - that: size(objects) > 0 && objects.all(p, p.status.qosClass == "Guaranteed" && p.status.phase == "Running")
+        expect: running Pods in the QoS class that is evicted last
+        found: objects.map(p, p.status.qosClass + " (" + p.status.phase + ")")
+  - id: requests
+    kind: unchanged
+    title: The requests of __CRITICAL__ are unchanged
+    why: Higher requests reserve more of a node's capacity, which is already scarce.
+    weight: 10
+    resource: deployments.apps
+    namespace: __NS__
+    name: __CRITICAL__
+    anew: true
+    condition:
+      that: >-
+        old.spec.template.spec.containers.all(o, object.spec.template.spec.containers.exists(c, c.name == o.name &&
+        ["cpu", "memory"].all(r, c.resources.?requests.orValue(c.resources.?limits.orValue({}))[r] == o.resources.requests[r])))
+      expect: the same containers with the same requests
+  - id: others
+    kind: history
+    title: The other workloads are unchanged
+    why: Changing their resources would change the order of eviction that the file reports.
+    weight: 5
+    resource: deployments.apps
+    namespace: __NS__
+    always:
+      - that: begin.all(b, b.metadata.name == "__CRITICAL__" || objects.exists(d, d.metadata.name == b.metadata.name && d.spec == b.spec))
+        expect: the other Deployments unchanged
+        found: '"a Deployment was modified or deleted"'
+explanation: |
+  A Pod is `BestEffort` if none of its containers has a CPU or memory request or limit. It is `Guaranteed` if every
+  container has CPU and memory limits that equal its requests. All other Pods are `Burstable`.
+
+  The manifests can mislead. A container with only limits gets requests of the same size, and one container with requests
+  makes the whole Pod `Burstable`. Read `.status.qosClass` instead.
+
+  The class predicts the order of eviction. The kubelet itself ranks Pods by whether their usage exceeds their requests,
+  then by priority, and then by the size of the excess.
