@@ -51,7 +51,8 @@ function outcome(state: ClusterState): string[] {
       [
         o.kind,
         o.metadata.namespace ?? '',
-        o.metadata.generateName ?? o.metadata.name,
+        // An IPAddress is named after a random address, so its Service identifies it.
+        o.kind === 'IPAddress' ? o.spec.parentRef.name : (o.metadata.generateName ?? o.metadata.name),
         o.status?.phase ?? '',
         o.status?.readyReplicas ?? o.status?.succeeded ?? '',
       ].join(' '),
