@@ -29,6 +29,7 @@ import { rootCaPublisher } from './rootca/index.ts';
 import { clusterTrustBundlePublisher } from './rootca/trustBundle.ts';
 import { serviceAccount } from './serviceaccount/index.ts';
 import { serviceAccountToken } from './serviceaccounttoken/index.ts';
+import { serviceCidr } from './servicecidr/index.ts';
 import { statefulSet } from './statefulset/index.ts';
 import { storageVersionMigrator } from './storageversionmigrator/index.ts';
 import { taintEviction } from './tainteviction/index.ts';
@@ -78,4 +79,5 @@ export const controllers: readonly Component[] = [
   tokenCleaner,
   clusterTrustBundlePublisher,
   storageVersionMigrator,
+  serviceCidr,
 ];

@@ -13,6 +13,7 @@ import {
   isDirectory,
   buildSpawnFailure,
   processesOf,
+  programNameAt,
   readFile,
   installedReleaseOf,
 } from '#linux/host/index.ts';
@@ -139,7 +140,8 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
 /** Returns undefined if the kubelet can start. */
 function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
-  if (argv[0] !== program) return { noProgram: argv[0] ?? '' };
+  const [path = ''] = argv;
+  if (path !== program && programNameAt(host, path) !== 'kubelet') return { noProgram: path };
   const release = installedReleaseOf(host, 'kubelet');
   const flagError = validateFlags(argv.slice(1), release);
   if (flagError) return failed(flagError);
