@@ -10,6 +10,7 @@ docs:
   - {title: Configure Service Accounts for Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: __NS__
 values:
   ns: [observatory, planetarium]

@@ -10,6 +10,7 @@ docs:
   - {title: Create static Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/}
 difficulty: 1
 minutes: 6
+kubernetes: current
 host: controlplane
 values:
   agents:

@@ -9,6 +9,7 @@ docs:
   - {title: Encrypting Confidential Data at Rest, url: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/}
 difficulty: 3
 minutes: 12
+kubernetes: current
 profile: solo
 host: controlplane
 namespace: vineyard

@@ -10,6 +10,7 @@ docs:
   - {title: Custom Resources, url: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: __NS__
 values:
   ns: [treasury, bursary]

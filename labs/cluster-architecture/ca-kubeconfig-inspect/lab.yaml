@@ -10,6 +10,7 @@ docs:
   - {title: kubectl Quick Reference, url: https://kubernetes.io/docs/reference/kubectl/quick-reference/}
 difficulty: 1
 minutes: 6
+kubernetes: current
 values:
   contexts:
     - {extra: terrace-canary, current: cellar-deploy}

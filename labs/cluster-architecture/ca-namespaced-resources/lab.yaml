@@ -10,6 +10,7 @@ docs:
   - {title: kubectl Quick Reference, url: https://kubernetes.io/docs/reference/kubectl/quick-reference/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 values:
   counted:
     - {resource: roles, kind: Role, crowded: team-casting, count: 7}

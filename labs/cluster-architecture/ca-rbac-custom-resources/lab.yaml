@@ -10,6 +10,7 @@ docs:
   - {title: Custom Resources, url: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 profile: solo
 namespace: folio
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: DNS for Services and Pods, url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 profile: solo
 namespace: exchange
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: HTTP request mirroring, url: https://gateway-api.sigs.k8s.io/guides/user-guides/http-request-mirroring/}
 difficulty: 3
 minutes: 10
+kubernetes: current
 profile: gw
 namespace: museum
 values:

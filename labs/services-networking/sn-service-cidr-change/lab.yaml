@@ -10,6 +10,7 @@ docs:
   - {title: Kubernetes Default ServiceCIDR Reconfiguration, url: https://kubernetes.io/docs/tasks/network/reconfigure-default-service-ip-ranges/}
 difficulty: 3
 minutes: 12
+kubernetes: current
 profile: solo
 host: controlplane
 namespace: __NS__

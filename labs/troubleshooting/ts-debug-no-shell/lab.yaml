@@ -10,6 +10,7 @@ docs:
   - {title: Share Process Namespace between Containers in a Pod, url: https://kubernetes.io/docs/tasks/configure-pod-container/share-process-namespace/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 profile: solo
 namespace: arcade
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Configuring each kubelet in your cluster using kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 profile: solo
 host: controlplane
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: TLS bootstrapping, url: https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 host: __NODE__
 values:
   node: [node01, node02]

@@ -10,6 +10,7 @@ docs:
   - {title: Field Selectors, url: https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 values:
   ns: [apiary, aviary]
   node: [node01, node02]

@@ -10,6 +10,7 @@ docs:
   - {title: Troubleshooting Clusters, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 host: __NODE__
 hosts: [controlplane]
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: solo
 namespace: fair
 values:

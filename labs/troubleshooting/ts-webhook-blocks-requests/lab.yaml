@@ -9,6 +9,7 @@ docs:
   - {title: Dynamic Admission Control, url: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 profile: solo
 namespace: bakery
 values:

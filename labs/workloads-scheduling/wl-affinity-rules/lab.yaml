@@ -9,6 +9,7 @@ docs:
   - {title: Assigning Pods to Nodes, url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: studio
 values:
   weights: [{high: 80, low: 20}, {high: 60, low: 35}]

@@ -10,6 +10,7 @@ docs:
   - {title: Logging Architecture, url: https://kubernetes.io/docs/concepts/cluster-administration/logging/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: solo
 namespace: estuary
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Create static Pods, url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/}
 difficulty: 2
 minutes: 9
+kubernetes: current
 host: controlplane
 namespace: __NS__
 values:

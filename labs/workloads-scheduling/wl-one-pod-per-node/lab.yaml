@@ -9,6 +9,7 @@ docs:
   - {title: Assigning Pods to Nodes, url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: airfield
 values:
   app: [windsock, altimeter]

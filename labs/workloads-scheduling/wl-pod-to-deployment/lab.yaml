@@ -10,6 +10,7 @@ docs:
   - {title: Pods, url: https://kubernetes.io/docs/concepts/workloads/pods/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: post-office
 values:
   count: [3, 2]

@@ -10,6 +10,7 @@ docs:
   - {title: Node-pressure Eviction, url: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [cannery, smokehouse]

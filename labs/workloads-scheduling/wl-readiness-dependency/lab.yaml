@@ -9,6 +9,7 @@ docs:
   - {title: 'Configure Liveness, Readiness and Startup Probes', url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 profile: solo
 namespace: theater
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Resize CPU and Memory Resources assigned to Containers, url: https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/}
 difficulty: 2
 minutes: 4
+kubernetes: current
 profile: solo
 namespace: weather
 values:

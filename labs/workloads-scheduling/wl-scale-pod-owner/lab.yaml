@@ -10,6 +10,7 @@ docs:
   - {title: Scale a StatefulSet, url: https://kubernetes.io/docs/tasks/run-application/scale-stateful-set/}
 difficulty: 1
 minutes: 5
+kubernetes: current
 values:
   ns: [bindery, scriptorium]
   store: [folio, quire]

@@ -9,6 +9,7 @@ docs:
   - {title: Configure a Security Context for a Pod or Container, url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 profile: solo
 namespace: waterworks
 values:

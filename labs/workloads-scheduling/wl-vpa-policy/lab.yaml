@@ -9,6 +9,7 @@ docs:
   - {title: Vertical Pod Autoscaling, url: https://kubernetes.io/docs/concepts/workloads/autoscaling/vertical-pod-autoscale/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 profile: solo
 namespace: pottery
 values:
