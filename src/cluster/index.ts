@@ -41,8 +41,8 @@ import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts'
 import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
-import { type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
 import { baselineRelease } from '#releases/index.ts';
+import { type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
 
 export type { ClusterState } from './state.ts';
 export type { ClusterOptions };
