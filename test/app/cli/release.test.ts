@@ -50,9 +50,9 @@ it.each([
 });
 
 it('rejects an unknown version', () => {
-  const error = (text: string): string =>
-    `error: unknown Kubernetes version ${text}. Available versions: 1.36, 1.37, current\nexit 1\n`;
-  expect(run('cka-lab', 'cluster new --kubernetes 1.35')).toBe(error('"1.35" in --kubernetes'));
-  expect(run('cka-lab', 'start ca-upgrade-worker', 'latest')).toBe(error('"latest" in CKA_LAB_KUBERNETES'));
-  expect(run('kubectl', 'get pods', '2')).toBe(error('"2" in CKA_LAB_KUBERNETES'));
+  const error = (program: string, text: string): string =>
+    `${program}: unknown Kubernetes version ${text}. Available versions: 1.36, 1.37, current\nexit 1\n`;
+  expect(run('cka-lab', 'cluster new --kubernetes 1.35')).toBe(error('cka-lab', '"1.35" in --kubernetes'));
+  expect(run('cka-lab', 'start ca-upgrade-worker', 'latest')).toBe(error('cka-lab', '"latest" in CKA_LAB_KUBERNETES'));
+  expect(run('kubectl', 'get pods', '2')).toBe(error('kubectl', '"2" in CKA_LAB_KUBERNETES'));
 });

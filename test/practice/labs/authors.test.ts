@@ -77,7 +77,7 @@ it('reports a failed setup step with its position', async () => {
   const proofs = proveLab(loadLab('workloads-scheduling/wl-press-hands', spoiled), bornOnce);
   const error = await proofs.next().catch((failure: unknown) => failure);
   expect(formatSetupError(error as PreparationError, 'labs/mine', spoiled).split('\n')[0]).toBe(
-    'labs/mine/lab.yaml:30:5: "kubectl aply -f orchard.yaml" failed: error: unknown command "aply" for "kubectl"',
+    'labs/mine/lab.yaml:31:5: "kubectl aply -f orchard.yaml" failed: error: unknown command "aply" for "kubectl"',
   );
 });
 
