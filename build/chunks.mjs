@@ -87,6 +87,8 @@ export const sharedChunks = {
   ],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
+  /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */
+  terminals: ['src/practice/session/commandEnvironment.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
     'src/linux/shell/python/',
