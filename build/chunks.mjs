@@ -87,8 +87,12 @@ export const sharedChunks = {
   ],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
+  /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */
+  terminals: ['src/practice/session/commandEnvironment.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
+    'src/linux/shell/python/',
+    'src/linux/shell/python/modules/',
     'src/node/containers/images/python/',
     'src/node/containers/images/sql/execute.ts',
     'src/node/containers/images/sql/expressions.ts',
@@ -138,6 +142,7 @@ export const appChunks = {
   real: ['src/practice/session/real/'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
+    'src/practice/session/commandEnvironment.ts',
     'src/practice/session/hostScript.ts',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',

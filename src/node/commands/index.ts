@@ -22,6 +22,7 @@ import { openssl } from './openssl/index.ts';
 import { apt, aptCache, aptGet, aptMark, dpkg, dpkgQuery, gpg } from './packages/index.ts';
 import { packagedPrograms } from './packages/programs.ts';
 import { reboot, shutdown } from './power.ts';
+import { python3 } from './python.ts';
 import { last, w, who } from './sessions.ts';
 import { setsid } from './backgroundProcesses.ts';
 import { man } from './man/index.ts';
@@ -79,6 +80,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   nano: editor,
   nerdctl,
   openssl,
+  python3,
   reboot,
   scp,
   service,
@@ -100,3 +102,4 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   who,
 });
 export { SimulatedHostMachine } from './hostMachine.ts';
+export { runForContainer } from './fromContainer.ts';
