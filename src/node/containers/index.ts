@@ -1,7 +1,8 @@
 // The public API of the container simulation, in which a container's behavior is a function of its image and start
 // parameters.
-import type { ContainerProgram, StartFailure } from './program.ts';
+import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { getImageFiles } from './images/rootfs.ts';
+import { applyImageToStart } from './start.ts';
 import { imageOf, lookUpImage } from './registry.ts';
 import { getPathKind } from './shell/directories.ts';
 
@@ -72,3 +73,7 @@ export const getImageUserName = (image: string): string | undefined => imageOf(i
 /** Returns the UID that the image runs as when the Pod specifies none; 0 is root. */
 export const getImageUid = (image: string): number => imageOf(image).user ?? 0;
 export type { HostProgramRequest, HostProgramResult, HostProgramRunner } from './program.ts';
+
+/** Adds the files and the environment of the container's image. */
+export const withImageContents = (start: ContainerStartContext): ContainerStartContext =>
+  applyImageToStart(start, imageOf(start.image));

@@ -6,11 +6,13 @@ import { Cluster } from '#cluster/index.ts';
 import { runScriptOnHost } from '#practice/session/hostScript.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 
-const cluster = new Cluster(bornOnce('standard'), false);
-const run = (line) => runScriptOnHost(cluster, 'controlplane', line);
-const quote = (text) => `'${text.replaceAll("'", `'\\''`)}'`;
+type Recorded = { name: string; script: string; input?: string; stdout: string; error?: string; status: number };
 
-test.each(parse(readFileSync(new URL('python.yaml', import.meta.url), 'utf8')))('$name', (recorded) => {
+const cluster = new Cluster(bornOnce('standard'), false);
+const run = (line: string) => runScriptOnHost(cluster, 'controlplane', line);
+const quote = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`;
+
+test.each<Recorded>(parse(readFileSync(new URL('python.yaml', import.meta.url), 'utf8')))('$name', (recorded) => {
   const { script, input = '', stdout, error = '', status } = recorded;
   const result = run(`printf %s ${quote(input)} | python3 -c ${quote(script)}`);
   expect({ ...result, stderr: result.stderr.trimEnd().split('\n').at(-1) }).toEqual({ stdout, stderr: error, status });

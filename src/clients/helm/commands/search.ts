@@ -1,4 +1,5 @@
 // helm search: searches the configured repositories or Artifact Hub.
+import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
@@ -9,6 +10,7 @@ import type { ChartVersion } from '../repositories/index.ts';
 import { readCachedIndex, loadRepositories } from '../repositories/repositoryConfig.ts';
 import { fetchText } from '../repositories/http.ts';
 import { satisfiesRange, SemverRange } from '../semver.ts';
+import { findUnlistedVersion } from '../standIns.ts';
 
 interface RepoSearchResult {
   name: string;
@@ -24,7 +26,9 @@ function listAllChartVersions(call: HelmCall): Omit<RepoSearchResult, 'score'>[]
   return all.flatMap((repository) => {
     try {
       return Object.entries(readCachedIndex(call, repository).entries).flatMap(([name, versions]) =>
-        versions.map((chart) => ({ name: `${repository.name}/${name}`, chart })),
+        [findUnlistedVersion(versions, call.flags.string('version')) ?? [], versions]
+          .flat()
+          .map((chart) => ({ name: `${repository.name}/${name}`, chart })),
       );
     } catch (error) {
       log(call, 'WARN', 'repo is corrupt or missing', { repo: repository.name, error: (error as Error).message });
@@ -62,6 +66,9 @@ function searchRepositories(call: HelmCall): RepoSearchResult[] {
     : sorted.filter(({ name }, i) => sorted.findIndex((each) => each.name === name) === i);
 }
 
+const noteMissingChart = ({ environment, args }: HelmCall): void =>
+  environment.noteLimit?.(explainMissingChart(args.join(' ').replace(/^.*\//, '')));
+
 const repo: HelmCommand = {
   path: 'search repo',
   takes: atLeast(0),
@@ -73,6 +80,7 @@ const repo: HelmCommand = {
       app_version: chart.appVersion ?? '',
       description: chart.description ?? '',
     }));
+    if (rows.length === 0) noteMissingChart(call);
     if (rows.length === 0 && call.flags.bool('fail-on-no-result')) throw new Error('no results found');
     printOutput(call, rows, () => {
       if (rows.length === 0) return 'No results found\n';
@@ -124,6 +132,7 @@ const hub: HelmCommand = {
     const { flags } = call;
     parseOutputFormat(call);
     const hits = searchHub(call, flags.string('endpoint'));
+    if (hits.length === 0) noteMissingChart(call);
     if (hits.length === 0 && flags.bool('fail-on-no-result')) throw new Error('no results found');
     printOutput(call, hits as Json, () => {
       if (hits.length === 0) return 'No results found\n';

@@ -30,6 +30,8 @@ export interface ProxyBehavior {
   /** Responses omit the `Server: nginx` header. */
   isNameless?: boolean;
   access(context: ProxyRequestContext, answer: ContainerResponse): string;
+  /** Replaces the error pages that the proxy generates itself, if it is not nginx. */
+  ownError?(status: number): ContainerResponse;
 }
 
 const page = (status: number, why?: string): ContainerResponse => ({
@@ -175,7 +177,9 @@ function forwardRequest(context: ProxyRequestContext, route: ProxyRoute, behavio
     client: start.ip,
     ...(request.body === undefined ? {} : { body: request.body }),
   };
-  for (const mirror of route.mirrors ?? []) sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
+  for (const { percent = 100, ...mirror } of route.mirrors ?? [])
+    if (seededInt(10_000, ...start.key, 'mirror', mirror.name, context.at, start.served ?? 0) < percent * 100)
+      sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
   const upstream = pickUpstream(context, route.upstreams ?? []);
   if (!upstream) return page(500);
   context.upstream = upstream;
@@ -223,7 +227,9 @@ export function createProxyHandlers(
   return {
     respond(port, _, at, request) {
       const context: ProxyRequestContext = { start, port, at, request, tried: [], problems: [] };
-      const answer = handleRequest(context, configuration, behavior);
+      const result = handleRequest(context, configuration, behavior);
+      const isOwnError = result.status >= 400 && context.tried.length === context.problems.length;
+      const answer = (isOwnError && behavior.ownError?.(result.status)) || result;
       const whole = {
         ...answer,
         headers: buildNginxHeaders(request, { ...(behavior.isNameless ? {} : { Server: 'nginx' }), ...answer.headers }),
