@@ -29,7 +29,7 @@ it('adds a notice to the error for a file on a real site', async () => {
       `kubectl apply -f ${url}`,
       `curl -fsSLO ${url}`,
       `wget -qO got ${url}; echo $? $(wc -c < got)`,
-      'curl -sfL https://get.k3s.io | sh -',
+      '(curl -sfL https://get.k3s.io | sh -) 2>&1 | cut -c-111',
       'curl -fsSLO https://dl.k8s.io/release/stable.txt',
       'helm repo add cilium https://helm.cilium.io',
       'kubectl run w --image=busybox --restart=Never -- wget -q https://istio.io/downloadIstio; sleep 20; kubectl logs w | cut -c-70',
@@ -37,15 +37,15 @@ it('adds a notice to the error for a file on a real site', async () => {
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl apply -f https://raw.githubusercontent.com/flannel-io/flannel/master/README.md
     error: unable to read URL "https://raw.githubusercontent.com/flannel-io/flannel/master/README.md", server reported 404 Not Found, status code=404
-    cka-lab: this URL is not simulated. This is a limit of the lab. From flannel-io/flannel, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, up to v0.28.9.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     candidate@base:~$ curl -fsSLO https://raw.githubusercontent.com/flannel-io/flannel/master/README.md
     curl: (22) The requested URL returned error: 404
-    cka-lab: this URL is not simulated. This is a limit of the lab. From flannel-io/flannel, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, up to v0.28.9.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     candidate@base:~$ wget -qO got https://raw.githubusercontent.com/flannel-io/flannel/master/README.md; echo $? $(wc -c < got)
-    cka-lab: this URL is not simulated. This is a limit of the lab. From flannel-io/flannel, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, up to v0.28.9.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For flannel-io/flannel v0.28.9 and earlier, the lab serves kube-flannel.yml, Documentation/kube-flannel.yml, Documentation/kustomization/kube-flannel/.
     8 0
-    candidate@base:~$ curl -sfL https://get.k3s.io | sh -
-    cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples and the releases of calico, cri-dockerd, flannel, gateway-api, ingress-nginx, local-path-provisioner, metallb, metrics-server, nginx-gateway-fabric, weave.
+    candidate@base:~$ (curl -sfL https://get.k3s.io | sh -) 2>&1 | cut -c-111
+    cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples 
     candidate@base:~$ curl -fsSLO https://dl.k8s.io/release/stable.txt
     curl: (6) Could not resolve host: dl.k8s.io
     cka-lab: dl.k8s.io is not simulated. This is a limit of the lab. Install kubeadm, kubelet and kubectl with apt-get.

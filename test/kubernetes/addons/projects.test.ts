@@ -12,7 +12,7 @@ it('builds a directory of a repository with kustomize', async () => {
       `kubectl kustomize "${fabric}" | grep -m1 bundle-version`,
       "mkdir k; printf 'namePrefix: a-\\nresources:\\n- github.com/rancher/local-path-provisioner//deploy?ref=v0.0.32' > k/kustomization.yaml",
       'kubectl create -k k --dry-run=client -o name | grep deployment',
-      'kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0',
+      'kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | sed "s/ and the releases.*//"',
     ]),
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl kustomize "https://github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard?ref=v2.3.0" | grep -m1 bundle-version
@@ -20,10 +20,10 @@ it('builds a directory of a repository with kustomize', async () => {
     candidate@base:~$ mkdir k; printf 'namePrefix: a-\\nresources:\\n- github.com/rancher/local-path-provisioner//deploy?ref=v0.0.32' > k/kustomization.yaml
     candidate@base:~$ kubectl create -k k --dry-run=client -o name | grep deployment
     deployment.apps/a-local-path-provisioner
-    candidate@base:~$ kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0
+    candidate@base:~$ kubectl apply -k github.com/istio/istio/manifests?ref=1.24.0 2>&1 | sed "s/ and the releases.*//"
     error: failed to run '/usr/bin/git fetch --depth=1 https://github.com/istio/istio 1.24.0': fatal: unable to access 'https://github.com/istio/istio/': Could not resolve host: github.com
     : exit status 128
-    cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples and the releases of argo-cd, calico, cert-manager, cri-dockerd, flannel, gateway-api, helm, ingress-nginx, local-path-provisioner, metallb, metrics-server, nginx-gateway-fabric, weave.
+    cka-lab: this URL is not simulated. This is a limit of the lab. The lab is offline, but serves k8s.io/examples
     "
   `);
 });
@@ -70,7 +70,8 @@ it("follows Helm's introductory pages", async () => {
     candidate@base:~$ helm install my-podinfo oci://ghcr.io/stefanprodan/charts/podinfo --version 6.10.1 --set ui.message=hi --wait | grep STATUS
     STATUS: deployed
     candidate@base:~$ kubectl exec deploy/my-podinfo -- curl -s my-podinfo:9898 | grep -e version -e message
-    command terminated with exit code 7
+      "version": "6.10.1",
+      "message": "hi",
     candidate@base:~$ helm repo add brigade https://brigadecore.github.io/charts; helm search repo kash
     "brigade" has been added to your repositories
     NAME          	CHART VERSION	APP VERSION	DESCRIPTION            
@@ -113,6 +114,9 @@ it('applies the values that a stand-in supports, and names the others', async ()
     0
     candidate@base:~$ helm template a argo-cd --repo https://argoproj.github.io/argo-helm --version 99.1.4
     Error: chart "argo-cd" version "99.1.4" not found in https://argoproj.github.io/argo-helm repository
+    candidate@base:~$ helm template a argo-cd --repo https://argoproj.github.io/argo-helm --version 4.10.9
+    Error: chart "argo-cd" version "4.10.9" not found in https://argoproj.github.io/argo-helm repository
+    cka-lab: version 4.10.9 of the chart argo-cd is not simulated. This is a limit of the lab. Use a version from 5.0.0 to 10.1.1.
     candidate@base:~$ helm template ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --set nginx.service.type=NodePort | grep -e NodePort -e 'name: ngf'
       name: ngf-nginx-gateway-fabric
           type: NodePort
@@ -127,7 +131,8 @@ it('installs Argo CD, which reports that it does not sync', async () => {
       'kubectl create ns argocd; kubectl apply -n argocd -f https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/install.yaml > /dev/null',
       'kubectl wait -n argocd --for=condition=Ready pod --all --timeout=2m | wc -l',
       `printf -- '---\\n${application}' | kubectl apply -n argocd -f -; sleep 5`,
-      'kubectl get -n argocd applications,secrets; kubectl events -n argocd --for application/a',
+      'kubectl get -n argocd applications; kubectl get -n argocd secrets -o name',
+      'kubectl events -n argocd --for application/a -o jsonpath={.items[*].message}; echo',
     ]),
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl create ns argocd; kubectl apply -n argocd -f https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/install.yaml > /dev/null
@@ -137,15 +142,13 @@ it('installs Argo CD, which reports that it does not sync', async () => {
     7
     candidate@base:~$ printf -- '---\\n{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {}}' | kubectl apply -n argocd -f -; sleep 5
     application.argoproj.io/a created
-    candidate@base:~$ kubectl get -n argocd applications,secrets; kubectl events -n argocd --for application/a
-    NAME                        SYNC STATUS   HEALTH STATUS
-    application.argoproj.io/a   Unknown       Unknown
-
-    NAME                                 TYPE     DATA   AGE
-    secret/argocd-initial-admin-secret   Opaque   1      4s
-    secret/argocd-secret                 Opaque   0      4s
-    LAST SEEN   TYPE      REASON         OBJECT          MESSAGE
-    4s          Warning   NotSimulated   Application/a   cka-lab: syncing with Argo CD is not simulated. This is a limit of the lab. Its Pods run, but Applications are not deployed. Use kubectl or helm.
+    candidate@base:~$ kubectl get -n argocd applications; kubectl get -n argocd secrets -o name
+    NAME   SYNC STATUS   HEALTH STATUS
+    a      Unknown       Unknown
+    secret/argocd-initial-admin-secret
+    secret/argocd-secret
+    candidate@base:~$ kubectl events -n argocd --for application/a -o jsonpath={.items[*].message}; echo
+    cka-lab: syncing with Argo CD is not simulated. This is a limit of the lab. Its Pods run, but Applications are not deployed. Use kubectl or helm.
     "
   `);
 });

@@ -127,7 +127,7 @@ it('fails for a release that is not simulated and for a defunct host', async () 
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml
     error: unable to read URL "https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml", server reported 404 Not Found, status code=404
-    cka-lab: this URL is not simulated. This is a limit of the lab. From projectcalico/calico, the lab serves manifests/calico.yaml, manifests/operator-crds.yaml, manifests/tigera-operator.yaml, manifests/custom-resources.yaml, up to v3.32.1.
+    cka-lab: this URL is not simulated. This is a limit of the lab. For projectcalico/calico v3.32.1 and earlier, the lab serves manifests/calico.yaml, manifests/operator-crds.yaml, manifests/tigera-operator.yaml, manifests/custom-resources.yaml.
     candidate@base:~$ kubectl apply -f "https://cloud.weave.works/k8s/net?k8s-version=1.36"
     Unable to connect to the server: dial tcp: lookup cloud.weave.works on 127.0.0.53:53: no such host
     "

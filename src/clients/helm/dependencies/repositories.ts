@@ -3,7 +3,7 @@ import { getOwn } from '#lib/json.ts';
 import { createHash } from 'node:crypto';
 import type { HelmCall } from '../call.ts';
 import type { ChartDependency } from '../chart/chart.ts';
-import type { HelmRepositoryIndex } from '../repositories/index.ts';
+import type { ChartVersion, HelmRepositoryIndex } from '../repositories/index.ts';
 import {
   readCachedIndex,
   loadRepositories,
@@ -13,6 +13,7 @@ import {
 import { isOciReference, pullFromRegistry } from '../repositories/registry.ts';
 import { fetchBytes, resolveRepositoryUrl } from '../repositories/http.ts';
 import { satisfiesRange, parseVersion } from '../semver.ts';
+import { findUnlistedVersion } from '../standIns.ts';
 
 export const isLocalDependency = ({ repository = '' }: ChartDependency): boolean =>
   repository === '' || repository.startsWith('file://');
@@ -89,11 +90,16 @@ export class ChartDependencySources {
     }
   }
 
+  private listVersions(dependency: ChartDependency): ChartVersion[] | undefined {
+    const listed = getOwn(this.indexOf(dependency).entries, dependency.name);
+    return listed && [findUnlistedVersion(listed, dependency.version ?? '') ?? [], listed].flat();
+  }
+
   /** Returns the newest version that satisfies the constraint, or undefined if none does. */
   newest(dependency: ChartDependency): string | undefined {
     const { name, repository, version = '' } = dependency;
     if (isOciReference(repository)) return version;
-    const versions = getOwn(this.indexOf(dependency).entries, name);
+    const versions = this.listVersions(dependency);
     if (!versions) throw new Error(`${name} chart not found in repo ${repository}`);
     return versions.find((each) => each.urls.length > 0 && satisfiesRange(version, each.version))?.version;
   }
@@ -104,7 +110,7 @@ export class ChartDependencySources {
     if (isOciReference(repository))
       return pullFromRegistry(this.call, `${trimTrailingSlashes(repository)}/${name}`, version);
     const wanted = parseVersion(version);
-    const found = getOwn(this.indexOf(dependency).entries, name)?.find(
+    const found = this.listVersions(dependency)?.find(
       (each) => each.version === version || satisfiesRange(`=${wanted.original}`, each.version),
     );
     const [url] = found?.urls ?? [];

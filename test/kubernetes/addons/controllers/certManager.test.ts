@@ -57,26 +57,26 @@ it('bootstraps a CA and signs a certificate with it', async () => {
         isCA: true,
         issuerRef: { name: 'self', kind: 'ClusterIssuer' },
       }),
-      'kubectl get issuers,certificates,cr,secrets',
+      "kubectl get issuers,certificates,cr,secrets | sed -E 's/ +(AGE|[0-9]+s)$//'",
       `${saveEntry('web', 'tls')}; ${saveEntry('web', 'ca')}; openssl verify -CAfile ca.crt tls.crt`,
       'openssl x509 -in tls.crt -noout -subject -issuer',
     ),
   ).toMatchInlineSnapshot(`
     "Referenced "Issuer" not found: issuer.cert-manager.io "ca" not found
-    NAME                        READY   AGE
-    issuer.cert-manager.io/ca   True    0s
+    NAME                        READY
+    issuer.cert-manager.io/ca   True
 
-    NAME                               READY   SECRET   AGE
-    certificate.cert-manager.io/root   True    root     0s
-    certificate.cert-manager.io/web    True    web      2s
+    NAME                               READY   SECRET
+    certificate.cert-manager.io/root   True    root
+    certificate.cert-manager.io/web    True    web
 
-    NAME                                        APPROVED   DENIED   READY   ISSUER   REQUESTER                                         AGE
-    certificaterequest.cert-manager.io/root-1   True                True    self     system:serviceaccount:cert-manager:cert-manager   0s
-    certificaterequest.cert-manager.io/web-1    True                True    ca       system:serviceaccount:cert-manager:cert-manager   1s
+    NAME                                        APPROVED   DENIED   READY   ISSUER   REQUESTER
+    certificaterequest.cert-manager.io/root-1   True                True    self     system:serviceaccount:cert-manager:cert-manager
+    certificaterequest.cert-manager.io/web-1    True                True    ca       system:serviceaccount:cert-manager:cert-manager
 
-    NAME          TYPE                DATA   AGE
-    secret/root   kubernetes.io/tls   3      0s
-    secret/web    kubernetes.io/tls   3      0s
+    NAME          TYPE                DATA
+    secret/root   kubernetes.io/tls   3
+    secret/web    kubernetes.io/tls   3
     tls.crt: OK
     subject=C = NL, O = Mill
     issuer=CN = root
