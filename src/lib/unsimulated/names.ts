@@ -32,14 +32,14 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
     words(`aa-status ansible ansible-playbook apparmor_parser aws az brctl chronyc conftest conntrack cosign dos2unix
       ebtables ethtool falco gcc gcloud go grype helmfile htpasswd ipset iscsiadm java kube-bench kube-score kubeconform
       kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id ssh-keygen strace syft terraform
-      trivy update-ca-certificates`),
+      groupadd pager trivy update-ca-certificates useradd userdel usermod`),
     '',
   ],
 ];
 
 /** Programs of the base system, which nearly every host and image has. */
-export const basePrograms: readonly string[] = words(`addgroup adduser blkid chpasswd chroot flock groupadd ionice
-  logger losetup mkfifo mknod mkswap nsenter passwd pager renice shred stty taskset unshare useradd userdel usermod`);
+export const basePrograms: readonly string[] = words(`addgroup adduser blkid chpasswd chroot flock ionice
+  logger losetup mkfifo mknod mkswap nsenter passwd renice shred stty taskset unshare`);
 
 export const kubectlPlugins: readonly string[] = words(
   'argo cert-manager convert ctx ingress-nginx krew neat node-shell ns stern tree view-secret who-can',
@@ -77,7 +77,7 @@ export const images: readonly string[] = words(`amazon/aws-cli amazoncorretto aq
   quay.io/cilium/cilium quay.io/keycloak/keycloak quay.io/prometheus/alertmanager redmine
   registry.access.redhat.com/ubi8/ubi registry.access.redhat.com/ubi9/ubi registry.k8s.io/autoscaling/cluster-autoscaler
   registry.k8s.io/descheduler/descheduler registry.k8s.io/dns/k8s-dns-node-cache
-  registry.k8s.io/e2e-test-images/resource-consumer registry.k8s.io/external-dns/external-dns
+  registry.k8s.io/external-dns/external-dns
   registry.k8s.io/git-sync/git-sync registry.k8s.io/kube-state-metrics/kube-state-metrics
   registry.k8s.io/sig-storage/nfs-subdir-external-provisioner rust solr telegraf tensorflow/tensorflow valkey/valkey
   varnish velero/velero`);

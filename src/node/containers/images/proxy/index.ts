@@ -226,7 +226,7 @@ export function createProxyHandlers(
     respond(port, _, at, request) {
       const context: ProxyRequestContext = { start, port, at, request, tried: [], problems: [] };
       const result = handleRequest(context, configuration, behavior);
-      const isOwnError = result.status >= 400 && context.tried.length === context.problems.length;
+      const isOwnError = result.status >= 400 && context.tried.length <= context.problems.length;
       const answer = (isOwnError && behavior.ownError?.(result.status)) || result;
       const whole = {
         ...answer,
