@@ -23,7 +23,7 @@ export function syncMirror(
   const { cluster } = lease;
   const host = allMachines(cluster.state).find(({ name }) => name === session.host);
   if (!host || session.clusterId !== lease.clusterId) return [];
-  const files = new HostFiles(host, getUserAccount(session.user), () => cluster.now, {
+  const files = new HostFiles(host, getUserAccount(session.user, host), () => cluster.now, {
     hosts: () => allMachines(cluster.state),
   });
   const notifyKubelets = watchHostFiles(() => cluster);

@@ -164,8 +164,8 @@ export class InteractiveShell {
    * file with different content exists.
    */
   writeHomeFile(name: string, text: string): string {
-    const { user, hostname } = this.terminal.machine;
-    const { home } = getUserAccount(user);
+    const { user, host, hostname } = this.terminal.machine;
+    const { home } = getUserAccount(user, host);
     const [, stem = name, ending = ''] = /^(.*?)(\.\w+)?$/.exec(name) ?? [];
     return this.withFiles((files) => {
       const isFree = (path: string): boolean =>

@@ -32,7 +32,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
     words(`aa-status ansible ansible-playbook apparmor_parser aws az brctl chronyc conftest conntrack cosign dos2unix
       ebtables ethtool falco gcc gcloud go grype helmfile htpasswd ipset iscsiadm java kube-bench kube-score kubeconform
       kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id ssh-keygen strace syft terraform
-      groupadd pager trivy update-ca-certificates useradd userdel usermod`),
+      gpasswd groupmod kubebuilder node pager ssh-keyscan sshpass trivy update-ca-certificates`),
     '',
   ],
 ];

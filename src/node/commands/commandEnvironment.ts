@@ -5,7 +5,7 @@ import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { ContainerRuntimeServices, CriStreamTarget } from '../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
-import type { HostState } from '#linux/host/index.ts';
+import { type HostState, readFile } from '#linux/host/index.ts';
 import type {
   ShellFileSystem,
   ShellMachine,
@@ -66,15 +66,28 @@ export interface CommandEnvironment {
   now(): Instant;
 }
 
-/** The login accounts; all others are system accounts. */
+/** The login accounts that every host has. */
 export const loginUsers = ['root', 'candidate'];
 
-export function getUserAccount(name: string): FileSystemUser {
+const readAccountFile = (host: HostState, path: string): string[][] =>
+  (readFile(host, path) ?? '').split('\n').map((line) => line.split(':'));
+
+const findPasswdEntry = (host: HostState, name: string): string[] | undefined =>
+  readAccountFile(host, '/etc/passwd').find(([known]) => known === name);
+
+/** Pass `host` unless the user is one of `loginUsers`: other accounts are read from its files. */
+export function getUserAccount(name: string, host?: HostState): FileSystemUser {
   if (name === 'root') return { name, groups: ['root'], home: '/root' };
-  return loginUsers.includes(name)
-    ? { name, groups: [name, 'sudo'], home: `/home/${name}` }
-    : { name, groups: [name === 'nobody' ? 'nogroup' : name], home: '/nonexistent' };
+  if (loginUsers.includes(name)) return { name, groups: [name, 'sudo'], home: `/home/${name}` };
+  const [, , , gid, , home = '/nonexistent'] = (host && findPasswdEntry(host, name)) ?? [];
+  const groups = host ? readAccountFile(host, '/etc/group') : [];
+  const primary = groups.find(([, , id]) => id !== undefined && id === gid)?.[0] ?? name;
+  const others = groups.flatMap(([group = '', , , members = '']) => (members.split(',').includes(name) ? [group] : []));
+  return { name, groups: [primary, ...others], home };
 }
+
+export const hasLoginShell = (host: HostState, name: string): boolean =>
+  loginUsers.includes(name) || /sh$/.test(findPasswdEntry(host, name)?.[6] ?? '');
 
 /** A host as one user's shell sees it. Implemented by SimulatedHostMachine. */
 export interface HostMachine extends ShellMachine {
@@ -107,7 +120,7 @@ export interface HostMachine extends ShellMachine {
 
 /** The environment variables of a login shell. */
 export function buildLoginEnvironment(machine: HostMachine): Record<string, string> {
-  const { home } = getUserAccount(machine.user);
+  const { home } = getUserAccount(machine.user, machine.host);
   return {
     HOME: home,
     USER: machine.user,

@@ -29,8 +29,8 @@ import {
   buildLoginEnvironment,
   type CommandEnvironment,
   getUserAccount,
+  hasLoginShell,
   type HostMachine,
-  loginUsers,
 } from './commandEnvironment.ts';
 
 const runtimes = ['containerd', 'containerd.io'];
@@ -106,7 +106,7 @@ export class SimulatedHostMachine implements HostMachine {
   get files(): ShellFileSystem {
     return (
       this.localFiles ??
-      new HostFiles(this.host, getUserAccount(this.user), () => this.land.now(), {
+      new HostFiles(this.host, getUserAccount(this.user, this.host), () => this.land.now(), {
         programs: { has: (name) => this.program(name) !== undefined, keys: () => this.programs() },
         flushPath: (path) => this.land.flushPath(this.hostname, path),
         proc: () => this.proc(),
@@ -151,7 +151,7 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   homeOf(user: string): string | undefined {
-    return loginUsers.includes(user) ? getUserAccount(user).home : undefined;
+    return hasLoginShell(this.host, user) ? getUserAccount(user, this.host).home : undefined;
   }
 
   isNode(host = this.host): boolean {

@@ -1,6 +1,8 @@
 // The table of commands available on hosts, in addition to the shell's standard tools.
 import { etcdctl, etcdutl } from './etcdClients.ts';
 import { type ShellCommand, tools } from '#linux/shell/index.ts';
+import { groupadd, groupdel } from './accounts/groups.ts';
+import { useradd, userdel, usermod } from './accounts/users.ts';
 import { helm, kubectl } from './apiClients.ts';
 import { containerd } from './containerdProgram.ts';
 import { crictl } from './crictl/index.ts';
@@ -30,6 +32,7 @@ import { man } from './man/index.ts';
 import { scp } from './scp.ts';
 import { swapoff, swapon } from './swap.ts';
 import { timedatectl } from './timedatectl.ts';
+import { tput } from './tput.ts';
 import { traceroute } from './traceroute.ts';
 import { service, systemctl } from './systemctl/index.ts';
 
@@ -62,6 +65,8 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   etcdctl,
   etcdutl,
   gpg,
+  groupadd,
+  groupdel,
   helm,
   hostnamectl,
   iptables,
@@ -95,7 +100,11 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   sysctl,
   systemctl,
   timedatectl,
+  tput,
   traceroute,
+  useradd,
+  userdel,
+  usermod,
   vi: editor,
   view: editor,
   vim: editor,

@@ -1,7 +1,7 @@
 // ssh, sudo and su: switch to another host or user. With a command they run it there; without one they open an
 // interactive shell in the terminal.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { type HostState, readFile } from '#linux/host/index.ts';
+import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
 import {
   type CommandCall,
   deriveCall,
@@ -15,7 +15,7 @@ import {
   type OutputSink,
 } from '#linux/shell/index.ts';
 import { isLocalAddress, lookUpInHostsFile } from './hostNetwork.ts';
-import { buildLoginEnvironment, type HostMachine, getUserAccount, loginUsers } from './commandEnvironment.ts';
+import { buildLoginEnvironment, type HostMachine, getUserAccount, hasLoginShell, loginUsers } from './commandEnvironment.ts';
 import { startupScript } from './startupFiles.ts';
 
 /** The terminal operations that login commands use to open interactive shells. */
@@ -249,12 +249,25 @@ function parseSudoOptions(args: readonly string[]): SudoOptions {
   return { user, preservesEnvironment, isLogin, isShell, words: args.slice(i) };
 }
 
+/** A user whom any rule names, directly or through a group, may run every command. */
+function explainSudoRefusal({ host, files, user }: HostMachine, target: string): string | undefined {
+  if (!loginUsers.includes(target) && !credentialsOf(files, target))
+    return `sudo: unknown user ${target}\nsudo: error initializing audit plugin sudoers_audit\n`;
+  if (loginUsers.includes(user)) return undefined;
+  const names = [user, ...getUserAccount(user, host).groups.map((group) => `%${group}`)];
+  const dropIns = (listDirectory(host, '/etc/sudoers.d') ?? []).map((name) => `/etc/sudoers.d/${name}`);
+  const rules = ['/etc/sudoers', ...dropIns].flatMap((path) => (readFile(host, path) ?? '').split('\n'));
+  const isListed = rules.some((rule) => names.includes(rule.trim().split(/\s/)[0] ?? ''));
+  return isListed ? undefined : `${user} is not in the sudoers file.\n`;
+}
+
 function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<number> {
   const { args, env, err, shell } = call;
   const machine = shell.machine as HostMachine;
   const { user, preservesEnvironment, isLogin, isShell, words } = parseSudoOptions(args);
-  if (!loginUsers.includes(user)) {
-    err.push(`sudo: unknown user ${user}\nsudo: error initializing audit plugin sudoers_audit\n`);
+  const refusal = explainSudoRefusal(machine, user);
+  if (refusal !== undefined) {
+    err.push(refusal);
     return 1;
   }
   const target = machine.as(user);
@@ -268,14 +281,14 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     ...(preservesEnvironment ? preservedEnvironment(env) : {}),
     ...Object.fromEntries(set.map((word) => word.split(/=(.*)/s, 2))),
   };
-  const cwd = isLogin ? getUserAccount(user).home : shell.cwd;
+  const cwd = isLogin ? getUserAccount(user, machine.host).home : shell.cwd;
   if (
-    command[0] === 'su' ||
+    (command[0] === 'su' && command.slice(1).every((word) => ['-', '-l', 'root'].includes(word))) ||
     (command[0] === 'bash' && command.length === 1) ||
     (command.length === 0 && (isLogin || isShell))
   ) {
     const asLogin = isLogin || (command[0] === 'su' && command.some((word) => word === '-' || word === '-l'));
-    logins.enter(target, asLogin ? getUserAccount(user).home : cwd, asLogin, environment);
+    logins.enter(target, asLogin ? getUserAccount(user, machine.host).home : cwd, asLogin, environment);
     return 0;
   }
   if (command.length === 0) {
@@ -331,12 +344,12 @@ function* switchUser(call: CommandCall, logins: TerminalLogins): ShellProgram<nu
     return 1;
   }
   // System accounts have no login shell.
-  if (!loginUsers.includes(user) && withShell < 0) {
+  if (!hasLoginShell(machine.host, user) && withShell < 0) {
     out.push('This account is currently not available.\n');
     return 1;
   }
   const target = machine.as(user);
-  const cwd = isLogin ? getUserAccount(user).home : shell.cwd;
+  const cwd = isLogin ? getUserAccount(user, machine.host).home : shell.cwd;
   if (at >= 0)
     return yield* runInNewShell(call, target, args[at + 1] ?? '', cwd, buildLoginEnvironment(target), isLogin);
   logins.enter(target, cwd, isLogin);

@@ -9,7 +9,7 @@ import { type HostMachine, getUserAccount } from './commandEnvironment.ts';
  * them.
  */
 export function startupScript({ host, user }: HostMachine, isLogin: boolean): string {
-  const { home } = getUserAccount(user);
+  const { home } = getUserAccount(user, host);
   const existing = (paths: readonly string[]): string[] => paths.filter((path) => host.files[path] !== undefined);
   const source = (paths: readonly string[]): string[] => existing(paths).map((path) => `. ${singleQuoted(path)}`);
   const rc = source(['/etc/bash.bashrc', `${home}/.bashrc`]);

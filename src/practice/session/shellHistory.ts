@@ -1,12 +1,12 @@
 // Shell history, as in bash: loaded from the user's history file on the host, with new lines appended when the shell
 // exits.
 import { FileError, type ShellMachine, type Shell, tryReadFile } from '#linux/shell/index.ts';
-import { getUserAccount } from '#node/commands/index.ts';
 import { joinForHistory } from './lineContinuation.ts';
 
 const maxHistoryLines = 2_000;
 
-const historyPath = ({ user }: ShellMachine): string => `${getUserAccount(user).home}/.bash_history`;
+const historyPath = (machine: ShellMachine): string =>
+  `${machine.homeOf(machine.user) ?? '/nonexistent'}/.bash_history`;
 
 const linesIn = (text: string): string[] => text.split('\n').filter((line) => line !== '');
 

@@ -64,9 +64,12 @@ const etc: Readonly<Record<string, BaseFileSource>> = {
     ),
   '/etc/apt/keyrings/kubernetes-apt-keyring.gpg': textFile(''),
   '/etc/apt/apt.conf.d': directoryEntry(),
+  '/etc/apt/preferences.d': directoryEntry(),
+  '/etc/apt/trusted.gpg.d': directoryEntry(),
   '/etc/bash.bashrc': textFile(
     '# System-wide .bashrc file for interactive bash(1) shells.\n\n# If not running interactively, don\'t do anything\n[ -z "$PS1" ] && return\n\nshopt -s checkwinsize\n',
   ),
+  '/etc/bash_completion.d': directoryEntry(),
   '/etc/cron.d': directoryEntry(),
   '/etc/cron.daily': directoryEntry(),
   '/etc/crontab': textFile(
@@ -178,6 +181,7 @@ const otherFiles: Readonly<Record<string, BaseFileSource>> = {
   '/usr/sbin/sshd': executableFile('sshd', 1_211_512),
   '/usr/share/ca-certificates': directoryEntry(),
   '/usr/share/doc': directoryEntry(),
+  '/usr/share/keyrings': directoryEntry(),
   '/usr/share/man': directoryEntry(),
   '/usr/share/zoneinfo/Etc/UTC': textFile('TZif2\0\nUTC0\n'),
   '/usr/src': directoryEntry(),

@@ -47,7 +47,7 @@ export const preinstalled: readonly CatalogEntry[] = [
   ['mawk', '1.3.4.20200120-3.1', 'Pattern scanning and text processing language', 'mawk'],
   ['mount', '2.38.1-5+deb12u3', 'tools for mounting and manipulating filesystems', 'mount swapoff swapon umount'],
   ['nano', '7.2-1+deb12u1', 'small, friendly text editor inspired by Pico', 'nano'],
-  ['ncurses-bin', '6.4-4', 'terminal-related programs and man pages', 'clear'],
+  ['ncurses-bin', '6.4-4', 'terminal-related programs and man pages', 'clear tput'],
   ['net-tools', '2.10-0.1+deb12u2', 'NET-3 networking toolkit', 'arp ifconfig netstat route'],
   ['netcat-openbsd', '1.219-1', 'TCP/IP swiss army knife', 'nc netcat'],
   [
@@ -58,6 +58,12 @@ export const preinstalled: readonly CatalogEntry[] = [
   ],
   ['openssh-server', '1:9.2p1-2+deb12u10', 'secure shell (SSH) server, for secure access from remote machines', ''],
   ['openssl', '3.0.20-1~deb12u2', 'Secure Sockets Layer toolkit - cryptographic utility', 'openssl'],
+  [
+    'passwd',
+    '1:4.13+dfsg1-1+deb12u1',
+    'change and administer password and group data',
+    'groupadd groupdel useradd userdel usermod',
+  ],
   ['procps', '2:4.0.2-3', '/proc file system utilities', 'free kill pgrep pkill ps sysctl top uptime vmstat w watch'],
   ['psmisc', '23.6-1', 'utilities that use the proc file system', 'fuser killall'],
   ['python3', '3.11.2-1+b1', 'interactive high-level object-oriented language (default python3 version)', 'python3'],
