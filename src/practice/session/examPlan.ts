@@ -64,10 +64,13 @@ function describeShortfall({ minutes, tasks }: ExamSelection, available: number,
     : [];
 }
 
+/** An exam task has no steps. */
+const listSingleTaskLabs = (desk: SessionStore): Lab[] => desk.labs().filter(({ steps }) => !steps);
+
 function planCustomExam(desk: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
   const { failed = false, minutes, tasks } = choice;
   if (tasks === 0) throw new SessionError('An exam must have at least one task.');
-  const all = desk.labs();
+  const all = listSingleTaskLabs(desk);
   const own = (choice.domain ?? []).map(parseDomain);
   const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
   const isSelected = ({ domain, competency }: Lab): boolean =>
@@ -105,7 +108,7 @@ export function planExam(desk: SessionStore, id: string, seed: number, choice: E
   if (id === 'random') {
     const drawn = hasSelection(choice)
       ? planCustomExam(desk, choice, seed)
-      : { ...withIncidentTasks(desk, drawExam(desk.labs(), seed, fnv32), seed), notes: [] };
+      : { ...withIncidentTasks(desk, drawExam(listSingleTaskLabs(desk), seed, fnv32), seed), notes: [] };
     // Failed labs stay ordered by the points that were lost.
     return choice.failed ? drawn : mixTasks(drawn, seed);
   }

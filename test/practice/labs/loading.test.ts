@@ -81,7 +81,7 @@ describe('errors', () => {
       'a kind that is not known',
       'kind: object',
       'kind: objekt',
-      'labs/storage/demo/lab.yaml:15:11: kind must be one of object, absent, unchanged, authz, file, output, converge, probe, dns, host, reboot, history',
+      'labs/storage/demo/lab.yaml:15:11: kind must be one of object, absent, unchanged, authz, file, output, converge, probe, dns, host, reboot, history, script',
     ],
     ['a field of another kind', 'name: web', 'within: 5', 'labs/storage/demo/lab.yaml:19:5: unknown field within'],
     ['CEL that cannot be read', '== "node01"', '== ', 'labs/storage/demo/lab.yaml:21:15: CEL: Unexpected token: EOF'],

@@ -49,8 +49,8 @@ describe('a lab with steps', () => {
     const text = document.replace('setup.sh', 'gone.sh').replace('login: controlplane', 'login: node01');
     expect(() => load({ 'lab.yaml': text })).toThrow(
       new LabError([
-        'storage/st-orchard/lab.yaml:3:8: login: must be one of base, controlplane',
-        'storage/st-orchard/lab.yaml:6:37: intro.background: files/gone.sh does not exist',
+        'storage/st-orchard/lab.yaml:3:8: must be one of base, controlplane',
+        'storage/st-orchard/lab.yaml:6:37: files/gone.sh does not exist',
       ]),
     );
     expect(() => load({ 'lab.yaml': `${document}task: Begin.\n` })).toThrow(/:20:1: .*unknown field task/);
