@@ -9,7 +9,7 @@ function formatRequirement({ kind, name, usedIn }: MissingRequirement): string {
   return `  ${kind} ${name}${places.length > 0 ? ` (${places.join(', ')})` : ''}`;
 }
 
-export const formatMissingRequirements = (heading: string, missing: readonly MissingRequirement[]): string[] =>
+const formatMissingRequirements = (heading: string, missing: readonly MissingRequirement[]): string[] =>
   missing.length === 0
     ? []
     : [heading, ...kinds.flatMap((kind) => missing.filter((one) => one.kind === kind).map(formatRequirement))];

@@ -26,7 +26,7 @@ export function fillExamPlan(plan: ExamPlan, labs: readonly Lab[], seed: number,
   const notes: string[] = [];
   const tasks = plan.tasks.flatMap((task): FilledTask[] => {
     if (known.has(task.lab)) return [task];
-    const free = labs.filter(({ id, domain }) => domain === task.domain && !used.has(id));
+    const free = labs.filter(({ id, domain, steps }) => domain === task.domain && !used.has(id) && !steps);
     const lab = drawOne(free, task.minutes, (id) => hash(`${plan.id}/${seed}/${task.n}/${id}`));
     if (!lab) {
       notes.push(

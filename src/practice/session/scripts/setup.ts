@@ -36,7 +36,8 @@ export function copyHostFiles(cluster: Cluster, { hostFiles = [], files }: Lab):
   const copy = ({ file, host, path, mode }: (typeof hostFiles)[number]): SetupProblem[] => {
     const shell = openScriptShell(cluster, { name: file, host });
     const error = writeWithParents(shell.machine.files, shell.resolve(path), getOwn(files, file) ?? '');
-    if (error !== undefined) return [{ file: printable(file), reason: printable(`cannot copy it to ${path}: ${error}`), output: '' }];
+    if (error !== undefined)
+      return [{ file: printable(file), reason: printable(`cannot copy it to ${path}: ${error}`), output: '' }];
     if (mode !== undefined) runInstantly(shell, `chmod -- ${singleQuoted(mode)} ${singleQuoted(path)}`);
     return [];
   };

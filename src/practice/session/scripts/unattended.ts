@@ -27,7 +27,7 @@ export function answerUnattended(wait: DriverWait): unknown {
   }
 }
 
-export const createSilentIo = (): ShellIo => ({
+const createSilentIo = (): ShellIo => ({
   input: new TextSource(),
   out: new CallbackSink(() => {}),
   err: new CallbackSink(() => {}),
