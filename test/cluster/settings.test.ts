@@ -43,6 +43,22 @@ it('a firewall on the kubelet port stops exec, logs and metrics', async () => {
   expect(await run('kubectl exec oak -- echo ok; kubectl top node node01 --no-headers | wc -l')).toBe('ok\n1\n');
 });
 
+it('a kubelet that is bound to loopback is reachable only from its own host, until it is restarted', async () => {
+  const { run, on } = await createSession();
+  const listening = "ss -ltnH | awk '/10250/ {print $4}'";
+  await on(`echo address: 127.0.0.1 >> ${kubeletConfig}; systemctl restart kubelet; sleep 10`);
+  await on(`sed -i /^address/d ${kubeletConfig}`);
+  expect(await on(`${listening}; journalctl -u kubelet | grep -o 'listen" .*' | tail -1`)).toBe(
+    '127.0.0.1:10250\nlisten" address="127.0.0.1" port=10250\n',
+  );
+  expect(await on('curl -sk https://127.0.0.1:10250/pods; echo')).toBe('Unauthorized\n');
+  expect(await run(`kubectl logs oak; curl -sk https://node01:10250/pods; echo $?; ${nodeStatuses}`)).toBe(
+    'Error from server: Get "https://172.30.2.2:10250/containerLogs/default/oak/oak": dial tcp 172.30.2.2:10250: connect: connection refused\n7\nReady Ready Ready\n',
+  );
+  expect(await on(`systemctl restart kubelet; sleep 10; ${listening}`)).toBe('*:10250\n');
+  expect(await run('kubectl exec oak -- echo ok')).toBe('ok\n');
+});
+
 it('a node that cannot connect to the API server is NotReady, and then starts the Pods that it missed', async () => {
   const { run, on } = await createSession();
   await on('iptables -I OUTPUT -p tcp --dport 6443 -j DROP');

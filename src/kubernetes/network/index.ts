@@ -95,8 +95,8 @@ class ClusterNetworkClient implements NetworkClient {
     );
   }
 
-  connect(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP' = 'TCP'): Connection {
-    const { found, ...how } = this.lead(ip, port, at, protocol);
+  connect(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP' = 'TCP', sequence = 0): Connection {
+    const { found, ...how } = this.lead(ip, port, at, protocol, sequence);
     const talk = { at, protocol, client: this.own.ip, asked: { ip, port }, ...how };
     return transmitConnection(
       this.wires,
@@ -107,8 +107,8 @@ class ClusterNetworkClient implements NetworkClient {
     );
   }
 
-  private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP'): RouteResult {
-    if (isLoopback(ip)) return this.onLoopback(ip, port, at, protocol);
+  private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
+    if (isLoopback(ip)) return this.onLoopback(ip, port, at, protocol, sequence);
     if (this.isGuest && this.isInside(ip)) return { found: { outcome: 'timeout' } };
     const portal = this.portalAt(ip, port, protocol, at);
     if (!portal)
@@ -118,7 +118,7 @@ class ClusterNetworkClient implements NetworkClient {
     const gate = this.gate(portal, ip, isLocal);
     // For clients inside the cluster, a load balancer IP behaves like any other Service IP.
     const all = isLocal && gate ? portal.endpoints.filter(({ node }) => node === gate.metadata.name) : portal.endpoints;
-    const chosen = all[this.choice(portal, at, all.length)];
+    const chosen = all[this.choice(portal, at, sequence, all.length)];
     if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service' };
     const how = {
       server: { ip: chosen.ip, port: chosen.port },
@@ -154,7 +154,7 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   /** Connects over loopback: within the Pod, or on the host network, where node ports are open as well. */
-  private onLoopback(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP'): RouteResult {
+  private onLoopback(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
     const { pod } = this.own;
     if (pod && !pod.spec.hostNetwork)
       return { found: connectToListener(this.own.ip, port, this.around.inPod(pod, port, at)) };
@@ -162,7 +162,7 @@ class ClusterNetworkClient implements NetworkClient {
     const address = this.view.nodes().find(({ metadata }) => metadata.name === this.node)?.status
       ?.addresses?.[0]?.address;
     return found.outcome === 'refused' && address && this.portalAt(address, port, protocol, at)
-      ? this.lead(address, port, at, protocol)
+      ? this.lead(address, port, at, protocol, sequence)
       : { found };
   }
 
@@ -224,8 +224,8 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   /** Picks an endpoint index pseudo-randomly; with ClientIP session affinity, always the same one for a client. */
-  private choice({ uid, affinity }: ServiceProxyRule, at: number, count: number): number {
-    return hashOf(`${uid}${this.own.ip}${affinity === undefined ? Math.floor(at) : 0}`) % count;
+  private choice({ uid, affinity }: ServiceProxyRule, at: number, sequence: number, count: number): number {
+    return hashOf(`${uid}${this.own.ip}${affinity === undefined ? Math.floor(at) + sequence : 0}`) % count;
   }
 
   private stoppedBy(to: ConnectionPeer, port: number, protocol: string): NetworkFlow['stoppedBy'] {

@@ -64,7 +64,8 @@ export interface ServiceCatalog {
 
 /** The network as seen by one client. Times are on the client's clock. */
 export interface NetworkClient {
-  connect(ip: string, port: number, at: number, protocol?: 'TCP' | 'UDP'): Connection;
+  /** `sequence` distinguishes a client's connections at the same instant, which a Service balances independently. */
+  connect(ip: string, port: number, at: number, protocol?: 'TCP' | 'UDP', sequence?: number): Connection;
   /** Whether a host responds to a ping. `echo` identifies the echo request. */
   respondsToPing(ip: string, at: number, echo?: IcmpEcho): boolean;
   /** The same network for dry runs, whose traffic observers do not capture. */

@@ -28,7 +28,7 @@ const readConfigField = (text: string | undefined, field: string): string | unde
   new RegExp(`^${field}:\\s*"?([^"\\s]+)`, 'm').exec(text ?? '')?.[1];
 
 const kubelet: ListenRule = (host, flags) => {
-  const config = readFile(host, flags.get('config') ?? '');
+  const config = host.kubeletConfig ?? readFile(host, flags.get('config') ?? '');
   const port = (flag: string, field: string, defaultPort: number): number =>
     Number(flags.get(flag) ?? readConfigField(config, field) ?? defaultPort);
   const address = normalizeBindAddress(flags.get('address') ?? readConfigField(config, 'address'));

@@ -16,6 +16,7 @@ import {
   type NetworkEnvironment,
 } from '#linux/shell/index.ts';
 import { linksOf, listNeighbors, processesOf, routesOf, type ListeningSocket } from '#linux/host/index.ts';
+import { kubeletListener } from '../kubelet/index.ts';
 import { startPacketCapture } from './packetCapture.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 import { listenUntilKilled } from './backgroundProcesses.ts';
@@ -134,6 +135,9 @@ function connectToHostProcess(machine: HostMachine, address: string, port: numbe
   const found = processesOf(targetHost, machine.now()).find(
     ({ pod, unit = '', sockets }) => pod === undefined && !/^(kube-|haproxy$)/.test(unit) && sockets.some(listens),
   );
+  // The cluster network does not reach a kubelet that listens only on loopback.
+  if (found?.unit === 'kubelet' && isHere && port === 10250)
+    return { outcome: 'open', ip: address, port, listener: kubeletListener(targetHost) };
   if (found && port !== 10250)
     return {
       outcome: 'open',
@@ -197,6 +201,16 @@ const describeConnection = (
   asked: { ip, port },
 });
 
+const latestConnections = new WeakMap<HostMachine['host'], { at: number; sequence: number }>();
+
+/** Numbers a host's connections within one instant, because a loop of commands on a host takes no simulated time. */
+function nextConnectionSequence({ host, land }: HostMachine): number {
+  const [at, latest] = [land.now(), latestConnections.get(host)];
+  const sequence = latest?.at === at ? latest.sequence + 1 : 0;
+  latestConnections.set(host, { at, sequence });
+  return sequence;
+}
+
 export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvironment {
   const { land, host } = machine;
   const { address } = host.facts;
@@ -222,7 +236,7 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
       return toConnectResult(
         found
           ? transmitConnection(land.network().wires(), { ...describeConnection(machine, ip, port), protocol }, found)
-          : networkClientOf(machine).connect(ip, port, land.now(), protocol),
+          : networkClientOf(machine).connect(ip, port, land.now(), protocol, nextConnectionSequence(machine)),
       );
     },
   };

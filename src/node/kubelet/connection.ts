@@ -4,6 +4,7 @@ import { type Instant, seededInt } from '#lib/sim/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { writeKubeletLogLine } from './journal.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
+import { isKubeletOnNodeAddress } from './settings.ts';
 
 const kubeletPort = 10250;
 
@@ -34,7 +35,7 @@ export function findConnectionError(
   now: Instant,
 ): string | undefined {
   const { address } = host.facts;
-  const failure = dial(client.address, address, kubeletPort);
+  const failure = dial(client.address, address, kubeletPort) ?? (isKubeletOnNodeAddress(host) ? undefined : 'refused');
   if (failure) return formatDialError(address, failure);
   if (lacksServingCertificate(host)) return 'remote error: tls: internal error';
   const served = client.authority === undefined ? undefined : readServingCertificate(host);

@@ -15,6 +15,7 @@ import {
   createPodSyncContext,
 } from './podSyncContext.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
+import { isKubeletOnNodeAddress } from './settings.ts';
 import { updateTask } from '../runtime/task.ts';
 
 /** The IDs of the runs being evaluated. Prevents recursion when a program's network call leads back to itself. */
@@ -89,7 +90,7 @@ export function findPodListener(
 }
 
 /** The kubelet's API port, for clients without credentials. */
-function kubeletListener(host: HostState): PortListener {
+export function kubeletListener(host: HostState): PortListener {
   if (lacksServingCertificate(host)) return {};
   const certificate = readServingCertificate(host);
   const respond = (): ContainerResponse => ({ status: 401, body: 'Unauthorized' });
@@ -107,7 +108,8 @@ export function findHostListener(
   at: number,
   context: KubeletContext,
 ): PortListener | undefined {
-  if (port === 10250 && host.units.kubelet?.active === 'active') return kubeletListener(host);
+  if (port === 10250 && host.units.kubelet?.active === 'active' && isKubeletOnNodeAddress(host))
+    return kubeletListener(host);
   for (const record of Object.values(host.pods)) {
     const pod = podForRecord(host, record, context);
     if (!pod) continue;

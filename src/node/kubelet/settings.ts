@@ -40,6 +40,13 @@ export const kubeletConfigOf = (host: HostState): Json => configIn(host.kubeletC
 export const getKubeletSetting = (host: HostState, flag: string, field: string): Json =>
   kubeletFlagsOf(host).get(flag) ?? kubeletConfigOf(host)[field];
 
+/** The address on which the kubelet serves its API. */
+export const kubeletBindAddressOf = (host: HostState): string =>
+  getKubeletSetting(host, 'address', 'address') || '0.0.0.0';
+
+export const isKubeletOnNodeAddress = (host: HostState): boolean =>
+  ['0.0.0.0', '::', host.facts.address].includes(kubeletBindAddressOf(host));
+
 /** Looks up a map-valued setting, such as `--kube-reserved=cpu=100m,memory=1Gi`. */
 export const getKubeletMapSetting = (
   host: HostState,

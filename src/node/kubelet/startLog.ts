@@ -5,6 +5,7 @@ import type { HostState } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { writeKubeletLogLine } from './journal.ts';
 import { kubeletVersionOf } from './node.ts';
+import { kubeletBindAddressOf } from './settings.ts';
 
 type Line = readonly [severity: KlogSeverity, place: string, text: string];
 
@@ -49,8 +50,8 @@ const startedLines: readonly Line[] = [
 ];
 
 /** Logged when the kubelet starts serving. */
-const servingLines: readonly Line[] = [
-  ['I', 'server.go:193', '"Starting to listen" address="0.0.0.0" port=10250'],
+const servingLines = (address: string): readonly Line[] => [
+  ['I', 'server.go:193', `"Starting to listen" address="${address}" port=10250`],
   ['I', 'fs_resource_analyzer.go:69', '"Starting FS ResourceAnalyzer"'],
   ['I', 'server.go:354', '"Adding debug handlers to kubelet server"'],
   ['I', 'volume_manager.go:310', '"Starting Kubelet Volume Manager"'],
@@ -103,4 +104,5 @@ export function logKubeletStarted(
   write(host, at, startedLines);
 }
 
-export const logKubeletServing = (host: HostState, at: Instant): void => write(host, at, servingLines);
+export const logKubeletServing = (host: HostState, at: Instant): void =>
+  write(host, at, servingLines(kubeletBindAddressOf(host)));

@@ -94,3 +94,17 @@ it.each([
   const screen = await typist.type(line);
   expect([screen.replace(/^.*\n/, ''), typist.terminal.status]).toEqual([expected, status]);
 });
+
+it('a Service balances the requests of a loop on a host, unless it has session affinity', async () => {
+  await typist.session([
+    'kubectl create deployment pair --image=registry.k8s.io/e2e-test-images/agnhost:2.53 --replicas=2 -- /agnhost netexec',
+    'kubectl create service nodeport pair --tcp=8080 --node-port=30080; sleep 30',
+  ]);
+  const countBackends = async (): Promise<string | undefined> =>
+    (await typist.type('for i in $(seq 20); do curl -s node01:30080/hostname; echo; done | sort -u | wc -l'))
+      .split('\n')
+      .at(-2);
+  expect(await countBackends()).toBe('2');
+  await typist.type(`kubectl patch service pair -p '{"spec":{"sessionAffinity":"ClientIP"}}'; sleep 5`);
+  expect(await countBackends()).toBe('1');
+});
