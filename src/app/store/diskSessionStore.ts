@@ -34,12 +34,12 @@ import {
   readExams,
   readIncidentCatalog,
   readLab,
-  readLabs,
   readPages,
   readSkills,
   readTutorials,
 } from './labContent.ts';
 import { type ClusterReplaceOptions, withLease } from './lease.ts';
+import { readOfferedLabs } from './offeredLabs.ts';
 import { packCluster } from './pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from './progress.ts';
 import { warn } from './report.ts';
@@ -214,7 +214,7 @@ export function createDiskSessionStore(
   const shelf = join(home, 'shelf');
   const directoryOf = (place: string): string => join(resolve(home), 'work', place);
   return {
-    labs: () => readLabs(),
+    labs: () => readOfferedLabs(home),
     findLab: readLab,
     labInUse: (id) => (parseIncidentId(id) ? undefined : readLab(id)) ?? kept.read()?.[id],
     saveLabs: (labs) => kept.change(() => Object.fromEntries(labs.map((lab) => [lab.id, lab]))),

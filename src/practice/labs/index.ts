@@ -11,6 +11,7 @@ export { loadExam } from './exams/load.ts';
 export type { ExamPlan, RunningExam, RunningTask } from './exams/plan.ts';
 export { drawExam, examMinutes, targetTimeShare } from './exams/random.ts';
 export type { ExamRecord, TaskRecord } from './exams/record.ts';
+export { findReservingExam, isUnseenExam, listOfferedLabs } from './exams/reserved.ts';
 export { gradeLab, gradeOnRealCluster, canGradeOnRealCluster, type RealClusterWorld } from './grade.ts';
 export { generateIncident, incidentMinutes, outlineIncident } from './incidents/generate.ts';
 export { matchesOutput } from './incidents/health/observe.ts';

@@ -10,7 +10,7 @@ import { findTaskOfHost } from './examHosts.ts';
 import { generateIncidentLabs } from './examIncidents.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './examPlan.ts';
 import { type ExamReport, buildExamReport } from './examReport.ts';
-import { createRunningExam, type ExamSummary, type ExamOptions, listExams } from './examStart.ts';
+import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsForExam } from './examStart.ts';
 import { ExamTasks } from './examTasks.ts';
 import { type ExamTask, type ExamView, examWarnings, buildExamView } from './examView.ts';
 import type { TerminalState, SavedShell } from './terminal.ts';
@@ -53,7 +53,7 @@ export class ExamRunner {
     desk.changeProgress((draft) => {
       delete draft.opened;
     });
-    const labs = desk.labs().filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
+    const labs = listLabsForExam(desk, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
     desk.saveLabs([...labs, ...generateIncidentLabs(desk, exam.tasks)]);
     desk.changeExam(() => exam);
     return this.running();

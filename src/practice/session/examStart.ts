@@ -3,7 +3,9 @@ import {
   countAvailableTasks,
   drawValues,
   examMinutes,
+  type ExamPlan,
   fillExamPlan,
+  isUnseenExam,
   type Lab,
   type RunningExam,
   type RunningTask,
@@ -27,6 +29,8 @@ export interface ExamSummary {
    */
   tasks?: number;
   there?: number;
+  /** Set while the exam reserves its labs. */
+  unseen?: true;
   attempts: number;
   /** The best score, out of 100. */
   best?: number;
@@ -37,9 +41,16 @@ export interface ExamOptions extends ExamSelection {
   practice?: boolean;
 }
 
+/** Returns the labs that an exam can use: the offered labs, and its own if it reserves them. */
+export function listLabsForExam(desk: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
+  const offered = desk.labs();
+  const others = tasks.filter(({ lab }) => !offered.some(({ id }) => id === lab));
+  return [...offered, ...others.flatMap(({ lab }) => desk.findLab(lab) ?? [])];
+}
+
 export function listExams(desk: SessionStore): ExamSummary[] {
-  const labs = desk.labs();
-  const past = desk.readProgress().exams;
+  const progress = desk.readProgress();
+  const past = progress.exams;
   const offer = (id: string, rest: Omit<ExamSummary, 'id' | 'attempts' | 'best'>): ExamSummary => {
     const own = past.filter(({ exam, part }) => exam === id && !part);
     return {
@@ -55,7 +66,8 @@ export function listExams(desk: SessionStore): ExamSummary[] {
         title: plan.title,
         minutes: plan.minutes,
         tasks: plan.tasks.length,
-        there: countAvailableTasks(plan, labs),
+        there: countAvailableTasks(plan, listLabsForExam(desk, plan)),
+        ...(isUnseenExam(plan, progress) ? { unseen: true } : {}),
       }),
     ),
     offer('random', { title: 'Random exam, balanced by domain and difficulty', minutes: examMinutes }),
@@ -86,7 +98,7 @@ export function createRunningExam(
   { seed = seedFor(desk, id), practice = false, ...choice }: ExamOptions,
 ): RunningExam {
   const plan = planExam(desk, id, seed, choice);
-  const labs = [...desk.labs(), ...generateIncidentLabs(desk, plan.tasks)];
+  const labs = [...listLabsForExam(desk, plan), ...generateIncidentLabs(desk, plan.tasks)];
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
   if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
   const hosts = assignTaskHostnames(id, seed, tasks);

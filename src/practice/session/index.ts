@@ -57,6 +57,7 @@ export {
   givenFilesOf,
   isDomain,
   labSchema,
+  listOfferedLabs,
   bestMatchingLines,
   faultLayerNames,
   formatIncidentId,

@@ -3,6 +3,7 @@ import { didYouMean } from '#lib/formats/editDistance.ts';
 import {
   type PlaceholderValues,
   drawValues,
+  findReservingExam,
   generateIncident,
   type IncidentOptions,
   type Lab,
@@ -22,6 +23,11 @@ function requireIncident(desk: SessionStore, options: IncidentOptions): Lab {
 export function requireLabById(desk: SessionStore, id: string): Lab {
   const options = parseIncidentId(id);
   if (options) return requireIncident(desk, options);
+  const exam = findReservingExam(id, desk.exams(), desk.readProgress());
+  if (exam)
+    throw new SessionError(
+      `The lab ${id} is reserved for the exam ${exam.id}, and becomes available after you finish that exam. Run \`cka-lab exam start ${exam.id}\` to take it.`,
+    );
   const found = desk.findLab(id);
   if (found) return found;
   const names = desk.labs().map((lab) => lab.id);

@@ -7,6 +7,7 @@ import {
   type IncidentCatalog,
   type Lab,
   createEmptyProgress,
+  listOfferedLabs,
   type RunningExam,
   type Skill,
   type Tutorial,
@@ -78,7 +79,7 @@ export function createMemorySessionStore(
   const shelve: SessionStore['shelve'] = (name, state) => void shelf.set(name, structuredClone(state));
   const desk: MemorySessionStore = {
     files: {},
-    labs: () => labs,
+    labs: () => listOfferedLabs(labs, exams, progress),
     findLab: (id) => labs.find((lab) => lab.id === id),
     labInUse: (id) => [...labs, ...inUse].find((lab) => lab.id === id),
     saveLabs: (saved) => {

@@ -30,8 +30,9 @@ interface ClusterSlot {
 }
 
 export interface SessionStore {
+  /** The labs that are offered to the user, which excludes those that an exam still reserves. */
   labs(): readonly Lab[];
-  /** Returns the lab with this ID from `labs()`, without loading the others. */
+  /** Returns the lab with this ID, even if it is reserved, without loading the others. */
   findLab(id: string): Lab | undefined;
   /**
    * Returns the lab with this ID. If this version no longer includes it, returns the copy saved when the lab was

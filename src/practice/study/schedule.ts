@@ -48,11 +48,18 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
   return [...(needsBaseline ? [today] : []), ...days.filter((day) => day >= earliest)];
 }
 
-/** Each bundled exam is taken once, and random exams after that. */
+/**
+ * Each bundled exam is taken once, and random exams after that. A reserved exam is kept for the last mock exam before
+ * the exam date. Without a date, it follows the other bundled exams.
+ */
 export function scheduleMockExams(model: StudyModel, examDay: number | undefined): MockExam[] {
   const untaken = model.sources.exams().filter(({ id }) => !model.progress.exams.some(({ exam }) => exam === id));
+  const [ordinary, reserved] = [untaken.filter((exam) => !exam.reserved), untaken.filter((exam) => exam.reserved)];
+  const lastDay = examDay === undefined ? undefined : examDay - Math.min(...mockExamLeadDays);
+  const queue = examDay === undefined ? [...ordinary, ...reserved] : ordinary;
   return listMockExamDays(model, examDay).map((day, i) => {
-    const { id, title, minutes } = untaken[i] ?? { id: 'random', title: 'Random exam', minutes: examMinutes };
+    const planned = (day === lastDay ? reserved[0] : undefined) ?? queue[i];
+    const { id, title, minutes } = planned ?? { id: 'random', title: 'Random exam', minutes: examMinutes };
     return { id, title, date: formatDay(day), minutes };
   });
 }

@@ -2,7 +2,8 @@
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
 import { domains, drillGroups } from '#practice/session/index.ts';
-import { readDrills, readExams, readLabs, readPages, readTutorials } from '../../store/labContent.ts';
+import { readDrills, readExams, readPages, readTutorials } from '../../store/labContent.ts';
+import { readOfferedLabs } from '../../store/offeredLabs.ts';
 import { availableLanguages } from '../../store/translations.ts';
 
 const describeItems = (items: readonly { id: string; title: string }[]): CompletionWord[] =>
@@ -12,7 +13,7 @@ const listDomains = (): CompletionWord[] => Object.entries(domains).map(([word, 
 
 /** Keyed by the name of an argument or flag, which applies to every command, or by a command path and that name. */
 const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = {
-  lab: () => describeItems(readLabs()),
+  lab: () => describeItems(readOfferedLabs()),
   exam: () => [...describeItems(readExams()), { word: 'random' }],
   'tutorial id': () => describeItems(readTutorials()),
   domain: listDomains,

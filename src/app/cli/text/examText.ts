@@ -13,7 +13,7 @@ export function formatExamList(offers: readonly ExamSummary[], { theme }: Output
     ...borderlessTableOptions,
     head: ['EXAM', 'TITLE', 'MIN', 'TASKS', 'ATTEMPTS', 'BEST'].map(theme.quiet),
   });
-  for (const { id, title, minutes, tasks, there, attempts, best } of offers) {
+  for (const { id, title, minutes, tasks, there, unseen, attempts, best } of offers) {
     const parts =
       tasks === undefined ? 'varies' : there === tasks ? String(tasks) : `${tasks}, ${tasks - (there ?? 0)} replaced`;
     table.push([
@@ -21,11 +21,14 @@ export function formatExamList(offers: readonly ExamSummary[], { theme }: Output
       title,
       String(minutes),
       parts,
-      attempts === 0 ? '' : String(attempts),
+      unseen ? 'unseen' : attempts === 0 ? '' : String(attempts),
       best === undefined ? '' : String(best),
     ]);
   }
-  return `${trimLineEnds(table.toString())}\n`;
+  const notes = offers
+    .filter(({ unseen }) => unseen)
+    .map(({ id }) => `\n${id} is unseen: its tasks become labs after you finish it. Take it last.\n`);
+  return `${trimLineEnds(table.toString())}\n${notes.join('')}`;
 }
 
 /** Formats the timer line included in the output of exam commands. */

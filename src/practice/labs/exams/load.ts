@@ -15,6 +15,7 @@ const schema: JsonSchema = {
     title: { type: 'string', minLength: 1, description: 'One line for the list of exams' },
     minutes: { type: 'integer', minimum: 1, maximum: 600, description: 'The time limit' },
     pass: { type: 'integer', minimum: 1, maximum: 100, description: 'The passing score' },
+    reserved: { type: 'boolean', description: "True to hide the exam's labs until the user has finished it" },
     tasks: {
       type: 'array',
       minItems: 1,

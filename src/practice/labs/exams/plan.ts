@@ -22,6 +22,8 @@ export interface ExamPlan {
   minutes: number;
   /** The passing score, out of 100. */
   pass: number;
+  /** Whether the exam's labs are hidden until the user has finished it. */
+  reserved?: boolean;
   tasks: readonly PlannedTask[];
 }
 

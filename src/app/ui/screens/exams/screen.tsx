@@ -17,7 +17,7 @@ const formatLocalTime = (at: number): string =>
   new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
 
 function offerRow(offer: ExamSummary, width: number): ListRow<Item> {
-  const best = offer.best === undefined ? 'not taken' : `best ${offer.best} of 100`;
+  const best = offer.unseen ? 'unseen' : offer.best === undefined ? 'not taken' : `best ${offer.best} of 100`;
   return { text: alignLeftRight(offer.title, `${offer.minutes} min  ${best.padStart(15)}`, width), item: { offer } };
 }
 
@@ -56,8 +56,9 @@ class ExamsState {
     const { current } = this.list;
     if (current === 'draw') return 'Choose domains, competencies, or labs that you failed, and set a time limit.';
     if (!current || 'record' in current) return '';
-    const { tasks, there } = current.offer;
+    const { tasks, there, unseen } = current.offer;
     if (tasks === undefined) return 'The tasks are selected at random when the exam starts.';
+    if (unseen) return `${tasks} unseen tasks. They become labs after you finish this exam. Take it last.`;
     const others = tasks - (there ?? 0);
     return others === 0
       ? `${tasks} tasks.`
