@@ -3,8 +3,8 @@
 // @module-tag long
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Lab } from '#practice/labs/index.ts';
-import { readLabs } from '#app/store/labContent.ts';
+import { type Lab, listOfferedLabs } from '#practice/labs/index.ts';
+import { readExams, readLabs } from '#app/store/labContent.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
 import { runsAllVariants } from '../sets.ts';
 import { shippedPackageDir } from './package.ts';
@@ -26,7 +26,7 @@ describe('the built programs', () => {
   it.each(
     each(
       3,
-      readLabs().filter((lab) => !usesHosts(lab)),
+      listOfferedLabs(readLabs(), readExams(), { exams: [] }).filter((lab) => !usesHosts(lab)),
     ),
   )('%s from start to score', (id, lab) => {
     expect(user.type(`cka-lab start ${id}`)).toMatchObject({ stderr: '', status: 0 });

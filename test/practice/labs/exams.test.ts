@@ -19,6 +19,7 @@ it('mock exam weights total 100, and task times fit the limit except in the last
     ['mock-b', 120, 66, 17, 113],
     ['mock-c', 120, 66, 16, 115],
     ['mock-d', 120, 66, 17, 144],
+    ['mock-e', 120, 66, 16, 116],
   ]);
 });
 
@@ -46,7 +47,7 @@ it('mock D is the hardest, with mostly hard labs', () => {
   const hard = readExams().map(
     ({ tasks }) => tasks.filter(({ lab }) => readLabs().find(({ id }) => id === lab)?.difficulty === 3).length,
   );
-  expect(hard).toEqual([4, 1, 4, 12]);
+  expect(hard).toEqual([4, 1, 4, 12, 0]);
 });
 
 it('replaces missing labs from the same domain, deterministically by seed and without duplicates', () => {

@@ -153,7 +153,7 @@ describe('the exam date', () => {
     const exams = days.flatMap((items, i) =>
       items.filter(({ kind }) => kind === 'exam').map(({ id }) => `${18 - i} ${id}`),
     );
-    expect(exams).toEqual(['10 mock-a', '3 mock-b']);
+    expect(exams).toEqual(['10 mock-a', '3 mock-e']);
   });
 
   it('is ignored once it has passed, and can be removed', () => {

@@ -119,7 +119,7 @@ export class Student {
     const plan = readExams().find(({ id }) => id === exam) ?? readExams()[0];
     const [startedAt, duration] = [this.now, 120 * minute];
     const tasks = (plan?.tasks ?? []).map(({ n, lab: id, weight, minutes }): TaskRecord => {
-      const lab = requireLabById(this.store, id);
+      const lab = this.store.findLab(id) as Lab;
       const opened = this.now < startedAt + duration;
       const result = opened ? this.perform(lab) : { points: 0, time: 0 };
       this.now += result.time;

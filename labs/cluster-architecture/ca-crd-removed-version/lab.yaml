@@ -1,0 +1,92 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ca-crd-removed-version
+title: Convert a custom resource to a served API version
+domain: cluster-architecture
+competency: Understand CRDs, install and configure operators
+skills: [crds, api-discovery]
+pages: [custom-resources]
+docs:
+  - {title: Versions in CustomResourceDefinitions, url: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/}
+  - {title: kubectl explain, url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_explain/}
+difficulty: 2
+minutes: 7
+namespace: __NS__
+values:
+  ns: [slipway, landing]
+  vessel: [cormorant, petrel]
+  interval: [{every: 40, seconds: 2400}, {every: 25, seconds: 1500}]
+given: [crossing.yaml]
+task: |
+  **Context**
+
+  The CustomResourceDefinitions (CRDs) of the API group `ferry.example.com` were upgraded. The manifest
+  `~/crossing.yaml` uses an API version that is no longer served.
+
+  **Task**
+
+  1. Write the full names of the group's CRDs that define cluster-scoped resources to `~/cluster-scoped.txt`, one per
+     line.
+  2. Write the storage version of the kind `Crossing`, such as `v3`, to `~/storage-version.txt`.
+  3. Convert the manifest to a served version, keeping the meaning of all its settings, and create the object.
+
+  Do not modify the CRDs.
+hints:
+  - A CRD has the fields `spec.group`, `spec.scope` and `spec.versions`. Exactly one version has `storage` set to true.
+  - '`kubectl explain crossing.spec` and `kubectl explain crossing.spec.timetable` describe the current fields.'
+  - The interval now has a different unit, and an omitted `deck` allows no cars.
+prepare:
+  - kubectl create -f crds.yaml
+  - kubectl create namespace __NS__
+checks:
+  - id: scope
+    kind: file
+    title: cluster-scoped.txt lists the right CRDs
+    why: Access to cluster-scoped resources can be granted only with a ClusterRoleBinding.
+    weight: 20
+    path: cluster-scoped.txt
+    as: names
+    conditions:
+      - that: value.sort() == ["piers.ferry.example.com", "tariffs.ferry.example.com"]
+        expect: the full names of the cluster-scoped CRDs of the group ferry.example.com
+        found: value
+  - id: storage
+    kind: file
+    title: storage-version.txt contains the storage version
+    why: Objects are written to etcd in the storage version, which need not be the version that kubectl prefers.
+    weight: 20
+    path: storage-version.txt
+    as: word
+    conditions:
+      - that: value in ["v1beta2", "ferry.example.com/v1beta2"]
+        expect: the version in which Crossings are stored
+        found: value
+  - id: crossing
+    kind: object
+    title: The Crossing exists with the same settings
+    why: A schema checks only types and ranges, so a value in the wrong unit or an omitted field is accepted silently.
+    weight: 50
+    resource: crossings.ferry.example.com
+    namespace: __NS__
+    name: north-sound
+    conditions:
+      - that: object.spec.vessel == "__VESSEL__"
+        expect: the vessel __VESSEL__
+      - that: object.spec.timetable.intervalSeconds == __SECONDS__
+        expect: a departure every __EVERY__ minutes
+        found: '"a departure every " + string(object.spec.timetable.intervalSeconds) + " seconds"'
+      - that: object.spec.deck == "Mixed"
+        expect: a crossing that allows cars
+  - id: crd
+    kind: unchanged
+    title: The Crossing CRD is unchanged
+    why: Serving the old version again would accept fields that the current schema discards.
+    weight: 10
+    resource: customresourcedefinitions.apiextensions.k8s.io
+    name: crossings.ferry.example.com
+    fields: [spec]
+explanation: |
+  A CRD can list several versions. Clients can use those with `served: true`, and the one with `storage: true` is written
+  to etcd. kubectl prefers `v1`, but Crossings are stored as `v1beta2`.
+
+  Changing `apiVersion` is not enough, because the fields changed too. `kubectl explain` shows the schema of a served
+  version: `boat` is now `vessel`, the interval is in seconds, and `allowCars: true` corresponds to `deck: Mixed`.

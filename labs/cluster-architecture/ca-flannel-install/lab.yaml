@@ -1,0 +1,84 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ca-flannel-install
+title: Install Flannel on a new cluster
+domain: cluster-architecture
+competency: Understand extension interfaces (CNI, CSI, CRI, etc.)
+skills: [extension-interfaces, host-preparation]
+pages: [pod-networks]
+docs:
+  - {title: Installing Addons, url: https://kubernetes.io/docs/concepts/cluster-administration/addons/}
+  - {title: Creating a cluster with kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/}
+difficulty: 2
+minutes: 9
+profile: nocni
+host: controlplane
+hosts: [node01]
+task: |
+  **Context**
+
+  The cluster was just created with kubeadm and has no Pod network. The unmodified Flannel manifest is in
+  `/opt/flannel/kube-flannel.yml` on `controlplane`. The node `node01` was prepared by hand.
+
+  **Task**
+
+  1. Install Flannel from this manifest, configured with the Pod CIDR that the cluster was created with.
+  2. Ensure that Flannel is running on both nodes and that CoreDNS is available.
+  3. Ensure that any change that you make on a node persists across reboots.
+
+  Do not install another CNI plugin.
+hints:
+  - The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config` in `kube-system`. Compare it with `net-conf.json` in the manifest.
+  - If a Flannel Pod crashes, its log states what is missing on the node.
+  - On `node01`, run `sudo modprobe br_netfilter`, and list the module in a file in `/etc/modules-load.d`.
+prepare:
+  - >-
+    ssh controlplane 'mkdir /opt/flannel && cd /opt/flannel && curl -sSLO https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml && chown -R candidate /opt/flannel'
+  - ssh node01 'sed -i /br_netfilter/d /etc/modules-load.d/k8s.conf && modprobe -r br_netfilter'
+checks:
+  - id: cidr
+    kind: object
+    title: Flannel is configured with the cluster's Pod CIDR
+    why: Flannel exits if its network does not contain the Pod CIDR that was allocated to the node.
+    weight: 25
+    resource: configmaps
+    namespace: kube-flannel
+    name: kube-flannel-cfg
+    conditions:
+      - that: object.data["net-conf.json"].matches("\"Network\"\\s*:\\s*\"10\\.120\\.0\\.0/16\"")
+        expect: the Pod CIDR of the cluster in net-conf.json
+        found: (object.data["net-conf.json"].findAll("[0-9.]+/[0-9]+") + ["no network"])[0]
+  - id: running
+    kind: converge
+    title: Flannel runs on both nodes, and CoreDNS is available
+    why: Pods cannot get a network on a node where Flannel is not running, even if the node is Ready.
+    weight: 50
+    resource: daemonsets.apps
+    namespace: kube-flannel
+    name: kube-flannel-ds
+    with:
+      dns: {resource: deployments.apps, namespace: kube-system, name: coredns}
+    within: 360
+    conditions:
+      - that: object.status.numberReady == 2
+        expect: 2 ready Flannel Pods
+      - that: dns.status.?availableReplicas.orValue(0) == 2
+        expect: 2 available CoreDNS replicas
+  - id: persists
+    kind: reboot
+    title: node01 is still prepared for Flannel after a reboot
+    why: Changes to the running kernel are lost when the host reboots.
+    weight: 25
+    host: node01
+    within: 30
+    hold: 0
+    conditions:
+      - that: '"net.bridge.bridge-nf-call-iptables" in host.parameters'
+        expect: a kernel that meets Flannel's requirements
+        found: '"a required kernel module is not loaded"'
+explanation: |
+  Flannel's manifest assumes the network `10.244.0.0/16`, but this cluster was created with `10.120.0.0/16`. Set
+  `Network` in `net-conf.json` before you apply it, or edit the ConfigMap and restart the Pods.
+
+  Flannel also requires the kernel module `br_netfilter`, which is not loaded on `node01`. The node becomes `Ready` anyway,
+  because an init container writes the CNI configuration, so check the Flannel Pods rather than the nodes. `modprobe`
+  loads the module now, and a file in `/etc/modules-load.d` loads it at boot.

@@ -1,0 +1,3 @@
+# The module is not loaded again after a reboot.
+ssh node01 sudo modprobe br_netfilter
+ssh controlplane cat /opt/flannel/kube-flannel.yml | sed 's,10.244.0.0/16,10.120.0.0/16,' | kubectl apply -f -

@@ -1,0 +1,100 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ca-helm-render-copy
+title: Render a copy of a Helm release
+domain: cluster-architecture
+competency: Use Helm and Kustomize to install cluster components
+skills: [helm]
+pages: [helm]
+docs:
+  - {title: helm template, url: https://helm.sh/docs/helm/helm_template/}
+  - {title: helm get values, url: https://helm.sh/docs/helm/helm_get_values/}
+difficulty: 2
+minutes: 7
+namespace: hotel
+values:
+  target: [rehearsal, showroom]
+  version: [1.3.1, 1.3.2]
+  greeting: [Breakfast is served until ten, The terrace is open]
+task: |
+  **Context**
+
+  The Helm release `lobby` in namespace `hotel` uses the chart `postcard` from the repository `http://charts.lab:8080`.
+  A test team needs a copy of it as plain manifests.
+
+  **Task**
+
+  1. Render the chart for a release named `annex` in namespace `__TARGET__`, and save the output to `~/annex.yaml`. Use
+     the current chart version and values of `lobby`, but set `replicaCount` to `1`.
+  2. Create the namespace `__TARGET__` and apply the file with kubectl.
+
+  Do not install `annex` as a Helm release. Do not change the release `lobby`.
+hints:
+  - '`helm list -n hotel` shows the chart version. Without `--version`, Helm uses the latest one.'
+  - '`helm get values -o yaml` prints the values of a release in a form that `-f` accepts.'
+  - Run `helm template annex REPO/postcard` with `-n`, `--version`, `-f` and `--set`. `--set` takes precedence over `-f`.
+prepare:
+  - ssh controlplane helm install lobby postcard --repo http://charts.lab:8080 --version 1.2.0 -n hotel --create-namespace --set replicaCount=2,service.port=8080,greeting=Welcome
+  - ssh controlplane "helm upgrade lobby postcard --repo http://charts.lab:8080 --version __VERSION__ -n hotel --reset-then-reuse-values --set greeting='__GREETING__',resources.requests.cpu=40m"
+checks:
+  - id: rendered
+    kind: file
+    title: annex.yaml contains the rendered chart
+    why: Another chart version has different templates and images, so a test of it says little about the release.
+    weight: 30
+    path: annex.yaml
+    as: lines
+    conditions:
+      - that: '"kind: Deployment" in value && "helm.sh/chart: postcard-__VERSION__" in value'
+        expect: manifests rendered from the chart version of lobby
+        found: '!("kind: Deployment" in value) ? "no Deployment" : (value.filter(l, l.startsWith("helm.sh/chart: ")) + ["no helm.sh/chart label"])[0]'
+      - that: '"name: annex-postcard" in value && "namespace: __TARGET__" in value'
+        expect: objects of the release annex in namespace __TARGET__
+        found: '!("name: annex-postcard" in value) ? "another release name" : (value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
+      - that: '"replicas: 1" in value && value.exists(l, l.contains("__GREETING__"))'
+        expect: the values of lobby, with 1 replica
+        found: '"replicas: 1" in value ? "other values" : "another replica count"'
+  - id: applied
+    kind: converge
+    title: The copy is running with the values of lobby
+    why: helm template does not read existing releases, so it uses the chart's defaults for all values that you do not pass.
+    weight: 45
+    resource: deployments.apps
+    namespace: __TARGET__
+    name: annex-postcard
+    with:
+      service: {resource: services, namespace: __TARGET__, name: annex-postcard}
+    conditions:
+      - that: object.spec.replicas == 1 && object.status.?availableReplicas.orValue(0) == 1
+        expect: 1 available replica
+      - that: object.metadata.labels["helm.sh/chart"] == "postcard-__VERSION__"
+        expect: the chart version of lobby
+      - that: >-
+          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && c.resources.?requests.?cpu.orValue("") == "40m") &&
+          service != null && service.spec.ports[0].port == 8080
+        expect: a Deployment and a Service with the current values of lobby
+        found: 'service == null ? "no Service annex-postcard" : "some values differ"'
+  - id: no-release
+    kind: absent
+    title: No Helm release was installed or upgraded
+    why: If both Helm and kubectl manage an object, each overwrites the changes of the other.
+    weight: 15
+    resource: secrets
+    selector: owner=helm
+    where: object.metadata.labels.name == "annex" || (object.metadata.labels.name == "lobby" && !(object.metadata.labels.version in ["1", "2"]))
+    expect: no release annex, and no new revision of lobby
+  - id: lobby
+    kind: unchanged
+    title: The Deployment of lobby is unchanged
+    why: The original release is in use while its copy is tested.
+    weight: 10
+    resource: deployments.apps
+    namespace: hotel
+    name: lobby-postcard
+    fields: [spec]
+explanation: |
+  `helm template` renders a chart locally and stores no release. It knows nothing about `lobby`, so the chart version
+  and the values must be passed explicitly. `helm list` shows the version, and `helm get values -o yaml` prints the
+  values that were supplied for the current revision.
+
+  The release name and `-n` become part of the rendered names, labels and namespaces. `--set` takes precedence over a
+  values file.

@@ -1,0 +1,111 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ca-rbac-revoke-secrets
+title: Revoke a ServiceAccount's access to Secrets
+domain: cluster-architecture
+competency: Manage role based access control (RBAC)
+skills: [rbac, service-accounts]
+pages: [rbac]
+docs:
+  - {title: Using RBAC Authorization, url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/}
+  - {title: kubectl auth can-i, url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_auth/kubectl_auth_can-i/}
+difficulty: 2
+minutes: 8
+namespace: payroll
+values:
+  ns: [insights, dashboards]
+  account: [tally, census]
+task: |
+  **Context**
+
+  An audit found that the ServiceAccount `__ACCOUNT__` in namespace `__NS__` can read the Secrets in namespace `payroll`.
+
+  **Task**
+
+  1. Write the names of all RoleBindings and ClusterRoleBindings that grant this access to `~/bindings.txt`, one per
+     line.
+  2. Ensure that `__ACCOUNT__` cannot read Secrets in any namespace.
+  3. Ensure that it can still get and list Pods and ConfigMaps in `payroll`. It must have no access to them in other
+     namespaces.
+
+  Do not modify existing Roles or ClusterRoles. Do not change the permissions of any other subject.
+hints:
+  - '`kubectl get rolebindings,clusterrolebindings -A -o wide` shows the role and the subjects of every binding.'
+  - A ServiceAccount also matches a subject of the kind User that is named `system:serviceaccount:NAMESPACE:NAME`.
+  - Remove only this subject from both bindings. Then grant access to ConfigMaps with a new Role, and verify with `kubectl auth can-i --as`.
+prepare:
+  - kubectl create -f access.yaml
+checks:
+  - id: bindings
+    kind: file
+    title: bindings.txt lists the bindings that granted the access
+    why: Permissions are additive, so the access remains as long as any one binding grants it.
+    weight: 20
+    path: bindings.txt
+    as: names
+    conditions:
+      - that: value.sort() == ["month-end", "platform-readers"]
+        expect: every binding that allowed __ACCOUNT__ to read Secrets in payroll, and no others
+        found: value
+  - id: revoked
+    kind: authz
+    title: __ACCOUNT__ has only the required access
+    why: Listing Secrets returns their contents, and a workload that loses access to its ConfigMaps stops working.
+    weight: 55
+    user: system:serviceaccount:__NS__:__ACCOUNT__
+    allow:
+      - {verbs: [get, list], resources: [pods, configmaps], namespace: payroll}
+    deny:
+      - {verbs: [get, list, watch], resources: [secrets], namespace: payroll}
+      - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: default}
+      - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: __NS__}
+  - id: others
+    kind: host
+    title: The other subjects keep their permissions
+    why: Deleting a shared binding revokes the access of all of its subjects.
+    weight: 16
+    host: controlplane
+    kept: true
+    run:
+      denied: >-
+        can() { kubectl --kubeconfig /etc/kubernetes/admin.conf auth can-i -q list "$@"; };
+        can secrets -n payroll --as system:serviceaccount:payroll:payslips || echo ServiceAccount payroll/payslips;
+        can secrets -n payroll --as system:serviceaccount:payroll:__ACCOUNT__ || echo ServiceAccount payroll/__ACCOUNT__;
+        can secrets -A --as operator --as-group platform-team || echo Group platform-team
+    conditions:
+      - that: denied.stdout == ""
+        expect: all other subjects can still read Secrets
+        found: '"access was revoked from " + denied.stdout.trim().split("\n").join(", ")'
+  - id: role
+    kind: unchanged
+    title: The Role credentials is unchanged
+    why: A change to a role affects every subject that is bound to it.
+    weight: 3
+    resource: roles.rbac.authorization.k8s.io
+    namespace: payroll
+    name: credentials
+    fields: [rules]
+  - id: pod-role
+    kind: unchanged
+    title: The Role workloads is unchanged
+    why: A change to a role affects every subject that is bound to it.
+    weight: 3
+    resource: roles.rbac.authorization.k8s.io
+    namespace: payroll
+    name: workloads
+    fields: [rules]
+  - id: cluster-role
+    kind: unchanged
+    title: The ClusterRole settings-reader is unchanged
+    why: A change to a role affects every subject that is bound to it.
+    weight: 3
+    resource: clusterroles.rbac.authorization.k8s.io
+    name: settings-reader
+    fields: [rules]
+explanation: |
+  RBAC has no deny rules, so every binding that grants the access must be changed. The RoleBinding `month-end` names the
+  ServiceAccount directly. The ClusterRoleBinding `platform-readers` names it as the user
+  `system:serviceaccount:__NS__:__ACCOUNT__`. The RoleBinding `reconciliation` is for a different ServiceAccount with the
+  same name, in `payroll`.
+
+  Both bindings have other subjects, so remove only this one. The ClusterRole also granted access to ConfigMaps, which a
+  new Role and RoleBinding restore for `payroll` alone.

@@ -1,0 +1,3 @@
+# Overlooks the ClusterRoleBinding.
+echo month-end > bindings.txt
+kubectl patch rolebinding month-end -n payroll --type=json -p '[{"op":"remove","path":"/subjects/1"}]'

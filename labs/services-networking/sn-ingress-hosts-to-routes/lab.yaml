@@ -1,0 +1,140 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: sn-ingress-hosts-to-routes
+title: Move a two-host Ingress to an existing Gateway
+domain: services-networking
+competency: Use the Gateway API to manage Ingress traffic
+skills: [http-routes, gateways, ingress]
+pages: [gateway-api]
+docs:
+  - {title: Migrating from Ingress, url: https://gateway-api.sigs.k8s.io/guides/getting-started/migrating-from-ingress/}
+  - {title: Gateway API, url: https://kubernetes.io/docs/concepts/services-networking/gateway/}
+difficulty: 2
+minutes: 9
+profile: gw
+namespace: __NS__
+values:
+  ns: [aquarium, sealife]
+  domain: [reef.lab, lagoon.lab]
+  port: [9000, 7070]
+task: |
+  **Context**
+
+  The controller for the Ingress `visitors` in namespace `__NS__` has been removed. The Gateway `entrance` in the same
+  namespace replaces it. It already terminates TLS and redirects all HTTP requests to HTTPS.
+
+  **Task**
+
+  1. Create HTTPRoutes in `__NS__` so that the Gateway routes HTTPS requests exactly as the Ingress specifies, for both
+     of its hosts. Choose their names yourself.
+  2. Ensure that HTTP requests for both hosts are still redirected.
+  3. Delete the Ingress.
+
+  Do not modify the Gateway, the existing HTTPRoute or the Services.
+hints:
+  - The `hostnames` of an HTTPRoute apply to all of its rules, so hosts with different rules need separate routes.
+  - A `backendRef` needs the number of the Service port. Look up the ports that the Ingress refers to by name.
+  - A route attaches to all listeners unless its `parentRef` has a `sectionName`. The path types are `PathPrefix` and `Exact`.
+prepare:
+  - kubectl create namespace __NS__
+  - >-
+    ssh controlplane 'openssl req -x509 -newkey rsa:2048 -nodes -days 365 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=__DOMAIN__ -addext "subjectAltName=DNS:*.__DOMAIN__" &&
+    kubectl --kubeconfig /etc/kubernetes/admin.conf create secret tls wildcard -n __NS__ --cert=/tmp/tls.crt --key=/tmp/tls.key && rm /tmp/tls.key /tmp/tls.crt'
+  - kubectl create -f visitors.yaml
+checks:
+  - id: www
+    kind: probe
+    title: The Gateway routes www.__DOMAIN__ as the Ingress did
+    why: The rules of an HTTPRoute apply to all of its hostnames, whereas each Ingress rule has its own host.
+    weight: 25
+    tries:
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: www.__DOMAIN__, path: /, status: 200, body: opening hours}
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: www.__DOMAIN__, path: /tickets, status: 200, body: opening hours}
+  - id: api
+    kind: probe
+    title: The Gateway routes api.__DOMAIN__ as the Ingress did
+    why: A different path type or port changes which requests reach a Service.
+    weight: 35
+    tries:
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tickets/42, status: 200, body: ticket office}
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tides, status: 200, body: high tide}
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tides/today, status: 404}
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /, status: 404}
+  - id: redirect
+    kind: probe
+    title: HTTP requests are still redirected
+    why: A route with a matching hostname takes precedence over the redirect, and would serve the site unencrypted.
+    weight: 15
+    kept: true
+    tries:
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 80, name: www.__DOMAIN__, path: /, status: 301}
+      - from: {machine: base}
+        to: {gateway: entrance, namespace: __NS__, port: 80, name: api.__DOMAIN__, path: /tickets, status: 301}
+  - id: gone
+    kind: absent
+    title: The Ingress is deleted
+    why: An Ingress without a controller has no effect, but it suggests that it still routes the traffic.
+    weight: 10
+    goal: true
+    resource: ingresses.networking.k8s.io
+    namespace: __NS__
+    name: visitors
+    expect: no Ingress visitors
+  - id: gateway
+    kind: unchanged
+    title: The Gateway is unchanged
+    why: A change to a listener affects every route that is attached to it.
+    weight: 5
+    resource: gateways.gateway.networking.k8s.io
+    namespace: __NS__
+    name: entrance
+    fields: [spec]
+  - id: route
+    kind: unchanged
+    title: The existing HTTPRoute is unchanged
+    why: The redirect applies to every host of the Gateway.
+    weight: 4
+    resource: httproutes.gateway.networking.k8s.io
+    namespace: __NS__
+    name: to-https
+    fields: [spec]
+  - id: brochure
+    kind: unchanged
+    title: The Service brochure is unchanged
+    why: Clients inside the cluster depend on the ports of the Service.
+    weight: 2
+    resource: services
+    namespace: __NS__
+    name: brochure
+    fields: [spec]
+  - id: tickets
+    kind: unchanged
+    title: The Service tickets is unchanged
+    why: Clients inside the cluster depend on the ports of the Service.
+    weight: 2
+    resource: services
+    namespace: __NS__
+    name: tickets
+    fields: [spec]
+  - id: tides
+    kind: unchanged
+    title: The Service tides is unchanged
+    why: Clients inside the cluster depend on the ports of the Service.
+    weight: 2
+    resource: services
+    namespace: __NS__
+    name: tides
+    fields: [spec]
+explanation: |
+  An Ingress has a host in each rule, but an HTTPRoute has one list of hostnames for all of its rules. Two hosts with
+  different paths therefore need two routes. `Prefix` becomes `PathPrefix`, `Exact` stays `Exact`, and a named Service
+  port must be replaced by its number, which is the Service's `port` and not its `targetPort`.
+
+  Without `sectionName` or `port`, a route attaches to every listener that allows it. On the HTTP listener, its hostname
+  is more specific than that of the redirect route, so the site would be served without TLS.

@@ -1,0 +1,38 @@
+kubectl get ingress visitors -n __NS__ -o yaml
+kubectl get service tickets -n __NS__ -o jsonpath='{.spec.ports}'
+kubectl apply -f - <<'EOF'
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: www
+  namespace: __NS__
+spec:
+  parentRefs:
+    - {name: entrance, sectionName: https}
+  hostnames: [www.__DOMAIN__]
+  rules:
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      backendRefs:
+        - {name: brochure, port: 80}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: api
+  namespace: __NS__
+spec:
+  parentRefs:
+    - {name: entrance, sectionName: https}
+  hostnames: [api.__DOMAIN__]
+  rules:
+    - matches:
+        - path: {type: PathPrefix, value: /tickets}
+      backendRefs:
+        - {name: tickets, port: __PORT__}
+    - matches:
+        - path: {type: Exact, value: /tides}
+      backendRefs:
+        - {name: tides, port: 8080}
+EOF
+kubectl delete ingress visitors -n __NS__

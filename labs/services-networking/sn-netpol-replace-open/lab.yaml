@@ -1,0 +1,110 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: sn-netpol-replace-open
+title: Replace an overly permissive NetworkPolicy
+domain: services-networking
+competency: Define and enforce Network Policies
+skills: [network-policies]
+pages: [network-policies]
+docs:
+  - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
+difficulty: 2
+minutes: 7
+namespace: clinic
+values:
+  policies: [{open: from-laboratory, narrow: from-reception, openapp: laboratory, narrowapp: reception}, {open: from-reception, narrow: from-laboratory, openapp: reception, narrowapp: laboratory}]
+  drafts: [{right: draft-3, team: draft-1, range: draft-4, udp: draft-2}, {right: draft-2, team: draft-4, range: draft-1, udp: draft-3}]
+given: [__RIGHT__.yaml, __TEAM__.yaml, __RANGE__.yaml, __UDP__.yaml]
+task: |
+  **Context**
+
+  Because of one NetworkPolicy in namespace `clinic`, every Pod in the cluster can connect to the `app=charts` Pods on
+  TCP port `8080`. The only clients that still rely on that policy are the `app=backup` Pods in namespace `offsite`.
+
+  **Task**
+
+  1. Find and delete that NetworkPolicy.
+  2. Review `~/draft-1.yaml`, `~/draft-2.yaml`, `~/draft-3.yaml` and `~/draft-4.yaml`. Apply only the least permissive
+     one that keeps the backup connections working.
+
+  Do not edit the drafts. Do not modify the other NetworkPolicies or any labels.
+hints:
+  - Separate items under `from` are alternatives, and an empty `namespaceSelector` matches every namespace.
+  - Check which namespaces each draft selects with `kubectl get namespaces --show-labels`.
+  - Compare the ports too. `endPort` allows a range, and the protocol must match.
+prepare:
+  - kubectl create -f clinic.yaml
+checks:
+  - id: deleted
+    kind: absent
+    title: The permissive NetworkPolicy is deleted
+    why: NetworkPolicies are additive, so a stricter policy cannot deny what another one allows.
+    weight: 25
+    goal: true
+    resource: networkpolicies.networking.k8s.io
+    namespace: clinic
+    name: __OPEN__
+    expect: no NetworkPolicy that allows every Pod in the cluster
+  - id: traffic
+    kind: probe
+    title: Backups work, and other clients are denied
+    why: Every additional namespace or port that a policy allows is another way to reach the data.
+    weight: 40
+    tries:
+      - from: {namespace: offsite, pod: backup}
+        to: {namespace: clinic, selector: app=charts, port: 8080}
+      - from: {namespace: offsite, pod: backup}
+        to: {namespace: clinic, selector: app=charts, port: 8081}
+        answers: false
+      - from: {namespace: offsite, labels: {app: shell}}
+        to: {namespace: clinic, selector: app=charts, port: 8080}
+        answers: false
+      - from: {namespace: scratch, labels: {app: backup}}
+        to: {namespace: clinic, selector: app=charts, port: 8080}
+        answers: false
+  - id: draft
+    kind: object
+    title: Only the least permissive working draft is applied
+    why: Policies that are not needed make it harder to tell which traffic is allowed.
+    weight: 20
+    resource: networkpolicies.networking.k8s.io
+    namespace: clinic
+    conditions:
+      - that: objects.map(p, p.metadata.name).filter(n, !(n in ["default-deny", "from-monitoring", "__OPEN__", "__NARROW__"])) == ["__RIGHT__"]
+        expect: exactly one new NetworkPolicy, from the least permissive draft that works
+  - id: deny
+    kind: unchanged
+    title: The default deny policy is unchanged
+    why: Pods that no policy selects accept all traffic.
+    weight: 5
+    resource: networkpolicies.networking.k8s.io
+    namespace: clinic
+    name: default-deny
+    anew: true
+    fields: [spec]
+  - id: monitoring
+    kind: unchanged
+    title: The policy for metrics is unchanged
+    why: Its clients lose their access without it.
+    weight: 5
+    resource: networkpolicies.networking.k8s.io
+    namespace: clinic
+    name: from-monitoring
+    anew: true
+    fields: [spec]
+  - id: client
+    kind: unchanged
+    title: The policy for the other application is unchanged
+    why: Its clients lose their access without it.
+    weight: 5
+    resource: networkpolicies.networking.k8s.io
+    namespace: clinic
+    name: __NARROW__
+    anew: true
+    fields: [spec]
+explanation: |
+  `__OPEN__` has two items under `from`, which are alternatives. One of them is an empty `namespaceSelector`, so it allows
+  every Pod in the cluster. `__NARROW__` has both selectors in one item, so a client must match both. `from-monitoring`
+  allows all namespaces, but on another port.
+
+  `__RIGHT__` allows exactly the backup connections. `__TEAM__` selects a label that the namespace `scratch` has too,
+  `__RANGE__` allows a range of ports, and `__UDP__` allows only UDP.

@@ -1,0 +1,93 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: st-class-retain-existing
+title: Change the reclaim policy of a StorageClass in use
+domain: storage
+competency: Implement storage classes and dynamic volume provisioning
+skills: [storage-classes, reclaim-policies]
+pages: [storage-classes]
+docs:
+  - {title: Storage Classes, url: https://kubernetes.io/docs/concepts/storage/storage-classes/}
+  - {title: Change the Reclaim Policy of a PersistentVolume, url: https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/}
+difficulty: 2
+minutes: 6
+namespace: __NS__
+values:
+  ns: [herbarium, arboretum]
+  class: [collections, specimens]
+task: |
+  **Context**
+
+  Volumes of the default StorageClass `__CLASS__` are deleted together with their PersistentVolumeClaims (PVCs). A new
+  rule requires that their data is kept.
+
+  **Task**
+
+  1. Ensure that `__CLASS__` retains new volumes and allows volume expansion. Keep its name and all of its other settings.
+     It must remain the default class.
+  2. Ensure that the existing PersistentVolumes of this class are also retained when their PVCs are deleted.
+
+  Do not delete any PVC or PersistentVolume. Do not modify the volumes of other classes.
+hints:
+  - The reclaim policy of a StorageClass is immutable. Deleting a class does not affect its existing volumes.
+  - Save the class as YAML, edit the file, and run `kubectl replace --force`.
+  - A PersistentVolume gets its reclaim policy when it is provisioned. Patch `spec.persistentVolumeReclaimPolicy` on each one.
+prepare:
+  - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=false --overwrite
+  - kubectl create -f plants.yaml
+checks:
+  - id: class
+    kind: object
+    title: The class retains and expands volumes, and keeps its other settings
+    why: A recreated class has only the settings in its new manifest, including the annotation that makes it the default.
+    weight: 45
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
+      - that: object.reclaimPolicy == "Retain"
+        expect: the reclaim policy Retain
+      - that: object.?allowVolumeExpansion.orValue(false)
+        expect: volume expansion is allowed
+        found: '"it is not allowed"'
+      - that: 'object.provisioner == "rancher.io/local-path" && object.volumeBindingMode == "WaitForFirstConsumer" && object.?parameters.?nodePath.orValue("no parameter nodePath") == "/opt/local-path-provisioner"'
+        expect: the original provisioner, binding mode and parameters
+      - that: object.metadata.?annotations[?"storageclass.kubernetes.io/is-default-class"].orValue("") == "true"
+        expect: the class is marked as default
+        found: '"it is not marked as default"'
+  - id: existing
+    kind: object
+    title: The existing volumes of the class are retained
+    why: A PersistentVolume keeps the reclaim policy that its class had when it was provisioned.
+    weight: 35
+    resource: persistentvolumes
+    conditions:
+      - that: objects.filter(v, v.spec.?storageClassName.orValue("") == "__CLASS__" && v.spec.persistentVolumeReclaimPolicy != "Retain").map(v, v.metadata.name) == []
+        expect: no volume of the class __CLASS__ that is deleted with its PVC
+  - id: other-classes
+    kind: absent
+    title: The volumes of other classes keep their reclaim policy
+    why: Retained scratch volumes must be cleaned up by hand, or they fill the disk.
+    weight: 10
+    resource: persistentvolumes
+    where: object.spec.?storageClassName.orValue("") == "local-path" && object.spec.persistentVolumeReclaimPolicy != "Delete"
+    expect: no changed volume of another class
+  - id: not-deleted
+    kind: history
+    title: No PersistentVolume or PVC was deleted
+    why: Deleting a PVC destroys its data if the volume has the reclaim policy Delete.
+    weight: 10
+    resource: persistentvolumes
+    with:
+      claims: {resource: persistentvolumeclaims, namespace: __NS__}
+    always:
+      - that: >-
+          begin.all(b, objects.exists(v, v.metadata.uid == b.metadata.uid && !has(v.metadata.deletionTimestamp)) &&
+          claims.exists(c, c.metadata.uid == b.spec.claimRef.uid && !has(c.metadata.deletionTimestamp)))
+        expect: all original PersistentVolumes and PVCs
+        found: '"one of them was deleted"'
+explanation: |
+  `reclaimPolicy` is immutable, so the StorageClass must be deleted and created again. That is safe: volumes and PVCs refer
+  to a class only by name, and stay bound. Start from the class's own YAML to keep its parameters and its default
+  annotation.
+
+  The provisioner copies the class's policy to each new PersistentVolume. Existing volumes keep `Delete` until you patch
+  `spec.persistentVolumeReclaimPolicy`.

@@ -1,0 +1,5 @@
+kubectl get pv
+kubectl patch pv __FIRST__ --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+kubectl patch pv __SECOND__ --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+kubectl apply -f gazetteer.yaml
+kubectl rollout status statefulset gazetteer -n __NS__

@@ -1,0 +1,2 @@
+# Released volumes are not bound to new PVCs.
+kubectl apply -f gazetteer.yaml

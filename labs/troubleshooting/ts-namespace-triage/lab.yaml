@@ -1,0 +1,123 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ts-namespace-triage
+title: Report on four failing Deployments
+domain: troubleshooting
+competency: Manage and evaluate container output streams
+skills: [pod-failures, inspect-resources, secrets]
+pages: [pods]
+docs:
+  - {title: Debug Running Pods, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/}
+  - {title: Debug Init Containers, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-init-containers/}
+difficulty: 2
+minutes: 7
+namespace: __NS__
+values:
+  ns: [tramway, funicular]
+  containers: [{killed: tiles, other: geocoder}, {killed: router, other: search}]
+  code: [65, 78]
+task: |
+  **Context**
+
+  Four Deployments in namespace `__NS__` are failing for different reasons.
+
+  **Task**
+
+  1. One container is repeatedly killed for exceeding its memory limit. Write only the name of that container to
+     `~/container.txt`.
+  2. The Pod of `planner` never finishes initializing. Write only the exit code of the failing init container to
+     `~/exit-code.txt`.
+  3. Fix the Secret that `dispatch` uses so that its Pod runs with the token that is already stored there.
+
+  Do not modify the Deployments. The other three do not need to be fixed.
+hints:
+  - '`kubectl describe pod` shows the state and the last state of each container, with a reason and an exit code.'
+  - Exit code 137 only means that a container was killed. The reason `OOMKilled` identifies the memory limit as the cause.
+  - The Events of the `dispatch` Pod name a key. Compare it with the keys in the Secret, and add it with the existing value.
+prepare:
+  - kubectl create -f depot.yaml
+  - sleep 120
+checks:
+  - id: container
+    kind: file
+    title: container.txt names the container that exceeds its limit
+    why: Memory limits apply to each container, so raising the limit of another one has no effect.
+    weight: 30
+    path: container.txt
+    as: word
+    conditions:
+      - that: value == "__KILLED__"
+        expect: the name of the container that is killed for exceeding its memory limit
+        found: value
+  - id: code
+    kind: file
+    title: exit-code.txt contains the exit code
+    why: Init containers run in order, and the first one that fails blocks all later containers.
+    weight: 25
+    path: exit-code.txt
+    as: word
+    conditions:
+      - that: value == "__CODE__"
+        expect: the exit code of the failing init container
+        found: value
+  - id: dispatch
+    kind: converge
+    title: dispatch runs with the stored token
+    why: The kubelet cannot create a container while a required key of its environment is missing.
+    weight: 33
+    resource: deployments.apps
+    namespace: __NS__
+    name: dispatch
+    with:
+      secret: {resource: secrets, namespace: __NS__, name: dispatch}
+    within: 60
+    conditions:
+      - that: object.status.?availableReplicas.orValue(0) == 1
+        expect: 1 available replica
+      - that: secret.data[?"radio-token"].orValue("") == "Y2hhbm5lbC05LWtlc3RyZWw="
+        expect: the original token in the key that the Pod reads
+        found: '"the key is missing or has a different value"'
+  - id: dispatch-kept
+    kind: unchanged
+    title: The Deployment dispatch is unchanged
+    why: Changing a Pod template replaces the Pods, and their status is the evidence for the report.
+    weight: 3
+    resource: deployments.apps
+    namespace: __NS__
+    name: dispatch
+    fields: [spec]
+  - id: planner-kept
+    kind: unchanged
+    title: The Deployment planner is unchanged
+    why: Changing a Pod template replaces the Pods, and their status is the evidence for the report.
+    weight: 3
+    resource: deployments.apps
+    namespace: __NS__
+    name: planner
+    fields: [spec]
+  - id: maps-kept
+    kind: unchanged
+    title: The Deployment maps is unchanged
+    why: Changing a Pod template replaces the Pods, and their status is the evidence for the report.
+    weight: 3
+    resource: deployments.apps
+    namespace: __NS__
+    name: maps
+    fields: [spec]
+  - id: signals-kept
+    kind: unchanged
+    title: The Deployment signals is unchanged
+    why: Changing a Pod template replaces the Pods, and their status is the evidence for the report.
+    weight: 3
+    resource: deployments.apps
+    namespace: __NS__
+    name: signals
+    fields: [spec]
+explanation: |
+  Containers of both `maps` and `signals` exit with code 137, which means SIGKILL. Only `__KILLED__` has the reason
+  `OOMKilled`. The container of `signals` is killed because it fails its liveness probe and ignores SIGTERM.
+
+  `Init:CrashLoopBackOff` does not say which init container fails. `kubectl describe pod` shows that the first one
+  completed and the second one exits with code __CODE__.
+
+  `dispatch` reads the key `radio-token`, but the Secret has `radio_token`. Values under `data` are already encoded in
+  base64, so copy the value as it is. The kubelet retries by itself.

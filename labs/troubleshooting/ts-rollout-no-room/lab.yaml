@@ -1,0 +1,107 @@
+# yaml-language-server: $schema=../../lab.schema.json
+id: ts-rollout-no-room
+title: New Pod stays Pending during a rollout
+domain: troubleshooting
+competency: Monitor cluster and application resource usage
+skills: [resource-usage, resources, rollouts]
+pages: [resources]
+docs:
+  - {title: Resource Management for Pods and Containers, url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/}
+  - {title: Deployments, url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/}
+difficulty: 2
+minutes: 8
+namespace: __NS__
+values:
+  ns: [pottery, brickworks]
+  neighbor: [1000Mi, 1100Mi]
+task: |
+  **Context**
+
+  The Deployment `kiln` in namespace `__NS__` must run on `node02`. Its 3 replicas are running, but every rolling update
+  hangs, including the current one.
+
+  **Task**
+
+  1. Lower the memory request of its container so that future rolling updates fit on `node02` beside the other Pods.
+     Request at least 90% of the largest amount that fits.
+  2. Ensure that all 3 replicas are updated and available. You may scale the Deployment to 0 temporarily.
+
+  Do not change the Deployment's strategy, image, limits or node selector. Do not modify or move other workloads.
+hints:
+  - The Events of the Pending Pod name the resource. The Deployment's strategy determines how many Pods exist during an update.
+  - '`kubectl describe node node02` shows the allocatable memory and the requests of each Pod. Subtract the requests of the other Pods.'
+  - Divide the rest by 4, for 3 replicas and 1 surge Pod, and round down. Scale to 0 first, because the old Pods keep their requests.
+prepare:
+  - kubectl create -f kiln.yaml
+  - rest
+  - kubectl set image deployment kiln -n __NS__ kiln=nginx:1.29
+checks:
+  - id: request
+    kind: object
+    title: The memory request has the right size
+    why: The scheduler reserves each Pod's request, also for the extra Pod that a rolling update creates.
+    weight: 45
+    resource: deployments.apps
+    namespace: __NS__
+    name: kiln
+    with:
+      node: {resource: nodes, name: node02}
+      pods: {resource: pods}
+    conditions:
+      - that: >-
+          4 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() <=
+          (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p, p.spec.?nodeName.orValue("") == "node02" &&
+          p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending", "Running"]).map(p,
+          p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asInteger()).sum()).sum())
+        expect: a request that leaves room for a rolling update
+        found: object.spec.template.spec.containers[0].resources.requests.memory
+      - that: >-
+          40 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() >=
+          9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p, p.spec.?nodeName.orValue("") == "node02" &&
+          p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending", "Running"]).map(p,
+          p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asInteger()).sum()).sum())
+        expect: at least 90% of the largest request that fits
+        found: object.spec.template.spec.containers[0].resources.requests.memory
+  - id: updated
+    kind: converge
+    title: All 3 replicas are updated and available
+    why: Existing Pods keep their old requests until they are replaced.
+    weight: 30
+    resource: deployments.apps
+    namespace: __NS__
+    name: kiln
+    within: 90
+    conditions:
+      - that: object.spec.replicas == 3 && object.status.?replicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.?availableReplicas.orValue(0) == 3
+        expect: 3 updated and available replicas, and no others
+        found: string(object.status.?replicas.orValue(0)) + " replicas, " + string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available"
+  - id: settings
+    kind: unchanged
+    title: The other settings of kiln are unchanged
+    why: With a different strategy, an update would reduce the number of available replicas.
+    weight: 15
+    resource: deployments.apps
+    namespace: __NS__
+    name: kiln
+    anew: true
+    condition:
+      that: >-
+        object.spec.strategy == old.spec.strategy && object.spec.template.spec.nodeSelector == old.spec.template.spec.nodeSelector &&
+        object.spec.template.spec.containers.map(c, [c.image, c.resources.limits]) == old.spec.template.spec.containers.map(c, [c.image, c.resources.limits])
+      expect: the original strategy, image, limits and node selector
+  - id: neighbor
+    kind: unchanged
+    title: The Deployment glaze is unchanged
+    why: Taking memory from another workload only moves the shortage.
+    weight: 10
+    resource: deployments.apps
+    namespace: __NS__
+    name: glaze
+    fields: [spec]
+explanation: |
+  With `maxSurge: 1` and `maxUnavailable: 0`, the Deployment starts a fourth Pod before it deletes an old one. The node
+  has enough unrequested memory for three, so the new Pod stays Pending and the update never proceeds.
+
+  Subtract the requests of the other Pods from the node's allocatable memory, and divide the rest by four. The old Pods
+  keep their larger requests, so the first Pod with the new request may not fit either. Scaling to 0 and back replaces
+  them all.
