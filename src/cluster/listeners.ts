@@ -63,11 +63,11 @@ export class ClusterListeners {
     return host && findPodListener(host, pod as Pod, port, at, this.contextOf(host));
   }
 
-  onNode(node: string, port: number, at: Instant): PortListener | undefined {
+  onNode(node: string, port: number, at: Instant, isLoopback = false): PortListener | undefined {
     const host = findHostOfNode(this.state.hosts, node);
     const backends = host && getHaproxyBackends(host, port);
     if (backends) return this.passedOn(host, backends, at);
-    const found = host && findHostListener(host, port, at, this.contextOf(host));
+    const found = host && findHostListener(host, port, at, this.contextOf(host), isLoopback);
     if (!host || !found) return undefined;
     if (port !== this.around.port())
       return (

@@ -116,7 +116,7 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
     ),
     version,
     inPod: (pod, port, at) => listening.inPod(pod, port, at),
-    onNode: (node, port, at) => listening.onNode(node, port, at),
+    onNode: (node, port, at, isLoopback) => listening.onNode(node, port, at, isLoopback),
     machineAt(ip) {
       const host = state.hosts.find(({ facts }) => facts.address === ip);
       return host && nodeNameOf(host);

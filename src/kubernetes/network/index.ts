@@ -35,7 +35,7 @@ export interface ClusterNetwork {
 export interface ClusterNetworkDeps extends NetworkObjectSource {
   /** Returns the listener on a port of a Pod (`inPod`) or of a node's host network (`onNode`). */
   inPod(pod: KubeObject, port: number, at: number): PortListener | undefined;
-  onNode(node: string, port: number, at: number): PortListener | undefined;
+  onNode(node: string, port: number, at: number, isLoopback?: boolean): PortListener | undefined;
   /** Returns the name of the host with this IP, including hosts that are not nodes. */
   machineAt?(ip: string): string | undefined;
   /** The stale rules on a node where kube-proxy is not running; undefined where it keeps them up to date. */
@@ -158,7 +158,7 @@ class ClusterNetworkClient implements NetworkClient {
     const { pod } = this.own;
     if (pod && !pod.spec.hostNetwork)
       return { found: connectToListener(this.own.ip, port, this.around.inPod(pod, port, at)) };
-    const found = connectToListener(ip, port, this.around.onNode(this.node ?? '', port, at));
+    const found = connectToListener(ip, port, this.around.onNode(this.node ?? '', port, at, true));
     const address = this.view.nodes().find(({ metadata }) => metadata.name === this.node)?.status
       ?.addresses?.[0]?.address;
     return found.outcome === 'refused' && address && this.portalAt(address, port, protocol, at)

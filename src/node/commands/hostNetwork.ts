@@ -16,7 +16,6 @@ import {
   type NetworkEnvironment,
 } from '#linux/shell/index.ts';
 import { linksOf, listNeighbors, processesOf, routesOf, type ListeningSocket } from '#linux/host/index.ts';
-import { kubeletListener } from '../kubelet/index.ts';
 import { startPacketCapture } from './packetCapture.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 import { listenUntilKilled } from './backgroundProcesses.ts';
@@ -135,9 +134,6 @@ function connectToHostProcess(machine: HostMachine, address: string, port: numbe
   const found = processesOf(targetHost, machine.now()).find(
     ({ pod, unit = '', sockets }) => pod === undefined && !/^(kube-|haproxy$)/.test(unit) && sockets.some(listens),
   );
-  // The cluster network does not reach a kubelet that listens only on loopback.
-  if (found?.unit === 'kubelet' && isHere && port === 10250)
-    return { outcome: 'open', ip: address, port, listener: kubeletListener(targetHost) };
   if (found && port !== 10250)
     return {
       outcome: 'open',

@@ -8,7 +8,7 @@ import type { KubeletContext } from './podSyncContext.ts';
 
 function findListener(host: HostState, pod: Pod, port: number, context: KubeletContext) {
   return pod.spec.hostNetwork
-    ? findHostListener(host, port, context.now, context)
+    ? findHostListener(host, port, context.now, context, true)
     : findPodListener(host, pod, port, context.now, context);
 }
 

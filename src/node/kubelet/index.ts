@@ -11,7 +11,7 @@ import { retainStaleVolumeData } from './staleVolumes.ts';
 import { syncKubeletKey } from './sync.ts';
 import { isMemoryIntensive, tryApiRequest, type PodNetworkFactory } from './podSyncContext.ts';
 
-export { findPodListener, findHostListener, kubeletListener, listOutgoingTraffic } from './listeners.ts';
+export { findPodListener, findHostListener, listOutgoingTraffic } from './listeners.ts';
 export { complaintOf, runKubeletStartup } from './startup.ts';
 export type { PodNetworkFactory } from './podSyncContext.ts';
 

@@ -90,7 +90,7 @@ export function findPodListener(
 }
 
 /** The kubelet's API port, for clients without credentials. */
-export function kubeletListener(host: HostState): PortListener {
+function kubeletListener(host: HostState): PortListener {
   if (lacksServingCertificate(host)) return {};
   const certificate = readServingCertificate(host);
   const respond = (): ContainerResponse => ({ status: 401, body: 'Unauthorized' });
@@ -107,8 +107,9 @@ export function findHostListener(
   port: number,
   at: number,
   context: KubeletContext,
+  isLoopback = false,
 ): PortListener | undefined {
-  if (port === 10250 && host.units.kubelet?.active === 'active' && isKubeletOnNodeAddress(host))
+  if (port === 10250 && host.units.kubelet?.active === 'active' && (isLoopback || isKubeletOnNodeAddress(host)))
     return kubeletListener(host);
   for (const record of Object.values(host.pods)) {
     const pod = podForRecord(host, record, context);
