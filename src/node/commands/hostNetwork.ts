@@ -197,6 +197,16 @@ const describeConnection = (
   asked: { ip, port },
 });
 
+const latestConnections = new WeakMap<HostMachine['host'], { at: number; sequence: number }>();
+
+/** Numbers a host's connections within one instant, because a loop of commands on a host takes no simulated time. */
+function nextConnectionSequence({ host, land }: HostMachine): number {
+  const [at, latest] = [land.now(), latestConnections.get(host)];
+  const sequence = latest?.at === at ? latest.sequence + 1 : 0;
+  latestConnections.set(host, { at, sequence });
+  return sequence;
+}
+
 export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvironment {
   const { land, host } = machine;
   const { address } = host.facts;
@@ -222,7 +232,7 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
       return toConnectResult(
         found
           ? transmitConnection(land.network().wires(), { ...describeConnection(machine, ip, port), protocol }, found)
-          : networkClientOf(machine).connect(ip, port, land.now(), protocol),
+          : networkClientOf(machine).connect(ip, port, land.now(), protocol, nextConnectionSequence(machine)),
       );
     },
   };

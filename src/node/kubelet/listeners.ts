@@ -15,6 +15,7 @@ import {
   createPodSyncContext,
 } from './podSyncContext.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
+import { isKubeletOnNodeAddress } from './settings.ts';
 import { updateTask } from '../runtime/task.ts';
 
 /** The IDs of the runs being evaluated. Prevents recursion when a program's network call leads back to itself. */
@@ -106,8 +107,10 @@ export function findHostListener(
   port: number,
   at: number,
   context: KubeletContext,
+  isLoopback = false,
 ): PortListener | undefined {
-  if (port === 10250 && host.units.kubelet?.active === 'active') return kubeletListener(host);
+  if (port === 10250 && host.units.kubelet?.active === 'active' && (isLoopback || isKubeletOnNodeAddress(host)))
+    return kubeletListener(host);
   for (const record of Object.values(host.pods)) {
     const pod = podForRecord(host, record, context);
     if (!pod) continue;
