@@ -1,6 +1,7 @@
 id: mock-e
 title: 'Mock exam E: final rehearsal'
 minutes: 120
+kubernetes: current
 pass: 66
 reserved: true
 tasks:

@@ -10,6 +10,7 @@ docs:
   - {title: Creating a cluster with kubeadm, url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/}
 difficulty: 2
 minutes: 9
+kubernetes: current
 profile: nocni
 host: controlplane
 hosts: [node01]

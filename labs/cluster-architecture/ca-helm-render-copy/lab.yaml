@@ -10,6 +10,7 @@ docs:
   - {title: helm get values, url: https://helm.sh/docs/helm/helm_get_values/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: hotel
 values:
   target: [rehearsal, showroom]

@@ -10,6 +10,7 @@ docs:
   - {title: kubectl auth can-i, url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_auth/kubectl_auth_can-i/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: payroll
 values:
   ns: [insights, dashboards]

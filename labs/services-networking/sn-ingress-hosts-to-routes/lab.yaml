@@ -10,6 +10,7 @@ docs:
   - {title: Gateway API, url: https://kubernetes.io/docs/concepts/services-networking/gateway/}
 difficulty: 2
 minutes: 9
+kubernetes: current
 profile: gw
 namespace: __NS__
 values:

@@ -9,6 +9,7 @@ docs:
   - {title: Network Policies, url: https://kubernetes.io/docs/concepts/services-networking/network-policies/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: clinic
 values:
   policies: [{open: from-laboratory, narrow: from-reception, openapp: laboratory, narrowapp: reception}, {open: from-reception, narrow: from-laboratory, openapp: reception, narrowapp: laboratory}]

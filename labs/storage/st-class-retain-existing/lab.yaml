@@ -10,6 +10,7 @@ docs:
   - {title: Change the Reclaim Policy of a PersistentVolume, url: https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [herbarium, arboretum]

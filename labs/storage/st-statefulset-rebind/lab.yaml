@@ -10,6 +10,7 @@ docs:
   - {title: StatefulSets, url: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [atlas, maproom]

@@ -10,6 +10,7 @@ docs:
   - {title: Debugging Kubernetes nodes with crictl, url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 host: controlplane
 task: |
   **Context**

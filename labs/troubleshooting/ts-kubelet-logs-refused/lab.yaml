@@ -10,6 +10,7 @@ docs:
   - {title: Set Kubelet Parameters Via A Configuration File, url: https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 host: __NODE__
 namespace: __NS__
 values:

@@ -10,6 +10,7 @@ docs:
   - {title: Debug Init Containers, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-init-containers/}
 difficulty: 2
 minutes: 7
+kubernetes: current
 namespace: __NS__
 values:
   ns: [tramway, funicular]

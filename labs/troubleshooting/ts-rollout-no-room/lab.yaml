@@ -10,6 +10,7 @@ docs:
   - {title: Deployments, url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: __NS__
 values:
   ns: [pottery, brickworks]

@@ -10,6 +10,7 @@ docs:
   - {title: Debug Services, url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 host: controlplane
 namespace: __NS__
 values:

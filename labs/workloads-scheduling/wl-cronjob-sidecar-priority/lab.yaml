@@ -10,6 +10,7 @@ docs:
   - {title: Pod Priority and Preemption, url: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/}
 difficulty: 2
 minutes: 8
+kubernetes: current
 namespace: __NS__
 values:
   ns: [observatory, planetarium]

@@ -9,6 +9,7 @@ docs:
   - {title: Horizontal Pod Autoscaling, url: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/}
 difficulty: 2
 minutes: 6
+kubernetes: current
 namespace: __NS__
 values:
   ns: [regatta, velodrome]
