@@ -1,6 +1,13 @@
 // Verifies a lab without bash: the untouched lab must score 0, each solution 100, and each wrong answer less than 100,
 // for every value in its lists.
-import { allLabVariants, declaredReleaseOf, type Lab, pinRelease, prepareLabCluster, type SessionStore } from '#practice/session/index.ts';
+import {
+  allLabVariants,
+  declaredReleaseOf,
+  type Lab,
+  pinRelease,
+  prepareLabCluster,
+  type SessionStore,
+} from '#practice/session/index.ts';
 import { createClusterState } from './lab.ts';
 import { getChosenRelease } from './release.ts';
 import { type LabProofResult, proveScript, scriptsOf } from './scriptProof.ts';

@@ -239,12 +239,13 @@ function parseSudoOptions(args: readonly string[]): SudoOptions {
       i += 1;
       break;
     }
-    if (flag === '-u' || flag === '-g') {
-      i += 1;
-      if (flag === '-u') user = args[i] ?? user;
-    } else if (flag === '-i' || flag === '--login' || flag === '-') isLogin = true;
-    else if (flag === '-s' || flag === '--shell') isShell = true;
-    else if (flag === '-E' || flag === '--preserve-env') preservesEnvironment = true;
+    // Short options can be combined, as in -iu USER.
+    const [, letters = '', valued, attached] = /^-([^-ug]*)(?:([ug])(.*))?$/.exec(flag) ?? [];
+    const value = valued && (attached || args[++i]);
+    user = (valued === 'u' ? value : /^--user=(.*)/.exec(flag)?.[1]) ?? user;
+    isLogin ||= letters.includes('i') || flag === '--login';
+    isShell ||= letters.includes('s') || flag === '--shell';
+    preservesEnvironment ||= letters.includes('E') || flag === '--preserve-env';
   }
   return { user, preservesEnvironment, isLogin, isShell, words: args.slice(i) };
 }
@@ -270,7 +271,7 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
   };
   const cwd = isLogin ? getUserAccount(user).home : shell.cwd;
   if (
-    command[0] === 'su' ||
+    (command[0] === 'su' && command.slice(1).every((word) => ['-', '-l', 'root'].includes(word))) ||
     (command[0] === 'bash' && command.length === 1) ||
     (command.length === 0 && (isLogin || isShell))
   ) {

@@ -102,7 +102,9 @@ export function createRunningExam(
 ): RunningExam {
   const plan = planExam(desk, id, seed, choice);
   const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
-  const labs = [...listLabsForExam(desk, plan), ...generateIncidentLabs(desk, plan.tasks)].map((lab) => pinRelease(lab, release));
+  const labs = [...listLabsForExam(desk, plan), ...generateIncidentLabs(desk, plan.tasks)].map((lab) =>
+    pinRelease(lab, release),
+  );
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
   if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
   const hosts = assignTaskHostnames(id, seed, tasks);

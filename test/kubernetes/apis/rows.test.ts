@@ -128,10 +128,9 @@ const rows: [resource: string, object: Json, cells: string][] = [
 ];
 
 test.each(rows)('%s', (resource, object, cells) => {
-  const row = builtInApiOf(baselineRelease).findByName(resource)?.logic.row?.(
-    { spec: {}, ...object, metadata: { ...metadata, ...object.metadata } },
-    { now },
-  );
+  const row = builtInApiOf(baselineRelease)
+    .findByName(resource)
+    ?.logic.row?.({ spec: {}, ...object, metadata: { ...metadata, ...object.metadata } }, { now });
   expect(row?.join('|')).toBe(cells);
 });
 

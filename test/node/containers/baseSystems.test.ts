@@ -24,6 +24,12 @@ test('each image has the package manager of its distribution', async () => {
   );
 });
 
+test('a program that is installed in a container but not simulated says so', async () => {
+  expect(await type("kubectl exec cache -- sh -c 'apt-get install -y git >/dev/null; git status; echo $?'")).toBe(
+    'cka-lab: git is installed, but not simulated in this image.\n1\n',
+  );
+});
+
 test("sh is dash on Debian, whose echo expands escapes and has no -e, unlike bash's", async () => {
   expect(await type(`for shell in sh bash; do kubectl exec cache -- $shell -c 'echo "a\\tb"; echo -e c'; done`)).toBe(
     'a\tb\n-e c\na\\tb\nc\n',

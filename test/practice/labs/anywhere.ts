@@ -19,7 +19,11 @@ const volatileResources = new Set([
   'componentstatuses',
 ]);
 const listed = [
-  ...new Set(builtInApiOf(baselineRelease).resources.filter(({ verbs }) => verbs.includes('list')).map(formatGroupResource)),
+  ...new Set(
+    builtInApiOf(baselineRelease)
+      .resources.filter(({ verbs }) => verbs.includes('list'))
+      .map(formatGroupResource),
+  ),
 ].filter((name) => !volatileResources.has(name));
 
 /** Strips the status and the server-managed metadata. */

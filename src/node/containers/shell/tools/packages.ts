@@ -21,10 +21,13 @@ const programsByPackage: Readonly<Record<string, readonly string[]>> = {
   vim: ['vi', 'vim'],
 };
 
+/** A simulated program takes precedence over its file, so this runs only for the others. */
+const placeholderScript = `echo "cka-lab: \${0##*/} is installed, but not simulated in this image." >&2; exit 1\n`;
+
 function install({ shell }: CommandCall, packages: readonly string[]): void {
   for (const name of packages)
     for (const program of getOwn(programsByPackage, name) ?? [name])
-      shell.machine.files.write(`/usr/bin/${program}`, 'ELF\n');
+      shell.machine.files.write(`/usr/bin/${program}`, placeholderScript);
 }
 
 const apk: ShellCommand = function* (call) {
