@@ -24,6 +24,8 @@ export interface ExamPlan extends VersionedContent {
   minutes: number;
   /** The passing score, out of 100. */
   pass: number;
+  /** Whether the exam's labs are hidden until the user has finished it. */
+  reserved?: boolean;
   tasks: readonly PlannedTask[];
 }
 
