@@ -72,7 +72,7 @@ export const images: readonly string[] = words(`amazon/aws-cli amazoncorretto aq
   google/cloud-sdk gradle grafana/alloy grafana/k6 grafana/loki grafana/promtail grafana/tempo influxdb istio/pilot
   istio/proxyv2 jaegertracing/all-in-one jetty jimmidyson/configmap-reload kong logstash maven
   mcr.microsoft.com/dotnet/aspnet mcr.microsoft.com/dotnet/sdk mcr.microsoft.com/mssql/server mediawiki neo4j
-  nginx/nginx-ingress nvidia/cuda odoo ollama/ollama openresty/openresty oraclelinux otel/opentelemetry-collector
+  nvidia/cuda odoo ollama/ollama openresty/openresty oraclelinux otel/opentelemetry-collector
   otel/opentelemetry-collector-contrib percona prom/alertmanager prom/blackbox-exporter prom/pushgateway pytorch/pytorch
   quay.io/cilium/cilium quay.io/keycloak/keycloak quay.io/prometheus/alertmanager redmine
   registry.access.redhat.com/ubi8/ubi registry.access.redhat.com/ubi9/ubi registry.k8s.io/autoscaling/cluster-autoscaler

@@ -1,4 +1,4 @@
-// Helm charts for monitoring, and for the applications in Helm's documentation.
+// Helm charts for monitoring, and for the applications in Helm's documentation and in exercises.
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { buildSchemalessCrds } from '../definitions.ts';
 import { rule } from '../objects.ts';
@@ -112,6 +112,21 @@ export const podinfo: ChartSource = {
   templates: {
     'hpa.yaml': autoscaler('podinfo', { at: 'hpa', min: '.Values.replicaCount', cpuKey: 'cpu' }),
   },
+};
+
+/** F5's controller, which is not the Kubernetes project's ingress-nginx. */
+export const nginxIngress: ChartSource = {
+  name: 'nginx-ingress',
+  description: 'NGINX Ingress Controller',
+  keywords: ['ingress', 'nginx'],
+  limit: formatLimitNotice(
+    "F5's NGINX Ingress Controller",
+    'The Pods run, but serve no Ingresses. Use the chart ingress-nginx.',
+  ),
+  versions: ['2.3.1 5.2.1', '2.0.1 4.0.1', '1.4.2 3.7.2', '1.0.0 3.3.0'],
+  parts: [
+    { name: 'controller', image: 'nginx/nginx-ingress', port: 80, serviceType: 'LoadBalancer', hasKindValue: true },
+  ],
 };
 
 /** Helm's documentation only searches for these charts. */

@@ -1,6 +1,14 @@
 // Commonly used chart repository URLs and the charts that each one serves.
 import { argoCd, certManager, ingressNginx, metricsServer } from './operators.ts';
-import { brigadeCharts, grafana, helloWorld, kubePrometheusStack, podinfo, prometheus } from './applications.ts';
+import {
+  brigadeCharts,
+  grafana,
+  helloWorld,
+  kubePrometheusStack,
+  nginxIngress,
+  podinfo,
+  prometheus,
+} from './applications.ts';
 import { bitnamiCharts } from './bitnami.ts';
 import { traefik } from './traefik.ts';
 import type { ChartSource } from './source.ts';
@@ -17,6 +25,7 @@ export const repositories: Readonly<Record<string, readonly ChartSource[]>> = {
   'docs.tigera.io/calico/charts': [tigera],
   'grafana.github.io/helm-charts': [grafana],
   'helm.github.io/examples': [helloWorld],
+  'helm.nginx.com/stable': [nginxIngress],
   'kubernetes.github.io/ingress-nginx': [ingressNginx],
   'kubernetes-sigs.github.io/metrics-server': [metricsServer],
   'metallb.github.io/metallb': [metallb],
@@ -33,6 +42,7 @@ export const hubNames: Readonly<Record<string, string>> = {
   'charts.lab:8080': 'lab',
   'docs.tigera.io/calico/charts': 'projectcalico',
   'grafana.github.io/helm-charts': 'grafana',
+  'helm.nginx.com/stable': 'nginx',
   'prometheus-community.github.io/helm-charts': 'prometheus-community',
   'traefik.github.io/charts': 'traefik',
 };

@@ -52,6 +52,7 @@ export * from './nats.ts';
 export * from './netshoot.ts';
 export * from './nginx/index.ts';
 export * from './nginxGateway.ts';
+export * from './nginxIngress.ts';
 export * from './staticSites.ts';
 export * from './pause.ts';
 export * from './podNetworks.ts';
