@@ -5,6 +5,7 @@ import type { Shell } from './types.ts';
 import { yieldToScheduler, type InputSource, TextSource } from './streams.ts';
 
 const chunkSize = 4096;
+const zeros = '\0'.repeat(chunkSize);
 
 /** A deterministic pseudorandom byte generator (xorshift32). */
 function createRandomBytes(seed: number): () => Uint8Array {
@@ -36,7 +37,7 @@ function infiniteSource(next: () => string): InputSource {
 /** Returns undefined if the path is not a device. */
 export function openDevice(shell: Shell, path: string): InputSource | undefined {
   if (path === '/dev/null') return new TextSource();
-  if (path === '/dev/zero') return infiniteSource(() => '\0'.repeat(chunkSize));
+  if (path === '/dev/zero') return infiniteSource(() => zeros);
   if (path !== '/dev/urandom' && path !== '/dev/random') return undefined;
   const more = createRandomBytes(seededInt(2 ** 32, path, shell.chance()));
   return infiniteSource(() => fromBytes(more()));

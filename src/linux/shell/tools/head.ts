@@ -24,6 +24,12 @@ function* headOf(input: InputSource, out: OutputSink, { bytes, count }: Amount):
       if (text === undefined) return;
       const cut = truncateDatabaseFile(text, left);
       if (cut !== undefined) return yield* write(out, cut);
+      // Encoding is slow, and ASCII text has one byte per character.
+      if (text.length < left && Buffer.byteLength(text) === text.length) {
+        yield* write(out, text);
+        left -= text.length;
+        continue;
+      }
       const piece = toBytes(text).subarray(0, left);
       yield* write(out, piece.length < left ? text : fromBytes(piece));
       left -= piece.length;
