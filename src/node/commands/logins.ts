@@ -15,7 +15,13 @@ import {
   type OutputSink,
 } from '#linux/shell/index.ts';
 import { isLocalAddress, lookUpInHostsFile } from './hostNetwork.ts';
-import { buildLoginEnvironment, type HostMachine, getUserAccount, hasLoginShell, loginUsers } from './commandEnvironment.ts';
+import {
+  buildLoginEnvironment,
+  type HostMachine,
+  getUserAccount,
+  hasLoginShell,
+  loginUsers,
+} from './commandEnvironment.ts';
 import { startupScript } from './startupFiles.ts';
 
 /** The terminal operations that login commands use to open interactive shells. */

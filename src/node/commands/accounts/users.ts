@@ -87,7 +87,15 @@ export const useradd = defineAccountTool(
     if (!options.has('g') && !options.has('N')) user[3] = addUserGroup(request, user[2] ?? '');
     const today = String(Math.floor(call.shell.machine.now() / dayMs));
     database.passwd.entries.push(user);
-    database.shadow.entries.push([name, password, today, ...(isSystem ? ['', '', ''] : ['0', '99999', '7']), '', '', '']);
+    database.shadow.entries.push([
+      name,
+      password,
+      today,
+      ...(isSystem ? ['', '', ''] : ['0', '99999', '7']),
+      '',
+      '',
+      '',
+    ]);
     if (options.has('m')) createHome(request, user);
   },
 );
@@ -119,8 +127,7 @@ export const userdel = defineAccountTool('userdel', ['f|force', 'r|remove'], ({ 
   const { files } = call.shell.machine;
   const [, , , gid, , home = ''] = database.requireUser(name);
   // The lab's own sessions run as these users.
-  if (loginUsers.includes(name))
-    throw new AccountError(`user ${name} is currently used by process 1`, exitStatus.busy);
+  if (loginUsers.includes(name)) throw new AccountError(`user ${name} is currently used by process 1`, exitStatus.busy);
   database.passwd.remove(name);
   database.shadow.remove(name);
   database.setGroups(name, '', false);
