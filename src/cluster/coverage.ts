@@ -1,4 +1,5 @@
 // Answers whether the lab simulates a URL, chart, package, program or image, without needing a cluster.
+import { kustomizationUrlOf } from '#clients/kubectl/kustomize/remote.ts';
 import { repositories, registries } from '#kubernetes/addons/charts/repositories.ts';
 import { download } from '#kubernetes/addons/published.ts';
 import {
@@ -25,6 +26,10 @@ export function getUrlCoverage(url: string): Coverage {
   const isServed = response?.code === 200 || download(`${url.replace(/\/$/, '')}/index.yaml`)?.code === 200;
   return toCoverage(isServed, response?.notice);
 }
+
+/** Accepts the remote target of `kubectl kustomize` or `kubectl apply -k`. */
+export const getKustomizationCoverage = (target: string): Coverage =>
+  getUrlCoverage(kustomizationUrlOf(target) ?? target);
 
 /** Accepts a chart name or a reference, such as `bitnami/nginx` or `oci://ghcr.io/traefik/helm/traefik`. */
 export function getChartCoverage(reference: string): Coverage {

@@ -68,6 +68,21 @@ export class AssetCollector {
     }
   }
 
+  /**
+   * Copies the files that a script names as `assets/FILE` although index.json does not list them. Such scripts were
+   * tested in the scenario's directory, but here they start in /root.
+   */
+  addUnlisted(scripts: readonly string[], host: string): void {
+    const named = scripts.flatMap((text) => text.match(/(?<=[\s"'=](?:\.\/)?)assets\/[\w./-]+/g) ?? []);
+    if (named.length === 0) return;
+    const available = new Set(findFiles(this.directory, 'assets/**'));
+    for (const file of new Set(named)) {
+      const path = `/root/${file}`;
+      if (!available.has(file) || this.hostFiles.some((entry) => entry.host === host && entry.path === path)) continue;
+      this.add({ file: file.slice('assets/'.length), target: '/root/assets' }, host);
+    }
+  }
+
   private match(pattern: string): string[] {
     let inAssets: string;
     try {

@@ -82,12 +82,14 @@ export function convertKillercodaScenario(directory: ScenarioDirectory): { lab: 
   const intro = details.intro && converter.convertPage(details.intro, 'details.intro');
   const steps = (details.steps ?? []).map((step, index) => converter.convertStep(step, index));
   const finish = details.finish && converter.convertPage(details.finish, 'details.finish');
+  const scripts = [...files.values()];
   const assets = new AssetCollector(directory, files, warnings);
   for (const [name, list] of Object.entries(details.assets ?? {})) {
     const host = hostOfAssets(name, profile);
     if (host !== undefined) for (const asset of list) assets.add(asset, host);
     else if (list.length > 0) warnings.push(`The assets for ${name} were not copied, because there is no such host.`);
   }
+  assets.addUnlisted(scripts, loginHost);
   const texts = [...files.values(), ...[intro, ...steps].map((page) => page?.text ?? '')];
   const platformFiles = listPlatformFiles(texts);
   for (const { file, text } of platformFiles) files.set(file, text);

@@ -2,6 +2,7 @@
 import {
   getChartCoverage,
   getImageCoverage,
+  getKustomizationCoverage,
   getPackageCoverage,
   getProgramCoverage,
   getUrlCoverage,
@@ -20,7 +21,6 @@ interface LabCode {
   code: string;
   /** The code surely runs on a host, so a name that the lab has never heard of is missing too. */
   isCertain: boolean;
-  isScript: boolean;
 }
 
 /** After such a command, the following blocks may be meant for a container or another program. */
@@ -33,10 +33,10 @@ function listPageCode(place: string, text: string): LabCode[] {
     if (!block) return [];
     const isCertain = block.action !== 'copy' && !isInSession;
     isInSession = opensSession.test(block.code) || (isInSession && !/^exit\b/m.test(block.code));
-    return [{ place, code: block.code, isCertain, isScript: false }];
+    return [{ place, code: block.code, isCertain }];
   });
   const examples = fences.filter(({ language }) => ['bash', 'sh', 'shell'].includes(language));
-  return [...blocks, ...examples.map(({ code }) => ({ place, code, isCertain: false, isScript: false }))];
+  return [...blocks, ...examples.map(({ code }) => ({ place, code, isCertain: false }))];
 }
 
 function listLabCode({ intro, steps = [], finish, files, checks }: Lab): LabCode[] {
@@ -47,7 +47,7 @@ function listLabCode({ intro, steps = [], finish, files, checks }: Lab): LabCode
   ]);
   const scripts = Object.entries(files).flatMap(([place, code]) =>
     named.has(place) || ((isShellScript(code) || place.endsWith('.sh')) && code.length <= maxTextBytes)
-      ? [{ place, code, isCertain: named.has(place), isScript: true }]
+      ? [{ place, code, isCertain: named.has(place) }]
       : [],
   );
   return [
@@ -89,6 +89,7 @@ class RequirementFinder {
       ...(this.lacksProgram(name, isCertain) ? [['program', name] as Requirement] : []),
       ...urls.map((url): Requirement => ['URL', url]),
       ...(name === 'apt' || name === 'apt-get' ? this.findPackages(args) : []),
+      ...(name === 'kubectl' || name === 'k' ? this.findKustomizations(args) : []),
       ...(name === 'helm' ? this.findCharts(args) : []),
     ];
   }
@@ -118,10 +119,10 @@ class RequirementFinder {
       if (name === 'helm') return !/^--set/.test(args[i - 1] ?? '');
       if (name !== 'kubectl' && name !== 'k') return !/^(?:-[xed]|--proxy|--data|--referer)$/.test(args[i - 1] ?? '');
       const isOwn = !args.slice(0, i).includes('--');
-      return isOwn && /^(?:-f|-k|--filename|--kustomize|kustomize)$/.test(args[i - 1] ?? '');
+      return isOwn && /^(?:-f|--filename)$/.test(args[i - 1] ?? '');
     };
     return args.flatMap((arg, i) => {
-      const value = arg.replace(/^(?:-f|--filename|--kustomize|--repo)=/, '');
+      const value = arg.replace(/^(?:-f|--filename|--repo)=/, '');
       return /^https?:\/\/\S+$/.test(value) && (value !== arg || isDownload(i)) ? [value] : [];
     });
   }
@@ -139,6 +140,15 @@ class RequirementFinder {
       .some((before) => !before.endsWith('://'));
     const isExternal = protocol === 'https:' || publicHost.test(hostname) || downloadedFile.test(pathname);
     return isCertain && isExternal && !isOwnHost;
+  }
+
+  private findKustomizations(args: readonly string[]): Requirement[] {
+    return args
+      .flatMap((arg) => arg.split(/(?<=^(?:-k|--kustomize))=/))
+      .filter((_, i, all) => /^(?:-k|--kustomize|kustomize)$/.test(all[i - 1] ?? '') && !all.slice(0, i).includes('--'))
+      .filter((target) => /^(?:https?:\/\/|github\.com\/)[^\s$`<{]+$/.test(target))
+      .filter((target) => getKustomizationCoverage(target) !== 'simulated')
+      .map((target) => ['URL', target]);
   }
 
   private findPackages(args: readonly string[]): Requirement[] {
@@ -173,10 +183,10 @@ export function findMissingRequirements(lab: Lab): MissingRequirement[] {
     const usedIn = [...new Set([...(missing.get(`${kind} ${name}`)?.usedIn ?? []), ...places.map(printable)])];
     missing.set(`${kind} ${name}`, { kind, name: printable(name), usedIn });
   };
-  for (const { place, commands, isCertain, isValid, isScript } of scanned)
+  for (const { place, commands, isCertain, isValid } of scanned)
     for (const words of commands) {
       if (missing.size >= maxRequirements) break;
-      for (const requirement of finder.find(words, isCertain && (isValid || isScript))) add(requirement, [place]);
+      for (const requirement of finder.find(words, isCertain && isValid)) add(requirement, [place]);
     }
   for (const requirement of finder.findImages()) add(requirement, []);
   return [...missing.values()];

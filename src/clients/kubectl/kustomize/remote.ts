@@ -25,6 +25,16 @@ function parseRemoteTarget(entry: string): RemoteTarget {
   return { host, repository: `${owner ?? ''}/${name.replace(/\.git$/, '')}`, directory: path.join('/'), ref };
 }
 
+const rawFileUrl = ({ repository, ref }: RemoteTarget, path: string): string =>
+  `https://raw.githubusercontent.com/${repository}/${ref}/${path}`;
+
+/** The URL from which the kustomization file of a directory on GitHub is downloaded. */
+export function kustomizationUrlOf(entry: string): string | undefined {
+  const target = parseRemoteTarget(entry);
+  if (target.host !== 'github.com') return undefined;
+  return rawFileUrl(target, `${target.directory}/kustomization.yaml`.replace(/^\//, ''));
+}
+
 function withClone(
   files: KubectlFileSystem,
   root: string,
@@ -56,11 +66,12 @@ export function cloneRepository<Environment extends KubectlEnvironment>(
   environment: Environment,
   entry: string,
 ): { environment: Environment; path: string } {
-  const { host, repository, directory, ref } = parseRemoteTarget(entry);
+  const target = parseRemoteTarget(entry);
+  const { host, repository, directory, ref } = target;
   const downloaded = new Map<string, string | undefined>();
   const read = (path: string): string | undefined => {
     if (!downloaded.has(path)) {
-      const response = environment.fetch?.(`https://raw.githubusercontent.com/${repository}/${ref}/${path}`);
+      const response = environment.fetch?.(rawFileUrl(target, path));
       downloaded.set(path, response?.code === 200 ? response.text : undefined);
     }
     return downloaded.get(path);
