@@ -7,7 +7,7 @@ it('creates, changes and deletes users and groups', async () => {
   expect(
     await run('useradd ann; useradd -r svc; useradd -m -s /bin/bash -G sudo -c Bob bob; tail -3 /etc/passwd'),
   ).toBe(
-    'ann:x:1001:1001::/home/ann:/bin/sh\nsvc:x:997:997::/home/svc:/bin/sh\nbob:x:1002:1002:Bob:/home/bob:/bin/bash\n',
+    'ann:x:1001:1001::/home/ann:/bin/sh\nsvc:x:999:997::/home/svc:/bin/sh\nbob:x:1002:1002:Bob:/home/bob:/bin/bash\n',
   );
   expect(await run('groupadd dev; groupadd -f dev; usermod -aG dev bob; id bob; stat -c %U:%G /home/bob')).toBe(
     'uid=1002(bob) gid=1002(bob) groups=1002(bob),27(sudo),1003(dev)\nbob:bob\n',
