@@ -164,8 +164,9 @@ export class InteractiveShell {
    * file with different content exists.
    */
   writeHomeFile(name: string, text: string): string {
-    const { user, host, hostname } = this.terminal.machine;
-    const { home } = getUserAccount(user, host);
+    const { machine } = this.terminal;
+    const { user, hostname } = machine;
+    const home = machine.homeOf(user) ?? getUserAccount(user).home;
     const [, stem = name, ending = ''] = /^(.*?)(\.\w+)?$/.exec(name) ?? [];
     return this.withFiles((files) => {
       const isFree = (path: string): boolean =>
