@@ -55,7 +55,8 @@ export const createContainerNetworkEnvironment = (world: ContainerWorld): Networ
     return typeof found === 'string' ? undefined : found.addresses[0];
   },
   connect(_, { host, address, port, protocol }) {
-    if (protocol !== 'UDP') world.sent(host, port);
+    if (protocol === 'UDP') world.sentDatagram();
+    else world.sent(host, port);
     return toConnectResult(world.network()?.connect(address, port, world.clock, protocol) ?? { outcome: 'refused' });
   },
   ping(address, echo) {

@@ -39,6 +39,8 @@ import { getErrorFormatter } from './errorFormatters.ts';
 const commandTime = 1;
 /** Cost of simulating one network request, in steps of the budget. */
 const requestSteps = 20;
+/** The same for a UDP exchange, which is usually a DNS lookup. */
+const datagramSteps = 8;
 /** A program that takes this many steps without sleeping is treated as a busy loop. */
 const maxStepsWithoutSleep = 20_000;
 
@@ -55,7 +57,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   readonly chunks: ContainerOutputChunk[] = [];
   readonly ports: { port: number; since: Instant; text: string }[] = [];
   readonly signals: SentSignal[] = [];
-  private sendings = 0;
+  private networkSteps = 0;
   readonly requests = new Map<string, number>();
   readonly traps = new Map<string, string>();
   readonly columns = 80;
@@ -224,7 +226,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   private isSpent(): boolean {
     this.steps += 1;
     this.hurry += 1;
-    return this.steps + requestSteps * this.sendings > this.budget || this.hurry > maxStepsWithoutSleep;
+    return this.steps + this.networkSteps > this.budget || this.hurry > maxStepsWithoutSleep;
   }
 
   companions(): readonly SharedProcess[] {
@@ -259,8 +261,12 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return createContainerNetworkEnvironment(this);
   }
 
+  sentDatagram(): void {
+    this.networkSteps += datagramSteps;
+  }
+
   sent(host: string, port: number): void {
-    this.sendings += 1;
+    this.networkSteps += requestSteps;
     const key = `${host}:${port}`;
     this.requests.set(key, (this.requests.get(key) ?? 0) + 1);
   }

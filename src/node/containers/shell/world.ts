@@ -139,6 +139,8 @@ export interface ContainerWorld extends ShellMachine {
   readonly station: NetworkEnvironment;
   /** Counts an outgoing request. */
   sent(host: string, port: number): void;
+  /** Charges a UDP exchange to the step budget. */
+  sentDatagram(): void;
   /** Returns the earliest instant at which a program blocked on `wait` can resume. */
   due(wait: ContainerWait): Instant;
   /** Advances the clock to the end of a wait. Returns the halt reason if the program cannot resume. */
