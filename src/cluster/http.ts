@@ -1,4 +1,5 @@
 // Serves the API over HTTP to programs in containers.
+import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 import type { ApiRequest, ApiResponse, RequestHeaders, Transport } from '#kubernetes/client/index.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
@@ -75,7 +76,7 @@ export function handleApiHttpRequest(
   return {
     status: response.code,
     ...(warnings ? { headers: { Warning: warnings } } : {}),
-    body: typeof response.body === 'string' ? response.body : stringifyJson(response.body, 2),
+    body: typeof response.body === 'string' ? response.body : stringifyJson(toWireFormat(response.body), 2),
   };
 }
 

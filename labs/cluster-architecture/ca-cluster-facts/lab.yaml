@@ -17,6 +17,10 @@ values:
     - {node: node01, subnet: 1, retired: node02, change: cordon}
     - {node: node02, subnet: 2, retired: node01, change: delete node}
 task: |
+  **Context**
+
+  An audit needs a short description of this cluster.
+
   **Task**
 
   Write these facts about the cluster to `~/cluster-facts.txt`, one per line in the format `KEY=VALUE`:

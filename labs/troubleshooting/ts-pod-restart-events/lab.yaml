@@ -12,7 +12,7 @@ difficulty: 2
 minutes: 8
 kubernetes: current
 namespace: __NS__
-host: __SECOND__
+hosts: [__SECOND__]
 values:
   ns: [weather, tides]
   agent: [barometer, floatgauge]

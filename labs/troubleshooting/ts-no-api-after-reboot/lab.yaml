@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../lab.schema.json
-id: ts-kubelet-binary-path
+id: ts-no-api-after-reboot
 title: kubectl cannot connect after a reboot
 domain: troubleshooting
 competency: Troubleshoot clusters and nodes
