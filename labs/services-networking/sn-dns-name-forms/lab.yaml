@@ -24,8 +24,8 @@ task: |
   2. Write these four fully qualified DNS names to `~/names.txt`, one per line:
      - The name of the Service `directory` in namespace `__NS__`
      - The name of the SRV record for that Service's port `8080`
-     - The name of the Pod `line-b` in namespace `exchange` that stays the same when its IP address changes
-     - The name of the Pod `switchboard` in namespace `__NS__` that is derived from its IP address
+     - The stable name of the Pod `line-b` in namespace `exchange`, independent of its IP address
+     - The IP-based name of the Pod `switchboard` in namespace `__NS__`
 
   You can run `nslookup` in the Pod `switchboard`.
 hints:

@@ -6,7 +6,7 @@ competency: Troubleshoot clusters and nodes
 skills: [inspect-resources, persistent-volumes, crds]
 pages: [custom-resources, persistent-volumes]
 docs:
-  - {title: Finalizers, url: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/}
+  - {title: Namespaces, url: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/}
   - {title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/}
 difficulty: 2
 minutes: 7

@@ -38,7 +38,7 @@ task: |
   **Task**
 
   1. Add a __ROLE__ named `__NAME__` with the image `busybox:1.37`. __RULE__
-  2. Mount one `emptyDir` volume at `/var/log/gauge` in both containers.
+  2. Mount the same `emptyDir` volume at `/var/log/gauge` in both containers.
   3. Configure `__NAME__` to stream the log file to its standard output.
 
   Do not modify the `gauge` container, other than to add the volume mount.

@@ -24,7 +24,7 @@ task: |
 
   1. Create a Deployment named `__APP__` in namespace `airfield` with __COUNT__ replicas of the image `nginx:1.29`.
   2. Add a scheduling rule based on Pod labels that allows at most one of its Pods on each node. Each worker node must
-     run one Pod, and the remaining __PENDING__ must stay `Pending`.
+     run one Pod, and every other Pod must stay `Pending`.
 
   Do not run the Pods on the control plane node.
 hints:
@@ -64,7 +64,7 @@ checks:
         found: '"no such rule in the Pod template"'
   - id: placement
     kind: converge
-    title: Each worker node runs one Pod, and the others are Pending
+    title: Each worker node runs one Pod, and every other Pod is Pending
     why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
     weight: 50
     resource: pods

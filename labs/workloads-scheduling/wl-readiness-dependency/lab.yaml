@@ -23,7 +23,7 @@ task: |
   **Task**
 
   1. Add an `exec` probe to `box-office`, so that its Pod is ready only while the Service `__BACK__` responds to HTTP
-     requests. The Pod's readiness must follow a change within 60 seconds. The image includes `wget` and `curl`.
+     requests. It must notice an outage or a recovery within 60 seconds. The image includes `wget` and `curl`.
   2. Scale the Deployment `__BACK__` to 1 replica, and ensure that `box-office` becomes ready.
 
   Do not let an outage of `__BACK__` restart the container.

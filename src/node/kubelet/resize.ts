@@ -3,6 +3,7 @@ import { nodeNameOf } from '#linux/host/index.ts';
 import { deepEqual, getOwn } from '#lib/json.ts';
 import type { Container, PodSpec, ResourceRequirements } from '#kubernetes/apis/types.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { resourcesOf } from './runtimeConfig.ts';
 import { stopContainerRun } from './termination.ts';
 import {
   allContainers,
@@ -111,6 +112,7 @@ export function resizePod(work: PodSyncContext): void {
     record.sizes = { ...record.sizes, [container.name]: container.resources ?? {} };
     if (slot && requiresRestart(container, before))
       stopContainerRun(work, container, slot, spec.terminationGracePeriodSeconds ?? 30);
+    else if (slot?.run) work.runtime.updateContainerResources(slot.run, resourcesOf(work, container));
   }
 }
 

@@ -117,7 +117,7 @@ function oomScore({ spec, host }: PodSyncContext, container: Container): number 
   return Math.min(Math.max(1000 - share, 3), 999);
 }
 
-function resourcesOf(work: PodSyncContext, container: Container): ContainerConfig['resources'] {
+export function resourcesOf(work: PodSyncContext, container: Container): ContainerConfig['resources'] {
   const { requests = {}, limits = {} } = container.resources ?? {};
   const cpu = millicores(requests.cpu ?? limits.cpu);
   return {

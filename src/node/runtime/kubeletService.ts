@@ -3,6 +3,7 @@
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
+  type ContainerConfig,
   type ContainerRun,
   type ContainerSlot,
   exitContainerRun,
@@ -38,6 +39,7 @@ export interface KubeletRuntimeService {
    * precedence over the predicted one.
    */
   stopContainer(container: ContainerRun, predictExit: () => { at: Instant; code: number }): void;
+  updateContainerResources(container: ContainerRun, resources: ContainerConfig['resources']): void;
   /** Removes the previous instance of the container with this name, and its logs. */
   removeContainer(pod: HostPod, name: string): void;
 }
@@ -86,6 +88,10 @@ class HostRuntimeService implements KubeletRuntimeService {
     container.stopping = true;
     const { at, code } = predictExit();
     exitContainerRun(container, at, code);
+  }
+
+  updateContainerResources(container: ContainerRun, resources: ContainerConfig['resources']): void {
+    if (container.config) container.config = { ...container.config, resources };
   }
 
   removeContainer(pod: HostPod, name: string): void {

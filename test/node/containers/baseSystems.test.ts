@@ -69,3 +69,11 @@ test('kubeadm refuses to choose between two container runtimes', async () => {
     "active\nerror: found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: unix:///var/run/containerd/containerd.sock, unix:///var/run/cri-dockerd.sock\n",
   );
 });
+
+test('the cgroup files of a container follow a resize', async () => {
+  const resources = (memory: string) =>
+    `{"spec":{"containers":[{"name":"sized","image":"busybox","args":["sleep","1d"],"resources":{"limits":{"memory":"${memory}"},"requests":{"memory":"32Mi"}}}]}}`;
+  await type(`kubectl run sized --image=busybox --overrides='${resources('64Mi')}'; sleep 20`);
+  await type(`kubectl patch pod sized --subresource resize -p '${resources('128Mi')}'; sleep 5`);
+  expect(await type('kubectl exec sized -- cat /sys/fs/cgroup/memory.max')).toBe('134217728\n');
+});

@@ -54,8 +54,9 @@ function* fetchWithRedirects(
   left = 10,
 ): ShellProgram<HttpFetchResult> {
   const result = yield* fetchHttpUrl(call, url, request);
+  const authority = url.port === (url.tls ? 443 : 80) ? url.host : `${url.host}:${url.port}`;
   if (!quiet && result.sort !== 'unresolved')
-    call.err.push(`Connecting to ${url.host} (${result.address}:${url.port})\n`);
+    call.err.push(`Connecting to ${authority} (${result.address}:${url.port})\n`);
   const next = result.sort === 'answer' && left > 0 ? getRedirectTarget(url, result.answer) : undefined;
   return next ? yield* fetchWithRedirects(call, next, request, quiet, left - 1) : result;
 }
