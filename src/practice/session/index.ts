@@ -59,6 +59,7 @@ export {
   givenFilesOf,
   isDomain,
   labSchema,
+  listOfferedLabs,
   bestMatchingLines,
   faultLayerNames,
   formatIncidentId,

@@ -24,6 +24,12 @@ test('each image has the package manager of its distribution', async () => {
   );
 });
 
+test('a program that is installed in a container but not simulated says so', async () => {
+  expect(await type("kubectl exec cache -- sh -c 'apt-get install -y git >/dev/null; git status; echo $?'")).toBe(
+    'cka-lab: git is installed, but not simulated in this image.\n1\n',
+  );
+});
+
 test("sh is dash on Debian, whose echo expands escapes and has no -e, unlike bash's", async () => {
   expect(await type(`for shell in sh bash; do kubectl exec cache -- $shell -c 'echo "a\\tb"; echo -e c'; done`)).toBe(
     'a\tb\n-e c\na\\tb\nc\n',
@@ -62,4 +68,12 @@ test('kubeadm refuses to choose between two container runtimes', async () => {
   ).toBe(
     "active\nerror: found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: unix:///var/run/containerd/containerd.sock, unix:///var/run/cri-dockerd.sock\n",
   );
+});
+
+test('the cgroup files of a container follow a resize', async () => {
+  const resources = (memory: string) =>
+    `{"spec":{"containers":[{"name":"sized","image":"busybox","args":["sleep","1d"],"resources":{"limits":{"memory":"${memory}"},"requests":{"memory":"32Mi"}}}]}}`;
+  await type(`kubectl run sized --image=busybox --overrides='${resources('64Mi')}'; sleep 20`);
+  await type(`kubectl patch pod sized --subresource resize -p '${resources('128Mi')}'; sleep 5`);
+  expect(await type('kubectl exec sized -- cat /sys/fs/cgroup/memory.max')).toBe('134217728\n');
 });

@@ -17,6 +17,7 @@ const schema: JsonSchema = {
     minutes: { type: 'integer', minimum: 1, maximum: 600, description: 'The time limit' },
     pass: { type: 'integer', minimum: 1, maximum: 100, description: 'The passing score' },
     kubernetes: kubernetesField,
+    reserved: { type: 'boolean', description: "True to hide the exam's labs until the user has finished it" },
     tasks: {
       type: 'array',
       minItems: 1,
