@@ -39,7 +39,7 @@ export interface FeatureGateChanges {
   readonly removed: readonly string[];
 }
 
-export interface KubectlFlagChange {
+interface KubectlFlagChange {
   readonly name: string;
   readonly short?: string;
   /** The default as `--help` prints it, which also determines the type. */
