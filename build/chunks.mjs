@@ -57,8 +57,11 @@ export const sharedChunks = {
     'src/kubernetes/apiserver/bootstrapTokens.ts',
     'src/kubernetes/apiserver/continueToken.ts',
     'src/kubernetes/apiserver/customresources/resource.ts',
+    'src/kubernetes/apiserver/defaultServiceCidr.ts',
     'src/kubernetes/apiserver/discovery.ts',
     'src/kubernetes/apiserver/impersonation.ts',
+    'src/kubernetes/apiserver/ipAddressRepair.ts',
+    'src/kubernetes/apiserver/registry/clusterIpAllocator.ts',
     'src/kubernetes/apiserver/kubernetesService.ts',
     'src/kubernetes/apiserver/serviceAccountTokens.ts',
     'src/kubernetes/apiserver/admission/index.ts',
@@ -120,7 +123,10 @@ export const sharedChunks = {
     'src/node/runtime/stats.ts',
     'src/node/runtime/status.ts',
     'src/lib/formats/toml.ts',
+    'src/kubernetes/addons/controllers/argocd/sync.ts',
     'src/kubernetes/addons/controllers/calico/sync.ts',
+    'src/kubernetes/addons/controllers/certmanager/sync.ts',
+    'src/kubernetes/addons/controllers/traefik/sync.ts',
     'src/kubernetes/addons/controllers/csi/sync.ts',
     'src/kubernetes/addons/controllers/gateway/sync.ts',
     'src/kubernetes/addons/controllers/ingressnginx/sync.ts',
@@ -140,10 +146,13 @@ export const sharedChunks = {
 export const appChunks = {
   /** Labs on real clusters. */
   real: ['src/practice/session/real/'],
+  /** The importer of Killercoda scenarios. */
+  scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/commandEnvironment.ts',
     'src/practice/session/hostScript.ts',
+    'src/practice/session/scripts/',
     'src/practice/session/terminal.ts',
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',

@@ -52,6 +52,21 @@ export interface AttemptTag {
   evidence?: string[];
 }
 
+/** What a lab's script changed in the user's shell. */
+export interface ShellChange {
+  cwd?: string;
+  /** Variables, aliases and functions, in the session's format. */
+  memory?: Readonly<Record<string, unknown>>;
+}
+
+/** Where the user's terminals start in a lab that chooses this. The simulation does not read it. */
+export interface TerminalLogin {
+  host: string;
+  user: string;
+  /** Oldest first. Each terminal applies the ones that it has not seen. */
+  changes: ShellChange[];
+}
+
 export interface ClusterState {
   profile: ProfileName;
   /** The name of the release that was selected for the cluster. Read it with `selectedReleaseOf`. */
@@ -89,6 +104,9 @@ export interface ClusterState {
   /** The etcd members that own `etcd`, and the other databases on disk. */
   data?: EtcdDataDirectories;
   attempt?: AttemptTag;
+  login?: TerminalLogin;
+  /** Third-party scripts have run on the hosts, so any command there may run their code or print their text. */
+  isUntrusted?: true;
 }
 
 /**

@@ -9,8 +9,10 @@ import { history } from './history.ts';
 import { host } from './host.ts';
 import type { CheckKind } from './kind.ts';
 import { object } from './object.ts';
+import { output } from './output.ts';
 import { probe } from './probe.ts';
 import { reboot } from './reboot.ts';
+import { script } from './script.ts';
 import { unchanged } from './unchanged.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each kind has a different spec type
@@ -20,12 +22,14 @@ export const checkKinds: readonly CheckKind<any>[] = [
   unchanged,
   authz,
   file,
+  output,
   converge,
   probe,
   dns,
   host,
   reboot,
   history,
+  script,
 ];
 
 export function getCheckKind(name: string): CheckKind {
