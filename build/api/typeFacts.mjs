@@ -11,10 +11,10 @@ const zeroValues = { string: '', boolean: false, integer: 0 };
 const customTypes = new Set(['Time', 'MicroTime', 'Duration', 'Quantity', 'IntOrString', 'RawExtension', 'FieldsV1']);
 
 const shortName = (name) => name.slice(name.lastIndexOf('.') + 1);
-export const openApiName = (goName) => goName.replace('k8s.io/', 'io.k8s.').replaceAll('/', '.');
-export const goName = (name) =>
+const openApiName = (goName) => goName.replace('k8s.io/', 'io.k8s.').replaceAll('/', '.');
+const goName = (name) =>
   name.replace(/^io\.k8s\.(.*)(\.\w+)$/, (_, path, type) => `k8s.io/${path.replaceAll('.', '/')}${type}`);
-export const messageName = (name) => name.split('.').slice(-3).join('.');
+const messageName = (name) => name.split('.').slice(-3).join('.');
 
 const markersOf = (comment, name) =>
   comment
