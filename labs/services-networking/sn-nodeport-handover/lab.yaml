@@ -23,7 +23,7 @@ task: |
 
   **Task**
 
-  1. Write the Service that has this node port now to `~/previous.txt`, in the format `NAMESPACE/NAME`.
+  1. Find the Service that currently uses this node port, and write its `NAMESPACE/NAME` to `~/previous.txt`.
   2. Make that Service reachable only inside the cluster. Keep its cluster IP, port and selector.
   3. Create a NodePort Service named `seeds` in `__NS__` with port `80` and node port `__PORT__`. It must send traffic
      only to the Pods of the Deployment `seeds`.

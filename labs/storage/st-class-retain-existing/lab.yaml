@@ -19,7 +19,7 @@ task: |
   **Context**
 
   Volumes of the default StorageClass `__CLASS__` are deleted together with their PersistentVolumeClaims (PVCs). A new
-  rule requires that their data is kept.
+  rule requires that their data be kept.
 
   **Task**
 

@@ -23,7 +23,7 @@ task: |
 
   **Task**
 
-  1. Lower the memory request of its container so that future rolling updates fit on `node02` beside the other Pods.
+  1. Lower the memory request of its container so that future rolling updates fit on `node02` alongside the other Pods.
      Request at least 90% of the largest amount that fits.
   2. Ensure that all 3 replicas are updated and available. You may scale the Deployment to 0 temporarily.
 

@@ -70,6 +70,15 @@ test('kubeadm refuses to choose between two container runtimes', async () => {
   );
 });
 
+test('nginx -T writes every configuration file to standard output', async () => {
+  await type('kubectl run web --image=nginx; sleep 20');
+  expect(await type("kubectl exec web -- nginx -T 2>/dev/null | grep '^# configuration file'")).toBe(
+    ['nginx.conf', 'mime.types', 'conf.d/default.conf']
+      .map((name) => `# configuration file /etc/nginx/${name}:\n`)
+      .join(''),
+  );
+});
+
 test('the cgroup files of a container follow a resize', async () => {
   const resources = (memory: string) =>
     `{"spec":{"containers":[{"name":"sized","image":"busybox","args":["sleep","1d"],"resources":{"limits":{"memory":"${memory}"},"requests":{"memory":"32Mi"}}}]}}`;

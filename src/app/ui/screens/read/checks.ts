@@ -17,7 +17,8 @@ function detailLines(result: CheckResult, width: number): string[] {
   const { findings, why } = result;
   const status = checkStatusOf(result);
   if (status === 'passed') return [];
-  if (status === 'not scored') return indented('', 'This check holds. It is scored once another check passes.', width);
+  if (status === 'not scored')
+    return indented('', 'This condition is met. It is scored once another check passes.', width);
   return [
     ...findings
       .slice(0, maxFindings)

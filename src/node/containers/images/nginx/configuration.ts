@@ -23,6 +23,8 @@ export interface NginxConfiguration {
   servers: readonly NginxServer[];
   /** The servers of each `upstream` block as `host:port`, by upstream name. */
   upstreams: ReadonlyMap<string, readonly string[]>;
+  /** The paths of the files that were read, in order. */
+  files: readonly string[];
   /** The top-level directives, which include the error log level. */
   main: readonly NginxDirective[];
 }
@@ -111,12 +113,14 @@ export function readNginxConfiguration(
 ): NginxConfiguration {
   const text = start.file(path);
   if (text === undefined) throw new NginxConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
+  const files = new Set([path]);
   const reading = {
     check: validateDirective,
     include: (directive: NginxDirective, within: string): NginxDirective[] =>
-      resolveInclude(start, directive).flatMap((each) =>
-        parseNginxConfig(start.file(each) ?? '', each, within, reading),
-      ),
+      resolveInclude(start, directive).flatMap((each) => {
+        files.add(each);
+        return parseNginxConfig(start.file(each) ?? '', each, within, reading);
+      }),
   };
   const given = extra ? parseNginxConfig(extra.endsWith(';') ? extra : `${extra};`, 'command line', '', reading) : [];
   const main = [...given, ...parseNginxConfig(text, path, '', reading)];
@@ -124,6 +128,7 @@ export function readNginxConfiguration(
     throw new NginxConfigurationError('no "events" section in configuration');
   const http = main.find(({ name }) => name === 'http')?.block ?? [];
   return {
+    files: [...files],
     main,
     http,
     servers: http

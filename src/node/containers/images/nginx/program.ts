@@ -104,8 +104,13 @@ function testConfiguration(start: ContainerStartContext, options: NginxOptions):
   );
   if (isProgram(found)) return found;
   const fine = `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`;
-  const shown = options.has('T') ? `\n# configuration file ${file}:\n${start.file(file)}` : '';
-  return createPrintingProgram(start, (options.has('q') ? '' : fine) + shown, err);
+  const dumped = options.has('T') ? found.files : [];
+  const dump = createPrintingProgram(
+    start,
+    dumped.map((path) => `# configuration file ${path}:\n${start.file(path)}`).join('\n'),
+  );
+  const result = createPrintingProgram(start, options.has('q') ? '' : fine, err);
+  return { ...result, logs: (until) => [...result.logs(until), ...dump.logs(until)] };
 }
 
 /** Handles `nginx -s`, which validates the configuration before it signals the master process. */
