@@ -6,6 +6,8 @@
 export const sharedChunks = {
   /** helm and the built-in charts. */
   helm: ['src/kubernetes/addons/charts/index.ts', 'src/clients/helm/index.ts'],
+  /** The example files of kubernetes.io. */
+  examples: ['src/kubernetes/addons/examples/index.ts'],
   /** Output formats other than tables, and sorting. */
   printers: [
     'src/lib/go/goSort.ts',

@@ -6,7 +6,7 @@ import type { WebResponse } from '#lib/wire/index.ts';
 import { calico, addCommentedPoolCidr } from './calico/manifest.ts';
 import { serveChartUrl } from './charts/index.ts';
 import { customResources, hasSeparateCrdManifest, tigeraDefinitions, tigeraOperator } from './calico/operator.ts';
-import { findExample } from './examples/index.ts';
+import { parseExampleUrl, readExample } from './examples/index.ts';
 import { flannel } from './flannel.ts';
 import { gatewayApi } from './gatewayApi.ts';
 import { ingressNginx } from './ingressNginx.ts';
@@ -200,8 +200,8 @@ const keyOf = (url: string): string =>
 export function servePublishedUrl(address: string): WebResponse | undefined {
   const url = address.replace(/^http:/, 'https:').replace(/[?#].*$/, '');
   if (keys.test(url)) return file(keyOf(url));
-  const example = findExample(url);
-  if (example) return file(example === 'missing' ? undefined : documents(example));
+  const example = parseExampleUrl(url);
+  if (example !== undefined) return file(readExample(example));
   for (const project of projects) {
     const response = serveProjectUrl(project, url);
     if (response) return response;

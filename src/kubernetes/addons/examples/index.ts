@@ -1,27 +1,25 @@
-// The example manifests from the tasks and tutorials on kubernetes.io, served at their documented URLs.
+// The example files of the pages on kubernetes.io, served at their documented URLs.
 import { getOwn } from '#lib/json.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
-import type { DocsExample } from './builders.ts';
-import { podExamples } from './pods.ts';
-import { configurationExamples } from './configuration.ts';
-import { workloadExamples } from './workloads.ts';
-
-const examples: Readonly<Record<string, DocsExample>> = {
-  ...podExamples,
-  ...configurationExamples,
-  ...workloadExamples,
-};
+import { toStyledYaml } from '#lib/yaml/yamlPrint.ts';
+import { docsExamples } from './catalog.ts';
 
 const exampleUrlPattern =
-  /^https:\/\/(?:k8s\.io\/examples|kubernetes\.io\/examples|kubernetes\.io\/docs\/examples|raw\.githubusercontent\.com\/kubernetes\/website\/[^/]+\/content\/en\/examples)\/(.+?)\.ya?ml$/;
+  /^https:\/\/(?:(?:www\.)?(?:k8s|(?:v1-\d+\.docs\.)?kubernetes)\.io(?:\/docs)?|raw\.githubusercontent\.com\/kubernetes\/website\/(?:refs\/heads\/)?[^/]+\/content\/en)\/examples\/+(.+)$/;
 
-/**
- * Returns the objects at an example URL, `missing` for an example that is not included here, or undefined for any other
- * URL.
- */
-export function findExample(url: string): readonly KubeObject[] | 'missing' | undefined {
-  const path = exampleUrlPattern.exec(url)?.[1];
-  if (path === undefined) return undefined;
-  const found = getOwn(examples, path);
-  return found === undefined ? 'missing' : ([found].flat() as KubeObject[]);
+/** Long lines are not folded, because the pages edit the files with line-based tools such as sed. */
+const manifestStyle = { listIndent: 0, width: Number.POSITIVE_INFINITY } as const;
+
+/** Returns an example's path under k8s.io/examples, or undefined if the URL is not that of an example. */
+export const parseExampleUrl = (url: string): string | undefined => exampleUrlPattern.exec(url)?.[1];
+
+/** Returns the contents of an example file, or undefined if there is no such file. */
+export function readExample(path: string): string | undefined {
+  const example = getOwn(docsExamples, path.replace(/\.ya?ml$/, ''));
+  if (example === undefined || typeof example === 'string') return example;
+  if (path.endsWith('.json')) return `${JSON.stringify(example, null, 2)}\n`;
+  if (!/\.ya?ml$/.test(path)) return undefined;
+  return [example]
+    .flat()
+    .map((manifest) => toStyledYaml(manifest, manifestStyle))
+    .join('---\n');
 }
