@@ -80,7 +80,7 @@ export interface KubeletClient {
   /** Sends an HTTP request to a Pod's port. Returns undefined if no process is listening. */
   requestPod(pod: KubeObject, port: number, request: WebRequest): WebResponse | undefined;
   /** Returns the response of one of the kubelet's own endpoints, or undefined for a path that it does not serve. */
-  own(path: string): string | undefined;
+  own(path: string, query?: (name: string) => string | undefined): string | undefined;
   /**
    * Returns the current usage of the node and its containers, in nanocores and bytes, or undefined if the scraper
    * cannot connect to the kubelet.

@@ -1,5 +1,6 @@
 // Builds RSA keys from precomputed primes, because generating primes is slow. The keys protect only simulated systems.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { modularInverse } from './modular.ts';
 import primes from './primes.json' with { type: 'json' };
 import type { KeyPair } from './x509.ts';
 
@@ -14,16 +15,6 @@ function pairOf(choice: number): [number, number] {
   return [first, choice - (first * (first - 1)) / 2];
 }
 
-function inverse(value: bigint, modulus: bigint): bigint {
-  let [r, next, x, nextX] = [modulus, value % modulus, 0n, 1n];
-  while (next !== 0n) {
-    const quotient = r / next;
-    [r, next] = [next, r - quotient * next];
-    [x, nextX] = [nextX, x - quotient * nextX];
-  }
-  return ((x % modulus) + modulus) % modulus;
-}
-
 function encoded(value: bigint): string {
   const hex = value.toString(16);
   return Buffer.from(hex.length % 2 ? `0${hex}` : hex, 'hex').toString('base64url');
@@ -34,8 +25,8 @@ export function rsaKeyPairAt(choice: number): KeyPair {
   const [p, q] = pairOf(choice).map((i) =>
     BigInt(`0x${Buffer.from(primes[i] as string, 'base64').toString('hex')}`),
   ) as [bigint, bigint];
-  const d = inverse(exponent, (p - 1n) * (q - 1n));
-  const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
+  const d = modularInverse(exponent, (p - 1n) * (q - 1n));
+  const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: modularInverse(q, p) };
   const jwk = {
     kty: 'RSA',
     ...Object.fromEntries(Object.entries(parts).map(([name, value]) => [name, encoded(value)])),

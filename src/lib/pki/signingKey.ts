@@ -1,17 +1,18 @@
 // Loads the keys that certificates are issued for and signed with. OpenSSL takes longer to decode a PEM key than to
 // sign with it, so each key is decoded once.
-import { createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
+import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto';
 import { memoizeByText } from '../memoize.ts';
 import { type DerValue, derNull, oid, readDer, readDerChildren, readPem, sequence } from './der.ts';
+import { signEcdsa } from './ecdsa.ts';
 
 interface SigningKey {
-  key: KeyObject;
   keyId: Buffer;
   algorithm: Buffer;
-  digest: string | null;
+  sign(data: Buffer): Buffer;
 }
 
 const sha256WithRSA = '1.2.840.113549.1.1.11';
+const ecdsaWithSha256 = '1.2.840.10045.4.3.2';
 const ed25519 = '1.3.101.112';
 
 const exportPublicKey = (key: string | KeyObject): Buffer =>
@@ -29,7 +30,9 @@ export function keyIdOf(spki: Buffer): Buffer {
 export const loadSigningKey = memoizeByText((privateKey: string): SigningKey => {
   const key = createPrivateKey(privateKey);
   const keyId = keyIdOf(exportPublicKey(key));
+  if (key.asymmetricKeyType === 'ec')
+    return { keyId, algorithm: sequence(oid(ecdsaWithSha256)), sign: (data) => signEcdsa(key, data) };
   return key.asymmetricKeyType === 'rsa'
-    ? { key, keyId, algorithm: sequence(oid(sha256WithRSA), derNull()), digest: 'sha256' }
-    : { key, keyId, algorithm: sequence(oid(ed25519)), digest: null };
+    ? { keyId, algorithm: sequence(oid(sha256WithRSA), derNull()), sign: (data) => sign('sha256', data, key) }
+    : { keyId, algorithm: sequence(oid(ed25519)), sign: (data) => sign(null, data, key) };
 });

@@ -1,6 +1,5 @@
-// A minimal PKI: certificates, certificate requests and signed tokens. Signing uses RSA or Ed25519 keys because their
-// signatures are deterministic.
-import { createHash, createPublicKey, sign, verify as verifySignature, X509Certificate } from 'node:crypto';
+// A minimal PKI: certificates, certificate requests and signed tokens. All signatures are deterministic.
+import { createHash, createPublicKey, verify as verifySignature, X509Certificate } from 'node:crypto';
 import {
   type DerValue,
   bits,
@@ -151,7 +150,7 @@ function extensions(
 /** Issues a signed certificate and returns it as PEM. */
 export function issueCertificate(options: CertificateOptions): string {
   const { subject, issuer, serial, notBefore, notAfter, publicKey, signKey } = options;
-  const { key, keyId, algorithm, digest } = loadSigningKey(signKey);
+  const { keyId, algorithm, sign } = loadSigningKey(signKey);
   const spki = encodePublicKey(publicKey);
   const validity = sequence(time(notBefore), time(notAfter));
   const body = sequence(
@@ -164,7 +163,7 @@ export function issueCertificate(options: CertificateOptions): string {
     spki,
     extensions(options, keyId),
   );
-  return pem('CERTIFICATE', sequence(body, algorithm, bits(sign(digest, body, key))));
+  return pem('CERTIFICATE', sequence(body, algorithm, bits(sign(body))));
 }
 
 function subjectOf(name: DerValue): CertificateSubject {
@@ -334,7 +333,7 @@ export function createCertificateRequest(
   keys: KeyPair,
   { dnsNames = [], ips = [] }: { dnsNames?: readonly string[]; ips?: readonly string[] } = {},
 ): string {
-  const { key, algorithm, digest } = loadSigningKey(keys.privateKey);
+  const { algorithm, sign } = loadSigningKey(keys.privateKey);
   const spki = encodePublicKey(keys.publicKey);
   const extensionRequest =
     dnsNames.length + ips.length === 0
@@ -346,5 +345,5 @@ export function createCertificateRequest(
           ),
         ];
   const body = sequence(integer(0n), nameDer(subject), spki, contextTag(0, Buffer.concat(extensionRequest)));
-  return pem('CERTIFICATE REQUEST', sequence(body, algorithm, bits(sign(digest, body, key))));
+  return pem('CERTIFICATE REQUEST', sequence(body, algorithm, bits(sign(body))));
 }

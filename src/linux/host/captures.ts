@@ -94,7 +94,9 @@ export function captureExchange(hosts: readonly HostState[], exchange: NetworkFl
       if (exchange.at - capture.seenAt > idleTimeoutMs) endCapture(host, capture.id);
       else
         for (const heard of trafficOnHost(host, exchange, way))
-          for (const own of capture.pod === undefined ? [heard] : toPodView(host, capture.pod, heard))
+          for (const own of capture.pod === undefined || capture.pod === host.facts.address
+            ? [heard]
+            : toPodView(host, capture.pod, heard))
             appendToCapture(capture, own);
     }
   }
@@ -113,7 +115,7 @@ export const traceExchangesOnHost = (
 
 /**
  * Returns the traffic on a Pod's interface since its capture started, starting one if needed. The buffer is kept
- * because programs in containers are replayed.
+ * because programs in containers are replayed. A Pod with the host's address sees all the host's interfaces.
  */
 export function readPodCapture(host: HostState, pod: string, now: Instant): readonly CapturedExchange[] {
   const known = host.captures?.find((capture) => capture.pod === pod);

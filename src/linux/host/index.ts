@@ -83,6 +83,7 @@ export { rootDiskOf, type MountEntry, mountAt, mountsOf } from './mounts.ts';
 export type { CapturedExchange, InterfaceCrossing } from './packetTypes.ts';
 export { emptyFilter, type PacketCounter, type FilterRule, type PacketFilter } from './filterRules.ts';
 export { aptListsDirectory, debianList, kubernetesList } from './disk/aptLists.ts';
+export { swapAreaKiB } from './memory.ts';
 export { escapeUnitPath } from './swapUnits.ts';
 export { canDropPackets } from './packetFilter.ts';
 export { nextPid, fallbackPidOf } from './pids.ts';

@@ -14,6 +14,7 @@ const defaultParameters: Readonly<Record<string, string>> = {
   'net.ipv6.conf.all.forwarding': '0',
   'net.netfilter.nf_conntrack_max': '131072',
   'vm.max_map_count': '65530',
+  'vm.min_free_kbytes': '67584',
   'vm.overcommit_memory': '0',
   'vm.panic_on_oom': '0',
   'vm.swappiness': '60',

@@ -4,8 +4,9 @@ import type { HostState } from './state.ts';
 export const parseKibibytes = (text: string): number =>
   Number.parseInt(text, 10) * (text.endsWith('Mi') ? 1024 : text.endsWith('Gi') ? 1024 ** 2 : 1);
 
-/** All swap areas have the same size. */
-export const swapAreaKiB = 2_097_148;
+/** The usable size of a swap area in KiB, which excludes its header page. An area of unknown size has 2 GiB. */
+export const swapAreaKiB = ({ files }: Pick<HostState, 'files'>, area: string): number =>
+  Math.floor((files[area]?.size ?? 2 ** 31) / 4096) * 4 - 4;
 
 export interface HostMemoryStats {
   total: number;
@@ -19,7 +20,8 @@ export interface HostMemoryStats {
   swap: number;
 }
 
-export function getMemoryStats({ facts, kernel }: Pick<HostState, 'facts' | 'kernel'>): HostMemoryStats {
+export function getMemoryStats(host: Pick<HostState, 'facts' | 'kernel' | 'files'>): HostMemoryStats {
+  const { facts, kernel } = host;
   const total = parseKibibytes(facts.memory);
   const [taken, cached] = [Math.round(total * 0.19), Math.round(total * 0.36)];
   return {
@@ -30,6 +32,6 @@ export function getMemoryStats({ facts, kernel }: Pick<HostState, 'facts' | 'ker
     cached,
     buffers: Math.round(cached * 0.1),
     available: total - taken,
-    swap: swapAreaKiB * (kernel?.swaps.length ?? 0),
+    swap: (kernel?.swaps ?? []).reduce((sum, area) => sum + swapAreaKiB(host, area), 0),
   };
 }

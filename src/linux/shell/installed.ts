@@ -3,7 +3,7 @@ import { type HostFile, executableFile } from '../host/index.ts';
 
 /** Administrative commands are in /usr/sbin. */
 const sbinCommands = new Set(
-  'arp blkid chroot depmod fdisk fsck getcap halt ifconfig insmod ip iptables iptables-save ipvsadm ldconfig lsmod mkfs modinfo modprobe nft poweroff reboot rmmod route runlevel service shutdown swapoff swapon sysctl tc useradd userdel usermod visudo'.split(
+  'arp blkid chroot depmod fdisk fsck getcap halt ifconfig insmod ip iptables iptables-save ipvsadm ldconfig lsmod mkfs mkswap modinfo modprobe nft poweroff reboot rmmod route runlevel service shutdown swapoff swapon sysctl tc update-ca-certificates useradd userdel usermod visudo'.split(
     ' ',
   ),
 );

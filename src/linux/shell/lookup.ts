@@ -56,13 +56,17 @@ export interface CommandLookupFailure {
   status: number;
 }
 
+/** A downloaded or copied executable runs whether or not its package is installed. */
+const programInFile = ({ machine }: Shell, name: string): ShellCommand | undefined =>
+  machine.standaloneProgram?.(name) ?? machine.program(name);
+
 /** The command that runs an executable file, which is either a copy of a program or a script. */
 const commandForFile =
   (path: string): ShellCommand =>
   (call) => {
     const text = call.shell.readFile(path);
     const program = parseExecutableName(text);
-    const copied = program === undefined ? undefined : call.shell.machine.program(program);
+    const copied = program === undefined ? undefined : programInFile(call.shell, program);
     return (
       copied?.(call) ??
       runScript(call, text, path, call.args, {
@@ -120,7 +124,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
   const program = parseExecutableName(text);
   // On the user's real filesystem, a binary with the name of a simulated program is a different program; the simulated
   // one takes precedence.
-  if (program !== undefined && !shell.machine.program(program) && !programAt(shell, path))
+  if (program !== undefined && !programInFile(shell, program) && !programAt(shell, path))
     return { problem: `${path}: cannot execute binary file: Exec format error`, status: 126 };
   const installed = isScript ? undefined : programAt(shell, path);
   return installed ? withHelpAndVersion(path, installed) : commandForFile(path);

@@ -253,6 +253,10 @@ export interface ShellMachine extends ShellWindowSize {
   homeOf(user: string): string | undefined;
   /** Looks up an installed program by its bare name, including the shell's standard utilities. */
   program(name: string): ShellCommand | undefined;
+  /** Like `program`, but also finds a program whose package is not installed. */
+  standaloneProgram?(name: string): ShellCommand | undefined;
+  /** The PEM certificates that the administrator added to the system's trust store. */
+  trustedAuthorities?(): string | undefined;
   /** The names of all installed programs, for completion and `type`. */
   programs(): readonly string[];
   /** The kernel, process and mount information for system tools. */

@@ -25,6 +25,7 @@ import {
 import { isPreinstalled, packagesProviding } from './packages/debian.ts';
 import { createHostNetworkEnvironment } from './hostNetwork.ts';
 import { createHostSystem } from './system.ts';
+import { caBundlePath } from './updateCaCertificates.ts';
 import {
   buildLoginEnvironment,
   type CommandEnvironment,
@@ -181,9 +182,15 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   program(name: string): ShellCommand | undefined {
-    if (this.lacks(name)) return undefined;
-    const programs = Object.hasOwn(this.installed, name) ? this.installed : tools;
-    return getOwn(programs, name);
+    return this.lacks(name) ? undefined : this.standaloneProgram(name);
+  }
+
+  standaloneProgram(name: string): ShellCommand | undefined {
+    return getOwn(this.installed, name) ?? getOwn(tools, name);
+  }
+
+  trustedAuthorities(): string | undefined {
+    return readFile(this.host, caBundlePath);
   }
 
   programs(): readonly string[] {

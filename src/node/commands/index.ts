@@ -27,9 +27,11 @@ import { last, w, who } from './sessions.ts';
 import { setsid } from './backgroundProcesses.ts';
 import { man } from './man/index.ts';
 import { scp } from './scp.ts';
-import { swapoff, swapon } from './swap.ts';
+import { sshKeygen } from './sshKeygen.ts';
+import { mkswap, swapoff, swapon } from './swap.ts';
 import { timedatectl } from './timedatectl.ts';
 import { traceroute } from './traceroute.ts';
+import { updateCaCertificates } from './updateCaCertificates.ts';
 import { service, systemctl } from './systemctl/index.ts';
 
 export {
@@ -75,17 +77,20 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   lsb_release: lsbRelease,
   lsmod,
   man,
+  mkswap,
   modprobe,
   more: pager,
   nano: editor,
   nerdctl,
   openssl,
+  pager,
   reboot,
   scp,
   service,
   setsid,
   shutdown,
   ssh: ssh(logins),
+  'ssh-keygen': sshKeygen,
   su: su(logins),
   sudo: sudo(logins),
   swapoff,
@@ -94,6 +99,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   systemctl,
   timedatectl,
   traceroute,
+  'update-ca-certificates': updateCaCertificates,
   vi: editor,
   view: editor,
   vim: editor,

@@ -1,5 +1,6 @@
 // ssh, sudo and su: switch to another host or user. With a command they run it there; without one they open an
 // interactive shell in the terminal.
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import {
@@ -57,8 +58,11 @@ const connectTimeoutMs = 3_000;
 
 /** Whether the current user's public key is in the target user's authorized_keys. */
 function isKeyAuthorized({ host, user }: HostMachine, target: HostState, as: string): boolean {
-  const key = readFile(host, `${getUserAccount(user).home}/.ssh/id_ed25519.pub`)?.split(' ')[1];
-  return key !== undefined && (readFile(target, `${getUserAccount(as).home}/.ssh/authorized_keys`) ?? '').includes(key);
+  const authorized = readFile(target, `${getUserAccount(as).home}/.ssh/authorized_keys`) ?? '';
+  return ['id_ed25519', 'id_rsa'].some((name) => {
+    const key = readFile(host, `${getUserAccount(user).home}/.ssh/${name}.pub`)?.split(/\s/)[1];
+    return key && authorized.includes(key);
+  });
 }
 
 /** Returns the exam task that owns a hostname. Only the starting host knows the hosts of all tasks. */
@@ -78,7 +82,7 @@ export function* connectOverSsh(
   const host = isLocalAddress(address, machine)
     ? machine.host
     : machine.land.hosts().find(({ name: one, facts }) => one === name || facts.address === address);
-  if (!host) {
+  if (!host && !parseIpAddress(address)) {
     const task = taskOf(machine, name);
     const why =
       task === undefined
@@ -87,7 +91,7 @@ export function* connectOverSsh(
     err.push(`ssh: ${why}\n`);
     return undefined;
   }
-  if (host.awayUntil !== undefined) {
+  if (!host || host.awayUntil !== undefined) {
     yield { for: 'instant', at: machine.now() + connectTimeoutMs };
     err.push(`ssh: connect to host ${name} port ${port}: No route to host\n`);
     return undefined;

@@ -1,6 +1,7 @@
-// swapon and swapoff: enable, disable and list a host's swap areas.
-import { listFstabSwaps } from '#linux/host/index.ts';
-import { type CommandCall, syncCommand } from '#linux/shell/index.ts';
+// mkswap, swapon and swapoff: format, enable, disable and list a host's swap areas.
+import { seededBytes } from '#lib/sim/index.ts';
+import { listFstabSwaps, readFile, swapAreaKiB } from '#linux/host/index.ts';
+import { type CommandCall, defineSyncTool, syncCommand } from '#linux/shell/index.ts';
 import { kernelOf } from './kernel.ts';
 
 const printError = ({ err, name }: CommandCall, text: string): number => {
@@ -14,11 +15,26 @@ const hasFlag = (args: readonly string[], short: string, long: string): boolean 
 const areasOf = (call: CommandCall): string[] => call.args.filter((arg) => !arg.startsWith('-'));
 const isRoot = (call: CommandCall): boolean => kernelOf(call).machine.user === 'root';
 
+/** Formats a size in the largest binary unit that fits, with at most one decimal. */
+function formatSize(kib: number, units: readonly string[]): string {
+  const power = Math.min(2, Math.floor(Math.log2(Math.max(1, kib)) / 10));
+  return `${Number((kib / 1024 ** power).toFixed(1))}${units[power]}`;
+}
+
 /** `--show`: prints a table of the active swap areas, or no output if there are none. */
 function printSwapTable(call: CommandCall): number {
-  const { swaps } = kernelOf(call).kernel;
+  const {
+    host,
+    kernel: { swaps },
+  } = kernelOf(call);
   if (swaps.length === 0) return 0;
-  const rows = swaps.map((name) => [name, name.startsWith('/dev/') ? 'partition' : 'file', '2G', '0B', '-2']);
+  const rows = swaps.map((name) => [
+    name,
+    name.startsWith('/dev/') ? 'partition' : 'file',
+    formatSize(swapAreaKiB(host, name), ['K', 'M', 'G']),
+    '0B',
+    '-2',
+  ]);
   const all = call.args.includes('--noheadings') ? rows : [['NAME', 'TYPE', 'SIZE', 'USED', 'PRIO'], ...rows];
   const widths = [0, 1, 2, 3].map((i) => Math.max(...all.map((row) => (row[i] ?? '').length)));
   call.out.push(all.map((row) => `${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' ')}\n`).join(''));
@@ -29,11 +45,11 @@ export const swapon = syncCommand((call) => {
   const { host, kernel } = kernelOf(call);
   const isAll = hasFlag(call.args, 'a', '--all');
   const areas = isAll ? listFstabSwaps(host) : areasOf(call);
-  if (
-    call.args.some((arg) => arg.startsWith('--show') || arg === '-s' || arg === '--summary') ||
-    (areas.length === 0 && !isAll)
-  )
-    return printSwapTable(call);
+  if (call.args.some((arg) => arg === '-s' || arg === '--summary')) {
+    if (kernel.swaps.length > 0) call.out.push(readFile(host, '/proc/swaps') ?? '');
+    return 0;
+  }
+  if (call.args.some((arg) => arg.startsWith('--show')) || (areas.length === 0 && !isAll)) return printSwapTable(call);
   for (const area of areas) {
     if (!isRoot(call)) return printError(call, `${area}: swapon failed: Operation not permitted`);
     if (!area.startsWith('/dev/') && !host.files[area])
@@ -57,5 +73,36 @@ export const swapoff = syncCommand((call) => {
     if (!kernel.swaps.includes(area)) return printError(call, `${area}: swapoff failed: Invalid argument`);
     kernel.swaps = kernel.swaps.filter((each) => each !== area);
   }
+  return 0;
+});
+
+const minimumSwapBytes = 40 * 1024;
+
+export const mkswap = defineSyncTool(['f|force', 'c|check', 'L|label='], (call, options) => {
+  const [area] = options.words;
+  const fail = (text: string): number => Math.sign(printError(call, text));
+  if (area === undefined) return fail("error: Nowhere to set up swap on?\nTry 'mkswap --help' for more information.");
+  const { host, kernel, machine } = kernelOf(call);
+  const path = call.shell.resolve(area);
+  const file = machine.files.stat(path);
+  if (!file || file.directory)
+    return fail(`cannot open ${area}: ${file ? 'Is a directory' : 'No such file or directory'}`);
+  if (!machine.files.allows(path, 'w')) return fail(`cannot open ${area}: Permission denied`);
+  if (kernel.swaps.includes(path)) return fail(`error: ${area} is mounted; will not make swapspace`);
+  if (!path.startsWith('/dev/') && file.size < minimumSwapBytes)
+    return fail('error: swap area needs to be at least 40 KiB');
+  if (file.mode & 0o007)
+    printError(
+      call,
+      `${area}: insecure permissions ${(file.mode & 0o7777).toString(8).padStart(4, '0')}, fix with: chmod 0600 ${area}`,
+    );
+  const kib = swapAreaKiB(host, path);
+  const uuid = Buffer.from(seededBytes(16, 'swap', host.name, path, machine.now()))
+    .toString('hex')
+    .replace(/(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-a$4-');
+  const label = options.has('L') ? `LABEL=${options.value('L')}` : 'no label';
+  call.out.push(
+    `Setting up swapspace version 1, size = ${formatSize(kib, [' KiB', ' MiB', ' GiB'])} (${kib * 1024} bytes)\n${label}, UUID=${uuid}\n`,
+  );
   return 0;
 });

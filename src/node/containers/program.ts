@@ -94,6 +94,8 @@ export interface ContainerStartContext {
   /** Returns the visible processes of other containers. This program's first process has PID `before` + 1. */
   companions?(): readonly SharedProcess[];
   before?: number;
+  /** Returns the container of one of those processes, whose files are visible at /proc/PID/root. */
+  containerOf?(pid: number): ContainerStartContext | undefined;
   /** Returns the host's listening sockets, if the container uses the host network. */
   sockets?(): readonly OpenSocket[];
   /** Returns the ports that other containers in the Pod were listening on before this one started. */

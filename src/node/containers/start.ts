@@ -128,6 +128,9 @@ export function createContainerWorld(
 ): ContainerWorld {
   const family = image.system === 'debian' ? 'debian' : 'busybox';
   const program = (name: string): ShellCommand | undefined => {
+    // A program that the image has as a file is gone once that file is moved or removed.
+    const path = `/usr/bin/${stripBinDirectory(name)}`;
+    if (image.files?.[path] !== undefined && !world.files.peek(path)) return undefined;
     if (isEntrypointScript(image, name)) return entrypointCommand(image, world);
     const own = findImageProgram(image, name);
     if (own) return nativeCommand(own);

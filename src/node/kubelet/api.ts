@@ -19,6 +19,7 @@ import { findConnectionError, formatDialError, type KubeletCaller, logHandshakeE
 import { sendHttpToPod, forwardToPodPort } from './forward.ts';
 import { serveKubeletEndpoint } from './endpoints.ts';
 import { containerLogs } from './logs.ts';
+import { type QueryLookup, serveNodeLogs } from './nodeLogs.ts';
 import { type NodeUsage, measureNodeUsage } from './usage.ts';
 import {
   type KubeletContext,
@@ -52,8 +53,8 @@ export interface KubeletApi {
   portForward(pod: Pod, port: number, data: string): string;
   /** Sends an HTTP request to a port of the Pod. Returns undefined if the port has no listener. */
   requestPod(pod: Pod, port: number, request: ContainerRequest): WebResponse | undefined;
-  /** Serves the kubelet's endpoints: healthz, configz, pods, stats/summary. */
-  own(path: string): string | undefined;
+  /** Serves the kubelet's endpoints: healthz, configz, pods, stats/summary, logs. */
+  own(path: string, query?: QueryLookup): string | undefined;
   /** The current usage of the node and its containers, in nanocores and bytes. Undefined if the scrape fails. */
   usage(scraper: { address: string; authority: string | undefined }, namespace?: string): NodeUsage | undefined;
 }
@@ -141,7 +142,10 @@ export function createKubeletApi(found: HostState | undefined, deps: KubeletApiD
     },
     portForward: (pod, port, data) => forwardToPodPort(openStream(pod), pod, port, data, context),
     requestPod: (pod, port, request) => (found ? sendHttpToPod(found, pod, port, request, context) : undefined),
-    own: (path) => serveKubeletEndpoint(connect(path), path, context, load),
+    own: (path, query = () => undefined) =>
+      /^logs(\/|$)/.test(path)
+        ? serveNodeLogs(connect(path), path.slice('logs/'.length), query)
+        : serveKubeletEndpoint(connect(path), path, context, load),
     usage(scraper, namespace) {
       if (found?.units.kubelet?.active !== 'active' || found.runtime === 'hollow') return undefined;
       if (caller && findConnectionError(found, scraper, caller.dial, now)) return undefined;

@@ -10,12 +10,19 @@ import {
   execInContainer,
   type ContainerShellSession,
 } from '../containers/index.ts';
-import { type ContainerRun, type ContainerSlot, getKernelInfo, processesOf, sendSignal } from '#linux/host/index.ts';
+import {
+  type ContainerRun,
+  type ContainerSlot,
+  getKernelInfo,
+  type HostProcess,
+  processesOf,
+  sendSignal,
+} from '#linux/host/index.ts';
 import { seededBytes } from '#lib/sim/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
 import { resumeProbes } from './probes.ts';
-import { predictProgram, replayNetwork, buildProgramStart } from './programs.ts';
+import { predictProgram, processFactsOf, replayNetwork, buildProgramStart } from './programs.ts';
 import { stopContainerRun } from './termination.ts';
 import { createUsageLookup } from './usage.ts';
 import { allContainers, isRunning, type PodSyncContext } from './podSyncContext.ts';
@@ -104,11 +111,11 @@ export function execIn(
   const reloadSignal = program?.reloads
     ? ran.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
     : undefined;
-  if (reloadSignal) reloadProgram(work as PodSyncContext, run, reloadSignal.at);
+  if (reloadSignal) reloadProgram(work as PodSyncContext, container, run, reloadSignal.at);
   if (changes.length || reloadSignal) resumeProbes(work as PodSyncContext);
   for (const { pid, signal, isOutside, at } of ran.signals) {
     const other = isOutside && processesOf(host, now).find((each) => each.pid === pid);
-    if (other) sendSignal(host, other, signal, at);
+    if (other) signalCompanion(work as PodSyncContext, other, signal, at);
     else if (pid === 1) signalMainProcess(work as PodSyncContext, container, slot, signal);
   }
   return buildExecResult(ran, output, now, since);
@@ -156,11 +163,23 @@ function buildExecResult(
   };
 }
 
-/** Makes a server reload its files as they are at time `at`. */
-function reloadProgram(work: PodSyncContext, run: ContainerRun, at: number): void {
+/** Delivers a signal to a process in another container of the Pod. */
+function signalCompanion(work: PodSyncContext, process: HostProcess, signal: string, at: number): void {
+  const { run } = process;
+  const container = allContainers(work.spec).find(({ name }) => name === process.container);
+  if (signal === 'HUP' && run && container && predictProgram(work, container, run)?.reloads)
+    reloadProgram(work, container, run, at);
+  else sendSignal(work.host, process, signal, at);
+}
+
+/** Makes a server reload its files as they are at time `at`. It may replace its worker processes. */
+function reloadProgram(work: PodSyncContext, container: Container, run: ContainerRun, at: number): void {
   const { read: _, ...past } = (run.past ?? { until: run.startedAt - 1 }) as ProgramReplayState;
   updateTask(run, { past: { ...past, readAt: at } as ProgramReplayState });
   catchUpPod(work);
+  const program = predictProgram(work, container, run);
+  const { children } = program && run.pid !== undefined ? processFactsOf(program, run.pid, false) : {};
+  if (children) updateTask(run, { children });
 }
 
 /**

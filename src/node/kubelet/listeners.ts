@@ -25,7 +25,11 @@ function runningPrograms(
   asking?: RequestMode,
 ): { container: Container; run: ContainerRun; program: ContainerProgram }[] {
   // Containers in the same Pod may be waiting for each other's files.
-  if (work.spec.containers.length > 1) catchUpPod(work);
+  if (
+    work.spec.containers.length > 1 ||
+    work.spec.initContainers?.some(({ restartPolicy }) => restartPolicy === 'Always')
+  )
+    catchUpPod(work);
   return allContainers(work.spec).flatMap((container) => {
     const slot = getOwn(work.record.containers, container.name);
     if (!slot?.run || !isRunning(slot, work.now) || runsInProgress.has(slot.run.id)) return [];

@@ -33,6 +33,7 @@ function networkOf(
   return {
     links: () => linksOf(host),
     routes: () => routesOf(host, []),
+    wire: { until: now, heard: () => readPodCapture(host, host.facts.address, now) },
     sockets: () =>
       processesOf(host, now).flatMap(({ pid, sockets }) => sockets.map((socket) => ({ ...socket, ...seenAs(pid) }))),
   };
@@ -57,7 +58,8 @@ export function sharedNamespacesOf(
   work: PodSyncContext,
   container: Container,
   run: ContainerRun,
-): Pick<ContainerStartContext, 'companions' | 'before' | 'links' | 'routes' | 'sockets' | 'wire'> {
+  describeContainer: (name: string) => ContainerStartContext | undefined,
+): Pick<ContainerStartContext, 'companions' | 'before' | 'containerOf' | 'links' | 'routes' | 'sockets' | 'wire'> {
   const { host } = work;
   const shared = visibleProcesses(work, container);
   if (!shared) return networkOf(work, run, 0);
@@ -73,5 +75,9 @@ export function sharedNamespacesOf(
       // Signals can reach the other containers of the same Pod.
       ...(name !== undefined && !work.spec.hostPID ? { outside: pid } : {}),
     }));
-  return { before, companions, ...networkOf(work, run, before) };
+  const containerOf = (pid: number): ContainerStartContext | undefined => {
+    const { pod, container: name } = others.find((each) => each.pid === pid + base) ?? {};
+    return pod === work.record.uid && name !== undefined ? describeContainer(name) : undefined;
+  };
+  return { before, companions, containerOf, ...networkOf(work, run, before) };
 }

@@ -11,6 +11,7 @@ import {
   type ContainerStartContext,
   type StartFailure,
   startProgram,
+  withImageFiles,
 } from '../containers/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
@@ -96,9 +97,16 @@ export function buildProgramStart(
     ...(run.memory === undefined ? {} : { memory: run.memory }),
     served: run.served ?? 0,
     ...(run.signal ? { signal: run.signal } : {}),
-    ...sharedNamespacesOf(work, container, run),
+    ...sharedNamespacesOf(work, container, run, (name) => describeContainer(work, name)),
     key: [record.uid, container.name, run.id],
   };
+}
+
+/** The start parameters of one of the Pod's containers, including the files of its image. */
+function describeContainer(work: PodSyncContext, name: string): ContainerStartContext | undefined {
+  const container = allContainers(work.spec).find((each) => each.name === name);
+  const run = getOwn(work.record.containers, name)?.run;
+  return container && run && withImageFiles(buildProgramStart(work, container, run));
 }
 
 /** The ports that a program wants on the host network and that are already in use. */
@@ -239,7 +247,7 @@ const withRuntimeEnv = ({ spec, pod, host }: PodSyncContext, env: Record<string,
  * The facts that the host needs about a program: its response to SIGTERM, its child processes and its ports on the host
  * network.
  */
-function processFactsOf(
+export function processFactsOf(
   { stopsIn, stopCode, ports, watchesApi, component, processes: [first, ...others] = [] }: ContainerProgram,
   pid: number,
   isOnHost: boolean | undefined,

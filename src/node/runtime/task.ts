@@ -5,6 +5,7 @@ import type { ContainerRun } from '#linux/host/index.ts';
 type TaskField =
   | 'asked'
   | 'asksNetwork'
+  | 'children'
   | 'kept'
   | 'knownUntil'
   | 'log'

@@ -1,8 +1,7 @@
 // Tests the example manifests of the Kubernetes documentation, at their documented URLs.
 import { expect, test } from 'vitest';
-import { podExamples } from '#kubernetes/addons/examples/pods.ts';
-import { configurationExamples } from '#kubernetes/addons/examples/configuration.ts';
-import { workloadExamples } from '#kubernetes/addons/examples/workloads.ts';
+import { docsExamples } from '#kubernetes/addons/examples/catalog.ts';
+import { download } from '#kubernetes/addons/published.ts';
 import { settledClusterState } from '../../born.ts';
 import { TerminalDriver } from '../../practice/session/typist.ts';
 
@@ -26,14 +25,53 @@ error: unable to read URL "https://k8s.io/examples/nowhere.yaml", server reporte
 `);
 });
 
-test('the API server accepts every example', async () => {
+test('serves files of any type at every form of the URL', () => {
+  const properties = { code: 200, text: 'color=purple\ntextmode=true\nhow=fairlyNice\n' };
+  for (const root of [
+    'https://k8s.io',
+    'http://k8s.io',
+    'https://kubernetes.io',
+    'https://raw.githubusercontent.com/kubernetes/website/main/content/en',
+    'https://raw.githubusercontent.com/kubernetes/website/refs/heads/main/content/en',
+  ])
+    expect(download(`${root}/examples/configmap/ui-env-file.properties`)).toMatchObject(properties);
+  expect(JSON.parse(download('https://k8s.io/examples/admin/namespace-dev.json')?.text ?? '').kind).toBe('Namespace');
+  for (const path of ['pods/simple-pod', 'pods/simple-pod.json', 'configmap/ui.properties.yaml', 'constructor.yaml'])
+    expect(download(`https://k8s.io/examples/${path}`)?.code).toBe(404);
+});
+
+/** Examples that the reader must edit first, or that need a feature gate, a custom resource or a dual-stack cluster. */
+const rejected: Readonly<Record<string, string>> = {
+  'application/job/job-tmpl': 'metadata.name: Invalid value: "process-item-$ITEM"',
+  'secret/tls-auth-secret': 'illegal base64 data',
+  'pods/pod-with-numeric-toleration': 'Unsupported value: "Gt"',
+  'service/networking/dual-stack-ipfamilies-ipv6': '"IPv6": not configured on this cluster',
+  'service/networking/dual-stack-prefer-ipv6-lb-svc': '"IPv6": not configured on this cluster',
+  'service/networking/dual-stack-preferred-ipfamilies-svc': '"IPv6": not configured on this cluster',
+  'validatingadmissionpolicy/replicalimit-param': 'no matches for kind "ReplicaLimit"',
+  'validatingadmissionpolicy/replicalimit-param-prod': 'no matches for kind "ReplicaLimit"',
+};
+
+test('the API server accepts every example, unless its page says otherwise', async () => {
   const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
-  await typist.session(['mem', 'cpu', 'qos'].map((name) => `kubectl create namespace ${name}-example`));
-  const examples = { ...podExamples, ...configurationExamples, ...workloadExamples };
-  const paths = Object.keys(examples);
-  const screen = await typist.type(
-    `kubectl create --dry-run=server ${paths.map((path) => `-f https://k8s.io/examples/${path}.yaml`).join(' ')}`,
+  const files = (paths: readonly string[]): string =>
+    paths.map((path) => `-f https://k8s.io/examples/${path}${path.endsWith('.json') ? '' : '.yaml'}`).join(' ');
+  const prerequisites = [
+    'admin/namespace-dev',
+    'priorityclass/low-priority-class',
+    'customresourcedefinition/shirt-resource-definition',
+  ];
+  await typist.session([
+    ...['mem', 'cpu', 'qos', 'pod-resources'].map((name) => `kubectl create namespace ${name}-example`),
+    'kubectl create serviceaccount build-robot; kubectl create priorityclass high',
+    `kubectl apply ${files(prerequisites)}`,
+  ]);
+  const accepted = Object.entries(docsExamples).filter(
+    ([path, example]) => typeof example !== 'string' && !rejected[path],
   );
-  expect(screen.match(/ created \(server dry run\)/g)).toHaveLength(Object.values(examples).flat().length);
-  expect(screen).not.toContain('rror');
+  const screen = await typist.type(`kubectl apply --dry-run=server ${files(accepted.map(([path]) => path))}`);
+  expect(screen.split('\n').filter((line) => /error|invalid/i.test(line))).toEqual([]);
+  expect(screen.match(/ \(server dry run\)/g)).toHaveLength(accepted.flatMap(([, example]) => example).length);
+  for (const [path, message] of Object.entries(rejected))
+    expect(await typist.type(`kubectl apply --dry-run=server ${files([path])}`)).toContain(message);
 });

@@ -8,6 +8,7 @@ import { gatewayFabric } from './gateway/index.ts';
 import { ingressNginx } from './ingressnginx/index.ts';
 import { keeper } from './keeper/index.ts';
 import { metallb } from './metallb/index.ts';
+import { proportionalAutoscaler } from './proportionalAutoscaler.ts';
 import { weave } from './weave.ts';
 
 export const installableComponents: readonly Component[] = [
@@ -20,4 +21,5 @@ export const installableComponents: readonly Component[] = [
   ingressNginx,
   keeper,
   metallb,
+  proportionalAutoscaler,
 ];

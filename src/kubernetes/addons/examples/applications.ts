@@ -50,7 +50,11 @@ const wordpressClaim = (name: string) =>
   object('v1', 'PersistentVolumeClaim', name, { ...wordpress, spec: claimSpec('20Gi') });
 
 export const applicationExamples: DocsExamples = {
-  'application/guestbook/redis-leader-deployment': redisDeployment('leader', 'registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee', 1),
+  'application/guestbook/redis-leader-deployment': redisDeployment(
+    'leader',
+    'registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee',
+    1,
+  ),
   'application/guestbook/redis-leader-service': redisService('leader', { port: 6379, targetPort: 6379 }),
   'application/guestbook/redis-follower-deployment': redisDeployment('follower', `${samples}/gb-redis-follower:v2`, 2),
   'application/guestbook/redis-follower-service': redisService('follower', { port: 6379 }),

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../apimachinery/object.ts';
 
 /** The objects of a manifest, or the contents of another file. */
 export type DocsExample = KubeObject | readonly KubeObject[] | string;
-/** Examples by their path under k8s.io/examples. A path without an extension is a YAML file. */
+/** Examples by their path under k8s.io/examples. The path of a manifest omits `.yaml`. */
 export type DocsExamples = Readonly<Record<string, DocsExample>>;
 type Labels = Readonly<Record<string, string>>;
 

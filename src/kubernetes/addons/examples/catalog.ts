@@ -9,6 +9,7 @@ import { jobExamples } from './jobs.ts';
 import { loggingExamples } from './logging.ts';
 import { podExamples } from './pods.ts';
 import { quotaExamples } from './quotas.ts';
+import { replicatedMysqlExamples } from './replicatedMysql.ts';
 import { resourceExamples } from './resources.ts';
 import { schedulingExamples } from './scheduling.ts';
 import { secretExamples } from './secrets.ts';
@@ -28,6 +29,7 @@ export const docsExamples: DocsExamples = {
   ...loggingExamples,
   ...podExamples,
   ...quotaExamples,
+  ...replicatedMysqlExamples,
   ...resourceExamples,
   ...schedulingExamples,
   ...secretExamples,

@@ -117,7 +117,9 @@ export const configMapExamples: DocsExamples = {
       ],
     },
   ),
-  'pods/config/example-redis-config': config('example-redis-config', { 'redis-config': 'maxmemory 2mb\nmaxmemory-policy allkeys-lru\n' }),
+  'pods/config/example-redis-config': config('example-redis-config', {
+    'redis-config': 'maxmemory 2mb\nmaxmemory-policy allkeys-lru\n',
+  }),
 
   'configmap/game.properties':
     'enemies=aliens\nlives=3\nenemies.cheat=true\nenemies.cheat.level=noGoodRotten\nsecret.code.passphrase=UUDDLRLRBABAS\nsecret.code.allowed=true\nsecret.code.lives=30',

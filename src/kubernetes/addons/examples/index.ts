@@ -14,8 +14,9 @@ export const parseExampleUrl = (url: string): string | undefined => exampleUrlPa
 
 /** Returns the contents of an example file, or undefined if there is no such file. */
 export function readExample(path: string): string | undefined {
-  const example = getOwn(docsExamples, path.replace(/\.ya?ml$/, ''));
-  if (example === undefined || typeof example === 'string') return example;
+  const example = getOwn(docsExamples, path) ?? getOwn(docsExamples, path.replace(/\.ya?ml$/, ''));
+  if (example === undefined) return undefined;
+  if (typeof example === 'string') return Object.hasOwn(docsExamples, path) ? example : undefined;
   if (path.endsWith('.json')) return `${JSON.stringify(example, null, 2)}\n`;
   if (!/\.ya?ml$/.test(path)) return undefined;
   return [example]

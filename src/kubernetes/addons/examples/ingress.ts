@@ -2,8 +2,11 @@
 import { type DocsExamples, object } from './builders.ts';
 
 const netpol = (name: string, spec: object) => object('networking.k8s.io/v1', 'NetworkPolicy', name, { spec });
-const ingress = (name: string, spec: object, metadata: object = {}) =>
-  object('networking.k8s.io/v1', 'Ingress', name, { metadata, spec });
+const defaultNetpol = (name: string, spec: object) => ({
+  ...netpol(name, spec),
+  metadata: { name, namespace: 'default' },
+});
+const ingress = (name: string, spec: object) => object('networking.k8s.io/v1', 'Ingress', name, { spec });
 const backend = (path: string, name: string, number: number, pathType = 'Prefix') => ({
   path,
   pathType,
@@ -39,7 +42,7 @@ export const ingressExamples: DocsExamples = {
     egress: [{}],
     policyTypes: ['Egress'],
   }),
-  'service/networking/networkpolicy': netpol('test-network-policy', {
+  'service/networking/networkpolicy': defaultNetpol('test-network-policy', {
     podSelector: { matchLabels: { role: 'db' } },
     policyTypes: ['Ingress', 'Egress'],
     ingress: [
@@ -54,11 +57,10 @@ export const ingressExamples: DocsExamples = {
     ],
     egress: [{ to: [{ ipBlock: { cidr: '10.0.0.0/24' } }], ports: [{ protocol: 'TCP', port: 5978 }] }],
   }),
-  'service/networking/minimal-ingress': ingress(
-    'minimal-ingress',
-    { ingressClassName: 'nginx-example', rules: [{ http: { paths: [backend('/testpath', 'test', 80)] } }] },
-    { annotations: { 'nginx.ingress.kubernetes.io/rewrite-target': '/' } },
-  ),
+  'service/networking/minimal-ingress': ingress('minimal-ingress', {
+    ingressClassName: 'nginx-example',
+    rules: [{ http: { paths: [backend('/testpath', 'test', 80)] } }],
+  }),
   'service/networking/example-ingress': ingress('example-ingress', {
     ingressClassName: 'nginx',
     rules: [{ host: 'hello-world.example', http: { paths: [backend('/', 'web', 8080)] } }],
@@ -107,14 +109,9 @@ export const ingressExamples: DocsExamples = {
       parameters: { apiGroup: 'k8s.example.com', kind: 'IngressParameters', name: 'external-lb' },
     },
   }),
-  'service/networking/networkpolicy-multiport-egress': {
-    ...netpol('multi-port-egress', {
-      podSelector: { matchLabels: { role: 'db' } },
-      policyTypes: ['Egress'],
-      egress: [
-        { to: [{ ipBlock: { cidr: '10.0.0.0/24' } }], ports: [{ protocol: 'TCP', port: 32000, endPort: 32768 }] },
-      ],
-    }),
-    metadata: { name: 'multi-port-egress', namespace: 'default' },
-  },
+  'service/networking/networkpolicy-multiport-egress': defaultNetpol('multi-port-egress', {
+    podSelector: { matchLabels: { role: 'db' } },
+    policyTypes: ['Egress'],
+    egress: [{ to: [{ ipBlock: { cidr: '10.0.0.0/24' } }], ports: [{ protocol: 'TCP', port: 32000, endPort: 32768 }] }],
+  }),
 };

@@ -112,7 +112,7 @@ export const securityExamples: DocsExamples = {
   'access/certificate-signing-request/clusterrole-sign': signerRole('csr-signer', 'status', 'sign'),
 
   'tls/server-signing-config.json': `${JSON.stringify({ signing: { default: signingProfile } }, null, 4)}\n`,
-  'audit/audit-policy': toYaml({
+  'audit/audit-policy.yaml': toYaml({
     apiVersion: 'audit.k8s.io/v1',
     kind: 'Policy',
     omitStages: ['RequestReceived'],

@@ -4,7 +4,7 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ApiError, createApiError, notFound } from '../../apimachinery/status.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
-import type { ApiHandlerResult, ResourceContext } from '../context.ts';
+import { type ApiHandlerResult, getQueryParam, type ResourceContext } from '../context.ts';
 import type { SubresourceHandlers } from './types.ts';
 import { kubeletFor } from './podContainer.ts';
 
@@ -98,7 +98,7 @@ function proxyToService(context: ResourceContext): ApiHandlerResult {
 
 function proxyToNode(context: ResourceContext): ApiHandlerResult {
   const { name } = parseProxyTarget(context.info.name as string);
-  const text = kubeletFor(context, name).own(context.info.rest);
+  const text = kubeletFor(context, name).own(context.info.rest, (key) => getQueryParam(context, key));
   if (text === undefined) return { code: 404, body: '404 page not found\n' };
   return { code: 200, body: text };
 }

@@ -96,6 +96,7 @@ const etc: Readonly<Record<string, BaseFileSource>> = {
       .map(([name, port]) => `${name}\t\t${port}\n`)
       .join(''),
   ),
+  '/etc/bash_completion.d': directoryEntry(),
   '/etc/shells': textFile('# /etc/shells: valid login shells\n/bin/sh\n/usr/bin/sh\n/bin/bash\n/usr/bin/bash\n'),
   '/etc/skel': directoryEntry(),
   '/etc/ssh/sshd_config': textFile(sshd),
@@ -174,6 +175,10 @@ const otherFiles: Readonly<Record<string, BaseFileSource>> = {
   ),
   '/usr/sbin/cron': executableFile('cron', 55_680),
   '/usr/sbin/sshd': executableFile('sshd', 1_211_512),
+  '/usr/share/bash-completion/bash_completion': textFile(
+    '# The simulated shell has programmable completion built in.\n',
+  ),
+  '/usr/share/bash-completion/completions': directoryEntry(),
   '/usr/share/ca-certificates': directoryEntry(),
   '/usr/share/doc': directoryEntry(),
   '/usr/share/man': directoryEntry(),

@@ -59,8 +59,8 @@ function meminfo(host: HostState): string {
     .join('');
 }
 
-const swaps = ({ kernel }: HostState): string =>
-  `Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${(kernel?.swaps ?? []).map((area, i) => `${area.padEnd(40)}${area.startsWith('/dev/') ? 'partition' : 'file\t'}\t${swapAreaKiB}\t\t0\t\t${-2 - i}\n`).join('')}`;
+const swaps = (host: HostState): string =>
+  `Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${(host.kernel?.swaps ?? []).map((area, i) => `${area.padEnd(40)}${area.startsWith('/dev/') ? 'partition' : 'file\t'}\t${swapAreaKiB(host, area)}\t\t0\t\t${-2 - i}\n`).join('')}`;
 
 export const kernelFiles: Readonly<Record<string, BaseFileSource>> = {
   '/proc/cmdline': dynamicFile(

@@ -111,8 +111,8 @@ export const generateRsaKeyForPath = (path: string): string => asPkcs8(rsaKeyPai
 export function loadSigningKeyPair(privateKey: string, path: string, what = 'private key'): KeyPair {
   try {
     const key = createPrivateKey(privateKey);
-    if (key.asymmetricKeyType !== 'rsa' && key.asymmetricKeyType !== 'ed25519')
-      throw new OpensslError(`${path}: signing with this key type is not simulated; use an RSA or Ed25519 key`);
+    if (!['rsa', 'ed25519', 'prime256v1'].includes(key.asymmetricKeyDetails?.namedCurve ?? key.asymmetricKeyType ?? ''))
+      throw new OpensslError(`${path}: signing with this key type is not simulated; use an RSA, P-256 or Ed25519 key`);
     return { privateKey, publicKey: createPublicKey(key).export({ format: 'pem', type: 'spki' }).toString() };
   } catch (error) {
     if (error instanceof OpensslError) throw error;

@@ -1,7 +1,6 @@
 // openssl req and x509: certificate requests, self-signed certificates and CA-signed certificates.
-import { getOwn } from '#lib/json.ts';
 import { createHash, createPublicKey } from 'node:crypto';
-import { createCertificateRequest, issueCertificate, type KeyUsage, parseCertificateRequest } from '#lib/pki/x509.ts';
+import { createCertificateRequest, issueCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
 import { type CommandCall, type ShellProgram, write } from '#linux/shell/index.ts';
 import { promptForSubject } from './subjectPrompt.ts';
 import {
@@ -14,6 +13,7 @@ import {
   readOpensslInput,
 } from './common.ts';
 import { OpensslError } from './errors.ts';
+import { getSetting, parseOpensslConfiguration, readExtensions } from './extensions.ts';
 import { formatOpensslName, type OpensslSubject, parseSubjectString } from './names.ts';
 import {
   formatCertificateText,
@@ -29,48 +29,6 @@ import {
 } from './x509Text.ts';
 
 const day = 24 * 3600_000;
-
-interface Extensions {
-  dnsNames: string[];
-  ips: string[];
-  isCA: boolean;
-  usages: KeyUsage[];
-}
-
-const usages: Readonly<Record<string, KeyUsage>> = {
-  digitalSignature: 'digital signature',
-  keyEncipherment: 'key encipherment',
-  keyCertSign: 'cert sign',
-  clientAuth: 'client auth',
-  serverAuth: 'server auth',
-};
-
-/** Parses lines such as `subjectAltName=DNS:a.b,IP:10.0.0.1`, and follows section references such as `@alt_names`. */
-function parseExtensions(lines: readonly string[]): Extensions {
-  const out: Extensions = { dnsNames: [], ips: [], isCA: false, usages: [] };
-  const values = (text: string): string[] => {
-    const section = /@(\w+)/.exec(text)?.[1];
-    if (section === undefined) return text.split(/\s*,\s*/);
-    const from = lines.findIndex((line) => line.trim().replace(/\s/g, '') === `[${section}]`);
-    const rest = lines.slice(from + 1);
-    const end = rest.findIndex((line) => line.trim().startsWith('['));
-    return (end < 0 ? rest : rest.slice(0, end)).flatMap(
-      (line) => /^\s*(\w+)(?:\.\d+)?\s*=\s*(\S+)/.exec(line)?.slice(1, 3).join(':') ?? [],
-    );
-  };
-  for (const line of lines) {
-    const [, name, text = ''] =
-      /^\s*(subjectAltName|basicConstraints|keyUsage|extendedKeyUsage)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
-    for (const value of name === undefined ? [] : values(text)) {
-      const usage = getOwn(usages, value);
-      if (value.startsWith('DNS:')) out.dnsNames.push(value.slice(4));
-      else if (value.startsWith('IP:')) out.ips.push(value.slice(3));
-      else if (/^CA:true$/i.test(value)) out.isCA = true;
-      else if (usage) out.usages.push(usage);
-    }
-  }
-  return out;
-}
 
 function* fileLines(call: CommandCall, path: string | undefined): ShellProgram<string[]> {
   return path === undefined ? [] : (yield* readOpensslInput(call, path, 'configuration')).split('\n');
@@ -107,6 +65,17 @@ function* resolveSubject(
   );
 }
 
+/** Reads the extensions of a request, or with -x509 those of a certificate. Each has its own section. */
+function readRequestedExtensions(lines: readonly string[], options: OpensslOptions): ReturnType<typeof readExtensions> {
+  const config = parseOpensslConfiguration(lines);
+  const [option, setting, purpose] = options.has('x509')
+    ? ['extensions', 'x509_extensions', 'x509 extension']
+    : ['reqexts', 'req_extensions', 'request extension'];
+  const section = options.value(option) ?? getSetting(config, options.value('section') ?? 'req', setting);
+  // Without -config, the sections of the system's openssl.cnf apply, which add no names.
+  return readExtensions(config, options.has('config') ? section : undefined, purpose, options.values('addext'));
+}
+
 const reqValued =
   'in out key keyout newkey subj config days addext inform outform section extensions reqexts set_serial passin passout nameopt pkeyopt CA CAkey copy_extensions sigopt';
 const reqFlags =
@@ -132,7 +101,7 @@ export function* req(call: CommandCall): ShellProgram<void> {
   }
   const keys = loadSigningKeyPair(privateKey, keyPath);
   const subject = yield* resolveSubject(call, options, config);
-  const requested = parseExtensions([...config, ...options.values('addext')]);
+  const requested = readRequestedExtensions(config, options);
   if (!options.has('x509')) {
     yield* writeOpensslOutput(
       call,
@@ -271,7 +240,9 @@ function* signRequest(call: CommandCall, options: OpensslOptions): ShellProgram<
       'CA certificate and CA private key do not match\n@:error:05800074:x509 certificate routines:X509_check_private_key:key values mismatch:../crypto/x509/x509_cmp.c:403:',
     );
   const issuer = signer?.subject ?? read.subject;
-  const requested = parseExtensions(yield* fileLines(call, options.value('extfile')));
+  const config = parseOpensslConfiguration(yield* fileLines(call, options.value('extfile')));
+  const section = options.value('extensions') ?? getSetting(config, 'default', 'extensions') ?? 'default';
+  const requested = readExtensions(config, options.has('extfile') ? section : undefined, 'extension');
   const copied = /^copy/.test(options.value('copy_extensions') ?? '') ? request : { dnsNames: [], ips: [] };
   const given = options.value('set_serial');
   const serial = given === undefined ? serialFor(call, text) : BigInt(given);
@@ -283,8 +254,8 @@ function* signRequest(call: CommandCall, options: OpensslOptions): ShellProgram<
     );
   const certificate = issueCertificate({
     ...requested,
-    dnsNames: [...requested.dnsNames, ...copied.dnsNames],
-    ips: [...requested.ips, ...copied.ips],
+    // An extension in the file replaces the same extension in the request.
+    ...(requested.dnsNames.length + requested.ips.length > 0 ? {} : { dnsNames: copied.dnsNames, ips: copied.ips }),
     subject: read.subject,
     issuer,
     serial,

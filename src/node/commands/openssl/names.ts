@@ -36,7 +36,7 @@ export interface OpensslSubject {
   parts: DistinguishedNameAttributes;
 }
 
-const subject = (parts: DistinguishedNameAttributes): OpensslSubject => ({
+export const subjectFromAttributes = (parts: DistinguishedNameAttributes): OpensslSubject => ({
   CN: parts.findLast(([type]) => type === types.CN)?.[1] ?? '',
   O: parts.filter(([type]) => type === types.O).map(([, value]) => value),
   parts,
@@ -57,11 +57,11 @@ export function parseSubjectString(text: string): OpensslSubject {
     const value = part.slice(equals + 1).replace(/\\(.)/g, '$1');
     return value === '' ? [] : [[type, value] as const];
   });
-  return subject(parts);
+  return subjectFromAttributes(parts);
 }
 
 export const decodeDerSubject = (name: DerValue): OpensslSubject =>
-  subject(
+  subjectFromAttributes(
     readDerChildren(name).flatMap((set) =>
       readDerChildren(set).map((part) => {
         const [type, value] = readDerChildren(part) as [DerValue, DerValue];

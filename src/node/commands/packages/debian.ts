@@ -29,7 +29,12 @@ export const debianPackages: Readonly<Record<string, DebianPackage>> = {
   ...fromCatalog(preinstalled, { isThere: true }),
   ...fromCatalog(installable),
   'apt-transport-https': { version: '2.6.1', about: 'transitional package for https support' },
-  'ca-certificates': { version: '20230311+deb12u1', about: 'Common CA certificates', isThere: true },
+  'ca-certificates': {
+    version: '20230311+deb12u1',
+    about: 'Common CA certificates',
+    isThere: true,
+    programs: ['update-ca-certificates'],
+  },
   containerd: { version: containerd, about: 'An open and reliable container runtime' },
   'containerd.io': { version: containerd, about: 'An open and reliable container runtime' },
   curl: {

@@ -1,11 +1,17 @@
 // Programs that exist on a host only after their package has been installed.
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
+import { cfssl, cfsslCertinfo, cfssljson } from '../cfssl/index.ts';
 import { docker } from '../docker.ts';
+import { easyrsa } from '../easyrsa.ts';
 import { installable } from './catalog.ts';
 
 const simulated: Readonly<Record<string, ShellCommand>> = {
+  cfssl,
+  'cfssl-certinfo': cfsslCertinfo,
+  cfssljson,
   colordiff: (call) => (tools.diff as ShellCommand)(deriveCall(call, { name: 'diff' })),
   docker,
+  easyrsa,
 };
 
 /** Installing such a package succeeds, so that a guide can be followed. Running its program reports the limitation. */

@@ -5,6 +5,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, headerOf } from '../serving.ts';
 import type { ProgramFactory } from './image.ts';
+import { getImageFiles } from './rootfs.ts';
 import { type ServerImageRequest, createServerProgram, defineServerImage } from './server.ts';
 import { formatKlogPrefix, formatDateTimeMs } from './timestamps.ts';
 
@@ -126,7 +127,13 @@ const image = defineServerImage({
   command: ['pause'],
   idle: [0.3, 6.2],
 });
-export const agnhost = { ...image, programs: { '/agnhost': agnhostRun, agnhost: agnhostRun } };
+const { '/etc/passwd': users, '/etc/group': groups } = getImageFiles(image);
+/** Accounts for testing supplementalGroupsPolicy. */
+const files = {
+  '/etc/passwd': `${users}user-defined-in-image:x:1000:1000:Linux User,,,:/home/user-defined-in-image:/bin/ash\n`,
+  '/etc/group': `${groups}user-defined-in-image:x:1000:\ngroup-defined-in-image:x:50000:user-defined-in-image\n`,
+};
+export const agnhost = { ...image, files, programs: { '/agnhost': agnhostRun, agnhost: agnhostRun } };
 
 /** serve_hostname was a separate image before it was merged into agnhost. */
 export const serveHostname = {

@@ -11,6 +11,8 @@ export const helloApp = defineServerImage({
     'gcr.io/google-samples/hello-app': { tags: /^[12]\.0$/, megabytes: 11.5 },
     'us-docker.pkg.dev/google-samples/containers/gke/hello-app': { tags: /^(latest|[12]\.0)$/, megabytes: 11.5 },
   },
+  // Current builds have no shell, but two pages of the documentation still run commands in this image.
+  system: 'alpine',
   program: './hello-app',
   ports: (start) => [portIn(start)],
   idle: [0.1, 2.4],
@@ -38,6 +40,14 @@ export const nodeHello = defineServerImage({
 
 const versions = { tags: /^v[12]$/, megabytes: 83 };
 
+const bootcampServer = `const http = require('http');
+const host = process.env.HOSTNAME;
+
+http.createServer((request, response) => {
+  response.end('Hello Kubernetes bootcamp! | Running on: ' + host + ' | v=1\\n');
+}).listen(8080);
+`;
+
 /** The application of the Kubernetes Basics tutorial. */
 export const kubernetesBootcamp = defineServerImage({
   repositories: {
@@ -54,6 +64,7 @@ export const kubernetesBootcamp = defineServerImage({
   ports: [8080],
   idle: [0.3, 22],
   counts: true,
+  files: { '/server.js': bootcampServer },
   log: ({ at, hostname }) => [
     `Kubernetes Bootcamp App Started At: ${formatIsoTime(at + 50)} | Running On:  ${hostname} `,
     '',

@@ -21,6 +21,7 @@ export * from './demos.ts';
 export * from './distribution.ts';
 export * from './distributions.ts';
 export * from './docker.ts';
+export * from './documentation.ts';
 export * from './echo.ts';
 export * from './flannel.ts';
 export * from './guestbook.ts';

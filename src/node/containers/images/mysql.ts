@@ -1,7 +1,9 @@
 // The MySQL and MariaDB images. Databases are stored in the data directory, so they outlive the container if it is on a
 // volume.
+import { executableFile } from '#linux/host/index.ts';
 import type { ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
+import { listDirectoryAt, readFileAt } from '../shell/files.ts';
 import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
 import { mysqlAdmin, mysqlClient, createMysqlRepl } from './sql/mysqlClient.ts';
 import { handleSqlRequest, serializeSqlData, type SqlServerConfig } from './sql/server.ts';
@@ -29,7 +31,20 @@ const passwords = [
   'MARIADB_RANDOM_ROOT_PASSWORD',
 ];
 
-function getDatabaseConfig({ env, image }: ContainerStartContext): SqlServerConfig {
+/** Reads the system variables that the files in conf.d and the command line set. */
+function readVariables(start: ContainerStartContext): SqlServerConfig['variables'] {
+  const directory = '/etc/mysql/conf.d/';
+  const files = (listDirectoryAt(start, directory, start.at) ?? []).filter((name) => name.endsWith('.cnf'));
+  const options = [...files.map((name) => readFileAt(start, directory + name, start.at)), ...start.argv].join('\n');
+  return {
+    hostname: start.hostname,
+    server_id: Number(/^(?:--)?server[-_]id\s*=\s*(\d+)/m.exec(options)?.[1] ?? 1),
+    super_read_only: Number(/^(--)?super[-_]read[-_]only( *= *(1|on))? *$/im.test(options)),
+  };
+}
+
+function getDatabaseConfig(start: ContainerStartContext): SqlServerConfig {
+  const { env, image } = start;
   const given = (name: string): string | undefined => env[`MYSQL_${name}`] ?? env[`MARIADB_${name}`];
   const [user, database] = [given('USER'), given('DATABASE')];
   const initial = {
@@ -42,7 +57,13 @@ function getDatabaseConfig({ env, image }: ContainerStartContext): SqlServerConf
     },
     users: { root: given('ROOT_PASSWORD') ?? '', ...(user ? { [user]: given('PASSWORD') ?? '' } : {}) },
   };
-  return { path: '/var/lib/mysql/ibdata1', dialect: 'mysql', version: resolveImageVersion(image, versions), initial };
+  return {
+    path: '/var/lib/mysql/ibdata1',
+    dialect: 'mysql',
+    version: resolveImageVersion(image, versions),
+    initial,
+    variables: readVariables(start),
+  };
 }
 
 const run: ProgramFactory = (start) => {
@@ -104,6 +125,7 @@ export const mysql: Image = {
   lacks: missingFromDebianSlim,
   programs: { mysqld: run },
   commands: { mysql: mysqlClient, mysqladmin: mysqlAdmin },
+  files: { '/usr/bin/mysql': executableFile('mysql').text },
   dialogues: { mysql: createMysqlRepl((image) => resolveImageVersion(image, versions), 'MySQL') },
   env: (image) => ({ MYSQL_VERSION: resolveImageVersion(image, versions) }),
   idle: [6, 410],

@@ -26,11 +26,3 @@ export const dnsutils: Image = {
   bash: true,
   has: tools,
 };
-
-/** Clones data from one MySQL replica to the next, in a task of the Kubernetes documentation. */
-export const xtrabackup: Image = {
-  repositories: { 'gcr.io/google-samples/xtrabackup': { tags: /^1\.0$/, megabytes: 100 } },
-  system: 'debian',
-  command: ['bash'],
-  bash: true,
-};

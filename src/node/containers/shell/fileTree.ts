@@ -125,9 +125,21 @@ export class ContainerFileTree {
     return this.replayedLookup(() => this.peek(path));
   }
 
+  /** Follows /proc/PID/root into the file system of that process, if the path leads through it. */
+  private followProcessRoot(path: string): { tree: ContainerFileTree; path: string } | undefined {
+    const [, pid, rest] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
+    if (pid === undefined || !this.proc?.().process(Number(pid))) return undefined;
+    const other = this.start.containerOf?.(Number(pid));
+    if (other) return { tree: new ContainerFileTree(other, this.now), path: rest ?? '/' };
+    const isOwn = !this.start.companions?.().some((each) => each.pid === Number(pid));
+    return isOwn ? { tree: this, path: rest ?? '/' } : undefined;
+  }
+
   /** Looks up a path without recording it in the replay log, for observers outside the program. */
   peek(requestedPath: string): FileEntry | undefined {
     const path = this.behind(requestedPath);
+    const rooted = path.startsWith('/proc/') ? this.followProcessRoot(path) : undefined;
+    if (rooted) return rooted.path === '/' ? { directory: true, link: '/' } : rooted.tree.peek(rooted.path);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
     if (procEntry)
       return {
@@ -218,6 +230,8 @@ export class ContainerFileTree {
 
   private list(requestedPath: string): string[] {
     const path = this.behind(requestedPath);
+    const rooted = this.followProcessRoot(path);
+    if (rooted) return rooted.tree.list(rooted.path);
     const prefix = path === '/' ? '/' : `${path}/`;
     const names = new Set<string>();
     /** `existsByDefault` is whether a path exists if it was never changed. */

@@ -21,6 +21,14 @@ interface KnownProcess {
   usage?: () => { cpu: number; memory: number };
 }
 
+/** A shell that is given a single simple command executes it in place of itself. */
+function replaceShellByCommand(argv: readonly string[]): readonly string[] {
+  const [shell = '', flag, line = ''] = argv;
+  return /(^|\/)(ba)?sh$/.test(shell) && flag === '-c' && /^[\w./-]+( [\w./:=+-]+)*$/.test(line)
+    ? line.split(' ')
+    : argv;
+}
+
 /** Returns PID 1 and its children, whether PID 1 is a native program or a script. */
 function listOwnProcesses(world: ContainerWorld): KnownProcess[] {
   const { start, mainProcess: beside, before, child } = world;
@@ -30,7 +38,7 @@ function listOwnProcesses(world: ContainerWorld): KnownProcess[] {
     ...more,
     pid: before + pid,
     ppid: pid === 1 ? 0 : before + 1,
-    argv: command === undefined ? first.argv : [command],
+    argv: command === undefined ? replaceShellByCommand(first.argv) : [command],
     since: first.at,
     ...(pid === 1 ? { usage: () => (beside ?? world).usage() } : {}),
   }));

@@ -113,7 +113,11 @@ export function* fetchHttpUrl(
   if (url.tls && !tlsVersion) return { sort: 'mute', address, isVersionRejected: true };
   const shown =
     hello &&
-    checkServerCertificate(hello.body, { authorities: authorities ?? '', name: url.host }, call.shell.machine.now());
+    checkServerCertificate(
+      hello.body,
+      { authorities: authorities ?? call.shell.machine.trustedAuthorities?.() ?? '', name: url.host },
+      call.shell.machine.now(),
+    );
   const isTrusted =
     trusts ||
     (shown

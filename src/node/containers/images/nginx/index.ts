@@ -88,6 +88,7 @@ export const nginxUnprivileged: Image = {
 export const nginxSlim: Image = {
   ...nginx,
   repositories: {
+    'registry.k8s.io/nginx': { tags: /^(latest|1\.7\.9)$/, megabytes: 41 },
     'registry.k8s.io/nginx-slim': { tags: /^0\.\d+$/, megabytes: 41 },
     'registry.k8s.io/e2e-test-images/nginx': { tags: /^1\.1[45]-\d+$/, megabytes: 51 },
   },

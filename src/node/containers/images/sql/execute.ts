@@ -20,6 +20,8 @@ interface SqlTable {
 export interface SqlServerData {
   databases: Record<string, Record<string, SqlTable>>;
   users: Record<string, string>;
+  /** The server that a MySQL replica replicates from. */
+  source?: { host: string; user: string; password: string; isRunning: boolean };
 }
 
 export interface SqlResult {

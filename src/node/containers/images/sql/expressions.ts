@@ -13,6 +13,8 @@ export interface SqlSession {
   at: number;
   version: string;
   dialect: 'postgres' | 'mysql';
+  /** MySQL's system variables. */
+  variables?: Readonly<Record<string, SqlValue>> | undefined;
 }
 
 export interface SqlExpression {
@@ -170,7 +172,7 @@ function variable(reader: SqlTokenReader): SqlExpression {
   const name = reader.name();
   return {
     name: `@@${name}`,
-    of: (_, session) => (name === 'version' ? session.version : name === 'hostname' ? 'localhost' : null),
+    of: (_, session) => (name === 'version' ? session.version : (getOwn(session.variables ?? {}, name) ?? null)),
   };
 }
 

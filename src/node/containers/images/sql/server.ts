@@ -4,6 +4,7 @@ import type { ContainerResponse, ContainerRequest, ContainerStartContext } from 
 import { readFileAt } from '../../shell/files.ts';
 import { executeSql, type SqlServerData, type SqlResult } from './execute.ts';
 import type { SqlSession } from './expressions.ts';
+import { applyReplicationStatement, replicaHeader, replicate } from './replication.ts';
 import { SqlError, splitSqlStatements } from './tokens.ts';
 
 /** The result or error of one statement. Execution stops at the first error. */
@@ -14,7 +15,7 @@ export type SqlStatementOutcome =
 /** The server's response: a rejected login, for which the client formats the message, or the statements' outcomes. */
 export type SqlResponse = { refused: 'password' | 'role' | 'database' } | { said: SqlStatementOutcome[] };
 
-export interface SqlServerConfig extends Pick<SqlSession, 'dialect' | 'version'> {
+export interface SqlServerConfig extends Pick<SqlSession, 'dialect' | 'version' | 'variables'> {
   /** The file that stores all of the server's data. */
   path: string;
   /** The data of a newly initialized server. */
@@ -47,17 +48,37 @@ export function handleSqlRequest(
   if (!Object.hasOwn(held.users, user) && isTrusted) return respond({ refused: 'role' });
   if (!Object.hasOwn(held.users, user) || (!isTrusted && held.users[user] !== (password ?? '')))
     return respond({ refused: 'password' });
+  if (headers[replicaHeader]) return { status: 200, body: JSON.stringify({ databases: held.databases }) };
+  // A health check such as `SELECT 1` reads no data, so it costs no replication.
+  let isChanged = (database !== '' || /\b(from|show|use|desc|describe)\b/i.test(body)) && replicate(start, held, at);
   if (database && !getOwn(held.databases, database)) return respond({ refused: 'database' });
-  const session: SqlSession = { user, database, at, version: kind.version, dialect: kind.dialect };
+  const session: SqlSession = {
+    user,
+    database,
+    at,
+    version: kind.version,
+    dialect: kind.dialect,
+    variables: kind.variables,
+  };
   const all: SqlStatementOutcome[] = [];
-  let isChanged = false;
   for (const statement of splitSqlStatements(body)) {
     const used = /^use\s+[`"]?([\w-]+)/i.exec(statement)?.[1];
     if (used !== undefined && getOwn(held.databases, used)) {
       session.database = used;
       continue;
     }
+    if (kind.dialect === 'mysql' && applyReplicationStatement(held, statement)) {
+      isChanged = true;
+      all.push({ result: { tag: '' } });
+      continue;
+    }
     try {
+      if (kind.variables?.super_read_only && /^(insert|update|delete|create|drop|truncate)\b/i.test(statement))
+        throw new SqlError('', [
+          1290,
+          'HY000',
+          'The MySQL server is running with the --super-read-only option so it cannot execute this statement',
+        ]);
       const { changed, ...result } = executeSql(held, session, statement);
       isChanged ||= changed;
       all.push({ result });

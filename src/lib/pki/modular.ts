@@ -1,0 +1,12 @@
+// Modular arithmetic for keys and signatures.
+
+/** Computes the inverse with the extended Euclidean algorithm. */
+export function modularInverse(value: bigint, modulus: bigint): bigint {
+  let [r, next, x, nextX] = [modulus, value % modulus, 0n, 1n];
+  while (next !== 0n) {
+    const quotient = r / next;
+    [r, next] = [next, r - quotient * next];
+    [x, nextX] = [nextX, x - quotient * nextX];
+  }
+  return ((x % modulus) + modulus) % modulus;
+}
