@@ -1,32 +1,9 @@
 // Serves the API over HTTP to programs in containers.
-import type { ApiRequest, ApiResponse, RequestHeaders, Transport } from '#kubernetes/client/index.ts';
+import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
+import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
-import { parseJson, stringifyJson } from '#lib/go/int64.ts';
-
-/** Parses the request headers other than the credentials. */
-function parseRequestHeaders(given: WebRequest['headers']): RequestHeaders {
-  const header = (name: string): string =>
-    Object.entries(given).find(([each]) => each.toLowerCase() === name)?.[1] ?? '';
-  const as = /as=(\w+)/.exec(header('accept'))?.[1] ?? '';
-  const accept =
-    (
-      {
-        Table: 'table',
-        PartialObjectMetadata: 'partial',
-        PartialObjectMetadataList: 'partial',
-        APIGroupDiscoveryList: 'aggregated',
-      } as const
-    )[as] ?? 'json';
-  const contentType = header('content-type').split(';')[0] as NonNullable<RequestHeaders['contentType']>;
-  const user = header('impersonate-user');
-  return {
-    accept,
-    ...(contentType.startsWith('application/') ? { contentType } : {}),
-    ...(header('user-agent') ? { userAgent: header('user-agent') } : {}),
-    ...(user ? { impersonate: { user, groups: header('impersonate-group').split(',').filter(Boolean) } } : {}),
-  };
-}
+import { stringifyJson } from '#lib/go/int64.ts';
 
 /** Sends a request, and converts a timeout into an immediate response because these callers cannot wait. */
 function requestWithoutWaiting(server: Transport, request: ApiRequest): ApiResponse {
@@ -60,7 +37,7 @@ export function handleApiHttpRequest(
     query,
     credential,
     headers: parseRequestHeaders(headers),
-    ...(body === undefined ? {} : { body: parseBody(body) }),
+    ...(body === undefined ? {} : { body: parseRequestBody(body) }),
   });
   // A watch over HTTP returns the events so far, one per line.
   if (response.watch)
@@ -77,13 +54,4 @@ export function handleApiHttpRequest(
     ...(warnings ? { headers: { Warning: warnings } } : {}),
     body: typeof response.body === 'string' ? response.body : stringifyJson(response.body, 2),
   };
-}
-
-/** Invalid JSON is passed through as a string, for the API server to reject. */
-function parseBody(text: string): ApiRequest['body'] {
-  try {
-    return parseJson(text);
-  } catch {
-    return text;
-  }
 }

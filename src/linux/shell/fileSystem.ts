@@ -42,4 +42,15 @@ export interface ShellFileSystem {
   touch(path: string, at?: Instant): void;
   /** Whether the user may read, write or execute the file. */
   allows(path: string, what: 'r' | 'w' | 'x'): boolean;
+  /** Returns how a file differs from what a follower has seen, if that is cheaper than reading it. */
+  readSince?(path: string, seen: string): FileGrowth;
 }
+
+/** The text that was appended to a file, or its whole contents if it was truncated or rewritten. */
+export interface FileGrowth {
+  added: string;
+  isRewritten?: true;
+}
+
+export const compareFileContents = (seen: string, text: string): FileGrowth =>
+  text.startsWith(seen) ? { added: text.slice(seen.length) } : { added: text, isRewritten: true };

@@ -20,7 +20,7 @@ export type {
   NetworkEnvironment,
 } from './types.ts';
 export { deriveCall, FileError, tryReadFile } from './machine.ts';
-export type { FileInfo, ShellFileSystem } from './fileSystem.ts';
+export { compareFileContents, type FileGrowth, type FileInfo, type ShellFileSystem } from './fileSystem.ts';
 export { compileGlob, resolveShellPath } from './patterns.ts';
 export { isPatternError, type CompiledRegex, compilePerlRegex } from './regexp/index.ts';
 export { firstShellPid, ShellInterpreter } from './shell.ts';

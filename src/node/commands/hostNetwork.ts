@@ -1,4 +1,5 @@
 // A host's network environment: its DNS resolver, its connectivity, and the local ports that kubectl listens on.
+import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
 import { readWatchChunk } from '#kubernetes/client/watchStream.ts';
 import type { PortForwardService, ProxyService, LocalPortService } from '#kubernetes/client/localPortServices.ts';
@@ -80,7 +81,8 @@ function proxyApiRequest(service: ProxyService, { method, path, headers, body }:
       method: method as 'GET',
       path: routed.path,
       query,
-      ...(body === undefined ? {} : { body: JSON.parse(body) }),
+      headers: parseRequestHeaders(headers),
+      ...(body === undefined ? {} : { body: parseRequestBody(body) }),
     }),
   );
   if (answer.watch) return streamWatch(service, answer.watch);

@@ -9,6 +9,7 @@ import { applyImageToStart } from './start.ts';
 export { attachToMain, execInContainer, execWithTimeout, type ContainerShellSession } from './containerExec.ts';
 export { runcFailurePrefix } from './start.ts';
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
+export { mongosh } from './mongosh.ts';
 export { startProgram } from './prediction.ts';
 export { advancePrograms, type ProgramAdvanceRequest } from './advance.ts';
 export type { ProgramReplayState } from './program.ts';

@@ -48,7 +48,13 @@ function packInputs(heard: readonly unknown[]): PackedInputs | undefined {
   return order.length > 0 ? { answers, order } : undefined;
 }
 
+/** Records when another program's write ended a wait. The write itself is forgotten once the file is written again. */
+const isWakeUp = (entry: unknown): entry is { wokeAt: Instant } =>
+  typeof entry === 'object' && entry !== null && 'wokeAt' in entry;
+
 export class ReplayLog {
+  /** A wake-up is recorded only once it has led to an input. */
+  private unrecordedWakeUp: Instant | undefined;
   private next = 0;
   private heard: unknown[];
   /**
@@ -75,6 +81,8 @@ export class ReplayLog {
   /** Returns the recorded result while replaying; otherwise makes the call and records its result. */
   recall<Told>(ask: () => Told): Told {
     if (!this.isOpen) return ask();
+    if (this.unrecordedWakeUp !== undefined) this.next = this.heard.push({ wokeAt: this.unrecordedWakeUp });
+    this.unrecordedWakeUp = undefined;
     const place = this.next;
     // Nested calls made to compute the result are folded into this entry.
     if (this.isThere) this.heard.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
@@ -83,13 +91,30 @@ export class ReplayLog {
     return (told === null ? undefined : told) as Told;
   }
 
+  /** While replaying, the time at which a write ended the wait that the program is in. */
+  get recordedWakeUp(): Instant | undefined {
+    const entry = this.isOpen ? this.heard[this.next] : undefined;
+    return isWakeUp(entry) ? entry.wokeAt : undefined;
+  }
+
+  /** Call when a write ends a wait. */
+  wakeUp(at: Instant): void {
+    if (this.recordedWakeUp !== undefined) this.next += 1;
+    else if (this.isOpen && this.isThere) this.unrecordedWakeUp = at;
+  }
+
+  /** Ends the replay early, because the rest of the log was recorded by a version that made other calls. */
+  discardRest(): void {
+    this.heard.length = this.next;
+  }
+
   /**
    * Registers the inputs since the last loop head. Returns whether all were seen before and the program had no external
    * side effects.
    */
   wasNothingNew(): boolean {
     const before = this.known.size;
-    for (const answer of this.heard) if (answer !== null) this.known.add(JSON.stringify(answer));
+    for (const answer of this.heard) if (answer !== null && !isWakeUp(answer)) this.known.add(JSON.stringify(answer));
     return !this.hasActed && this.known.size === before;
   }
 

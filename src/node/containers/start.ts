@@ -60,6 +60,9 @@ function findImageProgram(image: ImageContents, name: string): ProgramFactory | 
 const findImageCommand = ({ commands = {} }: ImageContents, name: string): ShellCommand | undefined =>
   getOwn(commands, name) ?? getOwn(commands, stripBinDirectory(name));
 
+const findExecutableFile = ({ files = {} }: ImageContents, name: string): string | undefined =>
+  Object.keys(files).find((path) => path.endsWith(`/bin/${name}`));
+
 const isEntrypointScript = ({ entrypoint: [script = ''] = [] }: ImageContents, name: string): boolean =>
   script.endsWith('entrypoint.sh') && stripBinDirectory(name) === stripBinDirectory(script);
 
@@ -131,8 +134,8 @@ export function createContainerWorld(
   const family = image.system === 'debian' ? 'debian' : 'busybox';
   const program = (name: string): ShellCommand | undefined => {
     // A program that the image has as a file is gone once that file is moved or removed.
-    const path = `/usr/bin/${stripBinDirectory(name)}`;
-    if (image.files?.[path] !== undefined && !world.files.peek(path)) return undefined;
+    const path = findImageCommand(image, name) && findExecutableFile(image, stripBinDirectory(name));
+    if (path && !world.files.peek(path)) return undefined;
     if (isEntrypointScript(image, name)) return entrypointCommand(image, world);
     const own = findImageProgram(image, name);
     if (own) return nativeCommand(own);

@@ -55,7 +55,7 @@ test('containers that share a process namespace can signal each other and read e
 
 test('a Pod on the host network captures the traffic of the node', async () => {
   const run = await prepare(
-    `kubectl run dump --image=nicolaka/netshoot --overrides='{"spec":{"hostNetwork":true,"nodeName":"node01"}}' -- tcpdump -nt -c1 icmp`,
+    `kubectl run dump --restart=Never --image=nicolaka/netshoot --overrides='{"spec":{"hostNetwork":true,"nodeName":"node01"}}' -- tcpdump -nt -c1 icmp`,
     'sleep 20; ping -c1 node01; sleep 5',
   );
   expect(await run('kubectl logs dump')).toMatchInlineSnapshot(`

@@ -1,10 +1,11 @@
 // The `chmod` command: changes file modes.
+import { deriveCall, type ShellCommand } from '../machine.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
 import { walkPaths } from './pathHelpers.ts';
 import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
 
-export const chmod = defineSyncTool(
+const changeModes = defineSyncTool(
   ['R|recursive', 'v|verbose', 'f|silent', 'c|changes', 'reference='],
   (call, options) => {
     const [mode, ...words] = options.words;
@@ -39,3 +40,11 @@ export const chmod = defineSyncTool(
   },
   { inOrder: true },
 );
+
+/** A mode such as `-x` is an operand, although it looks like an option. */
+export const chmod: ShellCommand = (call) => {
+  const at = call.args.findIndex((arg) => !/^(-[Rvfc]+|--.+)$/.test(arg));
+  return changeModes(
+    /^-[rwxXstugoa]/.test(call.args[at] ?? '') ? deriveCall(call, { args: call.args.toSpliced(at, 0, '--') }) : call,
+  );
+};

@@ -1,6 +1,7 @@
 // The `tail` command: prints the last lines or bytes of files, and follows a file as it grows.
 import { type CommandCall, deriveCall, type ShellCommand } from '../machine.ts';
 import { fromBytes, toBytes } from '../bytes.ts';
+import { compareFileContents } from '../fileSystem.ts';
 import { LineReader, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { parseAmount, printFiles, reportInvalidAmount, failWith, type Amount } from './headTail.ts';
@@ -30,13 +31,14 @@ function* tailOfInput({ input, out }: CommandCall, count: number): ShellProgram<
 
 /** Prints data as it is appended to a file. A truncated or rewritten file is printed from the start. */
 function* follow(call: CommandCall, path: string): ShellProgram<number> {
-  const textNow = (): string =>
-    call.shell.machine.files.stat(call.shell.resolve(path)) ? call.shell.readFile(path) : '';
+  const whole = call.shell.resolve(path);
+  const textNow = (): string => (call.shell.machine.files.stat(whole) ? call.shell.readFile(path) : '');
   for (let seen = textNow(); ; ) {
     yield { for: 'change' };
-    const text = textNow();
-    if (text !== seen) yield* write(call.out, text.startsWith(seen) ? text.slice(seen.length) : text);
-    seen = text;
+    const { added, isRewritten } =
+      call.shell.machine.files.readSince?.(whole, seen) ?? compareFileContents(seen, textNow());
+    if (added !== '') yield* write(call.out, added);
+    seen = isRewritten ? added : seen + added;
   }
 }
 

@@ -110,6 +110,7 @@ export const installable: readonly CatalogEntry[] = [
   ['htop', '3.2.2-2', 'interactive processes viewer', 'htop'],
   ['ipset', '7.17-1', 'administration tool for kernel IP sets', 'ipset'],
   ['make', '4.3-4.1', 'utility for directing compilation', 'make'],
+  ['mongodb-mongosh', '2.5.10', 'MongoDB Shell CLI REPL Package', 'mongosh'],
   ['netcat-traditional', '1.10-47', 'TCP/IP swiss army knife', ''],
   ['nfs-common', '1:2.6.2-4+deb12u1', 'NFS support files common to client and server', 'showmount'],
   ['nmap', '7.93+dfsg1-1', 'The Network Mapper', 'nmap'],

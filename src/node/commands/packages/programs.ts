@@ -1,5 +1,6 @@
 // Programs that exist on a host only after their package has been installed.
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
+import { mongosh } from '../../containers/index.ts';
 import { cfssl, cfsslCertinfo, cfssljson } from '../cfssl/index.ts';
 import { docker } from '../docker.ts';
 import { easyrsa } from '../easyrsa.ts';
@@ -12,6 +13,7 @@ const simulated: Readonly<Record<string, ShellCommand>> = {
   colordiff: (call) => (tools.diff as ShellCommand)(deriveCall(call, { name: 'diff' })),
   docker,
   easyrsa,
+  mongosh: (call) => mongosh(call),
 };
 
 /** Installing such a package succeeds, so that a guide can be followed. Running its program reports the limitation. */

@@ -6,12 +6,18 @@ const tags = /^(latest|stable|unstable|glibc|musl|uclibc|1(\.[23]\d(\.\d+)?)?)(-
 export const busybox: Image = {
   repositories: {
     busybox: { tags, megabytes: 2.2 },
-    'registry.k8s.io/busybox': { tags: /^(latest|1\.(24|27|27\.2))$/, megabytes: 0.7 },
     'registry.k8s.io/e2e-test-images/busybox': { tags: /^1\.\d+(\.\d+)?-\d+$/, megabytes: 0.7 },
   },
   system: 'busybox',
   command: ['sh'],
   variant: (tag) => (/^1\.(1\d|2[0-8])(\.|-|$)/.test(tag) ? { oldNslookup: true } : {}),
+};
+
+/** Even the latest tag of this copy is older than BusyBox 1.29. */
+export const kubernetesBusybox: Image = {
+  ...busybox,
+  repositories: { 'registry.k8s.io/busybox': { tags: /^(latest|1\.(24|27|27\.2))$/, megabytes: 0.7 } },
+  oldNslookup: true,
 };
 
 /** BusyBox images that include curl. */

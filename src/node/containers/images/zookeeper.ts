@@ -1,4 +1,5 @@
 // ZooKeeper as in the Kubernetes tutorial: an ensemble in a StatefulSet, with each member's data on a volume.
+import { executableFile } from '#linux/host/index.ts';
 import { type ShellCommand, type CommandCall, printToolError, type ShellProgram } from '#linux/shell/index.ts';
 import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createServingProgram } from '../serving.ts';
@@ -25,6 +26,7 @@ interface Store {
 const emptyStore: Store = { zxid: 0x100000001, nodes: {} };
 const language = 'zookeeper';
 const configuration = '/opt/zookeeper/conf/zoo.cfg';
+const readyScript = { path: '/opt/zookeeper/bin/zookeeper-ready', text: executableFile('zookeeper-ready').text, mode: 0o755 };
 
 const defaults = {
   ...{
@@ -105,12 +107,20 @@ const run: ProgramFactory = (start) => {
   const ports = [client, server, election].map(Number);
   const mine = { at: start.at + 20, uid: start.user?.uid ?? 0 };
   const made = [
+    // Images record no owners, so this write gives the script to the user who owns it in the real image.
+    { ...mine, ...readyScript },
     { ...mine, path: configuration, text: `${lines.join('\n')}\n` },
     { ...mine, path: `${data}/myid`, text: `${Number(ordinal) + 1}\n` },
   ];
   return {
     ...createServingProgram(start, {
       ...{ ports, mute: ports, startsIn: 1500, stopCode: 143 },
+      processes: [
+        {
+          pid: 1,
+          command: `/usr/bin/java -cp /usr/share/zookeeper/zookeeper-3.4.10.jar org.apache.zookeeper.server.quorum.QuorumPeerMain ${configuration}`,
+        },
+      ],
       log: [
         ...lines.map((text) => ({ after: 20, text, stream: 'stderr' as const })),
         { after: 30, text: 'Creating ZooKeeper log4j configuration' },
@@ -231,5 +241,10 @@ export const kubernetesZookeeper: Image = {
   command: ['/bin/bash'],
   programs: { 'start-zookeeper': run },
   commands: { 'zkCli.sh': zkCli, 'zookeeper-ready': zookeeperReady },
+  files: {
+    [readyScript.path]: readyScript.text,
+    '/usr/etc/zookeeper/log4j.properties':
+      'zookeeper.root.logger=CONSOLE\nzookeeper.console.threshold=INFO\nlog4j.rootLogger=${zookeeper.root.logger}\nlog4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n',
+  },
   idle: [3, 90],
 };

@@ -1,7 +1,7 @@
 // Path lookups in a container: merges the image, the mounts, /proc and the writes of all programs into one tree.
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProcFilesystem, processFileAt, listProcDirectory } from '#linux/host/index.ts';
-import { byteLength, type FileInfo } from '#linux/shell/index.ts';
+import { byteLength, compareFileContents, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
 import type { ReplayLog } from '../replayLog.ts';
 import type { FileChange, ContainerProgramMount, ContainerStartContext } from '../program.ts';
 import { worldWritableDirectories, standardDirectoryPaths } from './directories.ts';
@@ -119,6 +119,15 @@ export class ContainerFileTree {
   /** Runs a lookup through the replay log, because other programs may change the result. */
   private replayedLookup<Told>(ask: () => Told): Told {
     return this.memory ? this.memory.recall(ask) : ask();
+  }
+
+  /** Only the difference is recorded for replay, because a followed file can grow for hours. */
+  readSince(path: string, seen: string): FileGrowth {
+    const read = (): FileGrowth => compareFileContents(seen, this.peek(path)?.text ?? '');
+    const recalled: Partial<FileGrowth> | undefined = this.replayedLookup(read);
+    if (recalled?.added !== undefined) return recalled as FileGrowth;
+    this.memory?.discardRest();
+    return this.replayedLookup(read);
   }
 
   protected entry(path: string): FileEntry | undefined {

@@ -274,9 +274,13 @@ export class SimulatedContainerWorld implements ContainerWorld {
         ? Number.POSITIVE_INFINITY
         : afterAwakeTime(this.start, this.clock, wakeAt - this.clock);
     return Math.max(
-      Math.min(wait.for === 'instant' ? limit : Math.min(this.files.nextChange(), limit), this.signalDue ?? limit),
+      Math.min(wait.for === 'instant' ? limit : Math.min(this.nextWrite(), limit), this.signalDue ?? limit),
       this.clock,
     );
+  }
+
+  private nextWrite(): Instant {
+    return this.told?.recordedWakeUp ?? this.files.nextChange();
   }
 
   pass(wait: ContainerWait): HaltReason | undefined {
@@ -295,6 +299,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       if (!(isPause && this.steps > this.waitedAt) && this.isSpent()) this.halted = 'budget';
       this.waitedAt = this.steps;
     }
+    if (!this.halted && wait.for === 'change' && at >= this.nextWrite()) this.told?.wakeUp(at);
     if (!this.halted) this.reach(at);
     return this.halted;
   }

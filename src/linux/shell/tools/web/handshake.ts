@@ -35,9 +35,10 @@ export const cipherOf = (version: string): string =>
       ? 'ECDHE-RSA-AES256-GCM-SHA384'
       : 'ECDHE-RSA-AES256-SHA';
 
-const matchesHostname = ({ dnsNames, ips }: Certificate, name: string): boolean =>
+/** Unlike Go, curl and wget fall back to the common name if a certificate has no alternative names. */
+const matchesHostname = ({ dnsNames, ips, CN }: Certificate, name: string): boolean =>
   ips.includes(name) ||
-  dnsNames.some(
+  (dnsNames.length + ips.length > 0 ? dnsNames : [CN]).some(
     (each) =>
       each.toLowerCase() === name.toLowerCase() ||
       (each.startsWith('*.') &&

@@ -41,6 +41,14 @@ interface Context {
 
 const done = (tag: string): SqlResult => ({ tag, changed: true });
 
+/** Reads a table's name. In MySQL, a qualifier selects the database for this statement. In PostgreSQL, it is a schema. */
+function readTableName(context: Context): string {
+  const { reader, session } = context;
+  const [name, qualifier] = reader.qualifiedName().reverse();
+  if (qualifier !== undefined && session.dialect === 'mysql') context.session = { ...session, database: qualifier };
+  return name as string;
+}
+
 function tablesOf({ held, session: { database } }: Context): Record<string, SqlTable> {
   const found = getOwn(held.databases, database);
   if (!found)
@@ -65,7 +73,7 @@ function tableOf(context: Context, name: string): SqlTable {
 function createTable(context: Context): SqlResult {
   const { reader } = context;
   const isConditional = reader.take('if', 'not', 'exists');
-  const [name, tables] = [reader.name(), tablesOf(context)];
+  const [name, tables] = [readTableName(context), tablesOf(context)];
   if (getOwn(tables, name)) {
     if (isConditional) return { tag: 'CREATE TABLE', changed: false };
     throw new SqlError(`relation "${name}" already exists`, [1050, '42S01', `Table '${name}' already exists`]);
@@ -130,7 +138,7 @@ function drop(context: Context): SqlResult {
   const isTable = reader.take('table');
   if (!isTable && !reader.take('database')) throw reader.wrong();
   const isConditional = reader.take('if', 'exists');
-  const name = reader.name();
+  const name = readTableName(context);
   const all: Record<string, unknown> = isTable ? tablesOf(context) : held.databases;
   if (!Object.hasOwn(all, name) && !isConditional)
     throw isTable
@@ -151,7 +159,7 @@ function drop(context: Context): SqlResult {
 function insert(context: Context): SqlResult {
   const { reader, session } = context;
   reader.need('into');
-  const table = tableOf(context, reader.name());
+  const table = tableOf(context, readTableName(context));
   const names: string[] = [];
   if (reader.take('('))
     while (!reader.take(')')) {
@@ -201,7 +209,7 @@ function select(context: Context): SqlResult {
     const name = session.dialect === 'mysql' ? reader.since(startIndex) : column.name;
     columns.push({ ...column, name: reader.take('as') ? reader.name() : name });
   } while (reader.take(','));
-  const table = reader.take('from') ? tableOf(context, reader.name()) : undefined;
+  const table = reader.take('from') ? tableOf(context, readTableName(context)) : undefined;
   const rows = filterRows(context, table?.rows ?? [{}]);
   if (reader.take('order')) {
     reader.need('by');
@@ -230,7 +238,7 @@ function select(context: Context): SqlResult {
 
 function update(context: Context): SqlResult {
   const { reader, session } = context;
-  const table = tableOf(context, reader.name());
+  const table = tableOf(context, readTableName(context));
   reader.need('set');
   const changes: { name: string; value: SqlExpression }[] = [];
   do {
@@ -247,7 +255,7 @@ function update(context: Context): SqlResult {
 function remove(context: Context): SqlResult {
   const { reader } = context;
   reader.need('from');
-  const table = tableOf(context, reader.name());
+  const table = tableOf(context, readTableName(context));
   const rows = filterRows(context, table.rows);
   table.rows = table.rows.filter((row) => !rows.includes(row));
   return done(`DELETE ${rows.length}`);
@@ -269,7 +277,7 @@ function show(context: Context): SqlResult {
 }
 
 function describe(context: Context): SqlResult {
-  const table = tableOf(context, context.reader.name());
+  const table = tableOf(context, readTableName(context));
   return {
     columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
     rows: table.columns.map(({ name, type, isSerial }) => [

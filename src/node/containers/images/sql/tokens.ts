@@ -69,10 +69,16 @@ export class SqlTokenReader {
 
   /** Reads `name` or `schema.name` and returns the last part. */
   name(): string {
-    let { text, sort } = this.word();
+    return this.qualifiedName().at(-1) as string;
+  }
+
+  /** Returns the parts of a name such as `test.messages`. */
+  qualifiedName(): string[] {
+    const { text, sort } = this.word();
     if (sort === 'sign' || sort === 'number') throw this.wrong();
-    while (this.take('.')) text = this.word().text;
-    return text;
+    const parts = [text];
+    while (this.take('.')) parts.push(this.word().text);
+    return parts;
   }
 
   /** Returns the source text of the tokens consumed since an index, without spaces. */

@@ -52,13 +52,16 @@ export function failureOf(
       : new Failure(52, 'Empty reply from server');
   if (result.sort === 'untrusted') {
     const { problem = { words: 'unable to get local issuer certificate' }, isForOthers } = result.shown ?? {};
+    const { CN, dnsNames = [], ips = [] } = result.shown?.certificate ?? {};
+    const mismatch =
+      dnsNames.length + ips.length > 0
+        ? 'no alternative certificate subject name matches'
+        : `certificate subject name '${CN}' does not match`;
     const isStranger = result.shown?.problem === undefined && isForOthers;
     return new Failure(
       60,
       untrusted(
-        isStranger
-          ? `SSL: no alternative certificate subject name matches target host name '${url.host}'`
-          : `SSL certificate problem: ${problem.words}`,
+        isStranger ? `SSL: ${mismatch} target host name '${url.host}'` : `SSL certificate problem: ${problem.words}`,
       ),
     );
   }
