@@ -14,9 +14,10 @@ const pendingInput: InputSource = {
 };
 
 export function createStandardStreams(world: ContainerWorld, input: string | undefined): ShellIo {
+  const hasOwnTerminal = !world.mainProcess && world.start.tty === true;
   const sink = (stream: ContainerOutputChunk['stream']): CallbackSink =>
-    new CallbackSink((text) => world.recordOutput(stream, text), world.terminal);
-  const open = world.session?.input ?? { ...pendingInput, terminal: !world.mainProcess && world.start.tty === true };
+    new CallbackSink((text) => world.recordOutput(stream, text), world.terminal || hasOwnTerminal);
+  const open = world.session?.input ?? { ...pendingInput, terminal: hasOwnTerminal };
   return {
     input: input === undefined ? open : new TextSource(input, false, world.terminal),
     out: sink('stdout'),
