@@ -41,6 +41,7 @@ import { sharedNamespacesOf } from './namespaces.ts';
 import { lowestBindablePort, containerPrivilegesOf, containerUserOf } from './security.ts';
 import { sysctlsOf } from './sysctls.ts';
 import { allContainers, type PodSyncContext } from './podSyncContext.ts';
+import { effectiveLimits } from './runtimeConfig.ts';
 
 /** The sysctl directory. A Pod has separate values for some sysctls. */
 const sysctlDirectory = '/proc/sys/';
@@ -89,7 +90,7 @@ export function buildProgramStart(
     ...(container.workingDir ? { directory: container.workingDir } : {}),
     ...(container.stdin ? { stdin: true } : {}),
     ...(container.tty ? { tty: true } : {}),
-    ...memoryLimit(container),
+    ...memoryLimit(work, container),
     portsInUse: () => [...(run.taken ?? []), ...portsBefore(work, container, run)],
     past: pastOf(run),
     ...(run.standings ? { standings: run.standings } : {}),
@@ -200,8 +201,8 @@ function kernelFile({ host, spec }: PodSyncContext, { config }: ContainerRun, pa
 const isDevice = ({ volumeDevices = [] }: Container, path: string): boolean =>
   volumeDevices.some(({ devicePath }) => devicePath === path);
 
-function memoryLimit({ resources }: Container): { memoryLimit?: number } {
-  const limit = resources?.limits?.memory;
+function memoryLimit(work: PodSyncContext, container: Container): { memoryLimit?: number } {
+  const limit = effectiveLimits(work, container).memory;
   return limit === undefined ? {} : { memoryLimit: Number(parseQuantity(limit).nanos / 1_000_000_000n) };
 }
 

@@ -117,8 +117,15 @@ function oomScore({ spec, host }: PodSyncContext, container: Container): number 
   return Math.min(Math.max(1000 - share, 3), 999);
 }
 
+/** A container without its own limit for a resource gets the Pod-level limit. */
+export const effectiveLimits = ({ spec }: PodSyncContext, { resources }: Container): Record<string, string> => ({
+  ...spec.resources?.limits,
+  ...resources?.limits,
+});
+
 function resourcesOf(work: PodSyncContext, container: Container): ContainerConfig['resources'] {
-  const { requests = {}, limits = {} } = container.resources ?? {};
+  const requests = container.resources?.requests ?? {};
+  const limits = effectiveLimits(work, container);
   const cpu = millicores(requests.cpu ?? limits.cpu);
   return {
     cpuShares: Math.min(Math.max(Math.floor((cpu * 1024) / 1000), 2), 262_144),

@@ -8,6 +8,7 @@ import { type HostPod, type ContainerUsageLookup, nodeNameOf } from '#linux/host
 import { predictProgram, buildProgramStart } from './programs.ts';
 import { staticPodsOf } from './staticPods.ts';
 import { allContainers, createPodSyncContext, ifReachable, isRunning, type PodSyncContext } from './podSyncContext.ts';
+import { effectiveLimits } from './runtimeConfig.ts';
 
 interface PodUsage {
   name: string;
@@ -40,7 +41,7 @@ function containerUsage(
   const slot = getOwn(work.record.containers, container.name);
   if (!slot?.run || !isRunning(slot, work.now)) return [];
   const { run } = slot;
-  const cpuLimit = coresIn(container.resources?.limits?.cpu);
+  const cpuLimit = coresIn(effectiveLimits(work, container).cpu);
   const ip = work.spec.hostNetwork ? undefined : work.record.sandbox?.ip;
   const usage = computeProgramUsage(
     buildProgramStart(work, container, run),

@@ -175,3 +175,36 @@ test('the kubelet serves log files, and the journal if queries are enabled', asy
     "
   `);
 });
+
+test('a streaming sidecar logs each line once, however often its log is read', async () => {
+  const run = await prepare(
+    `kubectl apply -f ${examples}/admin/logging/two-files-counter-pod-streaming-sidecar.yaml; sleep 15`,
+  );
+  const read = 'sleep 3; kubectl logs counter count-log-1 | cut -d: -f1';
+  await run(read, read);
+  const numbers = (await run(read)).trim().split('\n').map(Number);
+  expect(numbers.length).toBeGreaterThan(10);
+  expect(numbers).toEqual(numbers.map((_, index) => numbers[0]! + index));
+});
+
+test('a container without limits gets those of its Pod', async () => {
+  const run = await prepare(
+    `kubectl run hog --image=polinux/stress --restart=Never --overrides='{"spec":{"resources":{"limits":{"memory":"100Mi"}}}}' --command -- stress --vm 1 --vm-bytes 250M; sleep 20`,
+  );
+  expect(await run('kubectl get pod hog')).toContain('OOMKilled');
+});
+
+test('kubectl proxy passes on the content type of a patch', async () => {
+  const run = await prepare('kubectl proxy &', 'sleep 1');
+  const patch = '[{"op": "add", "path": "/status/capacity/example.com~1dongle", "value": "4"}]';
+  expect(
+    await run(
+      `curl -s -H 'Content-Type: application/json-patch+json' -X PATCH -d '${patch}' localhost:8001/api/v1/nodes/node01/status | grep -m1 -o '"example.com/dongle": "4"'`,
+    ),
+  ).toBe('"example.com/dongle": "4"\n');
+});
+
+test('chmod accepts a mode that starts with a hyphen', async () => {
+  const run = await prepare('touch plugin; chmod 755 plugin');
+  expect(await run('chmod -x plugin; stat -c %a plugin')).toBe('644\n');
+});

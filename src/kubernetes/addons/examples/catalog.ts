@@ -8,6 +8,7 @@ import { ingressExamples } from './ingress.ts';
 import { jobExamples } from './jobs.ts';
 import { loggingExamples } from './logging.ts';
 import { podExamples } from './pods.ts';
+import { queueWorkerExamples } from './queueWorkers.ts';
 import { quotaExamples } from './quotas.ts';
 import { replicatedMysqlExamples } from './replicatedMysql.ts';
 import { resourceExamples } from './resources.ts';
@@ -28,6 +29,7 @@ export const docsExamples: DocsExamples = {
   ...jobExamples,
   ...loggingExamples,
   ...podExamples,
+  ...queueWorkerExamples,
   ...quotaExamples,
   ...replicatedMysqlExamples,
   ...resourceExamples,

@@ -3,6 +3,7 @@ import {
   type DocsExamples,
   container,
   deployment,
+  envValues,
   labeled,
   object,
   pod,
@@ -21,8 +22,30 @@ const autoscaler = (version: string, name: string, target: object, minReplicas: 
   object(`autoscaling/${version}`, 'HorizontalPodAutoscaler', name, {
     spec: { scaleTargetRef: { apiVersion: 'apps/v1', ...target }, minReplicas, maxReplicas: 10, ...more },
   });
+const canaryApp = { app: 'canary-demo' };
+const canaryTrack = (track: string, replicas: number, version: number) =>
+  deployment(
+    `canary-demo-${track}`,
+    replicas,
+    { ...canaryApp, track },
+    [
+      container('canary-demo', `gcr.io/google-samples/hello-app:${version}.0`, {
+        ...withPorts(8080),
+        env: envValues({ VERSION: `v${version}` }),
+      }),
+    ],
+    labeled({ ...canaryApp, track }),
+  );
 
 export const workloadExamples: DocsExamples = {
+  'application/canary/app-v1-deployment': canaryTrack('stable', 3, 1),
+  'application/canary/app-v2-deployment': canaryTrack('canary', 1, 2),
+  'application/canary/app-service': service(
+    'canary-demo-service',
+    canaryApp,
+    [{ protocol: 'TCP', port: 80, targetPort: 8080 }],
+    { ...labeled(canaryApp), type: 'ClusterIP' },
+  ),
   'application/deployment': deployment('nginx-deployment', 2, { app: 'nginx' }, [nginx('1.14.2')]),
   'application/deployment-update': deployment('nginx-deployment', 2, { app: 'nginx' }, [nginx('1.16.1')]),
   'application/deployment-scale': deployment('nginx-deployment', 4, { app: 'nginx' }, [nginx('1.16.1')]),

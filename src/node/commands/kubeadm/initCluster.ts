@@ -16,7 +16,7 @@ import {
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { CobraError } from '#clients/cobra/index.ts';
-import { findCommandLine, type HostState, readFile } from '#linux/host/index.ts';
+import { findCommandLine } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from '../containerdClient.ts';
 import { type KubeadmAddOn, addOns, printAddOn, applyAddOn } from './addons.ts';
@@ -69,19 +69,9 @@ export function* awaitControlPlane(
   if (waiting.size === 0) return;
   for (const name of waiting) printLines(call, `[control-plane-check] ${name} is not healthy after 4m0s`);
   call.out.push(formatTroubleshootingHelp(nodeRegistration.criSocket));
-  explainSecondCluster(call);
   throw new CobraError(
     `failed while waiting for the control plane to start: ${[...waiting].map((name) => `${name} check failed at ${programs.find(([each]) => each === name)?.[1]}`).join(', ')}`,
   );
-}
-
-/** A control plane with another CA would be a second cluster, which cannot start. */
-function explainSecondCluster(call: CommandCall): void {
-  const { host, land } = machineOf(call);
-  const caOf = (each: HostState): string | undefined => readFile(each, '/etc/kubernetes/pki/ca.crt');
-  const other = land.hosts().find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
-  if (other)
-    call.err.push(`cka-lab: A second cluster is not simulated. This is a limit of the lab. Use kubeadm join, or run kubeadm reset on ${other.name} first.\n`);
 }
 
 const formatTroubleshootingHelp = (socket: string): string => `

@@ -9,7 +9,9 @@ import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { localApiServerUrl } from './phases/configuration.ts';
 import { adminBinding } from './phases/objects.ts';
+import { findCommandLine, type HostState, readFile } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../containerdClient.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { DryRunClient } from './dryRun.ts';
@@ -82,7 +84,23 @@ function* bootstrapAdminClient({ call, config }: InitData): ShellProgram<Client>
   };
   const words = (why: string): string =>
     `could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding: ${why}`;
-  return yield* retryUntilTimeout(call, bind, { patience: 60_000, formatError: words });
+  try {
+    return yield* retryUntilTimeout(call, bind, { patience: 60_000, formatError: words });
+  } catch (error) {
+    explainSecondCluster(call);
+    throw error;
+  }
+}
+
+/** A control plane with another CA would be a second cluster, which cannot start. */
+function explainSecondCluster(call: CommandCall): void {
+  const { host, land } = machineOf(call);
+  const caOf = (each: HostState): string | undefined => readFile(each, '/etc/kubernetes/pki/ca.crt');
+  const other = land.hosts().find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
+  if (other)
+    call.err.push(
+      `cka-lab: A second cluster is not simulated. This is a limit of the lab. Use kubeadm join, or run kubeadm reset on ${other.name} first.\n`,
+    );
 }
 
 export function* getInitClient(data: InitData): ShellProgram<Client> {
