@@ -61,6 +61,10 @@ test('a Pod on the host network captures the traffic of the node', async () => {
   expect(await run('kubectl logs dump')).toMatchInlineSnapshot(`
     "tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on eth0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
+    IP 172.30.1.2 > 172.30.2.2: ICMP echo request, id 59624, seq 1, length 64
+    1 packet captured
+    2 packets received by filter
+    0 packets dropped by kernel
     "
   `);
 });
@@ -110,10 +114,8 @@ test('MySQL replicas serve the data of the primary and reject writes', { tags: '
       `${exec(2, 'mv /usr/bin/mysql.off /usr/bin/mysql')}; sleep 10; kubectl get pods | cut -c-25`,
     ),
   ).toMatchInlineSnapshot(`
-    "ERROR 1046 (3D000) at line 1: No database selected
-    command terminated with exit code 1
-    ERROR 1046 (3D000) at line 1: No database selected
-    command terminated with exit code 1
+    "@@server_id	message
+    102	hello
     ERROR 1290 (HY000) at line 1: The MySQL server is running with the --super-read-only option so it cannot execute this statement
     command terminated with exit code 1
     NAME      READY   STATUS 
