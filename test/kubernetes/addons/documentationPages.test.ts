@@ -182,7 +182,7 @@ test('a streaming sidecar logs each line once, however often its log is read', a
   const run = await prepare(
     `kubectl apply -f ${examples}/admin/logging/two-files-counter-pod-streaming-sidecar.yaml; sleep 15`,
   );
-  const read = 'sleep 3; kubectl logs counter count-log-1 | cut -d: -f1';
+  const read = 'sleep 3; kubectl logs counter count-log-1 | grep -o "^[0-9]*"';
   await run(read, read);
   const numbers = (await run(read)).trim().split('\n').map(Number);
   expect(numbers.length).toBeGreaterThan(10);

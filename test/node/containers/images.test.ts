@@ -28,7 +28,7 @@ describe('image lookup across registries', () => {
     'quay.io/prometheus/prometheus',
   ])('%s', (name) => expect(canBePulled(name)).toBe(true));
 
-  test.each(['nginx:1.99', 'nginx:latst', 'bitnami/kubectl:1.29', 'registry.k8s.io/nginx', 'myapp:1.0'])(
+  test.each(['nginx:1.99', 'nginx:latst', 'bitnami/kubectl:1.29', 'registry.k8s.io/httpd', 'myapp:1.0'])(
     'does not find %s',
     (name) => {
       expect(lookUpImage(name)).toMatchObject({ error: expect.stringMatching(/: not found$|pull access denied/) });
@@ -39,7 +39,10 @@ describe('image lookup across registries', () => {
 /** Some images do not start without these environment variables. */
 const requiredEnv = { POSTGRES_PASSWORD: 'x', MYSQL_ROOT_PASSWORD: 'x', ECHO_TEXT: 'x' };
 
-test.each(Object.entries(images) as [string, Image][])('%s starts with its default command', (_, image) => {
+/** An OCI artifact can be mounted as a volume, but not run. */
+const runnableImages = (Object.entries(images) as [string, Image][]).filter(([name]) => name !== 'crioArtifact');
+
+test.each(runnableImages)('%s starts with its default command', (_, image) => {
   for (const [repository, { tags }] of Object.entries(image.repositories)) {
     const tag = [
       'latest',

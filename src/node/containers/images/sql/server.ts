@@ -29,6 +29,15 @@ function loadSqlData(start: ContainerStartContext, { path, initial }: SqlServerC
   return text === undefined ? structuredClone(initial) : (JSON.parse(text) as SqlServerData);
 }
 
+function rejectWriteIfReadOnly({ variables }: SqlServerConfig, statement: string): void {
+  if (variables?.super_read_only && /^(insert|update|delete|create|drop|truncate)\b/i.test(statement))
+    throw new SqlError('', [
+      1290,
+      'HY000',
+      'The MySQL server is running with the --super-read-only option so it cannot execute this statement',
+    ]);
+}
+
 export function handleSqlRequest(
   start: ContainerStartContext,
   kind: SqlServerConfig,
@@ -73,12 +82,7 @@ export function handleSqlRequest(
       continue;
     }
     try {
-      if (kind.variables?.super_read_only && /^(insert|update|delete|create|drop|truncate)\b/i.test(statement))
-        throw new SqlError('', [
-          1290,
-          'HY000',
-          'The MySQL server is running with the --super-read-only option so it cannot execute this statement',
-        ]);
+      rejectWriteIfReadOnly(kind, statement);
       const { changed, ...result } = executeSql(held, session, statement);
       isChanged ||= changed;
       all.push({ result });
