@@ -6,6 +6,8 @@ import {
   type ApiServer,
   apiServiceAvailabilityController,
   customResourceControllers,
+  createDefaultServiceCidrController,
+  createIpAddressRepairController,
   createKubernetesServiceController,
 } from '#kubernetes/apiserver/index.ts';
 import {
@@ -32,6 +34,8 @@ import { isServing } from './profiles/etcdConnection.ts';
 import { type ControlPlaneProgram, isRunning } from './profiles/index.ts';
 import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
 import { scheduler } from '#kubernetes/scheduler/index.ts';
+import { programReleaseOf } from './serverFlags.ts';
+import { createPostStartHook } from './postStartHook.ts';
 
 /**
  * The credential for what a node's kubelet has cached. A real kubelet keeps the objects of its Pods after it loses the
@@ -126,10 +130,14 @@ export function createClusterComponents(
       'kube-controller-manager',
       leaderCredentialOf('kube-controller-manager', hosts),
     );
+  const readServiceRange = (): string => around.server.options.flags().serviceCIDR;
   for (const controller of [
     ...customResourceControllers,
     apiServiceAvailabilityController,
-    createKubernetesServiceController(() => listMasterLeases(around.server)),
+    createPostStartHook(() => around.server.release()),
+    createKubernetesServiceController(() => listMasterLeases(around.server), readServiceRange),
+    createDefaultServiceCidrController(readServiceRange),
+    createIpAddressRepairController(),
   ])
     add(controller, 'kube-apiserver', 'kube-apiserver');
   add(localPathProvisioner, 'local-path-provisioner', 'local-path-provisioner');
@@ -143,8 +151,8 @@ export function createClusterComponents(
 }
 
 /**
- * Creates a component's context, whose `now` the caller sets before each use. The flags and host name are those of the
- * program that currently runs the component. Kubelets look these up themselves.
+ * Creates a component's context, whose `now` the caller sets before each use. The flags, release and host name are
+ * those of the program that currently runs the component. Kubelets look these up themselves.
  */
 export function createComponentContext(
   { program, context }: RegisteredComponent,
@@ -159,6 +167,10 @@ export function createComponentContext(
     instances,
     get flags() {
       return getProgramCommandLine(findActiveInstance(program, hosts));
+    },
+    get release() {
+      const running = findActiveInstance(program, hosts);
+      return running && programReleaseOf(running);
     },
     get hostname() {
       return findActiveInstance(program, hosts)?.host.name;
@@ -179,6 +191,7 @@ export function shouldComponentRun({ program, component }: RegisteredComponent, 
   const working = findActiveInstance(program, hosts);
   return (
     working !== undefined &&
+    (!component.feature || programReleaseOf(working).features[component.feature]) &&
     (program !== 'kube-controller-manager' ||
       isControllerEnabled(getProgramCommandLine(working).list('controllers', '*'), component.name))
   );

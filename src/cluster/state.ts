@@ -11,6 +11,7 @@ import type { HistoryRecording } from './recording.ts';
 import type { RequestBucket } from './requestLimiter.ts';
 import type { EtcdId } from '#lib/wire/etcd.ts';
 import type { EtcdDatabaseImages } from './etcd/images.ts';
+import { type Release, releaseOf } from '#releases/index.ts';
 
 /** An etcd member that has opened its data directory. */
 export interface ActiveEtcdMember {
@@ -51,8 +52,25 @@ export interface AttemptTag {
   evidence?: string[];
 }
 
+/** What a lab's script changed in the user's shell. */
+export interface ShellChange {
+  cwd?: string;
+  /** Variables, aliases and functions, in the session's format. */
+  memory?: Readonly<Record<string, unknown>>;
+}
+
+/** Where the user's terminals start in a lab that chooses this. The simulation does not read it. */
+export interface TerminalLogin {
+  host: string;
+  user: string;
+  /** Oldest first. Each terminal applies the ones that it has not seen. */
+  changes: ShellChange[];
+}
+
 export interface ClusterState {
   profile: ProfileName;
+  /** The name of the release that was selected for the cluster. Read it with `selectedReleaseOf`. */
+  release?: string;
   seed: string;
   sim: SimState;
   etcd: EtcdState;
@@ -86,7 +104,16 @@ export interface ClusterState {
   /** The etcd members that own `etcd`, and the other databases on disk. */
   data?: EtcdDataDirectories;
   attempt?: AttemptTag;
+  login?: TerminalLogin;
+  /** Third-party scripts have run on the hosts, so any command there may run their code or print their text. */
+  isUntrusted?: true;
 }
+
+/**
+ * Returns the release that was selected when the cluster was created, which is also that of the user's own kubectl.
+ * The control plane may run another one, before or after an upgrade.
+ */
+export const selectedReleaseOf = ({ release }: ClusterState): Release => releaseOf(release);
 
 /** Returns the host that has the user's files and kubeconfig. */
 export const workHostOf = ({ examTask, base, hosts }: ClusterState): HostState =>

@@ -1,5 +1,7 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
+import type { Download } from '#lib/wire/index.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
+import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
 
 export interface FileStat {
   directory: boolean;
@@ -58,6 +60,8 @@ export interface KubectlEnvironment {
   user: string;
   /** The path of the kubectl executable, for the programs that it runs. */
   program?: string;
+  /** The version of this kubectl, such as `v1.2.3`. Read it with `clientVersionOf` or `clientReleaseOf`. */
+  version?: string | undefined;
   /** Whether standard output is a terminal. */
   terminal: boolean;
   /**
@@ -71,7 +75,9 @@ export interface KubectlEnvironment {
   /** Whether a hostname resolves, for environments with name resolution beyond /etc/hosts. */
   knowsName?(name: string): boolean;
   /** Fetches a URL, as for `-f https://...`. Returns undefined if the server is unreachable. */
-  fetch?(url: string): { code: number; text: string } | undefined;
+  fetch?(url: string): Download | undefined;
+  /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */
+  noteLimit?(notice: string | undefined): void;
   /**
    * Enables the discovery cache in `~/.kube/cache`. `list` caches only the group list to save space; the other
    * documents are fetched each time.
@@ -84,3 +90,8 @@ export interface KubectlEnvironment {
   /** The current simulated time. */
   now(): number;
 }
+
+export const clientVersionOf = ({ version }: Pick<KubectlEnvironment, 'version'>): string =>
+  version ?? baselineRelease.kubectlBuild.gitVersion;
+
+export const clientReleaseOf = ({ version }: Pick<KubectlEnvironment, 'version'>): Release => releaseOf(version);

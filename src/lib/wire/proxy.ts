@@ -49,8 +49,8 @@ export interface ProxyRoute {
   rewrite?: { host?: string; path?: PathRewrite };
   request?: HeaderChanges;
   response?: HeaderChanges;
-  /** Upstreams that receive a copy of each request. Their responses are discarded. */
-  mirrors?: readonly ProxyUpstream[];
+  /** Upstreams that receive a copy of each request, or of `percent` of them. Their responses are discarded. */
+  mirrors?: readonly (ProxyUpstream & { percent?: number })[];
   /** One upstream is selected by weight. */
   upstreams?: readonly ProxyUpstream[];
   /** The route's name in the log. */
@@ -97,4 +97,14 @@ export interface IngressControllerState {
   seen: Readonly<Record<string, string>>;
   /** Maps a host and path to the owning Ingress, for the admission webhook: `corn.lab /flour` to `mill/corn`. */
   taken: Readonly<Record<string, string>>;
+}
+
+/** The in-memory state of Traefik's Kubernetes provider. */
+export interface TraefikState {
+  proxy: ProxyConfiguration;
+  /** The certificate served for hosts without a TLS Secret, in PEM. */
+  defaultCertificate: string;
+  /** The configuration errors and the limits of the lab that have been reported. */
+  errors: readonly string[];
+  limits: readonly string[];
 }

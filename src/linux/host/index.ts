@@ -150,7 +150,7 @@ export {
   unitNames,
   wantedBy,
 } from './unitFiles.ts';
-export { buildSpawnFailure, findSpawnFailure } from './spawning.ts';
+export { buildSpawnFailure, findSpawnFailure, programNameAt } from './spawning.ts';
 export type { SystemdUnit } from './unit.ts';
 export {
   recordUnitExit,
@@ -168,3 +168,11 @@ export {
 } from './units.ts';
 export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
 export { uidOf } from './users.ts';
+export {
+  initialReleaseOf,
+  installedReleaseOf,
+  installedVersionOf,
+  kubectlVersionOf,
+  kubeletReleaseOf,
+  kubeletVersionOf,
+} from './release.ts';

@@ -197,7 +197,7 @@ export class SimpleCommandRunner {
     const { shell } = this;
     const [name = '', ...args] = argv;
     shell.standard = io;
-    const wait = shell.machine.beforeCommand?.(argv);
+    const wait = shell.machine.beforeCommand?.(argv) ?? shell.tasks.observer?.onCommand(shell, argv);
     if (wait) yield wait;
     const restore = shell.variables.remember(changes.map((change) => change.name));
     for (const change of changes) {
@@ -217,6 +217,7 @@ export class SimpleCommandRunner {
       if (typeof command === 'function')
         return yield* this.program(command, callOf(shell, name, args, io, declared), builtin === undefined);
       io.err.push(shell.formatError(command.problem));
+      if (command.notice) io.err.push(command.notice);
       return command.status;
     } finally {
       restore();

@@ -58,8 +58,11 @@ export function sharedNamespacesOf(
   work: PodSyncContext,
   container: Container,
   run: ContainerRun,
-  describeContainer: (name: string) => ContainerStartContext | undefined,
-): Pick<ContainerStartContext, 'companions' | 'before' | 'containerOf' | 'links' | 'routes' | 'sockets' | 'wire'> {
+  inspectContainer: (name: string) => ContainerStartContext | undefined,
+): Pick<
+  ContainerStartContext,
+  'companions' | 'containerOfProcess' | 'before' | 'links' | 'routes' | 'sockets' | 'wire'
+> {
   const { host } = work;
   const shared = visibleProcesses(work, container);
   if (!shared) return networkOf(work, run, 0);
@@ -75,9 +78,9 @@ export function sharedNamespacesOf(
       // Signals can reach the other containers of the same Pod.
       ...(name !== undefined && !work.spec.hostPID ? { outside: pid } : {}),
     }));
-  const containerOf = (pid: number): ContainerStartContext | undefined => {
-    const { pod, container: name } = others.find((each) => each.pid === pid + base) ?? {};
-    return pod === work.record.uid && name !== undefined ? describeContainer(name) : undefined;
+  const containerOfProcess = (pid: number): ContainerStartContext | undefined => {
+    const name = others.find((each) => each.pid === pid + base && each.pod === work.record.uid)?.container;
+    return name === undefined ? undefined : inspectContainer(name);
   };
-  return { before, companions, containerOf, ...networkOf(work, run, before) };
+  return { before, companions, containerOfProcess, ...networkOf(work, run, before) };
 }

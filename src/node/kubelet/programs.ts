@@ -11,7 +11,7 @@ import {
   type ContainerStartContext,
   type StartFailure,
   startProgram,
-  withImageFiles,
+  withImageContents,
 } from '../containers/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
@@ -98,16 +98,16 @@ export function buildProgramStart(
     ...(run.memory === undefined ? {} : { memory: run.memory }),
     served: run.served ?? 0,
     ...(run.signal ? { signal: run.signal } : {}),
-    ...sharedNamespacesOf(work, container, run, (name) => describeContainer(work, name)),
+    ...sharedNamespacesOf(work, container, run, (name) => inspectContainer(work, name)),
     key: [record.uid, container.name, run.id],
   };
 }
 
-/** The start parameters of one of the Pod's containers, including the files of its image. */
-function describeContainer(work: PodSyncContext, name: string): ContainerStartContext | undefined {
+/** A container's environment and files, including those of its image, as /proc shows them to the Pod's other containers. */
+function inspectContainer(work: PodSyncContext, name: string): ContainerStartContext | undefined {
   const container = allContainers(work.spec).find((each) => each.name === name);
   const run = getOwn(work.record.containers, name)?.run;
-  return container && run && withImageFiles(buildProgramStart(work, container, run));
+  return container && run && withImageContents(buildProgramStart(work, container, run));
 }
 
 /** The ports that a program wants on the host network and that are already in use. */

@@ -4,12 +4,13 @@ import { deepCopy } from '#lib/json.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { copyEtcdState } from '#cluster/etcd/copy.ts';
-import { bastionOf, workHostOf } from '#cluster/state.ts';
+import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProgramInputSource, EndlessWait, runToCompletion, type ProgramClock } from './runToCompletion.ts';
 import { runScriptOnHost } from './hostScript.ts';
+import { runCheckScript } from './scripts/run.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
 const quietPeriod = 30_000;
@@ -58,6 +59,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     rest: (limit) => rest(cluster, limit),
     kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),
     shell: (host, text) => runScriptOnHost(cluster, host, text),
+    script: (script, timeout) => runCheckScript(cluster, script, timeout),
     reboot: (host) => cluster.reboot(host),
     fork: () => createLabWorld(new Cluster(copyClusterState(cluster.state), false)),
   };
@@ -118,11 +120,12 @@ export interface AdminConnection {
   kubeconfig: string;
   connect: KubectlEnvironment['connect'];
   time: ProgramClock;
+  version?: string;
 }
 
 /** Runs kubectl with access to these files and returns its exit status and output. */
 export function runKubectlAsAdmin(
-  { kubeconfig, connect, time }: AdminConnection,
+  { kubeconfig, connect, time, version }: AdminConnection,
   argv: readonly string[],
   files: Readonly<Record<string, string>>,
 ): LabCommandResult {
@@ -139,6 +142,7 @@ export function runKubectlAsAdmin(
     cwd: '/',
     home: '/root',
     user: 'root',
+    version,
     terminal: false,
     fetch: download,
     connect,
@@ -166,6 +170,7 @@ function runKubectlInCluster(
     kubeconfig,
     connect: () => cluster.transport && around(cluster.transport),
     time: cluster,
+    version: selectedReleaseOf(cluster.state).kubectlBuild.gitVersion,
   };
   const result = runKubectlAsAdmin(connection, argv, files);
   cluster.settle();

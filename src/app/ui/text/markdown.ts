@@ -1,11 +1,13 @@
 // Renders Markdown to lines of a given width, using marked's lexer: headings, paragraphs, lists, code, quotes and
 // tables.
 import { Marked, type Token, type Tokens, walkTokens } from 'marked';
+import { printable } from '#lib/formats/printable.ts';
 import type { Theme } from './theme.ts';
 import { renderCodeLines } from './code.ts';
 import { languageOfFence } from './highlight.ts';
 import { renderTable } from './table.ts';
 import { plainText } from './inlineText.ts';
+import { widthOf } from './width.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 
 type Style = TextSpan['style'];
@@ -28,7 +30,13 @@ function tokenize(text: string): Token[] {
       table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
     },
   });
-  return parser.lexer(text);
+  try {
+    return parser.lexer(text);
+  } catch (error) {
+    // The text is nested so deeply that it overflowed the stack.
+    if (!(error instanceof RangeError)) throw error;
+    return [{ type: 'code', raw: text, text }];
+  }
 }
 
 const entities: Readonly<Record<string, string>> = {
@@ -38,8 +46,9 @@ const entities: Readonly<Record<string, string>> = {
   '&quot;': '"',
   '&#39;': "'",
 };
+/** The lexer decodes numeric entities, so even printable Markdown can yield control characters. */
 const plain = (text: string): string =>
-  text.replace(/&(?:lt|gt|amp|quot|#39);/g, (entity) => entities[entity] as string);
+  printable(text.replace(/&(?:lt|gt|amp|quot|#39);/g, (entity) => entities[entity] as string));
 
 const composeStyles = (outer: Style, inner: Style): Style =>
   outer && inner ? (text) => outer(inner(text)) : (outer ?? inner);
@@ -61,7 +70,7 @@ function spansOf(tokens: readonly Token[], theme: Theme, style?: Style): TextSpa
       case 'link':
         return [
           ...spansOf(inside ?? [], theme, composeStyles(style, theme.link)),
-          ...(token.href === token.text ? [] : [{ text: ` (${token.href})`, style }]),
+          ...(token.href === token.text ? [] : [{ text: ` (${printable(token.href)})`, style }]),
         ].map(bare);
       case 'br':
         return [{ text: '\n' }];
@@ -136,15 +145,7 @@ function block(token: Token, width: number, theme: Theme): string[] {
     case 'text':
       return wrapSpans(spansOf('tokens' in token && token.tokens ? token.tokens : [token], theme), width);
     case 'code':
-      return [
-        ...renderCodeLines(
-          (token.text as string).trimEnd().replaceAll('\t', '    ').split('\n'),
-          width,
-          theme,
-          languageOfFence(token.lang),
-        ),
-        '',
-      ];
+      return [...code(token as Tokens.Code, width, theme), ''];
     case 'list':
       return list(token as Tokens.List, width, theme);
     case 'blockquote':
@@ -160,6 +161,20 @@ function block(token: Token, width: number, theme: Theme): string[] {
     default:
       return [...wrapSpans([{ text: token.raw }], width), ''];
   }
+}
+
+/** The label of a runnable block, which follows the language, is shown after a single line and above longer code. */
+function code({ text, lang }: Tokens.Code, width: number, theme: Theme): string[] {
+  const lines = renderCodeLines(
+    text.trimEnd().replaceAll('\t', '    ').split('\n'),
+    width,
+    theme,
+    languageOfFence(lang),
+  );
+  const label = / (\[►\d+\])$/.exec(lang ?? '')?.[1];
+  if (label === undefined) return lines;
+  const inline = `${lines[0]} ${label}`;
+  return lines.length === 1 && widthOf(inline) <= width ? [inline] : [label, ...lines];
 }
 
 function list({ items, ordered, start, loose }: Tokens.List, width: number, theme: Theme): string[] {

@@ -83,6 +83,9 @@ export const validateDeviceConfigs = (
 const operators = ['Equal', 'Exists'];
 const effects = ['NoExecute', 'NoSchedule', 'None'];
 
+export const validateTaintEffect = (at: FieldPath, effect: string): FieldError[] =>
+  effects.includes(effect) ? [] : [notSupported(at, effect, effects)];
+
 export function validateDeviceToleration(at: FieldPath, { key, operator, value, effect }: Json): FieldError[] {
   const errors = key ? validateLabelKey(at.child('key'), key) : [];
   if (!operator) errors.push(required(at.child('operator')));
@@ -91,7 +94,7 @@ export function validateDeviceToleration(at: FieldPath, { key, operator, value, 
     errors.push(invalidValue(at.child('value'), value, 'must be empty for operator `Exists`'));
   else if (operator === 'Equal')
     errors.push(...validateWithNameRule(isValidLabelValue, at.child('value'), value ?? ''));
-  if (effect && !effects.includes(effect)) errors.push(notSupported(at.child('effect'), effect, effects));
+  if (effect) errors.push(...validateTaintEffect(at.child('effect'), effect));
   return errors;
 }
 

@@ -1,4 +1,5 @@
 // Programs that exist on a host only after their package has been installed.
+import { explainMissingProgram, formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
 import { mongosh } from '../../containers/index.ts';
 import { cfssl, cfsslCertinfo, cfssljson } from '../cfssl/index.ts';
@@ -18,7 +19,7 @@ const simulated: Readonly<Record<string, ShellCommand>> = {
 
 /** Installing such a package succeeds, so that a guide can be followed. Running its program reports the limitation. */
 const notSimulated = syncCommand(({ name, err }) => {
-  err.push(`${name}: this program is not simulated by cka-lab\n`);
+  err.push(explainMissingProgram(name) ?? formatLimitNotice(name));
   return 1;
 });
 
@@ -32,3 +33,6 @@ export function packagedPrograms(): Readonly<Record<string, ShellCommand>> {
   );
   return programsByName;
 }
+
+/** Whether a program can be installed, but only reports that it is not simulated. */
+export const isPlaceholderProgram = (name: string): boolean => packagedPrograms()[name] === notSimulated;
