@@ -5,6 +5,7 @@ import { explainUnresolvedHost, formatLimitNotice, isKnownSite } from '#lib/unsi
 import type { Download, WebResponse } from '#lib/wire/index.ts';
 import { argoCdProject } from './argoCd.ts';
 import { certManagerProjects } from './certManager/manifest.ts';
+import { cfsslProject } from './cfssl.ts';
 import { criDockerdProject } from './criDockerd.ts';
 import { helmProject, serveHelmRelease } from './helmReleases.ts';
 import { documents, kustomizeDirectory, type Manifest, type Project } from './project.ts';
@@ -50,6 +51,7 @@ const gatewayApiFiles = (channel: string): Record<string, Manifest> =>
 const projects: readonly Project[] = [
   argoCdProject,
   ...certManagerProjects,
+  cfsslProject,
   criDockerdProject,
   helmProject,
   {

@@ -17,7 +17,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [words('kubectx kubens'), 'Use "kubectl config use-context" or "kubectl config set-context --current --namespace".'],
   [words('k9s stern kubetail kubecolor oc'), 'Use kubectl.'],
   [words('argocd calicoctl cilium cmctl flux hubble istioctl kyverno linkerd velero'), 'Use kubectl or helm.'],
-  [words('cfssl cfssljson easyrsa mkcert step'), 'Use openssl.'],
+  [words('mkcert step'), 'Use openssl.'],
   [words('git gh'), 'Download files with curl, or pass a URL to "kubectl apply -f" or "kubectl apply -k".'],
   [words('brew dnf snap yum'), 'Use apt-get.'],
   [words('emacs nvim'), 'Use vim or nano.'],
@@ -31,15 +31,15 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [
     words(`aa-status ansible ansible-playbook apparmor_parser aws az brctl chronyc conftest conntrack cosign dos2unix
       ebtables ethtool falco gcc gcloud go grype helmfile htpasswd ipset iscsiadm java kube-bench kube-score kubeconform
-      kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id ssh-keygen strace syft terraform
-      trivy update-ca-certificates`),
+      kubeseal kubesec make npm opa pip pip3 runsc showmount skaffold sops ssh-copy-id strace syft terraform
+      trivy`),
     '',
   ],
 ];
 
 /** Programs of the base system, which nearly every host and image has. */
 export const basePrograms: readonly string[] = words(`addgroup adduser blkid chpasswd chroot flock groupadd ionice
-  logger losetup mkfifo mknod mkswap nsenter passwd pager renice shred stty taskset unshare useradd userdel usermod`);
+  logger losetup mkfifo mknod nsenter passwd renice shred stty taskset unshare useradd userdel usermod`);
 
 export const kubectlPlugins: readonly string[] = words(
   'argo cert-manager convert ctx ingress-nginx krew neat node-shell ns stern tree view-secret who-can',
@@ -48,7 +48,7 @@ export const kubectlPlugins: readonly string[] = words(
 /** Packages of Debian and of vendors' repositories. */
 export const packages: readonly string[] = words(`acl ansible apache2 apparmor apparmor-utils aptitude at auditd awscli
   bat buildah btop cmake cri-o default-jdk default-jre default-mysql-client dnsmasq docker-buildx-plugin docker-compose
-  docker-compose-plugin emacs etcd etcd-server fail2ban falco fd-find firewalld fish fzf g++ gcc gh golang golang-cfssl
+  docker-compose-plugin emacs etcd etcd-server fail2ban falco fd-find firewalld fish fzf g++ gcc gh golang
   golang-go helm httpie iftop iotop iperf iperf3 iptables-persistent iputils-arping iputils-tracepath keepalived kubectx
   libnss3-tools lvm2 lynx mariadb-client mariadb-server mkcert moreutils mtr mysql-client mysql-server ncat ncdu neovim
   nfs-kernel-server nftables nginx nodejs npm ntp parted pipx podman postgresql postgresql-client python3-venv

@@ -1,4 +1,5 @@
 // ssh-keygen: generates Ed25519 and RSA keys in OpenSSH's format, and prints a key's public part or fingerprint.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { createHash, createPrivateKey } from 'node:crypto';
 import { readPem } from '#lib/pki/der.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
@@ -126,7 +127,7 @@ function* generate(call: CommandCall, options: ToolOptions): ShellProgram<number
     options.value('N') ??
     (yield* prompt(call, 'Enter passphrase (empty for no passphrase): ')) +
       (yield* prompt(call, 'Enter same passphrase again: '));
-  if (passphrase !== '') err.push('cka-lab: Passphrases are not simulated. The key is saved without one.\n');
+  if (passphrase !== '') err.push(formatLimitNotice('A passphrase', 'The key is saved without one.'));
   const comment = options.value('C') ?? `${user}@${hostname}`;
   const key = generateKey(type, digestOf(Buffer.from(`${hostname} ${file} ${shell.machine.now()}`)));
   try {

@@ -5,7 +5,6 @@ import { getImageFiles } from './images/rootfs.ts';
 import { applyImageToStart } from './start.ts';
 import { imageOf, lookUpImage } from './registry.ts';
 import { getPathKind } from './shell/directories.ts';
-import { applyImageToStart } from './start.ts';
 
 export { attachToMain, execInContainer, execWithTimeout, type ContainerShellSession } from './containerExec.ts';
 export { runcFailurePrefix } from './start.ts';
@@ -65,10 +64,6 @@ export function resolveContainerCommand(
 /** Returns whether a path in the image is a file or a directory, or undefined if it does not exist. */
 export const getImagePathKind = (image: string, path: string): 'file' | 'directory' | undefined =>
   getPathKind(getImageFiles(imageOf(image)), path);
-
-/** Layers the files of a container's image under its mounts. */
-export const withImageFiles = (start: ContainerStartContext): ContainerStartContext =>
-  applyImageToStart(start, imageOf(start.image));
 
 /** Returns the image's files by path. */
 export const imageFiles = (image: string): Readonly<Record<string, string>> => getImageFiles(imageOf(image));

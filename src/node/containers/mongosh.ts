@@ -1,4 +1,5 @@
 // The MongoDB shell, for hosts and for the mongo image. It can check the connection to a server, but stores no documents.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import {
   type CommandCall,
   defineTool,
@@ -36,7 +37,8 @@ const evaluate = ({ out, err }: CommandCall, line: string): boolean =>
     .filter(Boolean)
     .every((statement) => {
       const result = results.find(([pattern]) => pattern.test(statement))?.[1];
-      if (result === undefined) err.push('cka-lab: mongosh simulates only the ping command and "show dbs".\n');
+      if (result === undefined)
+        err.push(formatLimitNotice('This mongosh command', 'Use the ping command or "show dbs".'));
       else out.push(`${result}\n`);
       return result !== undefined;
     });

@@ -98,8 +98,6 @@ export interface ContainerStartContext {
   /** The environment and files of another container of the Pod, given the PID of one of its visible processes. */
   containerOfProcess?(pid: number): ContainerStartContext | undefined;
   before?: number;
-  /** Returns the container of one of those processes, whose files are visible at /proc/PID/root. */
-  containerOf?(pid: number): ContainerStartContext | undefined;
   /** Returns the host's listening sockets, if the container uses the host network. */
   sockets?(): readonly OpenSocket[];
   /** Returns the ports that other containers in the Pod were listening on before this one started. */

@@ -1,4 +1,5 @@
 // State shared by the phases of kubeadm init: the configuration, the flags and the lazily created API client.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
 import type { Json } from '#lib/json.ts';
@@ -100,7 +101,7 @@ function explainSecondCluster(call: CommandCall): void {
   const other = land.hosts().find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
   if (other)
     call.err.push(
-      `cka-lab: A second cluster is not simulated. This is a limit of the lab. Use kubeadm join, or run kubeadm reset on ${other.name} first.\n`,
+      formatLimitNotice('A second cluster', `Use kubeadm join, or run kubeadm reset on ${other.name} first.`),
     );
 }
 

@@ -141,14 +141,11 @@ export class ContainerFileTree {
     return this.replayedLookup(() => this.peek(path));
   }
 
-  /** Follows /proc/PID/root into the file system of that process, if the path leads through it. */
-  private followProcessRoot(path: string): { tree: ContainerFileTree; path: string } | undefined {
-    const [, pid, rest] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
+  /** Resolves a path under /proc/PID/root, where PID belongs to this container. */
+  private underOwnRoot(path: string): string | undefined {
+    const [, pid, rest = '/'] = (path.startsWith('/proc/') && /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path)) || [];
     if (pid === undefined || !this.proc?.().process(Number(pid))) return undefined;
-    const other = this.start.containerOf?.(Number(pid));
-    if (other) return { tree: new ContainerFileTree(other, this.now), path: rest ?? '/' };
-    const isOwn = !this.start.companions?.().some((each) => each.pid === Number(pid));
-    return isOwn ? { tree: this, path: rest ?? '/' } : undefined;
+    return this.start.companions?.().some((each) => each.pid === Number(pid)) ? undefined : rest;
   }
 
   /** Looks up a path without recording it in the replay log, for observers outside the program. */
@@ -156,8 +153,8 @@ export class ContainerFileTree {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.path === '/' ? { directory: true, link: '/' } : other.files.peek(other.path);
     const path = this.behind(requestedPath);
-    const rooted = path.startsWith('/proc/') ? this.followProcessRoot(path) : undefined;
-    if (rooted) return rooted.path === '/' ? { directory: true, link: '/' } : rooted.tree.peek(rooted.path);
+    const rooted = this.underOwnRoot(path);
+    if (rooted) return rooted === '/' ? { directory: true, link: '/' } : this.peek(rooted);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
     if (procEntry)
       return {
@@ -250,8 +247,8 @@ export class ContainerFileTree {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.files.list(other.path);
     const path = this.behind(requestedPath);
-    const rooted = this.followProcessRoot(path);
-    if (rooted) return rooted.tree.list(rooted.path);
+    const rooted = this.underOwnRoot(path);
+    if (rooted) return this.list(rooted);
     const prefix = path === '/' ? '/' : `${path}/`;
     const names = new Set<string>();
     /** `existsByDefault` is whether a path exists if it was never changed. */
