@@ -3,7 +3,7 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 
 /** The objects of a manifest, or the contents of another file. */
-export type DocsExample = KubeObject | readonly KubeObject[] | string;
+type DocsExample = KubeObject | readonly KubeObject[] | string;
 /** Examples by their path under k8s.io/examples. The path of a manifest omits `.yaml`. */
 export type DocsExamples = Readonly<Record<string, DocsExample>>;
 type Labels = Readonly<Record<string, string>>;
