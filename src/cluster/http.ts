@@ -1,6 +1,7 @@
 // Serves the API over HTTP to programs in containers.
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
+import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
 import { stringifyJson } from '#lib/go/int64.ts';
@@ -52,6 +53,6 @@ export function handleApiHttpRequest(
   return {
     status: response.code,
     ...(warnings ? { headers: { Warning: warnings } } : {}),
-    body: typeof response.body === 'string' ? response.body : stringifyJson(response.body, 2),
+    body: typeof response.body === 'string' ? response.body : stringifyJson(toWireFormat(response.body), 2),
   };
 }

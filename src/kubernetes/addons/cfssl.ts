@@ -8,6 +8,9 @@ export const cfsslProject: Project = {
   newest: 'v1.6.5',
   attached: (tag) =>
     Object.fromEntries(
-      ['cfssl', 'cfssljson', 'cfssl-certinfo'].map((name) => [`${name}_${tag.slice(1)}_linux_amd64`, () => elfHeader + name]),
+      ['cfssl', 'cfssljson', 'cfssl-certinfo'].map((name) => [
+        `${name}_${tag.slice(1)}_linux_amd64`,
+        () => elfHeader + name,
+      ]),
     ),
 };
