@@ -5,13 +5,14 @@ import { explainUnresolvedHost, formatLimitNotice, isKnownSite } from '#lib/unsi
 import type { Download, WebResponse } from '#lib/wire/index.ts';
 import { argoCdProject } from './argoCd.ts';
 import { certManagerProjects } from './certManager/manifest.ts';
+import { cfsslProject } from './cfssl.ts';
 import { criDockerdProject } from './criDockerd.ts';
 import { helmProject, serveHelmRelease } from './helmReleases.ts';
 import { documents, kustomizeDirectory, type Manifest, type Project } from './project.ts';
 import { calico, addCommentedPoolCidr } from './calico/manifest.ts';
 import { serveChartUrl } from './charts/index.ts';
 import { customResources, hasSeparateCrdManifest, tigeraDefinitions, tigeraOperator } from './calico/operator.ts';
-import { findExample } from './examples/index.ts';
+import { parseExampleUrl, readExample } from './examples/index.ts';
 import { flannel } from './flannel.ts';
 import { gatewayApi } from './gatewayApi.ts';
 import { ingressNginx } from './ingressNginx.ts';
@@ -50,6 +51,7 @@ const gatewayApiFiles = (channel: string): Record<string, Manifest> =>
 const projects: readonly Project[] = [
   argoCdProject,
   ...certManagerProjects,
+  cfsslProject,
   criDockerdProject,
   helmProject,
   {
@@ -243,8 +245,8 @@ const keyOf = (url: string): string =>
 function findPublishedResponse(address: string): WebResponse | undefined {
   const url = address.replace(/^http:/, 'https:').replace(/[?#].*$/, '');
   if (keys.test(url)) return file(keyOf(url));
-  const example = findExample(url);
-  if (example) return file(example === 'missing' ? undefined : documents(example));
+  const example = parseExampleUrl(url);
+  if (example !== undefined) return file(readExample(example));
   for (const project of projects) {
     const response = serveProjectUrl(project, url);
     if (response) return response;

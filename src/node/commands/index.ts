@@ -28,9 +28,11 @@ import { last, w, who } from './sessions.ts';
 import { setsid } from './backgroundProcesses.ts';
 import { man } from './man/index.ts';
 import { scp } from './scp.ts';
-import { swapoff, swapon } from './swap.ts';
+import { sshKeygen } from './sshKeygen.ts';
+import { mkswap, swapoff, swapon } from './swap.ts';
 import { timedatectl } from './timedatectl.ts';
 import { traceroute } from './traceroute.ts';
+import { updateCaCertificates } from './updateCaCertificates.ts';
 import { service, systemctl } from './systemctl/index.ts';
 
 export {
@@ -76,11 +78,13 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   lsb_release: lsbRelease,
   lsmod,
   man,
+  mkswap,
   modprobe,
   more: pager,
   nano: editor,
   nerdctl: withImageNotice(nerdctl),
   openssl,
+  pager,
   python3,
   reboot,
   scp,
@@ -88,6 +92,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   setsid,
   shutdown,
   ssh: ssh(logins),
+  'ssh-keygen': sshKeygen,
   su: su(logins),
   sudo: sudo(logins),
   swapoff,
@@ -96,6 +101,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   systemctl,
   timedatectl,
   traceroute,
+  'update-ca-certificates': updateCaCertificates,
   vi: editor,
   view: editor,
   vim: editor,

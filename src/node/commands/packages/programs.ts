@@ -1,12 +1,20 @@
 // Programs that exist on a host only after their package has been installed.
 import { explainMissingProgram, formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
+import { mongosh } from '../../containers/index.ts';
+import { cfssl, cfsslCertinfo, cfssljson } from '../cfssl/index.ts';
 import { docker } from '../docker.ts';
+import { easyrsa } from '../easyrsa.ts';
 import { installable } from './catalog.ts';
 
 const simulated: Readonly<Record<string, ShellCommand>> = {
+  cfssl,
+  'cfssl-certinfo': cfsslCertinfo,
+  cfssljson,
   colordiff: (call) => (tools.diff as ShellCommand)(deriveCall(call, { name: 'diff' })),
   docker,
+  easyrsa,
+  mongosh: (call) => mongosh(call),
 };
 
 /** Installing such a package succeeds, so that a guide can be followed. Running its program reports the limitation. */

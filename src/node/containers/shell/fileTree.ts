@@ -1,7 +1,7 @@
 // Path lookups in a container: merges the image, the mounts, /proc and the writes of all programs into one tree.
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProcFilesystem, processFileAt, listProcDirectory } from '#linux/host/index.ts';
-import { byteLength, type FileInfo } from '#linux/shell/index.ts';
+import { byteLength, compareFileContents, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
 import type { ReplayLog } from '../replayLog.ts';
 import type { FileChange, ContainerProgramMount, ContainerStartContext } from '../program.ts';
 import { worldWritableDirectories, standardDirectoryPaths } from './directories.ts';
@@ -128,8 +128,24 @@ export class ContainerFileTree {
     return this.memory ? this.memory.recall(ask) : ask();
   }
 
+  /** Only the difference is recorded for replay, because a followed file can grow for hours. */
+  readSince(path: string, seen: string): FileGrowth {
+    const read = (): FileGrowth => compareFileContents(seen, this.peek(path)?.text ?? '');
+    const recalled: Partial<FileGrowth> | undefined = this.replayedLookup(read);
+    if (recalled?.added !== undefined) return recalled as FileGrowth;
+    this.memory?.discardRest();
+    return this.replayedLookup(read);
+  }
+
   protected entry(path: string): FileEntry | undefined {
     return this.replayedLookup(() => this.peek(path));
+  }
+
+  /** Resolves a path under /proc/PID/root, where PID belongs to this container. */
+  private underOwnRoot(path: string): string | undefined {
+    const [, pid, rest = '/'] = (path.startsWith('/proc/') && /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path)) || [];
+    if (pid === undefined || !this.proc?.().process(Number(pid))) return undefined;
+    return this.start.companions?.().some((each) => each.pid === Number(pid)) ? undefined : rest;
   }
 
   /** Looks up a path without recording it in the replay log, for observers outside the program. */
@@ -137,6 +153,8 @@ export class ContainerFileTree {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.path === '/' ? { directory: true, link: '/' } : other.files.peek(other.path);
     const path = this.behind(requestedPath);
+    const rooted = this.underOwnRoot(path);
+    if (rooted) return rooted === '/' ? { directory: true, link: '/' } : this.peek(rooted);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
     if (procEntry)
       return {
@@ -229,6 +247,8 @@ export class ContainerFileTree {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.files.list(other.path);
     const path = this.behind(requestedPath);
+    const rooted = this.underOwnRoot(path);
+    if (rooted) return this.list(rooted);
     const prefix = path === '/' ? '/' : `${path}/`;
     const names = new Set<string>();
     /** `existsByDefault` is whether a path exists if it was never changed. */
