@@ -101,7 +101,6 @@ const etc: Readonly<Record<string, BaseFileSource>> = {
       .map(([name, port]) => `${name}\t\t${port}\n`)
       .join(''),
   ),
-  '/etc/bash_completion.d': directoryEntry(),
   '/etc/shells': textFile('# /etc/shells: valid login shells\n/bin/sh\n/usr/bin/sh\n/bin/bash\n/usr/bin/bash\n'),
   '/etc/skel': directoryEntry(),
   '/etc/ssh/sshd_config': textFile(sshd),
