@@ -30,10 +30,12 @@ import { last, w, who } from './sessions.ts';
 import { setsid } from './backgroundProcesses.ts';
 import { man } from './man/index.ts';
 import { scp } from './scp.ts';
-import { swapoff, swapon } from './swap.ts';
+import { sshKeygen } from './sshKeygen.ts';
+import { mkswap, swapoff, swapon } from './swap.ts';
 import { timedatectl } from './timedatectl.ts';
 import { tput } from './tput.ts';
 import { traceroute } from './traceroute.ts';
+import { updateCaCertificates } from './updateCaCertificates.ts';
 import { service, systemctl } from './systemctl/index.ts';
 
 export {
@@ -81,11 +83,13 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   lsb_release: lsbRelease,
   lsmod,
   man,
+  mkswap,
   modprobe,
   more: pager,
   nano: editor,
   nerdctl: withImageNotice(nerdctl),
   openssl,
+  pager,
   python3,
   reboot,
   scp,
@@ -93,6 +97,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   setsid,
   shutdown,
   ssh: ssh(logins),
+  'ssh-keygen': sshKeygen,
   su: su(logins),
   sudo: sudo(logins),
   swapoff,
@@ -102,6 +107,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   timedatectl,
   tput,
   traceroute,
+  'update-ca-certificates': updateCaCertificates,
   useradd,
   userdel,
   usermod,

@@ -33,6 +33,7 @@ function networkOf(
   return {
     links: () => linksOf(host),
     routes: () => routesOf(host, []),
+    wire: { until: now, heard: () => readPodCapture(host, host.facts.address, now) },
     sockets: () =>
       processesOf(host, now).flatMap(({ pid, sockets }) => sockets.map((socket) => ({ ...socket, ...seenAs(pid) }))),
   };

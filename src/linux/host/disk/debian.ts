@@ -179,6 +179,10 @@ const otherFiles: Readonly<Record<string, BaseFileSource>> = {
   ),
   '/usr/sbin/cron': executableFile('cron', 55_680),
   '/usr/sbin/sshd': executableFile('sshd', 1_211_512),
+  '/usr/share/bash-completion/bash_completion': textFile(
+    '# The simulated shell has programmable completion built in.\n',
+  ),
+  '/usr/share/bash-completion/completions': directoryEntry(),
   '/usr/share/ca-certificates': directoryEntry(),
   '/usr/share/doc': directoryEntry(),
   '/usr/share/keyrings': directoryEntry(),

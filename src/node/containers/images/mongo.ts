@@ -1,4 +1,5 @@
 // The MongoDB image.
+import { mongosh } from '../mongosh.ts';
 import { missingFromDebianSlim } from './image.ts';
 import { defineServerImage } from './server.ts';
 
@@ -10,6 +11,9 @@ export const mongo = defineServerImage({
   program: 'mongod',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mongod'],
+  commands: { mongosh },
+  // The legacy shell was removed in MongoDB 6.
+  variant: (tag) => (/^[345]/.test(tag) ? { commands: { mongo: mongosh, mongosh } } : {}),
   ports: [27017],
   startsIn: 800,
   idle: [7, 118],
