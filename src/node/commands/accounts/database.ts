@@ -61,7 +61,7 @@ class AccountFile {
   }
 }
 
-export class AccountDatabase {
+class AccountDatabase {
   readonly passwd: AccountFile;
   readonly shadow: AccountFile;
   readonly group: AccountFile;
