@@ -22,6 +22,7 @@ export const sharedChunks = {
   ],
   /** The parts of kubectl that `get` does not need. */
   verbs: [
+    'src/lib/unsimulated/index.ts',
     'src/clients/kubectl/client.ts',
     'src/clients/kubectl/log.ts',
     'src/clients/kubectl/dnsLookup.ts',

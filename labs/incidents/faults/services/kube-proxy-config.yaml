@@ -7,7 +7,7 @@ symptom: network
 changes: [endpoints, hosts]
 inject:
   - |-
-    kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/mode: ""/mode: iptable/' | kubectl replace -f -
+    kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/ mode: .*/ mode: iptable/' | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-proxy --wait=false
 evidence:
   run: |

@@ -26,8 +26,10 @@ const placeholderScript = `echo "cka-lab: \${0##*/} is installed, but not simula
 
 function install({ shell }: CommandCall, packages: readonly string[]): void {
   for (const name of packages)
-    for (const program of getOwn(programsByPackage, name) ?? [name])
+    for (const program of getOwn(programsByPackage, name) ?? [name]) {
       shell.machine.files.write(`/usr/bin/${program}`, placeholderScript);
+      shell.machine.files.chmod(`/usr/bin/${program}`, 0o755);
+    }
 }
 
 const apk: ShellCommand = function* (call) {
