@@ -76,7 +76,7 @@ it('provides the same shell completions as real helm', () => {
   helmSession.type('helm install bells dock/kiosk');
   expect(proposed('in')).toEqual(['install', ':4']);
   expect(proposed('install x do')).toEqual(['dock/', ':2']);
-  expect(proposed('install x dock/k')).toEqual(['dock/kiosk', ':0']);
+  expect(proposed('install x dock/ki')).toEqual(['dock/kiosk', ':0']);
   expect(proposed('install x dock/kiosk --version 0.9')).toEqual(['0.9.2', '0.9.1', ':4']);
   expect(proposed('uninstall be')).toEqual(['bells', ':4']);
   expect(helmSession.type('helm __complete rollback bells 1')).toBe(

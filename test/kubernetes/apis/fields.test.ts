@@ -46,7 +46,9 @@ const isOutside = (path: string): boolean =>
 
 test('every API field is either used or listed with a reason', () => {
   const outside = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(isOutside);
-  const words = new Set(outside.flatMap((path) => readFileSync(join(root, path), 'utf8').match(/[\w$-]+/g) ?? []));
+  const wordsIn = (paths: string[]): Set<string> =>
+    new Set(paths.flatMap((path) => readFileSync(join(root, path), 'utf8').match(/[\w$-]+/g) ?? []));
+  const words = wordsIn(outside);
   const isExcused = (type: string): boolean =>
     Object.values(typesByReason).some((types) => types.test(type.slice(type.lastIndexOf('.') + 1)));
   const excused = new Set(Object.values(fieldsByReason).flatMap((names) => names.split(/\s+/)));
@@ -56,6 +58,7 @@ test('every API field is either used or listed with a reason', () => {
       .map((field) => `${type}.${field}`),
   );
   expect(idle).toEqual([]);
-  // A field must be removed from the list once it is implemented.
-  expect([...excused].filter((field) => words.has(field))).toEqual([]);
+  // A field must be removed from the list once it is implemented. An example manifest does not implement it.
+  const implemented = wordsIn(outside.filter((path) => !/addons[\\/]examples/.test(path)));
+  expect([...excused].filter((field) => implemented.has(field))).toEqual([]);
 });

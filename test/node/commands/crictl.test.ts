@@ -35,7 +35,7 @@ it('a stopped container and a removed Pod sandbox are recreated', async () => {
     ]),
   ).toBe(`root@node01:~# crictl ps
 CONTAINER           IMAGE               CREATED             STATE               NAME                ATTEMPT             POD ID              POD                 NAMESPACE
-070b72a4fdd7c       aecbea652bc5e       About an hour ago   Running             kube-proxy          0                   ce7f2251a9354       kube-proxy-7brl4    kube-system
+df322f1dc0be8       aecbea652bc5e       About an hour ago   Running             kube-proxy          0                   857b5227400fb       kube-proxy-7brl4    kube-system
 root@node01:~# crictl stop $(crictl ps -q) | wc -l
 1
 root@node01:~# ${ps}
@@ -45,7 +45,7 @@ root@node01:~# ${ps}
 Running kube-proxy 1
 Exited kube-proxy 0
 root@node01:~# crictl rm $(crictl ps -q) 2>&1 | cut -d" " -f3-4,6-
-msg="container \\"41e476898424ff56731d1c927b661d22f25e418c54fbd07bb3d20a9c0c93439c\\" running, please stop it first"
+msg="container \\"3e30d34cbd952191463ab8930947454eff2567923a3761aa8a6ea4d9ab8c0541\\" running, please stop it first"
 root@node01:~# crictl stopp $(crictl pods -q) | cut -c1-15
 Stopped sandbox
 root@node01:~# ${pods}

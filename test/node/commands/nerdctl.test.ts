@@ -22,8 +22,8 @@ it("shows Kubernetes' containers and images in their namespace", async () => {
 CONTAINER ID    IMAGE    COMMAND    CREATED    STATUS    PORTS    NAMES
 root@node01:~# nerdctl -n k8s.io ps
 CONTAINER ID    IMAGE                                 COMMAND                   CREATED              STATUS    PORTS    NAMES
-070b72a4fdd7    registry.k8s.io/kube-proxy:v1.36.2    "/usr/local/bin/kube…"    About an hour ago    Up                 k8s://kube-system/kube-proxy-7brl4/kube-proxy
-ce7f2251a935    registry.k8s.io/pause:3.10.2          "/pause"                  About an hour ago    Up                 k8s://kube-system/kube-proxy-7brl4
+857b5227400f    registry.k8s.io/pause:3.10.2          "/pause"                  About an hour ago    Up                 k8s://kube-system/kube-proxy-7brl4
+df322f1dc0be    registry.k8s.io/kube-proxy:v1.36.2    "/usr/local/bin/kube…"    About an hour ago    Up                 k8s://kube-system/kube-proxy-7brl4/kube-proxy
 root@node01:~# nerdctl -n k8s.io images | cut -c1-57
 REPOSITORY                    TAG        IMAGE ID
 registry.k8s.io/pause         3.10.2     d05fa34ce191

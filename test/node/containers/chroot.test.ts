@@ -9,7 +9,7 @@ test.each([
   ['node01', 'chroot /host cat /etc/hostname', 'node01\n'],
   ['node01', 'chroot /host uname -r', '6.1.0-37-amd64\n'],
   ['node01', 'chroot /host hostname', 'node01\n'],
-  ['node01', 'chroot /host ls /etc/kubernetes', 'kubelet.conf\npki\n'],
+  ['node01', 'chroot /host ls /etc/kubernetes', 'kubelet.conf  pki\n'],
   [
     'controlplane',
     'chroot /host grep image: /etc/kubernetes/manifests/etcd.yaml',

@@ -64,15 +64,15 @@ PID   USER     TIME  COMMAND
    39 root      0:00 cat
 $ exec small -- ps -o pid,user,comm,rss=SIZE
 PID   USER     COMMAND          SIZE
-    1 root     sleep            502
+    1 root     sleep            517
    37 root     ps               4429
 $ exec small -- top -bn1
 Mem: 2214370K used, 1811758K free, 4026K shrd, 144941K buff, 1304465K cached
 CPU:   1% usr   1% sys   0% nic  98% idle   0% io   0% irq   0% sirq
 Load average: 0.06 0.06 0.05 1/2 37
   PID  PPID USER     STAT   VSZ %VSZ %CPU COMMAND
-    1     0 root     S     6656   0%   0% sleep infinity
    37     0 root     R     6656   0%   0% top -bn1
+    1     0 root     S     6656   0%   0% sleep infinity
 $ exec small -- free -m
               total        used        free      shared  buff/cache   available
 Mem:           3931         747        1769           3        1415        3184

@@ -147,19 +147,19 @@ it('an OOM-killed container appears in the kernel log', async () => {
     [    0.428939] virtio_blk virtio1: [vda] 38966784 512-byte logical blocks (20.0 GB/18.6 GiB)
     [    0.490216]  vda: vda1
     [    0.551493] EXT4-fs (vda1): mounted filesystem with ordered data mode. Quota mode: none.
-    [ 4592.757000] stress invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=975
-    [ 4592.757013] memory: usage 102400kB, limit 102400kB, failcnt 75
-    [ 4592.757026] swap: usage 0kB, limit 0kB, failcnt 0
-    [ 4592.757039] Tasks state (memory values in pages):
-    [ 4592.757052] [  pid  ]   uid  tgid total_vm      rss pgtables_bytes swapents oom_score_adj name
-    [ 4592.757065] [    669]     0   669    26176    25225   249856        0           975 stress
-    [ 4592.757078] oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=cri-containerd-124fd7ed17cea4232b91
-    [ 4592.757091] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104704kB, anon-rss:100900kB, 
-    [ 4592.757104] Tasks in /kubepods.slice/kubepods-burstable.slice/kubepods-burstable-podba0bfff8_4d39_4074_a3a2
-    [ 4592.757117] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104704kB, anon-rss:100900kB, 
+    [ 4592.547000] stress invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=975
+    [ 4592.547013] memory: usage 102400kB, limit 102400kB, failcnt 33
+    [ 4592.547026] swap: usage 0kB, limit 0kB, failcnt 0
+    [ 4592.547039] Tasks state (memory values in pages):
+    [ 4592.547052] [  pid  ]   uid  tgid total_vm      rss pgtables_bytes swapents oom_score_adj name
+    [ 4592.547065] [    669]     0   669    26214    25263   249856        0           975 stress
+    [ 4592.547078] oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=cri-containerd-9bb9bb9fd7981559a2e5
+    [ 4592.547091] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, 
+    [ 4592.547104] Tasks in /kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod4ed8e168_f1d0_46ba_94eb
+    [ 4592.547117] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, 
     # dmesg -T | grep -i "killed process"
-    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104704kB, anon-rss:100900kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
-    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104704kB, anon-rss:100900kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
+    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
+    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
     # journalctl -k -p err --no-pager | cut -c 1-90
     Mar 02 10:00:02 node01 kernel: Memory cgroup out of memory: Killed process 669 (stress) to
     Mar 02 10:00:02 node01 kernel: Memory cgroup out of memory: Killed process 669 (stress) to

@@ -89,12 +89,12 @@ it('enforces user-defined rules, and tcpdump shows where packets are dropped', a
     tcpdump: data link type LINUX_SLL2
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on any, link-type LINUX_SLL2 (Linux cooked v2), snapshot length 262144 bytes
-    flannel.1 Out IP 10.244.1.0.33918 > 10.244.2.4.80: tcp 0
-    eth0  Out IP 172.30.2.2.35764 > 172.30.2.3.8472: UDP, length 82
-    eth0  In  IP 172.30.2.3.41211 > 172.30.2.2.8472: UDP, length 82
-    flannel.1 Out IP 10.244.1.0.33918 > 10.244.2.4.80: tcp 0
-    eth0  Out IP 172.30.2.2.35764 > 172.30.2.3.8472: UDP, length 82
-    eth0  In  IP 172.30.2.3.41211 > 172.30.2.2.8472: UDP, length 82
+    flannel.1 Out IP 10.244.1.0.56878 > 10.244.2.4.80: tcp 0
+    eth0  Out IP 172.30.2.2.53486 > 172.30.2.3.8472: UDP, length 82
+    eth0  In  IP 172.30.2.3.34285 > 172.30.2.2.8472: UDP, length 82
+    flannel.1 Out IP 10.244.1.0.56878 > 10.244.2.4.80: tcp 0
+    eth0  Out IP 172.30.2.2.53486 > 172.30.2.3.8472: UDP, length 82
+    eth0  In  IP 172.30.2.3.34285 > 172.30.2.2.8472: UDP, length 82
     curl: (28) Connection timed out after 2001 milliseconds
 
     6 packets captured

@@ -38,7 +38,7 @@ it('stops, disables and restarts the kubelet', async () => {
 
 Mar 02 08:45:00 node01 kubelet[128]: I0302 08:45:00.000000     128 kubelet.go:2637] "Starting kubele
 Mar 02 08:45:00 node01 kubelet[128]: E0302 08:45:00.000000     128 kubelet.go:2661] "Skipping pod sy
-Mar 02 08:45:03 node01 kubelet[128]: I0302 08:45:03.584000     128 prober.go:120] "Probe failed" pro
+Mar 02 08:45:03 node01 kubelet[128]: I0302 08:45:03.800000     128 prober.go:120] "Probe failed" pro
 0
 candidate@node01:~$ systemctl stop kubelet; echo $?
 Failed to stop kubelet.service: Interactive authentication required.

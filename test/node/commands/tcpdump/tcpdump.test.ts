@@ -53,23 +53,23 @@ it('captures Pod-to-Service traffic with the correct addresses on each interface
     tcpdump: data link type LINUX_SLL2
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on any, link-type LINUX_SLL2 (Linux cooked v2), snapshot length 262144 bytes
-    veth8a489c74 P   IP 10.244.1.4.53463 > 10.96.230.113.80: Flags [S], seq 1231066053, win 64860, options [mss 1410,sackOK,TS val 61591936 ecr 0,nop,wscale 7], length 0
-    cni0  In  IP 10.244.1.4.53463 > 10.96.230.113.80: Flags [S], seq 1231066053, win 64860, options [mss 1410,sackOK,TS val 61591936 ecr 0,nop,wscale 7], length 0
-    flannel.1 Out IP 10.244.1.4.53463 > 10.244.2.4.80: Flags [S], seq 1231066053, win 64860, options [mss 1410,sackOK,TS val 61591936 ecr 0,nop,wscale 7], length 0
-    flannel.1 In  IP 10.244.2.4.80 > 10.244.1.4.53463: Flags [S.], seq 2894343485, ack 1231066054, win 64308, options [mss 1410,sackOK,TS val 37702431 ecr 61591936,nop,wscale 7], length 0
-    cni0  Out IP 10.96.230.113.80 > 10.244.1.4.53463: Flags [S.], seq 2894343485, ack 1231066054, win 64308, options [mss 1410,sackOK,TS val 37702431 ecr 61591936,nop,wscale 7], length 0
-    veth8a489c74 Out IP 10.96.230.113.80 > 10.244.1.4.53463: Flags [S.], seq 2894343485, ack 1231066054, win 64308, options [mss 1410,sackOK,TS val 37702431 ecr 61591936,nop,wscale 7], length 0
+    veth8a489c74 P   IP 10.244.1.4.55411 > 10.96.230.113.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
+    cni0  In  IP 10.244.1.4.55411 > 10.96.230.113.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
+    flannel.1 Out IP 10.244.1.4.55411 > 10.244.2.4.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
+    flannel.1 In  IP 10.244.2.4.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
+    cni0  Out IP 10.96.230.113.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
+    veth8a489c74 Out IP 10.96.230.113.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
     6 packets captured
     30 packets received by filter
     0 packets dropped by kernel
     candidate@node01:~$ sudo timeout 5 tcpdump -tqi cni0 src port http
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on cni0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
-    IP 10.96.230.113.http > 10.244.1.4.50983: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.50983: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.50983: tcp 848
-    IP 10.96.230.113.http > 10.244.1.4.50983: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.50983: tcp 0
+    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
+    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
+    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 848
+    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
+    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
 
     5 packets captured
     5 packets received by filter
@@ -77,13 +77,13 @@ it('captures Pod-to-Service traffic with the correct addresses on each interface
     candidate@node01:~$ sudo tcpdump -i eth0 -c 2 -vw /tmp/x.pcap port 8472; tcpdump -tr /tmp/x.pcap
     tcpdump: listening on eth0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
     2 packets captured
-    10 packets received by filter
+    14 packets received by filter
     0 packets dropped by kernel
     reading from file /tmp/x.pcap, link-type EN10MB (Ethernet), snapshot length 262144
-    IP node01.46323 > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
-    IP 10.244.1.4.43177 > 10.244.2.4.http: Flags [S], seq 248138853, win 64860, options [mss 1410,sackOK,TS val 10560804 ecr 0,nop,wscale 7], length 0
-    IP node02.50148 > node01.8472: OTV, flags [I] (0x08), overlay 0, instance 1
-    IP 10.244.2.4.http > 10.244.1.4.43177: Flags [S.], seq 2200577870, ack 248138854, win 64308, options [mss 1410,sackOK,TS val 106770678 ecr 10560804,nop,wscale 7], length 0
+    IP node01.51257 > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
+    IP 10.244.1.4.49829 > 10.244.2.2.domain: 37927+ A? web.default.svc.cluster.local. (47)
+    IP node01.51257 > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
+    IP 10.244.1.4.49829 > 10.244.2.2.domain: 33022+ AAAA? web.default.svc.cluster.local. (47)
     "
   `);
 });
@@ -207,9 +207,9 @@ it("tcpdump in a container captures its Pod's interface, in the background or in
     "candidate@base:~$ sleep 12; kubectl logs web -c look
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on eth0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
-    IP 10.244.2.4.41349 > 10.244.1.4.80: tcp 0
-    IP 10.244.1.4.80 > 10.244.2.4.41349: tcp 0
-    IP 10.244.2.4.41349 > 10.244.1.4.80: tcp 0
+    IP 10.244.2.4.54779 > 10.244.1.4.80: tcp 0
+    IP 10.244.1.4.80 > 10.244.2.4.54779: tcp 0
+    IP 10.244.2.4.54779 > 10.244.1.4.80: tcp 0
     3 packets captured
     5 packets received by filter
     0 packets dropped by kernel
@@ -266,10 +266,10 @@ it('omits only the data truncated by the snapshot length', async () => {
       .slice(-5)
       .join('\n'),
   ).toMatchInlineSnapshot(`
-    "IP 10.244.1.4.52528 > 10.96.0.10.53: UDP, length 54
+    "IP 10.244.1.4.55920 > 10.96.0.10.53: UDP, length 54
     candidate@node01:~$ sudo tcpdump -c 2 -tni cni0 -s 60 port 53 2>/dev/null
-    IP 10.244.1.4.34822 > 10.96.0.10.53: 10840+ [|domain]
-    IP 10.244.1.4.34822 > 10.244.1.2.53: 10840+ [|domain]
+    IP 10.244.1.4.37541 > 10.96.0.10.53: 64349+ [|domain]
+    IP 10.244.1.4.37541 > 10.244.1.2.53: 64349+ [|domain]
     "
   `);
 });
