@@ -123,6 +123,7 @@ export function execIn(
     ? ran.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
     : undefined;
   if (reloadSignal) reloadProgram(work as PodSyncContext, container, run, reloadSignal.at);
+  if (changes.length > 0) expireExitPredictions(work as PodSyncContext);
   if (changes.length || reloadSignal) resumeProbes(work as PodSyncContext);
   for (const { pid, signal, isOutside, at } of ran.signals) {
     const other = isOutside && processesOf(host, now).find((each) => each.pid === pid);
@@ -130,6 +131,12 @@ export function execIn(
     else if (pid === 1) signalMainProcess(work as PodSyncContext, container, slot, signal);
   }
   return buildExecResult(ran, output, now, since);
+}
+
+/** A script in the Pod may be waiting for a file, so its exit must be predicted again after a write. */
+function expireExitPredictions({ record, now }: PodSyncContext): void {
+  for (const { run } of Object.values(record.containers))
+    if (run?.knownUntil !== undefined) updateTask(run, { knownUntil: now });
 }
 
 /** A command that started successfully. */

@@ -86,3 +86,9 @@ test('the cgroup files of a container follow a resize', async () => {
   await type(`kubectl patch pod sized --subresource resize -p '${resources('128Mi')}'; sleep 5`);
   expect(await type('kubectl exec sized -- cat /sys/fs/cgroup/memory.max')).toBe('134217728\n');
 });
+
+test('a container that waits for a file exits after kubectl exec creates it', async () => {
+  await type("kubectl run waiter --restart=Never --image=busybox -- sh -c 'until [ -f /tmp/go ]; do sleep 2; done'");
+  await type('sleep 60; kubectl exec waiter -- touch /tmp/go; sleep 10');
+  expect(await type('kubectl get pod waiter -o jsonpath=\'{.status.phase}{"\\n"}\'')).toBe('Succeeded\n');
+});
