@@ -172,7 +172,7 @@ it("image pulls use the node's resolver and firewall", async () => {
   await on('cp /etc/resolv.conf /root; echo nameserver 10.9.9.9 > /etc/resolv.conf');
   await run(`${runPod('elm', 'node01', '--image=httpd:2.4')}; sleep 30`);
   expect(await run(lastWarning('elm'))).toMatchInlineSnapshot(`
-    "Failed to pull image "httpd:2.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/httpd:2.4": failed to resolve image: failed to do request: Head "https://registry-1.docker.io/v2/library/httpd/manifests/2.4": dial tcp: lookup registry-1.docker.io on 10.9.9.9:53: read udp 172.30.2.2:48153->10.9.9.9:53: i/o timeout
+    "Failed to pull image "httpd:2.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/httpd:2.4": failed to resolve image: failed to do request: Head "https://registry-1.docker.io/v2/library/httpd/manifests/2.4": dial tcp: lookup registry-1.docker.io on 10.9.9.9:53: read udp 172.30.2.2:35240->10.9.9.9:53: i/o timeout
     "
   `);
   await on('cp /root/resolv.conf /etc; iptables -I OUTPUT -p tcp --dport 443 -j REJECT');
@@ -207,7 +207,7 @@ it('a memory threshold that is crossed evicts Pods and rejects BestEffort ones',
     ),
   ).toMatchInlineSnapshot(`
     "KubeletHasInsufficientMemory
-    The node was low on resource: memory. Threshold quantity: 4081527522, available: 3495224Ki. Container oak was using 502Ki, request is 0, has larger consumption of memory. 
+    The node was low on resource: memory. Threshold quantity: 4081527522, available: 3494712Ki. Container oak was using 512Ki, request is 0, has larger consumption of memory. 
     Pod was rejected: The node had condition: [MemoryPressure]. 
     "
   `);
