@@ -43,6 +43,12 @@ const saving: AdvanceStrategy = (cluster, until) => {
 const objectsOf = (state: ClusterState): KubeObject[] =>
   Object.values(state.etcd.keys).map((kv) => kv.value as KubeObject);
 
+/** An IPAddress is named after a random address, and a ClusterTrustBundle after a hash of its certificates. */
+function stableNameOf({ kind, metadata, spec }: KubeObject): string {
+  if (kind === 'IPAddress') return spec.parentRef.name;
+  return kind === 'ClusterTrustBundle' ? spec.signerName : (metadata.generateName ?? metadata.name);
+}
+
 /** Summarizes the cluster's objects, omitting data that depends on the time and number of writes. */
 function outcome(state: ClusterState): string[] {
   return objectsOf(state)
@@ -51,8 +57,7 @@ function outcome(state: ClusterState): string[] {
       [
         o.kind,
         o.metadata.namespace ?? '',
-        // An IPAddress is named after a random address, so its Service identifies it.
-        o.kind === 'IPAddress' ? o.spec.parentRef.name : (o.metadata.generateName ?? o.metadata.name),
+        stableNameOf(o),
         o.status?.phase ?? '',
         o.status?.readyReplicas ?? o.status?.succeeded ?? '',
       ].join(' '),
