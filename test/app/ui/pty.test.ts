@@ -236,9 +236,9 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('\r');
     await see('base:~$');
     child.write('vim x\r');
-    await see(/^ Create and expose a static Pod +F1 or :Task \n/);
+    await see(/^ Collect information about a cluster +F1 or :Task \n/);
     child.write('ione\x1bOP');
-    await see(/\n1\. Create a static Pod .*\n Press F1 or run :Task to close the task *\none\n/s);
+    await see(/\n1\. `?control-plane-nodes.*\n Press F1 or run :Task to close the task *\none\n/s);
     child.write('\x1b:help\r');
     await see('VIM - main help file');
     child.write(':q\r:wq\r');
