@@ -1,4 +1,5 @@
 // python3 on hosts: Debian's interpreter with the python3-yaml package.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
 import { runPython } from '#linux/shell/python/command.ts';
 import { createYamlModule } from '#linux/shell/python/modules/yaml.ts';
@@ -22,6 +23,6 @@ const installation: PythonInstallation = {
 
 export const python3: ShellCommand = (call) => {
   if (call.args.length === 0 && call.input.terminal)
-    call.err.push("cka-lab: Python's interactive prompt is not simulated. Type a script and press Ctrl-D to run it.\n");
+    call.err.push(formatLimitNotice("Python's interactive prompt", 'Type a script and press Ctrl-D to run it.'));
   return runPython(call, installation);
 };

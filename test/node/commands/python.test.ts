@@ -43,7 +43,8 @@ test('names a missing standard module even if the script catches the error, but 
   ).toEqual({
     status: 0,
     stdout: '',
-    stderr: "cka-lab: Python's csv module is not simulated. The lab has a subset of Python for short scripts.\n",
+    stderr:
+      "cka-lab: Python's csv module is not simulated. This is a limit of the lab. Only a subset of Python for short scripts is available.\n",
   });
 });
 

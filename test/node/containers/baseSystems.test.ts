@@ -53,7 +53,7 @@ test('node serves a minimal http server', async () => {
 
 test('node says that other JavaScript is not simulated', async () => {
   expect(await type(`kubectl exec api -- node -e 'for (const a of [1]) console.log(a)'`)).toBe(
-    'cka-lab: this JavaScript is not simulated. node runs only console.log calls and an http server with one fixed response.\ncommand terminated with exit code 1\n',
+    'cka-lab: this JavaScript is not simulated. This is a limit of the lab. node runs only console.log calls and an http server with one fixed response.\ncommand terminated with exit code 1\n',
   );
 });
 

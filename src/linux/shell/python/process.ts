@@ -1,4 +1,5 @@
 // The state of a running Python program: its streams, its files and the machine that it runs on.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { ShellFileSystem } from '../fileSystem.ts';
 import type { ShellProgram } from '../program.ts';
 import type { CommandCall } from '../types.ts';
@@ -9,7 +10,7 @@ export interface PythonInstallation {
   version: string;
   /** Returns a module that is not in the standard library, or that only this installation simulates. */
   findModule(name: string, process: PythonProcess): PyModule | undefined;
-  /** Returns what to wait for after `stepsPerPause` steps of the program. */
+  /** Called regularly during loops and calls, so that time passes and the program can be interrupted. */
   pause(process: PythonProcess): ShellProgram<void>;
   /** Accounts for a large allocation. */
   allocate(bytes: number, process: PythonProcess): ShellProgram<void>;
@@ -61,7 +62,7 @@ export class PythonProcess {
   reportGap(name: string): void {
     if (!this.gaps.has(name))
       this.print(
-        `cka-lab: Python's ${name} is not simulated. The lab has a subset of Python for short scripts.\n`,
+        formatLimitNotice(`Python's ${name}`, 'Only a subset of Python for short scripts is available.'),
         'stderr',
       );
     this.gaps.add(name);

@@ -1,4 +1,5 @@
 // The node command. There is no JavaScript runtime: it recognizes a minimal HTTP server and calls to console.log.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type CommandCall, type ShellCommand, tryReadFile } from '#linux/shell/index.ts';
 import type { ContainerRequest, ContainerResponse } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
@@ -145,9 +146,12 @@ export const runNode: ShellCommand = function* (call) {
     return yield* runScript((source ?? '').replace(/^\s*\/\/.*$/gm, ''))(call);
   } catch (error) {
     if (!(error instanceof NotSimulatedError)) throw error;
-    return failWithMessage(
-      call,
-      'cka-lab: this JavaScript is not simulated. node runs only console.log calls and an http server with one fixed response.',
+    call.err.push(
+      formatLimitNotice(
+        'this JavaScript',
+        'node runs only console.log calls and an http server with one fixed response.',
+      ),
     );
+    return 1;
   }
 };

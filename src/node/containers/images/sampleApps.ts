@@ -1,6 +1,6 @@
 // Small sample applications from books and courses that respond with a line or two.
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { syncCommand } from '#linux/shell/index.ts';
-import { failWithMessage } from '../shell/tools/common.ts';
 import type { Image } from './image.ts';
 import { anyVersionTags } from './image.ts';
 import { type ServerImageRequest, type ServerImageSpec, defineServerImage } from './server.ts';
@@ -108,12 +108,10 @@ export const uvicorn = defineServerImage({
   entrypoint: [],
   command: ['/start.sh'],
   commands: {
-    uvicorn: syncCommand((call) =>
-      failWithMessage(
-        call,
-        'cka-lab: uvicorn is not simulated. This image serves its sample application with /start.sh.',
-      ),
-    ),
+    uvicorn: syncCommand(({ err }) => {
+      err.push(formatLimitNotice('uvicorn', 'This image serves its sample application with /start.sh.'));
+      return 1;
+    }),
   },
   ports: ({ env }) => [Number(env.PORT ?? 80)],
   idle: [1, 60],

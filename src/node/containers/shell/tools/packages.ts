@@ -21,7 +21,7 @@ const programsByPackage: Readonly<Record<string, readonly string[]>> = {
   vim: ['vi', 'vim'],
 };
 
-/** A simulated program takes precedence over its file, so this runs only for the others. */
+/** The contents of an installed program's file. The shell runs this script only if the program is not simulated. */
 const placeholderScript = `echo "cka-lab: \${0##*/} is installed, but not simulated in this image." >&2; exit 1\n`;
 
 function install({ shell }: CommandCall, packages: readonly string[]): void {
