@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * The files that use node-pty. Its native code calls fork(), which is unsafe while other test threads in the same
  * process hold locks, so these files run in child processes.
  */
-const ptyTests = ['test/app/cli/terminal.test.ts', 'test/app/ui/pty.test.ts', 'test/app/ui/picture.test.ts'];
+const ptyTests = ['test/app/cli/terminal.test.ts', 'test/app/ui/pty.test.ts', 'test/app/ui/animation.test.ts'];
 
 const isProof = ({ moduleId }: TestSpecification): boolean => /\/labs\/(proofs|incidents)\//.test(moduleId);
 
@@ -26,7 +26,7 @@ const shared = {
   // Generous enough for slow or busy machines. The timeout is only meant to stop hung tests.
   testTimeout: 300_000,
   hookTimeout: 300_000,
-  setupFiles: ['test/crashes.ts', 'test/progress.ts'],
+  setupFiles: ['test/crashes.ts', 'test/currentTest.ts'],
   // This variable adds 45 ms to every child process on Node 20 and is useless without network access.
   env: { NODE_EXTRA_CA_CERTS: '' },
 };

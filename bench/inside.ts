@@ -1,13 +1,13 @@
 // Scenarios that run the source code in one process. Prints the rows of the scenario named by the argument as JSON.
 import { Cluster } from '#cluster/index.ts';
-import { runScriptOnHost } from '#practice/session/hostScript.ts';
+import { runScriptOnHost } from '#practice/session/scripts/hostScript.ts';
 import { labHome } from '#app/store/home.ts';
-import { openLab, resetCluster } from '#app/store/lab.ts';
-import { withLease } from '#app/store/lease.ts';
+import { openLab, resetCluster } from '#app/cluster/index.ts';
+import { withLease } from '#app/cluster/lease.ts';
 import { packCluster } from '#app/store/pack.ts';
-import { loadTranslations } from '#app/store/translations.ts';
-import { renderComponentsScene } from '#app/ui/screens/parts/drawing.ts';
-import { ComponentsViewState } from '#app/ui/screens/parts/state.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { renderComponentsScene } from '#app/ui/screens/components/drawing.ts';
+import { ComponentsViewState } from '#app/ui/screens/components/state.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');

@@ -11,7 +11,7 @@ import { inkAtOnce } from './ink.mjs';
 import { notices } from './notices.mjs';
 import { optional, packagesApart } from './packages.mjs';
 import { reportProgress } from './progress.mjs';
-import { buildInParts } from './parts.mjs';
+import { buildInChunks } from './splitBundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
@@ -76,8 +76,8 @@ const modules = {
  */
 function writeProfiles() {
   mkdirSync(join(out, 'profiles'));
-  const done = spawnSync(process.execPath, [join(out, 'born.js'), out], { stdio: 'inherit' });
-  rmSync(join(out, 'born.js'));
+  const done = spawnSync(process.execPath, [join(out, 'prebuild.js'), out], { stdio: 'inherit' });
+  rmSync(join(out, 'prebuild.js'));
   if (done.status !== 0) throw new Error('the profiles could not be made');
 }
 
@@ -102,7 +102,7 @@ try {
   mkdirSync(out);
   reportProgress('building, step 1 of 2: bundling the programs');
   await Promise.all([
-    buildInParts({
+    buildInChunks({
       root,
       out,
       name: 'kubectl',
@@ -111,7 +111,7 @@ try {
       options,
       ...modules,
     }),
-    buildInParts({
+    buildInChunks({
       root,
       out,
       name: 'cka-lab',
@@ -125,8 +125,8 @@ try {
       ...modules,
       plugins,
       external: optional,
-      entryPoints: ['src/app/cli/born.ts'],
-      outfile: join(out, 'born.js'),
+      entryPoints: ['src/app/cli/prebuild.ts'],
+      outfile: join(out, 'prebuild.js'),
     }),
   ]);
   reportProgress('building, step 2 of 2: preparing the clusters and labs');

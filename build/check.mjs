@@ -1,6 +1,6 @@
 // npm test: runs tsc, Biome, knip and all tests except the long ones, proving each lab and drill with
 // one set of values. With WORDS, runs only the matching tests. npm run proofs: runs everything that npm test skips or
-// only samples (see sets.ts), or with --all, every test in full. The last line of output is `N passed, N failed`,
+// only samples (see sampling.ts), or with --all, every test in full. The last line of output is `N passed, N failed`,
 // followed by `, N skipped` if any selected tests were skipped.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -8,9 +8,9 @@ import { dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { createVitest } from 'vitest/node';
-import { named } from './named.mjs';
+import { named } from './selectTests.mjs';
 import { formatError, summarize } from './outcome.mjs';
-import { Watchdog } from './watch.mjs';
+import { Watchdog } from './watchdog.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 // This variable adds 45 ms to every child process on Node 20, and the tests do not use the network.
@@ -42,11 +42,11 @@ function textOf(file) {
 const isLong = (file) => textOf(file).includes('\n// @module-tag long\n');
 
 /**
- * Whether `npm test` skips some of a file's tests: they are tagged as long, or the file imports sets.ts, directly or
+ * Whether `npm test` skips some of a file's tests: they are tagged as long, or the file imports sampling.ts, directly or
  * through test helpers.
  */
 function hasSampledTests(file, seen = new Set()) {
-  if (file === 'test/sets.ts') return true;
+  if (file === 'test/sampling.ts') return true;
   if (seen.has(file) || !file.startsWith('test/')) return false;
   seen.add(file);
   const text = textOf(file);

@@ -1,4 +1,4 @@
-// Code splitting: the modules that are loaded on first use, grouped by chunk (see parts.mjs).
+// Code splitting: the modules that are loaded on first use, grouped by chunk (see splitBundle.mjs).
 // An entry is a file, a directory (its direct children) or a pattern. An entry that matches no file fails the build.
 // A listed module is only deferred if it exports just functions, classes and primitive values.
 
@@ -86,15 +86,15 @@ export const sharedChunks = {
     'src/app/serve/websocket/',
     'src/app/store/attempts/changes.ts',
     'src/app/store/attempts/states.ts',
-    'src/app/store/listen.ts',
+    'src/app/run/listen.ts',
     'src/app/store/migrations.ts',
-    'src/app/store/prebuiltClusters.ts',
+    'src/app/content/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */
-  terminals: ['src/practice/session/commandEnvironment.ts'],
+  terminals: ['src/practice/session/terminal/commandEnvironment.ts'],
   /** Interpreters that few containers run. */
   interpreters: [
     'src/linux/shell/python/',
@@ -104,7 +104,7 @@ export const sharedChunks = {
     'src/node/containers/images/sql/expressions.ts',
   ],
   /** Hosts, with their containers, programs and shells. */
-  machines: [
+  hosts: [
     'src/linux/host/haproxy.ts',
     'src/linux/host/files.ts',
     'src/linux/host/kernelLog.ts',
@@ -153,10 +153,14 @@ export const appChunks = {
   scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
-    'src/practice/session/commandEnvironment.ts',
-    'src/practice/session/hostScript.ts',
-    'src/practice/session/scripts/',
-    'src/practice/session/terminal.ts',
+    'src/practice/session/terminal/commandEnvironment.ts',
+    'src/practice/session/scripts/hostScript.ts',
+    'src/practice/session/scripts/process.ts',
+    'src/practice/session/scripts/run.ts',
+    'src/practice/session/scripts/setup.ts',
+    'src/practice/session/scripts/trace.ts',
+    'src/practice/session/scripts/unattended.ts',
+    'src/practice/session/terminal/index.ts',
     'src/node/commands/index.ts',
     'src/app/shell/index.ts',
     'src/app/shell/userShell.ts',

@@ -47,7 +47,7 @@ if (!isInstalled()) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const sources = ['src', 'build', 'labs', 'words', 'package.json', 'package-lock.json'];
+const sources = ['src', 'build', 'labs', 'locales', 'package.json', 'package-lock.json'];
 if (process.argv[2] !== 'packages' && newest(at('dist/built')) < Math.max(...sources.map((path) => newest(at(path))))) {
   await import('./build.mjs');
 }

@@ -1,4 +1,4 @@
-// esbuild plugin that moves rarely used packages into separate scripts (parts.mjs) and loads them, and rarely used Node
+// esbuild plugin that moves rarely used packages into separate scripts (splitBundle.mjs) and loads them, and rarely used Node
 // modules, on first use. Loading uses require because the core is synchronous.
 import { pathToFileURL } from 'node:url';
 import { createRequire } from 'node:module';
@@ -63,7 +63,7 @@ export const packagesApart = (names, outdir, plugins) => ({
       return { path, namespace: kind === 'require-call' ? 'packages-required' : 'packages-apart' };
     });
     // CommonJS importers need a separate stub. The ES module stub would be initialized only when required, after
-    // scripts have already exported it by value (parts.mjs).
+    // scripts have already exported it by value (splitBundle.mjs).
     build.onLoad({ filter: /./, namespace: 'packages-required' }, ({ path }) => ({
       contents: required(path),
       loader: 'js',

@@ -13,8 +13,10 @@ export interface ModuleRule {
 /** Enough to be a client of the API. */
 const api = ['kubernetes/client', 'kubernetes/apis', 'kubernetes/apimachinery'];
 
-/** The parts of the app that use the real computer's files, processes and network. They may import each other. */
-const computer = ['app/store', 'app/editor', 'app/shell', 'app/remote'];
+/** The modules of the app that use the real computer's files, processes and network. They may import each other. */
+const computer = ['system', 'content', 'store', 'cluster', 'run', 'proofs', 'editor', 'shell', 'remote'].map(
+  (name) => `app/${name}`,
+);
 
 const computerRule: ModuleRule = {
   imports: [

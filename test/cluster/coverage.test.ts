@@ -7,8 +7,8 @@ import {
   getProgramCoverage,
   getUrlCoverage,
 } from '#cluster/coverage.ts';
-import { settledClusterState } from '../born.ts';
-import { TerminalDriver } from '../practice/session/typist.ts';
+import { settledClusterState } from '../initialClusters.ts';
+import { TerminalDriver } from '../terminalUser.ts';
 
 it.each([
   [getUrlCoverage, 'https://charts.jetstack.io', 'https://get.k3s.io', 'https://files.example.com/a.yaml'],

@@ -1,8 +1,8 @@
 // Tests behavior that troubleshooting relies on: dry runs of evictions, old Events and nginx's resolver.
 import { expect, it } from 'vitest';
-import { runScript } from '#app/store/script.ts';
+import { runScript } from '#app/proofs/script.ts';
 import { Cluster } from '#cluster/index.ts';
-import { settledClusterState } from '../born.ts';
+import { settledClusterState } from '../initialClusters.ts';
 
 function createShell(): (script: string) => Promise<string> {
   const cluster = new Cluster(settledClusterState('standard', '2026-11-21T01:00:00Z'));

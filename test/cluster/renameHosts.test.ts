@@ -4,7 +4,7 @@ import { Cluster } from '#cluster/index.ts';
 import { listProfileHosts, type ProfileName } from '#cluster/profiles/names.ts';
 import { renameHosts, replaceHostnames } from '#cluster/renameHosts.ts';
 import { bornOnce } from '../practice/labs/learner.ts';
-import { TerminalDriver } from '../practice/session/typist.ts';
+import { TerminalDriver } from '../terminalUser.ts';
 
 function createRenamedCluster(profile: ProfileName): Cluster {
   const names = listProfileHosts(profile).map((name, i) => [name, `host${i}`]);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
-import { justStartedClusterState } from '../born.ts';
+import { justStartedClusterState } from '../initialClusters.ts';
 
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 const metadata = { name: 'web', namespace: 'default' };

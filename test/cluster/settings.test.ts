@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { bornOnce } from '../practice/labs/learner.ts';
-import { TerminalDriver } from '../practice/session/typist.ts';
+import { TerminalDriver } from '../terminalUser.ts';
 
 const apiServerManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 const kubeletConfig = '/var/lib/kubelet/config.yaml';

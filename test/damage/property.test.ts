@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { sampleAcrossLists } from '../sets.ts';
+import { sampleAcrossLists } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
 import { User } from './user.ts';

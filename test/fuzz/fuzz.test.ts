@@ -5,7 +5,7 @@ import { describe, it } from 'vitest';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
-import { runsAllVariants } from '../sets.ts';
+import { runsAllVariants } from '../sampling.ts';
 import { mutatedManifest, manifestText } from './documents.ts';
 import { FuzzTarget } from './subject.ts';
 import { joinedTokens, json, name, noise, resource, seed } from './words.ts';

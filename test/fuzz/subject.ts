@@ -2,8 +2,8 @@
 import { Cluster } from '#cluster/index.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
-import { EndlessWait, runKubectlToCompletion } from '#practice/session/runToCompletion.ts';
-import { adminKubeconfig, connectToApiServer } from '#app/store/lab.ts';
+import { EndlessWait, runKubectlToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
 /** The cluster is reset after this many commands, so that it does not grow with the number of runs. */

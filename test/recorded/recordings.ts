@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { sampleEvery } from '../sets.ts';
+import { sampleEvery } from '../sampling.ts';
 import { mask } from './mask.mjs';
-import { SimulatedUser, type UserCommandResult } from './person.ts';
+import { SimulatedUser, type UserCommandResult } from './user.ts';
 import { loadSession, type Step } from './session.mjs';
 
 const folder = import.meta.dirname;

@@ -1,7 +1,7 @@
 // Runs command lines on the control plane node of a new cluster of a given release.
 import { releaseOf } from '#releases/index.ts';
 import { bornOnce } from '../practice/labs/learner.ts';
-import { TerminalDriver } from '../practice/session/typist.ts';
+import { TerminalDriver } from '../terminalUser.ts';
 
 /** Runs the lines in turn and returns their output, without klog's headers. */
 export type RunLines = (...lines: string[]) => Promise<string>;

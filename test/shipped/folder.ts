@@ -14,7 +14,7 @@ declare module 'vitest' {
 export function setup({ provide }: TestProject): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'cka-lab-shipped-'));
   provide('shipped', folder);
-  process.env.BORN_CLUSTERS = join(folder, 'born');
-  mkdirSync(process.env.BORN_CLUSTERS);
+  process.env.TEST_CLUSTERS_DIR = join(folder, 'clusters');
+  mkdirSync(process.env.TEST_CLUSTERS_DIR);
   return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -4,11 +4,11 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Lab, listOfferedLabs } from '#practice/labs/index.ts';
-import { readExams, readLabs } from '#app/store/labContent.ts';
+import { readExams, readLabs } from '#app/content/labs.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
-import { runsAllVariants } from '../sets.ts';
+import { runsAllVariants } from '../sampling.ts';
 import { shippedPackageDir } from './package.ts';
-import { ShippedUser } from './person.ts';
+import { ShippedUser } from './user.ts';
 
 /** Real bash cannot reach the simulated hosts, so such labs run in the simulated shell. */
 const usesHosts = ({ host, solution }: Lab): boolean =>

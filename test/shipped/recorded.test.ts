@@ -2,7 +2,7 @@
 // @module-tag long
 import { afterAll, describe, it } from 'vitest';
 import { recordingStartTime, expectRecorded, profileOf, replay, sessionsOf, topics } from '../recorded/recordings.ts';
-import { ShippedUser } from './person.ts';
+import { ShippedUser } from './user.ts';
 
 // Sampling interval. A process per command is 50 times slower than running in-process.
 const every = 10;

@@ -1,6 +1,6 @@
 // Entry point of the cka-lab CLI. To add a command, create a file for it and add it to the `commands` list.
 import { Command } from 'commander';
-import { reportFailure } from '../store/report.ts';
+import { reportFailure } from '../system/report.ts';
 import { commands } from './commands/index.ts';
 import { formatCommandTerm, formatHelpFooter } from './text/helpText.ts';
 

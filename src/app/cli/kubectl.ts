@@ -1,6 +1,6 @@
 // Entry point of the kubectl executable.
-import { kubectl } from '../store/kubectl.ts';
-import { reportFailure } from '../store/report.ts';
+import { kubectl } from '../run/kubectl.ts';
+import { reportFailure } from '../system/report.ts';
 
 try {
   const status = kubectl(process.argv.slice(2));

@@ -3,11 +3,11 @@
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { openLab } from '../store/lab.ts';
-import { withLease } from '../store/lease.ts';
+import { openLab } from '../cluster/index.ts';
+import { withLease } from '../cluster/lease.ts';
 import { stdioWindow } from '../shell/terminalWindow.ts';
 import { InteractiveShell } from '../shell/terminal.ts';
-import { writeError, writeOut } from '../store/stdio.ts';
+import { writeError, writeOut } from '../system/stdio.ts';
 import { FileMirror } from './mirror.ts';
 import { syncMirror } from './recovery.ts';
 import { readSession } from './session.ts';

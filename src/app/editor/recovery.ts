@@ -2,9 +2,9 @@
 import { getUserAccount } from '#node/commands/index.ts';
 import { HostFiles } from '#linux/shell/index.ts';
 import { allMachines } from '#cluster/state.ts';
-import { watchHostFiles } from '#practice/session/hostFileWatcher.ts';
+import { watchHostFiles } from '#practice/session/terminal/hostFileWatcher.ts';
 import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
-import type { LabLease } from '../store/lab.ts';
+import type { LabLease } from '../cluster/index.ts';
 import { ownerIsAlive } from '../store/lockOwner.ts';
 import { type EditorStatus, FileMirror } from './mirror.ts';
 import { type EditingSession, findSessions, preserveUnsavedFiles } from './session.ts';

@@ -4,9 +4,9 @@ import { type ApiHttpResponse, type ApiHttpRequest, createHttpTransport } from '
 import type { Transport } from '#kubernetes/client/index.ts';
 import { Unreachable } from '#clients/kubectl/errors.ts';
 import { type KubeconfigContextEntries, readContextEntries } from '#clients/kubectl/kubeconfig/entries.ts';
-import { createRealFileSystem } from '../store/files.ts';
+import { createRealFileSystem } from '../run/files.ts';
 import { userHomeDirectory } from '../store/home.ts';
-import { sleep } from '../store/sleep.ts';
+import { sleep } from '../system/sleep.ts';
 import { credentialSource } from './credentials.ts';
 import { SyncHttpClient, type NetworkFailure, type RemoteHttpRequest } from './syncHttpClient.ts';
 import { chooseProxy } from './proxy.ts';

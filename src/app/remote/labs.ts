@@ -1,9 +1,15 @@
 // Opens the user's labs that run on real clusters.
 import { printable } from '#lib/formats/printable.ts';
 import { explainFailure } from '#clients/kubectl/errors.ts';
-import { createRealClusterStore, RealLabs, type RealServer, Session, SessionError } from '#practice/session/index.ts';
+import {
+  createRealClusterStore,
+  RealLabs,
+  type RealServer,
+  Session,
+  SessionError,
+} from '#practice/session/labs/index.ts';
 import { openSession, createDiskSessionStore } from '../store/diskSessionStore.ts';
-import { sleep } from '../store/sleep.ts';
+import { sleep } from '../system/sleep.ts';
 import { createRemoteConnection } from './connection.ts';
 
 /** The cluster that the user selected on the command line. */

@@ -1,7 +1,7 @@
 // Retries requests and interprets responses as client-go does (upstream: rest/with_retry.go and rest/request.go).
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { ApiHttpResponse, ApiHttpRequest } from '#kubernetes/client/http.ts';
-import { SessionError } from '#practice/session/index.ts';
+import { SessionError } from '#practice/session/labs/index.ts';
 import type { NetworkFailure } from './syncHttpClient.ts';
 
 const maxRetries = 10;

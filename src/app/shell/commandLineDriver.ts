@@ -1,10 +1,10 @@
 // Drives a command line to completion: performs its waits, and delivers Ctrl-C and Ctrl-Z.
 import { ShellInterrupted, type DriverProgram, type DriverWait, ShellSuspended } from '#linux/shell/index.ts';
-import type { UserTerminal } from '#practice/session/index.ts';
+import type { UserTerminal } from '#practice/session/labs/index.ts';
 import type { EditorManager } from '../editor/editors.ts';
-import { nextEventTime } from '../store/drive.ts';
-import { ClusterReplacedError } from '../store/lease.ts';
-import { BufferedOutput } from '../store/output.ts';
+import { nextEventTime } from '../run/drive.ts';
+import { ClusterReplacedError } from '../cluster/lease.ts';
+import { BufferedOutput } from '../run/output.ts';
 import {
   catchUp,
   performTerminalWait,

@@ -1,6 +1,6 @@
 // Passes this process's standard input to a command on a simulated host when it does not run in the app's terminal.
 import { type ShellProgram, TextSource } from '#linux/shell/index.ts';
-import { readStdinChunk } from '../store/stdio.ts';
+import { readStdinChunk } from '../system/stdio.ts';
 
 export class PipedInput extends TextSource {
   /** The driver resumes the wait with the next chunk from `stdinChunks`. */

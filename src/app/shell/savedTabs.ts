@@ -1,5 +1,5 @@
 // Stores the state of all terminal tabs of a lab, an exam task or the sandbox as one saved terminal.
-import { newTerminal, type TerminalState } from '#practice/session/index.ts';
+import { newTerminal, type TerminalState } from '#practice/session/labs/index.ts';
 
 interface SavedTab {
   readonly state: TerminalState;

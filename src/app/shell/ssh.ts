@@ -1,14 +1,14 @@
 // ssh and scp from the user's computer to the lab's hosts.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
-import { newTerminal } from '#practice/session/index.ts';
+import { newTerminal } from '#practice/session/labs/index.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
 import type { ShellFileSystem } from '#linux/shell/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
 import type { RecordedLine } from './lineRecorder.ts';
 import { openSession } from '../store/diskSessionStore.ts';
-import { openUserLab } from '../store/kubectl.ts';
-import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../store/stdio.ts';
+import { openUserLab } from '../run/kubectl.ts';
+import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
 import { stdioWindow, type TerminalWindow } from './terminalWindow.ts';
 import { localFiles } from './localFiles.ts';
 import { InteractiveShell } from './terminal.ts';

@@ -12,13 +12,13 @@ import {
   type HistoryExpansionResult,
   UserTerminal,
   type TerminalState,
-} from '#practice/session/index.ts';
-import { connectThroughLease, type LabLease } from '../store/lab.ts';
+} from '#practice/session/labs/index.ts';
+import { connectThroughLease, type LabLease } from '../cluster/index.ts';
 import { isUnwritable } from '../store/disk.ts';
 import { EditorManager } from '../editor/editors.ts';
 import { recoverMirrors } from '../editor/recovery.ts';
-import type { BufferedOutput } from '../store/output.ts';
-import { warn } from '../store/report.ts';
+import type { BufferedOutput } from '../run/output.ts';
+import { warn } from '../system/report.ts';
 import { CommandLineDriver } from './commandLineDriver.ts';
 import { stdioWindow, type TerminalWindow } from './terminalWindow.ts';
 import { PipedInput, stdinChunks } from './pipedInput.ts';

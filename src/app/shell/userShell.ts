@@ -3,7 +3,7 @@ import { type SpawnOptions, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
-import { keepAliveInterval } from '../store/clock.ts';
+import { keepAliveInterval } from '../cluster/clock.ts';
 import {
   bashLines,
   fishLines,

@@ -1,8 +1,8 @@
 // Services the waits of a terminal command line: cluster changes, the clock, the keyboard, editors and ports.
 import type { DriverWait } from '#linux/shell/index.ts';
-import { progressDelay } from '../store/advanceClock.ts';
-import { formatAdvanceProgress } from '../store/report.ts';
-import { monotonicNow } from '../store/sleep.ts';
+import { progressDelay } from '../cluster/advanceClock.ts';
+import { formatAdvanceProgress } from '../system/report.ts';
+import { monotonicNow } from '../system/sleep.ts';
 import type { TerminalWindow } from './terminalWindow.ts';
 import { editInUserEditor } from './userEditor.ts';
 import { showInPager } from './userPager.ts';

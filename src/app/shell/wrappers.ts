@@ -3,7 +3,7 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { packageFolder } from '../store/packageFolder.ts';
+import { packageFolder } from '../content/packageFolder.ts';
 
 export function writeShellScript(folder: string, name: string, ...lines: string[]): void {
   const path = join(folder, name);

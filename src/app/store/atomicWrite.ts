@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { processExists } from './lockOwner.ts';
-import { sleep } from './sleep.ts';
+import { sleep } from '../system/sleep.ts';
 
 /** The errors that Windows returns when replacing a file that another process has open. */
 const busyErrorCodes = new Set(['EPERM', 'EACCES', 'EBUSY']);

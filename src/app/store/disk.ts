@@ -1,7 +1,7 @@
 // Converts file system errors into messages that name the file and suggest a fix.
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { quoteShellArgument } from './invocation.ts';
+import { quoteShellArgument } from '../system/invocation.ts';
 
 export class DiskError extends Error {
   override name = 'DiskError';

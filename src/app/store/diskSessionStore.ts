@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { Cluster } from '#cluster/index.ts';
-import { parseIncidentId, type SessionStore, Session, SessionError } from '#practice/session/index.ts';
-import { playedLabPrefix } from '#practice/session/steps.ts';
+import { parseIncidentId, type SessionStore, Session, SessionError } from '#practice/session/labs/index.ts';
+import { playedLabPrefix } from '#practice/session/labs/steps.ts';
 import {
   deleteSandboxBackup,
   markSwitchFinished,
@@ -15,13 +15,13 @@ import {
   loadSandboxBackup,
 } from './sandboxBackup.ts';
 import { DiskAttemptStore } from './attempts/store.ts';
-import { idleTimeout } from './clock.ts';
+import { idleTimeout } from '../cluster/clock.ts';
 import { ensureDirectory, withDiskErrors } from './disk.ts';
 import { syncEditors } from '../editor/recovery.ts';
 import { findSessions } from '../editor/session.ts';
 import { labHome } from './home.ts';
-import { openUserLab } from './kubectl.ts';
-import { loadDeployedCluster } from './deployedClusters.ts';
+import { openUserLab } from '../run/kubectl.ts';
+import { loadDeployedCluster } from '../content/deployedClusters.ts';
 import {
   adminKubeconfig,
   createClusterState,
@@ -29,7 +29,7 @@ import {
   installKubeconfig,
   openLab,
   createSandbox,
-} from './lab.ts';
+} from '../cluster/index.ts';
 import {
   readDrills,
   readExams,
@@ -38,12 +38,12 @@ import {
   readPages,
   readSkills,
   readTutorials,
-} from './labContent.ts';
-import { type ClusterReplaceOptions, withLease } from './lease.ts';
-import { readOfferedLabs } from './offeredLabs.ts';
+} from '../content/labs.ts';
+import { type ClusterReplaceOptions, withLease } from '../cluster/lease.ts';
+import { readOfferedLabs } from '../content/offeredLabs.ts';
 import { packCluster } from './pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from './progress.ts';
-import { warn } from './report.ts';
+import { warn } from '../system/report.ts';
 import { decodeSavedCluster } from './savedCluster.ts';
 import { SaveFile } from './saveFile.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { type DiskError, isUnwritable, withDiskErrors } from './disk.ts';
 import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
 import { replaceFile } from './atomicWrite.ts';
-import { monotonicNow, sleep } from './sleep.ts';
+import { monotonicNow, sleep } from '../system/sleep.ts';
 
 /** How long to wait for a single holder, in milliseconds. The timeout restarts for each new holder. */
 const lockTimeout = 120_000;

@@ -3,7 +3,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
-import type { Lab, UserProgress, RunningExam } from '#practice/session/index.ts';
+import type { Lab, UserProgress, RunningExam } from '#practice/session/labs/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 
 /**

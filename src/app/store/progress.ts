@@ -1,5 +1,5 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
-import { createEmptyProgress, type UserProgress } from '#practice/session/index.ts';
+import { createEmptyProgress, type UserProgress } from '#practice/session/labs/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
 export class ProgressFile {

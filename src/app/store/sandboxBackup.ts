@@ -5,7 +5,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { ensureDirectory, withDiskErrors } from './disk.ts';
 import { DatabaseFile } from './databaseFile.ts';
 import { packCluster } from './pack.ts';
-import { warn } from './report.ts';
+import { warn } from '../system/report.ts';
 import { decodeSavedCluster } from './savedCluster.ts';
 import { CorruptSaveError, type SaveFileContent, SaveFile } from './saveFile.ts';
 

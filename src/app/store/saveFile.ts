@@ -9,7 +9,7 @@ import { checksum } from './checksum.ts';
 import { withDiskErrors } from './disk.ts';
 import { currentSaveFormat, oldestSaveFormat, type SaveOrigin, version } from './format.ts';
 import { replaceFile, fsyncDirectory, writeDurably } from './atomicWrite.ts';
-import { warn } from './report.ts';
+import { warn } from '../system/report.ts';
 
 /** Each line is one JSON value and contains no newline. */
 export type JsonLines = readonly string[];

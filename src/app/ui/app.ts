@@ -1,7 +1,7 @@
 // The app's state: the current screen, its overlays, prompts and messages, and redraw scheduling. AppView renders it
 // with React.
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { Session } from '#practice/session/index.ts';
+import type { Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, TerminalWindow, AppShell } from './appDeps.ts';
 import type { App, AppScreen, ScreenName, TerminalSize } from './context.ts';
 import { type Action, docsAction, type InputScope } from './frame/actions.ts';
@@ -13,9 +13,9 @@ import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
 import { screens } from './screens/index.ts';
 import { DocsState } from './screens/pages/state.ts';
-import { helpPage } from './screens/read/help.ts';
-import { pagerScope } from './screens/read/keys.ts';
-import { type PagerPage, PagerState } from './screens/read/state.ts';
+import { helpPage } from './screens/pager/help.ts';
+import { pagerScope } from './screens/pager/keys.ts';
+import { type PagerPage, PagerState } from './screens/pager/state.ts';
 import type { Theme } from './text/theme.ts';
 import { alignLeftRight } from './text/width.ts';
 

@@ -1,15 +1,15 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
-import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/index.ts';
+import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/labs/index.ts';
 import type {
   LabCommandHandler,
   LabCommandResult,
   RunningCommandLine as Running,
   TerminalWindow,
 } from '../shell/index.ts';
-import type { Dashboard } from '../store/dashboard.ts';
+import type { Dashboard } from '../cluster/dashboard.ts';
 import type { Preferences } from '../store/preferences.ts';
-import type { TutorialWatcher } from '../store/tutorialWatcher.ts';
-import type { ClusterPoller as LookingOn } from '../store/clusterPoller.ts';
+import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
+import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 
 export type { LabCommandHandler, LabCommandResult, TerminalWindow, Running };

@@ -5,7 +5,7 @@ import type { AppController } from './app.ts';
 import { FrameOverlay } from './frame/rows.tsx';
 import { EditView } from './screens/edit/view.tsx';
 import { DocsView } from './screens/pages/view.tsx';
-import { PagerView } from './screens/read/view.tsx';
+import { PagerView } from './screens/pager/view.tsx';
 
 const minimumSize = { columns: 50, rows: 12 };
 

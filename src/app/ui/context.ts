@@ -1,13 +1,13 @@
 // The interface between the app and its screens. Screens import this file and never app.ts, which imports them.
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
-import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/index.ts';
+import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { InputScope } from './frame/actions.ts';
 import type { PointerTargets } from './frame/pointer.ts';
 import type { KeyPress } from './screen/keyboard.ts';
 import type { CursorPosition } from './screen/screen.ts';
-import type { PagerPage } from './screens/read/state.ts';
+import type { PagerPage } from './screens/pager/state.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import type { Theme } from './text/theme.ts';
 
@@ -97,7 +97,7 @@ export interface App {
   /** Opens the built-in editor. Resolves to the text, or to undefined if the user exits without saving. */
   readonly edit: TerminalWindow['edit'];
   readonly handOver: TerminalWindow['handOver'];
-  /** Formats a message of words/*.yaml in the user's language. */
+  /** Formats a message of locales/*.yaml in the user's language. */
   translate(key: string, params?: MessageParams): string;
   /** Handles a key as if the user had pressed it. */
   press(key: KeyPress): void;

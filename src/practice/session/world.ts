@@ -8,8 +8,8 @@ import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { type ProgramInputSource, EndlessWait, runToCompletion, type ProgramClock } from './runToCompletion.ts';
-import { runScriptOnHost } from './hostScript.ts';
+import { type ProgramInputSource, EndlessWait, runToCompletion, type ProgramClock } from './scripts/runToCompletion.ts';
+import { runScriptOnHost } from './scripts/hostScript.ts';
 import { runCheckScript } from './scripts/run.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
 import { getLab } from '../../practice/labs/labText.ts';
-import { sampleEvery } from '../../sets.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'conventions-'));

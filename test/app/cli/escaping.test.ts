@@ -2,7 +2,7 @@
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { escapeMarkdown, escapeTags } from '#app/cli/text/escapeMarkdown.ts';
-import { renderCheckResult } from '#app/ui/screens/read/checks.ts';
+import { renderCheckResult } from '#app/ui/screens/pager/checks.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 
 it('shows control characters in a check result as escapes', () => {

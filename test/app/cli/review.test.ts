@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
 import { getLab } from '../../practice/labs/labText.ts';
-import { ShippedUser } from '../../shipped/person.ts';
+import { ShippedUser } from '../../shipped/user.ts';
 
 it('reviews, retries, lists and deletes an attempt', () => {
   const user = new ShippedUser(Date.now());

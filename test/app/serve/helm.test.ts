@@ -6,8 +6,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '#clients/helm/index.ts';
-import { runToCompletion } from '#practice/session/runToCompletion.ts';
-import { createRealFileSystem } from '#app/store/files.ts';
+import { runToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import { createRealFileSystem } from '#app/run/files.ts';
 import { TestApiServer } from './serving.ts';
 
 const programs = new Map<string, string>();

@@ -1,5 +1,5 @@
 // A fake cluster for the store tests, whose state is a list of names.
-import type { LeasedCluster } from '#app/store/lease.ts';
+import type { LeasedCluster } from '#app/cluster/lease.ts';
 
 export interface FakeClusterState {
   sim: { now: number };

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import type { Cluster } from '#cluster/index.ts';
-import { Session } from '#practice/session/index.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
-import { openLab } from '#app/store/lab.ts';
+import { openLab } from '#app/cluster/index.ts';
 import { migrationSteps } from '#app/store/migrations.ts';
 
 const saved = join(import.meta.dirname, 'saved');

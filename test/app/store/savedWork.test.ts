@@ -5,17 +5,17 @@ import { join } from 'node:path';
 import { LowSync } from 'lowdb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { HostFiles } from '#linux/shell/index.ts';
-import { Session } from '#practice/session/index.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
-import { performWait } from '#app/store/drive.ts';
+import { performWait } from '#app/run/drive.ts';
 import { FileMirror } from '#app/editor/mirror.ts';
 import { MirrorNames } from '#app/editor/names.ts';
 import { writeSession } from '#app/editor/session.ts';
-import { type LabLease, resetCluster, openLab } from '#app/store/lab.ts';
-import { withLease } from '#app/store/lease.ts';
+import { type LabLease, resetCluster, openLab } from '#app/cluster/index.ts';
+import { withLease } from '#app/cluster/lease.ts';
 import { ProgressFile } from '#app/store/progress.ts';
 import { SaveFile } from '#app/store/saveFile.ts';
-import { TerminalFixture } from './terminalFixture.ts';
+import { TerminalFixture } from '../shell/terminalFixture.ts';
 
 /** Writes to a path that matches `pattern` fail with `code`. */
 const disk = { pattern: undefined as RegExp | undefined, code: 'ENOSPC' };

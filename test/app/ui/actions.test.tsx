@@ -1,6 +1,6 @@
 // Tests the rules that apply to the actions of every screen, the help page, translations and highlighting.
 import { expect, it } from 'vitest';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { ScreenName } from '#app/ui/context.ts';
 import { actionHelp, directKeys, isFunctionKey } from '#app/ui/frame/actions.ts';
 import { renderCodeLines } from '#app/ui/text/code.ts';

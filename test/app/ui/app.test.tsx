@@ -1,6 +1,6 @@
 // Tests full frames of the app's screens, at the smallest standard size and in wide windows.
 import { expect, it } from 'vitest';
-import { sampleEvery } from '../../sets.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, waitForStableFrame, sizes } from './window.tsx';
 
 it.each(sizes)('is at home at %dx%d', async (columns, rows) => {

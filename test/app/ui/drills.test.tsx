@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { DrillRunner, splitCommandLine } from '#practice/session/index.ts';
-import { readDrills } from '#app/store/labContent.ts';
-import { loadTranslations } from '#app/store/translations.ts';
+import { DrillRunner, splitCommandLine } from '#practice/session/labs/index.ts';
+import { readDrills } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';
 import { renderVerdict } from '#app/ui/text/drillFeedback.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';

@@ -1,7 +1,7 @@
 // Tests full frames of the exam screens: exam list, task list, task, notes, warnings and result.
 import { expect, it } from 'vitest';
-import { loadTranslations } from '#app/store/translations.ts';
-import { sampleEvery } from '../../sets.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 const sizes = sampleEvery(2, [

@@ -1,11 +1,11 @@
 // A tutorial runner without a cluster, on two steps of the first tutorial.
-import { loadTutorial, type Tutorial, type TutorialSummary, type TutorialView } from '#practice/session/index.ts';
+import { loadTutorial, type Tutorial, type TutorialSummary, type TutorialView } from '#practice/session/labs/index.ts';
 import { readFileSync } from 'node:fs';
 
 let shortened: Tutorial | undefined;
 
 function loadShortTutorial(): Tutorial {
-  const file = 'labs/walks/first.yaml';
+  const file = 'labs/tutorials/first.yaml';
   const first = loadTutorial(file, readFileSync(`${import.meta.dirname}/../../../${file}`, 'utf8'));
   return { ...first, steps: first.steps.filter(({ id }) => id === 'ask' || id === 'lost') };
 }

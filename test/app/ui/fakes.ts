@@ -8,13 +8,13 @@ import {
   DocsCatalog,
   type LabScore,
   type Session,
-} from '#practice/session/index.ts';
+} from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { FakeTutorial } from './fakeTutorial.ts';
 import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { AppDeps, TerminalWindow, Running, AppShell } from '#app/ui/appDeps.ts';
 import { currentRelease } from '#releases/index.ts';
 

@@ -1,6 +1,6 @@
 // Tests the home screen with the real skill model: the first-start question, readiness, and today's list.
 import { expect, it, vi } from 'vitest';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { Student } from '../../practice/study/student.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 

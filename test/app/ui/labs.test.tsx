@@ -1,8 +1,8 @@
 // Tests whole frames of the lab list: searching, filtering, the preview, and the mouse.
 import { describe, expect, it } from 'vitest';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
-import type { Lab, LabSummary } from '#practice/session/index.ts';
+import type { Lab, LabSummary } from '#practice/session/labs/index.ts';
 import { keys, openTestApp } from './window.tsx';
 
 const task = `**Context**

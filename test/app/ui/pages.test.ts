@@ -1,6 +1,6 @@
 // Tests pages with long text in narrow windows: text to read or retype is never truncated, and numbers are aligned.
 import { expect, it } from 'vitest';
-import type { ProgressView } from '#practice/session/index.ts';
+import type { ProgressView } from '#practice/session/labs/index.ts';
 import { progressPage } from '#app/ui/screens/progress/page.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 

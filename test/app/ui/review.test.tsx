@@ -2,9 +2,9 @@
 import { expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
-import { sampleEvery } from '../../sets.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: offers\n';

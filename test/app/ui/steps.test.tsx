@@ -1,9 +1,9 @@
 // Tests full frames of a course and a scenario at 80x24, without function keys.
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
-import { readScenarioOrCourse } from '#app/store/scenarios.ts';
+import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { entryPoints } from '#app/ui/screens/home/entryPoints.ts';
-import { Session } from '#practice/session/index.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { bakery, writeScenario } from '../../practice/scenarios/fixture.ts';

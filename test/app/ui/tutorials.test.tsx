@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/tutorial.ts';
-import { readTutorials } from '#app/store/labContent.ts';
-import { loadTranslations } from '#app/store/translations.ts';
+import { readTutorials } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 

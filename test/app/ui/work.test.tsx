@@ -1,6 +1,6 @@
 // Tests the work screen: the size of the task pane, notes, terminal tabs and the menu.
 import { expect, it } from 'vitest';
-import type { Lab } from '#practice/session/index.ts';
+import type { Lab } from '#practice/session/labs/index.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 const numbered = (word: string, count: number): string =>

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { run } from '#clients/helm/index.ts';
-import { createRealFileSystem } from '#app/store/files.ts';
+import { createRealFileSystem } from '#app/run/files.ts';
 
 export interface OfflineHelmResult {
   stdout: string;

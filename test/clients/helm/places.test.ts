@@ -1,7 +1,7 @@
 // Tests that helm behaves the same in the terminal, on a node and in a container.
 import { beforeAll, expect, it } from 'vitest';
-import { settledClusterState } from '../../born.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { settledClusterState } from '../../initialClusters.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 let typist: TerminalDriver;
 

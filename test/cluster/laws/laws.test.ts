@@ -6,7 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { sampleEvery } from '../../sets.ts';
+import { sampleEvery } from '../../sampling.ts';
 import {
   type AdvanceStrategy,
   createAdminClient,

@@ -2,7 +2,7 @@
 // @module-tag long
 import { beforeAll, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Copied verbatim from the documentation. */
 const preparation = [

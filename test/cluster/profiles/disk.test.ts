@@ -1,7 +1,7 @@
 // Tests a host's file system: its contents, the tools that report on it, and changes to it.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const onNode = async (): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('kubeadm'));

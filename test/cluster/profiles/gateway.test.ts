@@ -1,7 +1,7 @@
 // Tests the Gateway API CRDs on a kubeadm cluster.
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 it('has the standard channel kinds and no controller for them', async () => {
   const user = new TerminalDriver(Cluster.settled({ profile: 'gateway', now: Date.parse('2026-03-02T10:00:00Z') }));

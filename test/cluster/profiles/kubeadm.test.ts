@@ -1,7 +1,7 @@
 // Tests the initial state of a kubeadm cluster as an administrator sees it.
 import { beforeAll, expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 let user: TerminalDriver;
 

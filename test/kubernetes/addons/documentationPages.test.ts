@@ -1,7 +1,7 @@
 // Follows the steps of pages on kubernetes.io that depend on more than the API server.
 import { expect, test } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const examples = 'https://k8s.io/examples';
 

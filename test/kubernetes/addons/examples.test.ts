@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { docsExamples } from '#kubernetes/addons/examples/catalog.ts';
 import { download } from '#kubernetes/addons/published.ts';
-import { settledClusterState } from '../../born.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { settledClusterState } from '../../initialClusters.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 test('runs a task from the documentation verbatim', async () => {
   const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));

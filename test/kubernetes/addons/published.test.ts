@@ -1,7 +1,7 @@
 // Tests that kubectl, curl and wget can all fetch published manifests from their well-known URLs.
 import { beforeAll, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const now = Date.parse('2026-12-02T10:00:00Z');
 let typist: TerminalDriver;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { download } from '#kubernetes/addons/published.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const urlOf = (ref: string, file = 'vpa-v1-crd-gen.yaml'): string =>
   `https://raw.githubusercontent.com/kubernetes/autoscaler/${ref}/vertical-pod-autoscaler/deploy/${file}`;

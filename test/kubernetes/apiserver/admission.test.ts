@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { justStartedClusterState } from '../../born.ts';
+import { justStartedClusterState } from '../../initialClusters.ts';
 
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };
 const anna: Credential = { kind: 'component', user: 'anna', groups: [] };

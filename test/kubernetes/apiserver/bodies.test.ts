@@ -1,7 +1,7 @@
 // Tests request bodies: their declared kind and version, the effects of Go's types, and the resulting field ownership.
 import { expect, it } from 'vitest';
 import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
-import { ApiServerFixture, configMap } from './asking.ts';
+import { ApiServerFixture, configMap } from './fixture.ts';
 
 const cluster = new ApiServerFixture();
 const configMaps = '/api/v1/namespaces/default/configmaps';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import { createKubectlTerminal } from '../../node/containers/typed.ts';
-import { ApiServerFixture } from './asking.ts';
+import { ApiServerFixture } from './fixture.ts';
 
 test("aggregates a ReplicaSet's Pod creation Events from the tenth onward", () => {
   const it = new ApiServerFixture();

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { settledClusterState } from '../../born.ts';
-import { ApiServerFixture, configMap } from './asking.ts';
+import { settledClusterState } from '../../initialClusters.ts';
+import { ApiServerFixture, configMap } from './fixture.ts';
 
 const standard = settledClusterState('standard', '2026-11-21T00:00:00Z');
 const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { Credential, RequestHeaders } from '#kubernetes/client/index.ts';
-import { ApiServerFixture } from './asking.ts';
+import { ApiServerFixture } from './fixture.ts';
 
 const it = new ApiServerFixture();
 const rbac = '/apis/rbac.authorization.k8s.io/v1';

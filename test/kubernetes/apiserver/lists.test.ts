@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
-import { ApiServerFixture, configMap } from './asking.ts';
+import { ApiServerFixture, configMap } from './fixture.ts';
 
 const path = '/api/v1/namespaces/default/configmaps';
 let it: ApiServerFixture;

@@ -1,7 +1,7 @@
 // Tests optional admission plugins, ResourceQuotas, LimitRanges and the denial messages of authorizers.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import { ApiServerFixture, configMap } from './asking.ts';
+import { ApiServerFixture, configMap } from './fixture.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const pod = (spec: Json = {}, name = 'p'): Json => ({

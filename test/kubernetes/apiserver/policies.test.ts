@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { justStartedClusterState } from '../../born.ts';
+import { justStartedClusterState } from '../../initialClusters.ts';
 
 let cluster: Cluster;
 let state: ClusterState;

@@ -1,9 +1,9 @@
 // Cluster IPs: their allocation from ServiceCIDRs, their IPAddress objects, and the deletion of a range.
 import { expect, it } from 'vitest';
-import { runScript } from '#app/store/script.ts';
+import { runScript } from '#app/proofs/script.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { Cluster } from '#cluster/index.ts';
-import { settledClusterState } from '../../born.ts';
+import { settledClusterState } from '../../initialClusters.ts';
 
 const createCluster = (): Cluster => new Cluster(settledClusterState('solo', '2026-03-02T10:00:00Z'));
 

@@ -1,7 +1,7 @@
 // Tests write requests: options, resource versions, deletion rules and field management.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import { ApiServerFixture, configMap } from './asking.ts';
+import { ApiServerFixture, configMap } from './fixture.ts';
 
 const path = '/api/v1/namespaces/default/configmaps';
 let it: ApiServerFixture;

@@ -9,7 +9,7 @@ import { Cluster } from '#cluster/index.ts';
 import { normalizeDesiredReplicas } from '#kubernetes/controllers/horizontalpodautoscaler/limits.ts';
 import type { HpaHistory } from '#kubernetes/controllers/horizontalpodautoscaler/history.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { settledClusterState } from '../../born.ts';
+import { settledClusterState } from '../../initialClusters.ts';
 
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };
 let cluster: Cluster;

@@ -1,7 +1,7 @@
 // The common ways to persist a kernel setting or an environment variable on a host.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const withoutPrompt = (screen: string): string => screen.slice(screen.indexOf('\n') + 1);
 

@@ -1,7 +1,7 @@
 // An error that a program does not catch terminates that program, and the command line continues.
 import { expect, it, onTestFinished } from 'vitest';
 import { observeCrashes } from '#linux/shell/crash.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 
 it.each([

@@ -1,7 +1,7 @@
 // Tests a host's container runtime through crictl.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/unanswered.ts';
 
 const rootOn = async (machine: string): Promise<TerminalDriver> => {

@@ -1,7 +1,7 @@
 // Tests nerdctl, the Docker-compatible CLI for the same containerd containers.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 it("shows Kubernetes' containers and images in their namespace", async () => {
   const user = new TerminalDriver(bornOnce('kubeadm'));

@@ -2,7 +2,7 @@
 // cluster DNS.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Returns the output of each line, after running `first` (such as an ssh command) if given. */
 async function printed(lines: readonly string[], first?: string): Promise<Record<string, string>> {

@@ -1,7 +1,7 @@
 // A root shell on a host of a new cluster.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Returns a function that runs a line and returns its output, without the prompt and the line itself. */
 export async function rootShell(profile: ProfileName, host: string): Promise<(line: string) => Promise<string>> {

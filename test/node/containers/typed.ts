@@ -1,8 +1,8 @@
 // Test helper that runs kubectl command lines against a full cluster in simulated time and returns their output.
 import { Cluster } from '#cluster/index.ts';
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
-import { runToCompletion } from '#practice/session/runToCompletion.ts';
-import { settledClusterState } from '../../born.ts';
+import { runToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import { settledClusterState } from '../../initialClusters.ts';
 
 const adminConf = '/etc/kubernetes/admin.conf';
 

@@ -1,7 +1,7 @@
 // Tests the ensemble steps of the ZooKeeper tutorial in the Kubernetes documentation.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../practice/session/typist.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 it('an ensemble replicates a write and keeps it when all members are recreated', { tags: 'long' }, async () => {
   const typist = new TerminalDriver(bornOnce('standard'));

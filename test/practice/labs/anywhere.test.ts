@@ -1,7 +1,7 @@
 // Tests that labs marked as runnable on a real cluster leave existing objects untouched, in both setup and solution.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { readLabs } from '#app/store/labContent.ts';
+import { readLabs } from '#app/content/labs.ts';
 import { findModifiedObjects } from './anywhere.ts';
 import { labVariants } from './drawn.ts';
 

@@ -11,8 +11,8 @@ import {
   type PreparationError,
   formatSetupError,
 } from '#practice/labs/index.ts';
-import { proveLab } from '#app/store/proof.ts';
-import type { LabProofResult } from '#app/store/scriptProof.ts';
+import { proveLab } from '#app/proofs/lab.ts';
+import type { LabProofResult } from '#app/proofs/scriptProof.ts';
 import { bornOnce } from './learner.ts';
 
 const guide = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'writing-labs.md'), 'utf8');

@@ -1,6 +1,6 @@
 // Expands labs into the variants that the tests verify.
 import { allLabVariants, declaredReleaseOf, type Lab } from '#practice/labs/index.ts';
-import { runsAllVariants } from '../../sets.ts';
+import { runsAllVariants } from '../../sampling.ts';
 import { selectableReleases } from '#releases/index.ts';
 
 /**

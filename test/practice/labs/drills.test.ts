@@ -11,14 +11,14 @@ import {
   shortestSolution,
 } from '#practice/labs/index.ts';
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
-import { prepareDrill } from '#practice/session/drills.ts';
-import { scoreLab } from '#practice/session/score.ts';
-import { readDrills } from '#app/store/labContent.ts';
-import { createTerminal } from '#app/store/script.ts';
-import { sampleEvery } from '../../sets.ts';
+import { prepareDrill } from '#practice/session/drills/index.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
+import { readDrills } from '#app/content/labs.ts';
+import { createTerminal } from '#app/proofs/script.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { labVariants } from './drawn.ts';
 import { prepareLabCached } from './learner.ts';
-import { runLineForOutput } from '../session/shown.ts';
+import { runLineForOutput } from '../../terminalScreen.ts';
 
 /** Runs the lines and returns the unmet requirements and the terminal output. */
 async function screenAfter(

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type ExamDomain, drawExam, type Lab, loadExam, domainWeights } from '#practice/labs/index.ts';
 import { fillExamPlan } from '#practice/labs/exams/fill.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { readExams, readLabs } from '#app/store/labContent.ts';
+import { readExams, readLabs } from '#app/content/labs.ts';
 
 it('mock exam weights total 100, and task times fit the limit except in the last exam', () => {
   expect(

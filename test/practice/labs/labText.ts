@@ -2,7 +2,7 @@
 // tests.
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
-import { readLabs, readPages } from '#app/store/labContent.ts';
+import { readLabs, readPages } from '#app/content/labs.ts';
 import { renderMarkdown } from '#app/ui/text/markdown.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { allLabVariants, labSchema, taskHosts } from '#practice/labs/index.ts';
-import { readDrills, readLabs, readPages } from '#app/store/labContent.ts';
+import { readDrills, readLabs, readPages } from '#app/content/labs.ts';
 import { renderMarkdown } from '#app/ui/text/markdown.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
 import { declaredReleaseOf, givenFilesOf, gradeLab, type Lab, type LabScore } from '#practice/labs/index.ts';
-import { prepareLabCluster, type PreparedLabCluster } from '#practice/session/prepare.ts';
+import { prepareLabCluster, type PreparedLabCluster } from '#practice/session/labs/prepare.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
-import { settledClusterState } from '../../born.ts';
-import { SimulatedUser, type UserCommandResult } from '../../recorded/person.ts';
+import { settledClusterState } from '../../initialClusters.ts';
+import { SimulatedUser, type UserCommandResult } from '../../recorded/user.ts';
 import type { Release } from '#releases/index.ts';
 
 /** Caches the last prepared lab, because verification runs several scripts against it in a row. */

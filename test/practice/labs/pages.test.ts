@@ -11,11 +11,11 @@ import {
   splitPageParts,
   searchPages,
 } from '#practice/labs/index.ts';
-import { readPages, readLabs } from '#app/store/labContent.ts';
-import { runScript } from '#app/store/script.ts';
-import { sampleEvery } from '../../sets.ts';
+import { readPages, readLabs } from '#app/content/labs.ts';
+import { runScript } from '#app/proofs/script.ts';
+import { sampleEvery } from '../../sampling.ts';
 import { bornOnce } from './learner.ts';
-import { getChosenRelease } from '#app/store/release.ts';
+import { getChosenRelease } from '#app/cluster/release.ts';
 
 const pages = readPages();
 const file = 'labs/pages/storage/claims.md';

@@ -4,10 +4,10 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamDomain, givenFilesOf, type Lab, type LabScore } from '#practice/labs/index.ts';
-import { scoreLab } from '#practice/session/score.ts';
-import { readLabs } from '#app/store/labContent.ts';
-import { runScript } from '#app/store/script.ts';
-import { runsAllVariants, runsAllCases, sampleAcrossLists } from '../../sets.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
+import { readLabs } from '#app/content/labs.ts';
+import { runScript } from '#app/proofs/script.ts';
+import { runsAllVariants, runsAllCases, sampleAcrossLists } from '../../sampling.ts';
 import { labVariants } from './drawn.ts';
 import { createLearner, prepareLabCached } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';

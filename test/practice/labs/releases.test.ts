@@ -11,10 +11,10 @@ import {
   loadLabs,
   loadPages,
   loadTutorials,
-} from '#app/store/labContent.ts';
+} from '#app/content/labs.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
 import { type ExamPlan, type Lab, LabError, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { currentRelease, releases } from '#releases/index.ts';
 import { bornOnce } from './learner.ts';

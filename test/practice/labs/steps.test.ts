@@ -1,8 +1,8 @@
 // Labs with steps, files on hosts and script checks, as their authors write, validate and test them.
 import { describe, expect, it } from 'vitest';
-import { proveLab } from '#app/store/proof.ts';
+import { proveLab } from '#app/proofs/lab.ts';
 import { LabError, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { play, writeDirectory } from '../scenarios/fixture.ts';
 import { bornOnce } from './learner.ts';

@@ -6,14 +6,14 @@ import type { Tutorial, TutorialStep } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/tutorial.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
-import { readDrills, readLabs, readTutorials } from '#app/store/labContent.ts';
-import { createTerminal } from '#app/store/script.ts';
-import { availableLanguages, loadLanguages, loadTranslations } from '#app/store/translations.ts';
+import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
+import { createTerminal } from '#app/proofs/script.ts';
+import { availableLanguages, loadLanguages, loadTranslations } from '#app/content/translations.ts';
 import { renderStep, type StepActivity, tutorialText } from '#app/ui/screens/tutorial/text.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { bornOnce } from './learner.ts';
-import { runLineForOutput } from '../session/shown.ts';
-import { getChosenRelease } from '#app/store/release.ts';
+import { runLineForOutput } from '../../terminalScreen.ts';
+import { getChosenRelease } from '#app/cluster/release.ts';
 
 /** Milliseconds for the user to read the step or the output, and for the cluster to act on a command. */
 const readingTimeMs = 10_000;

@@ -4,7 +4,7 @@ import { createEmptyProgress, loadTutorial, mergeProgress } from '#practice/labs
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/tutorial.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { readTutorials } from '#app/store/labContent.ts';
+import { readTutorials } from '#app/content/labs.ts';
 import { bornOnce } from './learner.ts';
 
 /** Milliseconds for the user to read the output and for the cluster to act on a command. */
@@ -29,7 +29,7 @@ lab: web
 expectations: {pods: some Pods}
 `;
 
-const loadSecond = (step: string) => loadTutorial('labs/walks/second.yaml', tutorialSource(step));
+const loadSecond = (step: string) => loadTutorial('labs/tutorials/second.yaml', tutorialSource(step));
 
 const createStore = () =>
   createMemorySessionStore(
@@ -182,7 +182,7 @@ it('rejects an unknown tutorial', () => {
 it.each([
   [
     'checks: [{kind: converge, resource: pods, conditions: [{that: "true", expect: pods}]}]',
-    "labs/walks/second.yaml:5:21: must be one of authz, file, host, object, because tutorials run in the user's sandbox",
+    "labs/tutorials/second.yaml:5:21: must be one of authz, file, host, object, because tutorials run in the user's sandbox",
   ],
   ['prepare: [rest]\n    output: [NAME]', 'the setup of a tutorial step cannot wait'],
   ['skip: 5', 'a step needs `checks` or `output`'],

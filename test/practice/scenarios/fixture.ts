@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatOpenedPage, formatSetupReport, formatStepCheck } from '#app/cli/text/stepText.ts';
-import { detectInvocation } from '#app/store/invocation.ts';
-import { readScenarioOrCourse } from '#app/store/scenarios.ts';
-import { runScript } from '#app/store/script.ts';
-import { type Lab, Session } from '#practice/session/index.ts';
+import { detectInvocation } from '#app/system/invocation.ts';
+import { readScenarioOrCourse } from '#app/content/scenarios.ts';
+import { runScript } from '#app/proofs/script.ts';
+import { type Lab, Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { bornOnce } from '../labs/learner.ts';
 

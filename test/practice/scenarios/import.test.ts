@@ -1,6 +1,6 @@
 // Reading a scenario's directory: errors in index.json, assets, courses, and what the scenario needs.
 import { describe, expect, it } from 'vitest';
-import { readScenarioOrCourse } from '#app/store/scenarios.ts';
+import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { formatPreflight } from '#app/ui/text/setup.ts';
 import { loadPlayed, manifestOf, refusalOf, writeDirectory, writeScenario } from './fixture.ts';
 

@@ -4,11 +4,11 @@ import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Ports } from '#app/serve/ports.ts';
-import { withLease } from '#app/store/lease.ts';
-import { readScenarioOrCourse } from '#app/store/scenarios.ts';
+import { withLease } from '#app/cluster/lease.ts';
+import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { InlineDisplay } from '#app/ui/inline/display.ts';
 import { formatPreflight } from '#app/ui/text/setup.ts';
-import { TerminalFixture } from '../../app/store/terminalFixture.ts';
+import { TerminalFixture } from '../../app/shell/terminalFixture.ts';
 import { loadPlayed, manifestOf, play, refusalOf, writeDirectory, writeScenario } from './fixture.ts';
 
 const secret = 'kept outside';

@@ -4,8 +4,8 @@ import type { Lab } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/study/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { searchDrills, Session, splitCommandLine } from '#practice/session/index.ts';
-import { readDrills, readLabs } from '#app/store/labContent.ts';
+import { searchDrills, Session, splitCommandLine } from '#practice/session/labs/index.ts';
+import { readDrills, readLabs } from '#app/content/labs.ts';
 import { bornOnce } from '../labs/learner.ts';
 
 let now = 0;

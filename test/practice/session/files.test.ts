@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import type { Lab } from '#practice/labs/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import { prepareLabCluster } from '#practice/session/prepare.ts';
-import { scoreLab } from '#practice/session/score.ts';
-import { runScript } from '#app/store/script.ts';
+import { prepareLabCluster } from '#practice/session/labs/prepare.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
+import { runScript } from '#app/proofs/script.ts';
 import { bornOnce } from '../labs/learner.ts';
 
 const check = (id: string, more: object) => ({

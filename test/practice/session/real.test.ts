@@ -12,7 +12,7 @@ import {
   type LabScore,
   Session,
   splitCommandLine,
-} from '#practice/session/index.ts';
+} from '#practice/session/labs/index.ts';
 import { bornOnce } from '../labs/learner.ts';
 
 const manifest = `apiVersion: v1

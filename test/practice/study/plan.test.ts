@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatPlan, planJson } from '#app/cli/text/planText.ts';
 import { formatReadiness } from '#app/cli/text/readinessText.ts';
-import { readTutorials } from '#app/store/labContent.ts';
+import { readTutorials } from '#app/content/labs.ts';
 import type { StudyGoal } from '#practice/labs/index.ts';
 import { isPending } from '#practice/study/index.ts';
 import { Student } from './student.ts';

@@ -1,17 +1,10 @@
 // Tests the list of skills, and the skills that the built-in content names.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import {
-  readDrills,
-  readIncidentCatalog,
-  readLabs,
-  readPages,
-  readSkills,
-  readTutorials,
-} from '#app/store/labContent.ts';
+import { readDrills, readIncidentCatalog, readLabs, readPages, readSkills, readTutorials } from '#app/content/labs.ts';
 import { layerSkills } from '#practice/labs/incidents/layers.ts';
 import { createLabTemplate, type Lab, loadFault, loadLab, loadSkills } from '#practice/labs/index.ts';
-import { requireLabById } from '#practice/session/labSelection.ts';
+import { requireLabById } from '#practice/session/labs/selection.ts';
 import { StudyModel } from '#practice/study/index.ts';
 import { Student } from './student.ts';
 

@@ -7,7 +7,7 @@ import {
   readPages,
   readSkills,
   readTutorials,
-} from '#app/store/labContent.ts';
+} from '#app/content/labs.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import {
   ensureLabRecord,
@@ -18,8 +18,8 @@ import {
   recordAttempt,
   type TaskRecord,
 } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
-import { requireLabById } from '#practice/session/labSelection.ts';
+import { Session } from '#practice/session/labs/index.ts';
+import { requireLabById } from '#practice/session/labs/selection.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { isPending, type PlanItem } from '#practice/study/index.ts';
 

@@ -5,7 +5,7 @@ import type { Cluster } from '#cluster/index.ts';
 import { buildClusterDiagram } from '#practice/trace/diagram.ts';
 import { TraceStepCache } from '#practice/trace/steps.ts';
 import { describeStepAction, describeStepActor, describeStepReason } from '#practice/trace/describeStep.ts';
-import { loadTranslations } from '#app/store/translations.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { createKubectlTerminal } from '../../node/containers/typed.ts';
 
 const words = loadTranslations('en');

@@ -2,31 +2,27 @@
 // it.
 import { rmSync } from 'node:fs';
 import { type Command, Option } from 'commander';
-import {
-  type LabLease,
-  resetCluster,
-  openUserLab,
-  createDiskSessionStore,
-  deferWarningsUntilExit,
-  writeError,
-  writeOut,
-} from '../../store/index.ts';
-import { runInBackground } from '../../store/background.ts';
-import { keepAliveInterval } from '../../store/clock.ts';
-import { Dashboard } from '../../store/dashboard.ts';
+import { type LabLease, resetCluster } from '../../cluster/index.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { createDiskSessionStore } from '../../store/diskSessionStore.ts';
+import { deferWarningsUntilExit } from '../../system/report.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
+import { runInBackground } from '../../cluster/background.ts';
+import { keepAliveInterval } from '../../cluster/clock.ts';
+import { Dashboard } from '../../cluster/dashboard.ts';
 import { closeOrphanedCluster, openDrillLab } from '../../store/diskSessionStore.ts';
-import { TutorialWatcher } from '../../store/tutorialWatcher.ts';
-import { saveAsNewFile } from '../../store/newFile.ts';
-import { ClusterPoller } from '../../store/clusterPoller.ts';
+import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
+import { saveAsNewFile } from '../../system/newFile.ts';
+import { ClusterPoller } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
-import { loadTranslations } from '../../store/translations.ts';
+import { loadTranslations } from '../../content/translations.ts';
 import { createDrillShellOpener, InteractiveShell, SavedTabs } from '../../shell/index.ts';
-import { newTerminal, Session } from '#practice/session/index.ts';
+import { newTerminal, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import type { AddCommand } from './types.ts';
-import { getChosenRelease } from '../../store/release.ts';
+import { getChosenRelease } from '../../cluster/release.ts';
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {

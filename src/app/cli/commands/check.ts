@@ -1,5 +1,5 @@
 // cka-lab check: grades the current lab. Exits with 0 only for a full score.
-import type { LabScore, Session } from '#practice/session/index.ts';
+import type { LabScore, Session } from '#practice/session/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
 import {
   withKubectlErrors,
@@ -8,7 +8,7 @@ import {
   openRealLabs,
   openServerOfLab,
 } from '../../remote/labs.ts';
-import { writeError, writeOut } from '../../store/stdio.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { scoreJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

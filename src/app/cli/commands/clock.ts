@@ -1,10 +1,10 @@
 // cka-lab clock: prints or advances the cluster's simulated time.
 import { InvalidArgumentError } from 'commander';
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
-import { openUserLab } from '../../store/kubectl.ts';
-import { withLease } from '../../store/lease.ts';
-import { createAdvanceReporter, reportInternalErrors } from '../../store/report.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { withLease } from '../../cluster/lease.ts';
+import { createAdvanceReporter, reportInternalErrors } from '../../system/report.ts';
+import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };

@@ -2,12 +2,12 @@
 import { type Command, Option } from 'commander';
 import { profileNames, resolveProfile } from '#cluster/profiles/names.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { openUserLab } from '../../store/kubectl.ts';
-import { resetCluster, type LabProfile } from '../../store/lab.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { resetCluster, type LabProfile } from '../../cluster/index.ts';
+import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 import { releaseOfProfile } from '#cluster/profiles/profile.ts';
-import { getSandboxRelease, parseRelease } from '../../store/release.ts';
+import { getSandboxRelease, parseRelease } from '../../cluster/release.ts';
 import { baselineRelease, selectableReleases } from '#releases/index.ts';
 
 export const cluster: AddCommand = (program) => {

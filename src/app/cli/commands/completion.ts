@@ -3,9 +3,9 @@
 import { Argument, type Command } from 'commander';
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
 import { getOwn } from '#lib/json.ts';
-import { helm } from '../../store/helm.ts';
-import { kubectl } from '../../store/kubectl.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { helm } from '../../run/helm.ts';
+import { kubectl } from '../../run/kubectl.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { completeCommandLine } from '../completion/candidates.ts';
 import type { AddCommand } from './types.ts';
 

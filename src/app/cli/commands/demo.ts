@@ -2,11 +2,11 @@
 // data.
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { Session, splitCommandLine } from '#practice/session/index.ts';
-import { createClusterState } from '../../store/lab.ts';
-import { readLabs } from '../../store/labContent.ts';
-import { sleep } from '../../store/sleep.ts';
-import { brokenPipeExitStatus, writeOut } from '../../store/stdio.ts';
+import { Session, splitCommandLine } from '#practice/session/labs/index.ts';
+import { createClusterState } from '../../cluster/index.ts';
+import { readLabs } from '../../content/labs.ts';
+import { sleep } from '../../system/sleep.ts';
+import { brokenPipeExitStatus, writeOut } from '../../system/stdio.ts';
 import { type OutputStyle, detectOutputStyle } from '../text/outputStyle.ts';
 import { formatLabScore } from '../text/scoreText.ts';
 import { formatLabTask } from '../text/taskText.ts';

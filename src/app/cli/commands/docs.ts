@@ -1,8 +1,8 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
-import type { FoundPage } from '#practice/session/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../store/invocation.ts';
+import type { FoundPage } from '#practice/session/labs/index.ts';
+import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatSearchResults, formatOtherMatches, formatPageList, formatDocsPage } from '../text/docsText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';

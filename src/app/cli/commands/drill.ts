@@ -1,11 +1,11 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
 import { rmSync } from 'node:fs';
-import { searchDrills, Session } from '#practice/session/index.ts';
+import { searchDrills, Session } from '#practice/session/labs/index.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../store/diskSessionStore.ts';
-import { openUserLab } from '../../store/kubectl.ts';
-import type { LabLease } from '../../store/lab.ts';
-import { isStdoutTerminal, readStdinLine, writeOut } from '../../store/stdio.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import type { LabLease } from '../../cluster/index.ts';
+import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import { renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound } from '../text/drillText.ts';

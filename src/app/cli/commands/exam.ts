@@ -1,9 +1,9 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ExamOptions, Session } from '#practice/session/index.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
+import type { ExamOptions, Session } from '#practice/session/labs/index.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatExamReport } from '../text/reportText.ts';

@@ -1,7 +1,7 @@
 // cka-lab help [COMMAND] and cka-lab version, and the help conventions that all commands share.
 import type { Command } from 'commander';
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 
 export const findSubcommand = (parent: Command, name: string): Command | undefined =>

@@ -1,7 +1,7 @@
 // cka-lab hint: prints the next hint for the current lab.
-import { withLocalPaths } from '#practice/session/index.ts';
+import { withLocalPaths } from '#practice/session/labs/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatHintTitle } from '../../ui/text/hint.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

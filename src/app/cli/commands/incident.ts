@@ -1,9 +1,14 @@
 // cka-lab incident: starts a generated troubleshooting lab. cka-lab incident list: lists the faults that it can have.
 import { InvalidArgumentError, Option } from 'commander';
-import { faultLayerNames, formatIncidentId, type IncidentOptions, maxIncidentSeed } from '#practice/session/index.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
-import { readIncidentCatalog } from '../../store/labContent.ts';
-import { writeOut } from '../../store/stdio.ts';
+import {
+  faultLayerNames,
+  formatIncidentId,
+  type IncidentOptions,
+  maxIncidentSeed,
+} from '#practice/session/labs/index.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
+import { readIncidentCatalog } from '../../content/labs.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { faultsJson, formatFaultList } from '../text/faultList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseNumber } from './exam.ts';

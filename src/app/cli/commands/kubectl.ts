@@ -1,6 +1,6 @@
 // cka-lab kubectl ARGS: runs the simulated kubectl, for users who do not have it on their PATH.
 import type { AddCommand } from './types.ts';
-import { kubectl as run } from '../../store/kubectl.ts';
+import { kubectl as run } from '../../run/kubectl.ts';
 
 export const kubectl: AddCommand = (program) =>
   program

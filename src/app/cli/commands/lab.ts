@@ -3,11 +3,18 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { type LabFiles, LabError, loadLab, PreparationError, formatSetupError } from '#practice/labs/index.ts';
-import { domains, isDomain, type Lab, labSchema, createLabTemplate, SessionError } from '#practice/session/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../store/invocation.ts';
-import { readPages, readSkills, readFilesRecursively } from '../../store/labContent.ts';
-import { proveLab } from '../../store/proof.ts';
-import { writeError, writeOut } from '../../store/stdio.ts';
+import {
+  domains,
+  isDomain,
+  type Lab,
+  labSchema,
+  createLabTemplate,
+  SessionError,
+} from '#practice/session/labs/index.ts';
+import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
+import { readPages, readSkills, readFilesRecursively } from '../../content/labs.ts';
+import { proveLab } from '../../proofs/lab.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';

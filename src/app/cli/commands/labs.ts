@@ -1,9 +1,9 @@
 // cka-lab labs: lists and searches the available labs.
 import { Option } from 'commander';
-import { difficultyNames, filterLabs, type LabFilter, labStates, printable } from '#practice/session/index.ts';
+import { difficultyNames, filterLabs, type LabFilter, labStates, printable } from '#practice/session/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { labsJson } from '../text/json.ts';
 import { formatLabList } from '../text/labList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

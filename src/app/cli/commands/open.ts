@@ -1,9 +1,10 @@
 // cka-lab open and sandbox: open the app at a specific place instead of the home screen.
 import type { Command } from 'commander';
-import { SessionError } from '#practice/session/index.ts';
+import { SessionError } from '#practice/session/labs/index.ts';
 import { isRealLabActive } from '../../remote/labs.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { deferWarningsUntilExit, writeError } from '../../store/index.ts';
+import { deferWarningsUntilExit } from '../../system/report.ts';
+import { writeError } from '../../system/stdio.ts';
 import type { EntryPoint, EntrySubject } from '../../ui/screens/home/entryPoints.ts';
 import { createAppEnvironment } from './app.ts';
 import type { AddCommand } from './types.ts';

@@ -2,8 +2,8 @@
 import { Option } from 'commander';
 import { experienceLevels, type StudyGoal } from '#practice/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatPlan, planJson } from '../text/planText.ts';
 import { parseNumber } from './exam.ts';

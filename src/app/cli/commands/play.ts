@@ -1,11 +1,11 @@
 // cka-lab play DIRECTORY: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
 import type { Command } from 'commander';
 import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
-import { type Lab, printable, type Session, SessionError } from '#practice/session/index.ts';
+import { type Lab, printable, type Session, SessionError } from '#practice/session/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
-import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../store/scenarios.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
+import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatPreflight } from '../../ui/text/setup.ts';
 import { taskJson, toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

@@ -1,9 +1,9 @@
 // cka-lab progress: shows, exports and imports the user's progress.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
-import { SessionError } from '#practice/session/index.ts';
+import { SessionError } from '#practice/session/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatProgress } from '../text/progressText.ts';

@@ -1,6 +1,6 @@
 // cka-lab readiness: estimates the exam score.
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatReadiness } from '../text/readinessText.ts';

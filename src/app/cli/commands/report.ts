@@ -1,6 +1,6 @@
 // cka-lab report: prints an exam report as text, JSON or Markdown.
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { reportMarkdown, formatExamReport } from '../text/reportText.ts';
 import { parseNumber } from './exam.ts';

@@ -1,6 +1,6 @@
 // cka-lab reset: restarts the current lab from its initial state.
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatSetupReport } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';

@@ -1,9 +1,9 @@
 // cka-lab review [ATTEMPT]: reviews or retries a recorded attempt. Its subcommands list and delete the records.
 import { InvalidArgumentError, Option } from 'commander';
-import { type Session, SessionError } from '#practice/session/index.ts';
+import { type Session, SessionError } from '#practice/session/labs/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { isStderrTerminal, writeError, writeOut } from '../../store/stdio.ts';
+import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { attemptListJson, formatAttemptList, formatReview, reviewJson } from '../text/reviewText.ts';

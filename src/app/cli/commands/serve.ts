@@ -5,13 +5,13 @@ import { InvalidArgumentError } from 'commander';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { mergeIntoKubeconfig, buildLocalKubeconfig, type HttpsServerHandle, serveHttps } from '../../serve/index.ts';
 import { recordClientWrites } from '../../store/attempts/stepRecorder.ts';
-import { formatEnvAssignment } from '../../store/invocation.ts';
-import { openUserLab } from '../../store/kubectl.ts';
-import { adminKubeconfig, type LabLease, servePortPath } from '../../store/lab.ts';
+import { formatEnvAssignment } from '../../system/invocation.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
 import { withDiskErrors } from '../../store/disk.ts';
-import { withLease } from '../../store/lease.ts';
+import { withLease } from '../../cluster/lease.ts';
 import { writeFileAtomically } from '../../store/atomicWrite.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 
 const defaultPort = 6443;

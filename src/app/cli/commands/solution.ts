@@ -1,8 +1,8 @@
 // cka-lab solution: prints the solution and explanation for the current lab.
-import { withLocalPaths } from '#practice/session/index.ts';
+import { withLocalPaths } from '#practice/session/labs/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
-import { writeOut } from '../../store/stdio.ts';
-import { extractScriptCommands } from '../../ui/screens/read/solution.ts';
+import { writeOut } from '../../system/stdio.ts';
+import { extractScriptCommands } from '../../ui/screens/pager/solution.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

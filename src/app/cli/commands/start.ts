@@ -6,11 +6,11 @@ import {
   type RealServer,
   type Session,
   SessionError,
-} from '#practice/session/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../store/invocation.ts';
+} from '#practice/session/labs/index.ts';
+import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
-import { isStdoutTerminal, readStdinLine, writeOut } from '../../store/stdio.ts';
+import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';

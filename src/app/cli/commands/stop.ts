@@ -7,7 +7,7 @@ import {
   openRealLabs,
   openServerOfLab,
 } from '../../remote/labs.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatKeptResources, formatUserCreatedResources } from '../text/realClusterText.ts';
 import type { AddCommand } from './types.ts';
 

@@ -1,6 +1,6 @@
 // cka-lab task: prints the current lab's task again.
 import { openActiveSession } from '../../remote/labs.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { taskJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatCurrentPage, formatSetupReport } from '../text/stepText.ts';

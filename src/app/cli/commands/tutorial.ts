@@ -1,9 +1,9 @@
 // cka-lab tutorial: opens a tutorial in the app, or lists the tutorials.
 import Table from 'cli-table3';
 import type { Command } from 'commander';
-import type { TutorialSummary } from '#practice/session/index.ts';
+import type { TutorialSummary } from '#practice/session/labs/index.ts';
 import { openSession } from '../../store/diskSessionStore.ts';
-import { writeOut } from '../../store/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { trimLineEnds } from '../text/labList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

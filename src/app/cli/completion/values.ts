@@ -1,10 +1,10 @@
 // The IDs and names that complete the arguments and flag values of cka-lab.
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
-import { domains, drillGroups } from '#practice/session/index.ts';
-import { readDrills, readExams, readPages, readTutorials } from '../../store/labContent.ts';
-import { readOfferedLabs } from '../../store/offeredLabs.ts';
-import { availableLanguages } from '../../store/translations.ts';
+import { domains, drillGroups } from '#practice/session/labs/index.ts';
+import { readDrills, readExams, readPages, readTutorials } from '../../content/labs.ts';
+import { readOfferedLabs } from '../../content/offeredLabs.ts';
+import { availableLanguages } from '../../content/translations.ts';
 import { selectableReleases } from '#releases/index.ts';
 
 const describeItems = (items: readonly { id: string; title: string }[]): CompletionWord[] =>

@@ -7,8 +7,8 @@ import {
   type FoundPage,
   pageGroups,
   splitPageParts,
-} from '#practice/session/index.ts';
-import { detectInvocation } from '../../store/invocation.ts';
+} from '#practice/session/labs/index.ts';
+import { detectInvocation } from '../../system/invocation.ts';
 import { renderCodeLines } from '../../ui/text/code.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { docsLinkLines } from '../../ui/text/task.ts';

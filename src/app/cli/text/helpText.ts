@@ -1,7 +1,7 @@
 // The layout of the command list in the help, and the examples below each command's help.
 import type { AddHelpTextContext, Command } from 'commander';
 import { getOwn } from '#lib/json.ts';
-import { detectInvocation, substituteInvocation } from '../../store/invocation.ts';
+import { detectInvocation, substituteInvocation } from '../../system/invocation.ts';
 
 /** Command lines and what they do, by command path. The empty path is the program itself. */
 const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -8,8 +8,8 @@ import {
   checkStatusOf,
   taskHosts,
   withLocalPaths,
-} from '#practice/session/index.ts';
-import { labPageAt } from '#practice/session/steps.ts';
+} from '#practice/session/labs/index.ts';
+import { labPageAt } from '#practice/session/labs/steps.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { pageMarkdown } from './stepText.ts';
 

@@ -1,7 +1,7 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/readiness.md).
 import { dailyMinutesRange } from '#practice/labs/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
-import { formatUserMessage, substituteInvocation } from '../../store/invocation.ts';
+import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { alignLeftRight } from '../../ui/text/width.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';

@@ -1,6 +1,6 @@
 // Formats the user's progress for the terminal: domains, competencies, streak, exams and drills.
 import Table from 'cli-table3';
-import type { ProgressView, ProgressTotals } from '#practice/session/index.ts';
+import type { ProgressView, ProgressTotals } from '#practice/session/labs/index.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';

@@ -1,6 +1,6 @@
 // Formats the readiness estimate for the terminal.
 import { type DomainReadiness, type Readiness, requiredTasks } from '#practice/study/index.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import { renderBar } from '../../ui/text/bar.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { maxTextLength } from './labList.ts';

@@ -7,9 +7,9 @@ import {
   type GroupScore,
   type TaskReport,
   checkStatusOf,
-} from '#practice/session/index.ts';
-import { renderCheckResult } from '../../ui/screens/read/checks.ts';
-import { extractScriptCommands } from '../../ui/screens/read/solution.ts';
+} from '#practice/session/labs/index.ts';
+import { renderCheckResult } from '../../ui/screens/pager/checks.ts';
+import { extractScriptCommands } from '../../ui/screens/pager/solution.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { truncateToWidth } from '../../ui/text/width.ts';

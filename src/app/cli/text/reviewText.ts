@@ -1,8 +1,8 @@
 // The output of `cka-lab review`. The JSON fields are a public interface (docs/review.md).
 import Table from 'cli-table3';
-import { printable } from '#practice/session/index.ts';
+import { printable } from '#practice/session/labs/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
-import { formatUserMessage } from '../../store/invocation.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import {
   formatReviewTitle,
   renderCommandRows,

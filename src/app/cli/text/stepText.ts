@@ -1,9 +1,9 @@
 // The pages of a lab that has steps, as `play`, `task`, `check` and `skip` print them.
 import type { Course } from '#practice/scenarios/course.ts';
-import { type LabScore, type OpenLab, printable } from '#practice/session/index.ts';
-import { checkScriptsOf, labPageAt, parsePage, renderPage, type SetupReport } from '#practice/session/steps.ts';
-import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../store/invocation.ts';
-import { directoryOfEntry } from '../../store/scenarios.ts';
+import { type LabScore, type OpenLab, printable } from '#practice/session/labs/index.ts';
+import { checkScriptsOf, labPageAt, parsePage, renderPage, type SetupReport } from '#practice/session/labs/steps.ts';
+import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
+import { directoryOfEntry } from '../../content/scenarios.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatCheckLimits, formatSetupProblems } from '../../ui/text/setup.ts';
 import { renderStepScore } from '../../ui/text/stepScore.ts';

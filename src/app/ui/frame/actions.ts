@@ -3,7 +3,7 @@ import type { MessageParams, Translations } from '#practice/i18n/index.ts';
 import type { KeyPress } from '../screen/keyboard.ts';
 
 export interface Action {
-  /** Identifies the messages `actions.NAME.label` and, optionally, `actions.NAME.help` in words/*.yaml. */
+  /** Identifies the messages `actions.NAME.label` and, optionally, `actions.NAME.help` in locales/*.yaml. */
   name: string;
   /** Values for the placeholders in those messages. */
   params?: MessageParams;

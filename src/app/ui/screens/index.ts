@@ -11,7 +11,7 @@ import { examsScreen } from './exams/screen.tsx';
 import { homeScreen } from './home/screen.ts';
 import { labScreen } from './lab/screen.ts';
 import { labsScreen } from './labs/screen.ts';
-import { componentsScreen } from './parts/screen.tsx';
+import { componentsScreen } from './components/screen.tsx';
 import { sandboxScreen } from './sandbox/screen.ts';
 import { tutorialsScreen } from './tutorial/list.tsx';
 import { tutorialScreen } from './tutorial/screen.ts';

@@ -1,6 +1,6 @@
 // The terminal: prompt, input, running command and output. It does not depend on React; `draw` returns the rows to
 // display.
-import type { RunnableBlock } from '#practice/session/steps.ts';
+import type { RunnableBlock } from '#practice/session/labs/steps.ts';
 import type { LineCompletions, TerminalWindow, AppShell } from '../appDeps.ts';
 import type { KeyPress } from '../screen/keyboard.ts';
 import { TabCompletion, formatCandidates } from './completion.ts';

@@ -1,5 +1,11 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, near misses, solutions and totals.
-import type { DrillResult, DrillRound, DrillRoundTotals, DrillView, SolutionLine } from '#practice/session/index.ts';
+import type {
+  DrillResult,
+  DrillRound,
+  DrillRoundTotals,
+  DrillView,
+  SolutionLine,
+} from '#practice/session/labs/index.ts';
 import { formatShortDuration } from './duration.ts';
 import { formatCount } from './inlineText.ts';
 import { renderMarkdown } from './markdown.ts';

@@ -1,5 +1,5 @@
 // The warnings about a scenario and the problems of its setup, which the CLI and the app both show.
-import type { LabSource, MissingRequirement, SetupProblem } from '#practice/session/steps.ts';
+import type { LabSource, MissingRequirement, SetupProblem } from '#practice/session/labs/steps.ts';
 
 const kinds: readonly MissingRequirement['kind'][] = ['program', 'URL', 'package', 'chart', 'image'];
 const maxPlaces = 3;

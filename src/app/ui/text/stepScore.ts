@@ -1,7 +1,7 @@
 // Renders the result of checking one step of a lab.
-import type { LabScore, OpenLab } from '#practice/session/index.ts';
-import { checkScriptsOf } from '#practice/session/steps.ts';
-import { renderCheckResult } from '../screens/read/checks.ts';
+import type { LabScore, OpenLab } from '#practice/session/labs/index.ts';
+import { checkScriptsOf } from '#practice/session/labs/steps.ts';
+import { renderCheckResult } from '../screens/pager/checks.ts';
 import { formatCheckLimits } from './setup.ts';
 import type { Theme } from './theme.ts';
 

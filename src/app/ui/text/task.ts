@@ -1,5 +1,5 @@
 // The standard text around a task: how to reach its hosts, and its links to the official documentation.
-import type { DocsLink } from '#practice/session/index.ts';
+import type { DocsLink } from '#practice/session/labs/index.ts';
 import type { Theme } from './theme.ts';
 import { plainText } from './inlineText.ts';
 

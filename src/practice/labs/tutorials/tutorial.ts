@@ -8,7 +8,7 @@ import type { VersionedContent } from '../versionedContent.ts';
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
 
-/** The texts are in English. labs/walks/README.md describes the fields and how to translate them. */
+/** The texts are in English. labs/tutorials/README.md describes the fields and how to translate them. */
 export interface TutorialStep {
   id: string;
   title: string;

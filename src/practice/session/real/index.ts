@@ -17,7 +17,7 @@ import {
   declaredReleaseOf,
   hasValues,
 } from '../../labs/index.ts';
-import { requireLabById, drawNextAttemptValues } from '../labSelection.ts';
+import { requireLabById, drawNextAttemptValues } from '../labs/selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { RealClusterGuard, attemptLabel, namespacesIn, readOnlyTransport } from './guard.ts';
 import { formatObjectName, type RealLabPlan, planRealLab, getClusterUid } from './plan.ts';

@@ -6,7 +6,7 @@ import { ApiClient, type Client, type Transport } from '#kubernetes/client/index
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { RealClusterWorld } from '../../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ProgramClock } from '../runToCompletion.ts';
+import type { ProgramClock } from '../scripts/runToCompletion.ts';
 import { runKubectlAsAdmin } from '../world.ts';
 
 /** The API server that the user's kubeconfig points to. The transport adds the credentials to each request. */

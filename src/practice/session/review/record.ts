@@ -3,7 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { Lab, LabSnapshot, PlaceholderValues } from '../../labs/index.ts';
-import type { SavedShell } from '../terminal.ts';
+import type { SavedShell } from '../terminal/index.ts';
 
 /** All times in a record are wall-clock times. */
 export interface AttemptHeader {

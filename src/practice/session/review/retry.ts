@@ -2,7 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { candidateHome } from '../userFiles.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import type { SavedShell } from '../terminal.ts';
+import type { SavedShell } from '../terminal/index.ts';
 import type { RecordedAttempt } from './grading.ts';
 import { startRecording } from './start.ts';
 

@@ -1,6 +1,6 @@
 // Starts the record of an attempt.
 import type { ClusterState } from '#cluster/index.ts';
-import { labForTask } from '../examHosts.ts';
+import { labForTask } from '../exams/hosts.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { AttemptHeader, AttemptSetup } from './record.ts';
 

@@ -13,7 +13,7 @@ import {
   TextSource,
 } from '#linux/shell/index.ts';
 import type { LabScript } from '../../labs/index.ts';
-import { runWithFileWatch } from '../hostFileWatcher.ts';
+import { runWithFileWatch } from '../terminal/hostFileWatcher.ts';
 import { ScriptTrace } from './trace.ts';
 import { answerUnattended } from './unattended.ts';
 

@@ -9,8 +9,8 @@ import {
   SimulatedHostMachine,
 } from '#node/commands/index.ts';
 import type { LabCluster, LabScript } from '../../labs/index.ts';
-import { createCommandEnvironment } from '../commandEnvironment.ts';
-import { loginOf } from '../login.ts';
+import { createCommandEnvironment } from '../terminal/commandEnvironment.ts';
+import { loginOf } from '../terminal/login.ts';
 import { ScriptProcess } from './process.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */

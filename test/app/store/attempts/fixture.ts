@@ -4,11 +4,11 @@ import { InteractiveShell } from '#app/shell/terminal.ts';
 import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { newTerminal, Session } from '#practice/session/index.ts';
+import { newTerminal, Session } from '#practice/session/labs/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { finish } from '../../../practice/labs/recordedRun.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalFixture } from '../terminalFixture.ts';
+import { TerminalFixture } from '../../shell/terminalFixture.ts';
 import { reviewExam, reviewLabs } from './reviewLab.ts';
 
 export class AttemptFixture {

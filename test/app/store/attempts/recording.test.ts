@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFile
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
-import { kubectl } from '#app/store/kubectl.ts';
+import { kubectl } from '#app/run/kubectl.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const patiently = { timeout: 60_000 };

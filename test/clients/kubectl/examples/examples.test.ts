@@ -6,8 +6,8 @@ import type { ClusterState } from '#cluster/index.ts';
 import examples from '#clients/kubectl/help/examples.json' with { type: 'json' };
 import { copyClusterState } from '#practice/session/world.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
-import { sampleEvery } from '../../../sets.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
+import { sampleEvery } from '../../../sampling.ts';
 
 const here = import.meta.dirname;
 /** Matches commands that run until interrupted. */

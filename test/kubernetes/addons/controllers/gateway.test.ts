@@ -1,7 +1,7 @@
 // Tests NGINX Gateway Fabric in a cluster: the status of Gateways and routes, and request routing.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const typist = new TerminalDriver(bornOnce('gw'));
 const screen = async (lines: readonly string[]): Promise<string> =>

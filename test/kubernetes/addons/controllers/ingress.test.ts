@@ -1,7 +1,7 @@
 // Tests ingress-nginx in a cluster: class selection, request routing, validation and status.
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const typist = new TerminalDriver(bornOnce('ing'));
 const screen = async (lines: readonly string[]): Promise<string> =>

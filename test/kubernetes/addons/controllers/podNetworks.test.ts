@@ -1,8 +1,8 @@
 // Tests installing each Pod network add-on on a cluster that has none.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { settledClusterState } from '../../../born.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { settledClusterState } from '../../../initialClusters.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const raw = 'https://raw.githubusercontent.com';
 const calico = `${raw}/projectcalico/calico/v3.31.2/manifests`;

@@ -1,7 +1,7 @@
 // Tests Traefik, installed from its chart: class selection, routing, TLS and its limits.
 import { expect, it } from 'vitest';
-import { settledClusterState } from '../../../born.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { settledClusterState } from '../../../initialClusters.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { releaseOf } from '#releases/index.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const v1_37 = releaseOf('1.37');
 

@@ -1,6 +1,6 @@
 // Opens a root shell on a host of a new kubeadm cluster.
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 export const openRootShell = async (host: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('kubeadm'));

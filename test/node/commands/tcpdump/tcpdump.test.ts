@@ -1,7 +1,7 @@
 // Tests tcpdump on hosts: live captures, and capture files compared with recorded tcpdump 4.99 output (packets.json).
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../../practice/session/typist.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 import { fromBytes, ShellInterrupted } from '#linux/shell/index.ts';
 import packets from './packets.json' with { type: 'json' };
 

@@ -1,7 +1,7 @@
 // Tests the catalog of faults and what is drawn from it, without running a cluster.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readIncidentCatalog } from '#app/store/labContent.ts';
+import { readIncidentCatalog } from '#app/content/labs.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { faultSchemaDocument } from '#practice/labs/incidents/schema.ts';
 import { symptomNames } from '#practice/labs/incidents/symptoms.ts';

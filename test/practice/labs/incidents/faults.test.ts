@@ -1,8 +1,8 @@
 // Verifies that every application is healthy, and proves every fault on its own. `npm test` runs a sample.
 import { expect, it } from 'vitest';
-import { readIncidentCatalog } from '#app/store/labContent.ts';
+import { readIncidentCatalog } from '#app/content/labs.ts';
 import { Cluster } from '#cluster/index.ts';
-import { runsAllCases, sampleEvery } from '../../../sets.ts';
+import { runsAllCases, sampleEvery } from '../../../sampling.ts';
 import { createIncident, createIncidentWith, grade, healthyState, proveIncident } from './proof.ts';
 
 const catalog = readIncidentCatalog();

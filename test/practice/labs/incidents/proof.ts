@@ -1,6 +1,6 @@
 // Verifies an incident: it scores 0 untouched, the hints follow its faults one by one, and its solution scores 100.
-import { readIncidentCatalog } from '#app/store/labContent.ts';
-import { runScript } from '#app/store/script.ts';
+import { readIncidentCatalog } from '#app/content/labs.ts';
+import { runScript } from '#app/proofs/script.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
@@ -13,13 +13,13 @@ import {
   type IncidentOptions,
   type Lab,
 } from '#practice/labs/index.ts';
-import { deployApplication } from '#practice/session/incidentApplication.ts';
-import { findOpenFault, findVisibleFault } from '#practice/session/incidentHints.ts';
-import { injectIncident } from '#practice/session/incidentInjection.ts';
-import { type PreparedLabCluster, prepareLabCluster } from '#practice/session/prepare.ts';
-import { scoreLab } from '#practice/session/score.ts';
+import { deployApplication } from '#practice/session/incidents/application.ts';
+import { findOpenFault, findVisibleFault } from '#practice/session/incidents/hints.ts';
+import { injectIncident } from '#practice/session/incidents/injection.ts';
+import { type PreparedLabCluster, prepareLabCluster } from '#practice/session/labs/prepare.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { settledClusterState } from '../../../born.ts';
+import { settledClusterState } from '../../../initialClusters.ts';
 
 const deployedAt = '2026-11-21T09:30:00Z';
 

@@ -1,14 +1,14 @@
 // Tests incidents as a user meets them: traces of the injection, hints, progress, upgrades and exams.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { readIncidentCatalog, readLabs } from '#app/store/labContent.ts';
-import { runScript } from '#app/store/script.ts';
+import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
+import { runScript } from '#app/proofs/script.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { IncidentCatalog, Lab } from '#practice/labs/index.ts';
-import { planExam } from '#practice/session/examPlan.ts';
-import { Session } from '#practice/session/index.ts';
+import { planExam } from '#practice/session/exams/plan.ts';
+import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { Candidate } from '../../session/candidate.ts';
+import { Candidate } from '../../session/exams/candidate.ts';
 import { bornOnce } from '../learner.ts';
 import { brokenState, createIncidentWith, healthyState } from './proof.ts';
 

@@ -4,11 +4,11 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
-import { scoreLab } from '#practice/session/score.ts';
-import type { ExamReport } from '#practice/session/index.ts';
-import { readExams, readLabs } from '#app/store/labContent.ts';
-import { runScript } from '#app/store/script.ts';
-import { Candidate } from '../../session/candidate.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
+import type { ExamReport } from '#practice/session/labs/index.ts';
+import { readExams, readLabs } from '#app/content/labs.ts';
+import { runScript } from '#app/proofs/script.ts';
+import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';
 
 /** Returns an exam of all labs that are in no mock exam, since a generated exam can include any of them. */

@@ -1,5 +1,5 @@
 // The custom exam screen: selects domains, competencies, previously failed labs and the time limit.
-import { type ExamSelection, type ExamDomain, domains } from '#practice/session/index.ts';
+import { type ExamSelection, type ExamDomain, domains } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction, type ListRow } from '../../frame/list.ts';

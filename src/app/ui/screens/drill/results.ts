@@ -1,5 +1,5 @@
 // Renders the results of a round, as a row of marks and as a table.
-import type { DrillResult, DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillResult, DrillRound, DrillView } from '#practice/session/labs/index.ts';
 import { formatShortDuration } from '../../text/duration.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight } from '../../text/width.ts';

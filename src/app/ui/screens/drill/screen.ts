@@ -1,6 +1,6 @@
 // The screen for a whole round of drills, including its summary.
 import { createElement } from 'react';
-import type { DrillRound } from '#practice/session/index.ts';
+import type { DrillRound } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { renderResultTable } from './results.ts';

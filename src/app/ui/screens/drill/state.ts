@@ -1,5 +1,5 @@
 // The state of the drill screen: one terminal for the whole round, the current drill, and the last verdict.
-import type { DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillRound, DrillView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { Terminal } from '../../terminal/terminal.ts';

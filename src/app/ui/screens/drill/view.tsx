@@ -1,6 +1,6 @@
 // Renders a round of drills: the last verdict, the goal or the summary, and the terminal. A wide window also shows the
 // results so far.
-import type { DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillRound, DrillView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { fitRows, Rows } from '../../frame/rows.tsx';
 import { renderRule } from '../../frame/rule.ts';

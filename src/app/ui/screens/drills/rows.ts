@@ -1,5 +1,5 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
-import { type DrillSummary, drillGroups, searchDrills } from '#practice/session/index.ts';
+import { type DrillSummary, drillGroups, searchDrills } from '#practice/session/labs/index.ts';
 import type { ListRow } from '../../frame/list.ts';
 import { renderBar } from '../../text/bar.ts';
 import { formatShortDuration } from '../../text/duration.ts';

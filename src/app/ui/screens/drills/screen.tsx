@@ -1,5 +1,5 @@
 // The list of drills: groups that open to show their drills, and a search.
-import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
+import { type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction } from '../../frame/list.ts';

@@ -1,5 +1,5 @@
 // Finishes an exam on request or when time is up.
-import type { ExamView } from '#practice/session/index.ts';
+import type { ExamView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { resultsScreen } from '../results/screen.tsx';
 import { showGrading } from './grading.tsx';

@@ -1,5 +1,5 @@
 // Grades the tasks of an exam one at a time and shows the progress.
-import type { ExamReport } from '#practice/session/index.ts';
+import type { ExamReport } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { panelWidth } from '../../frame/panel.tsx';
 import { Rows } from '../../frame/rows.tsx';

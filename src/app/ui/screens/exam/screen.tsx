@@ -1,5 +1,5 @@
 // The task list of the exam in progress, with each task's marks, weight, host, time and opening words.
-import type { ExamTask } from '#practice/session/index.ts';
+import type { ExamTask } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction, type ListRow } from '../../frame/list.ts';

@@ -1,6 +1,6 @@
 // Formats tasks during an exam, for both the app and the CLI. Titles, domains and competencies would reveal the
 // solution, so they appear only in the report.
-import { type DocsLink, type ExamTask, taskHosts } from '#practice/session/index.ts';
+import { type DocsLink, type ExamTask, taskHosts } from '#practice/session/labs/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { renderMarkdown } from '../../text/markdown.ts';

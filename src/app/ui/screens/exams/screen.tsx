@@ -1,5 +1,5 @@
 // The list of available exams and previous attempts.
-import type { ExamSummary, ExamRecord } from '#practice/session/index.ts';
+import type { ExamSummary, ExamRecord } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction, type ListRow } from '../../frame/list.ts';

@@ -1,5 +1,5 @@
 // Starts an exam after the user confirms.
-import type { ExamOptions } from '#practice/session/index.ts';
+import type { ExamOptions } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { openTask } from '../exam/open.ts';
 

@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, actionLabel, docsAction } from '../../frame/actions.ts';
-import type { ExamView } from '#practice/session/index.ts';
+import type { ExamView } from '#practice/session/labs/index.ts';
 import type { StudyPlan } from '#practice/study/index.ts';
 import { SelectableList, selectAction } from '../../frame/list.ts';
 import { formatClockDuration } from '../../text/duration.ts';

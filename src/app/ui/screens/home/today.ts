@@ -1,5 +1,5 @@
 // The choices above the home screen's menu: today's list, or on the first start, the question about experience.
-import { parseIncidentId } from '#practice/session/index.ts';
+import { parseIncidentId } from '#practice/session/labs/index.ts';
 import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { alignLeftRight, fitToWidth } from '../../text/width.ts';

@@ -1,5 +1,5 @@
 // Starts a generated incident, and the page on which the user chooses its level.
-import { formatIncidentId, type IncidentOptions } from '#practice/session/index.ts';
+import { formatIncidentId, type IncidentOptions } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { startLab } from './start.ts';

@@ -1,5 +1,5 @@
 // Renders the result of a check and the hints, which appear next to the task.
-import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/labs/index.ts';
 import { formatHintTitle } from '../../text/hint.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';

@@ -1,5 +1,11 @@
 // The open lab in the working view: checking, hints, the solution and reset.
-import { type DocsPage, type LabScore, type OpenLab, parseIncidentId, taskHosts } from '#practice/session/index.ts';
+import {
+  type DocsPage,
+  type LabScore,
+  type OpenLab,
+  parseIncidentId,
+  taskHosts,
+} from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { formatClockDuration } from '../../text/duration.ts';
@@ -12,8 +18,8 @@ import { createLabCommandHandler, type LabCommands } from './commands.ts';
 import { startIncident } from './incident.ts';
 import { hintNotes, scoreNote } from './notes.ts';
 import { startLab } from './start.ts';
-import { scorePage } from '../read/score.ts';
-import { extractScriptCommands, solutionPage } from '../read/solution.ts';
+import { scorePage } from '../pager/score.ts';
+import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { stepsScreen } from '../steps/screen.ts';
 import { showWholeTask, workScreen } from '../work/screen.tsx';

@@ -1,5 +1,5 @@
 // Starts a lab from its initial state. Prompts for confirmation if unfinished work would be lost.
-import type { Lab } from '#practice/session/index.ts';
+import type { Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 
 export function startLab(app: App, { id, title }: Pick<Lab, 'id' | 'title'>): void {

@@ -1,5 +1,5 @@
 // Renders the preview of the selected lab: next to the list in a wide window, and below it otherwise.
-import { domains, type Lab } from '#practice/session/index.ts';
+import { domains, type Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { fitRows } from '../../frame/rows.tsx';
 import { renderRule } from '../../frame/rule.ts';

@@ -1,6 +1,6 @@
 // The lab list screen: key handling and opening the selected lab.
 import { createElement } from 'react';
-import { type LabSummary, printable } from '#practice/session/index.ts';
+import { type LabSummary, printable } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { selectAction } from '../../frame/list.ts';

@@ -9,7 +9,7 @@ import {
   type LabSummary,
   previewLab,
   type Session,
-} from '#practice/session/index.ts';
+} from '#practice/session/labs/index.ts';
 
 /** A row of the list: the heading of a domain or a competency, or a lab. */
 export type LabListRow = { heading: string; level: 1 | 2 } | { summary: LabSummary; isSelected: boolean };

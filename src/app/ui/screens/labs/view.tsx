@@ -1,5 +1,5 @@
 // Renders the lab list with its filters and the preview of the selected lab.
-import { difficultyNameOf, type LabSummary } from '#practice/session/index.ts';
+import { difficultyNameOf, type LabSummary } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { firstVisibleRow } from '../../frame/list.ts';
 import { fitRows, Rows } from '../../frame/rows.tsx';

@@ -5,14 +5,14 @@ import {
   bestMatchingLines,
   type PagePart,
   splitPageParts,
-} from '#practice/session/index.ts';
+} from '#practice/session/labs/index.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { languageOfFence } from '../../text/highlight.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { docsLinkLines } from '../../text/task.ts';
 import type { Theme } from '../../text/theme.ts';
 import { fitToWidth, stripStyles } from '../../text/width.ts';
-import { PagerState } from '../read/state.ts';
+import { PagerState } from '../pager/state.ts';
 
 /** A fenced code block and its line range. */
 interface CodeExample {

@@ -1,5 +1,11 @@
 // The documentation overlay. It searches as the user types and reopens where the user left it.
-import { type DocsPage, manifestFileName, firstSentence, type FoundPage, pageGroups } from '#practice/session/index.ts';
+import {
+  type DocsPage,
+  manifestFileName,
+  firstSentence,
+  type FoundPage,
+  pageGroups,
+} from '#practice/session/labs/index.ts';
 import type { App, DocsTarget } from '../../context.ts';
 import { type Action, backAction, type InputScope } from '../../frame/actions.ts';
 import { SelectableList, selectAction, type ListRow } from '../../frame/list.ts';

@@ -3,7 +3,7 @@ import type { App } from '../../context.ts';
 import { Panel } from '../../frame/panel.tsx';
 import { Rows } from '../../frame/rows.tsx';
 import { fitToWidth } from '../../text/width.ts';
-import { maxPageWidth, wheelLines } from '../read/view.tsx';
+import { maxPageWidth, wheelLines } from '../pager/view.tsx';
 import type { DocsPageReader } from './pageReader.ts';
 import type { DocsState } from './state.ts';
 

@@ -1,12 +1,12 @@
 // The progress page: results by domain and competency, best times, the streak, and reviews that are due.
-import type { ProgressView, ProgressTotals } from '#practice/session/index.ts';
+import type { ProgressView, ProgressTotals } from '#practice/session/labs/index.ts';
 import { renderBar } from '../../text/bar.ts';
 import { formatClockDuration, formatShortDuration } from '../../text/duration.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { formatCount } from '../../text/inlineText.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import type { PagerPage } from '../read/state.ts';
+import type { PagerPage } from '../pager/state.ts';
 
 const barLength = 10;
 

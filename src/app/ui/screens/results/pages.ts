@@ -1,15 +1,15 @@
 // The pages of an exam result: a single task with its checks and solution, and the overall statistics.
-import type { DocsPage, ExamReport, GroupScore, TaskReport } from '#practice/session/index.ts';
+import type { DocsPage, ExamReport, GroupScore, TaskReport } from '#practice/session/labs/index.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { renderCheckResult } from '../read/checks.ts';
-import { extractScriptCommands } from '../read/solution.ts';
-import { renderRelatedDocs } from '../read/score.ts';
-import type { PagerPage } from '../read/state.ts';
+import { renderCheckResult } from '../pager/checks.ts';
+import { extractScriptCommands } from '../pager/solution.ts';
+import { renderRelatedDocs } from '../pager/score.ts';
+import type { PagerPage } from '../pager/state.ts';
 
 export function taskPage(
   task: TaskReport,

@@ -1,5 +1,5 @@
 // The exam results screen: the score, a breakdown by domain, and a list of tasks to review.
-import type { ExamReport, GroupScore, PracticeSuggestion, TaskReport } from '#practice/session/index.ts';
+import type { ExamReport, GroupScore, PracticeSuggestion, TaskReport } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction, type ListRow } from '../../frame/list.ts';

@@ -1,5 +1,5 @@
 // The parts of a review, as the review screen and `cka-lab review` show them. All recorded text is made printable here.
-import { printable } from '#practice/session/index.ts';
+import { printable } from '#practice/session/labs/index.ts';
 import {
   type AttemptReview,
   isFailureStatus,
@@ -13,7 +13,7 @@ import { formatCount } from '../../text/inlineText.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight, fitToWidth } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { extractScriptCommands } from '../read/solution.ts';
+import { extractScriptCommands } from '../pager/solution.ts';
 
 const toLines = (text: string): string[] => printable(text).replaceAll('\t', '  ').trimEnd().split('\n');
 

@@ -2,7 +2,7 @@
 import type { App, AppScreen } from '../../context.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { createLabCommandHandler, sandboxCommands } from '../lab/commands.ts';
-import { ComponentsPanel } from '../parts/panel.ts';
+import { ComponentsPanel } from '../components/panel.ts';
 import { openTutorial } from '../tutorial/open.ts';
 import { workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';

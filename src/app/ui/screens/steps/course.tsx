@@ -1,6 +1,6 @@
 // The list of a course's scenarios.
 import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
-import { directoryOfEntry, findNextEntry, readCourseScenario } from '../../../store/scenarios.ts';
+import { directoryOfEntry, findNextEntry, readCourseScenario } from '../../../content/scenarios.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction } from '../../frame/list.ts';

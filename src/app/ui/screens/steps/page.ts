@@ -6,7 +6,7 @@ import {
   parsePage,
   renderPage,
   type RunnableBlock,
-} from '#practice/session/steps.ts';
+} from '#practice/session/labs/steps.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 

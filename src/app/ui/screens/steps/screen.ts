@@ -1,7 +1,7 @@
 // A lab with steps in the work screen. The output of its scripts appears in the terminal, as it does on Killercoda.
-import type { LabScore, OpenLab } from '#practice/session/index.ts';
-import { formatBlockLabel, labPageAt, type SetupReport, type StepView } from '#practice/session/steps.ts';
-import { readScenarioOrCourse } from '../../../store/scenarios.ts';
+import type { LabScore, OpenLab } from '#practice/session/labs/index.ts';
+import { formatBlockLabel, labPageAt, type SetupReport, type StepView } from '#practice/session/labs/steps.ts';
+import { readScenarioOrCourse } from '../../../content/scenarios.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { formatPreflight, formatSetupProblems } from '../../text/setup.ts';

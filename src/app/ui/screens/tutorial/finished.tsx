@@ -1,5 +1,5 @@
 // The screen after a tutorial, which offers its drills, its lab and the next tutorial.
-import type { Tutorial } from '#practice/session/index.ts';
+import type { Tutorial } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, actionLabel, backAction } from '../../frame/actions.ts';
 import { SelectableList, selectAction } from '../../frame/list.ts';

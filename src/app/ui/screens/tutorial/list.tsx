@@ -1,5 +1,5 @@
 // The list of tutorials, with the user's progress in each.
-import type { TutorialSummary } from '#practice/session/index.ts';
+import type { TutorialSummary } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { type ListRow, SelectableList, selectAction } from '../../frame/list.ts';

@@ -1,6 +1,6 @@
 // A tutorial, shown in the work screen: the next command to type and, once the step is done, an explanation of the
 // result.
-import type { TutorialView } from '#practice/session/index.ts';
+import type { TutorialView } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import type { AppDeps } from '../../appDeps.ts';
@@ -9,7 +9,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 import { stripStyles } from '../../text/width.ts';
 import { createLabCommandHandler, sandboxCommands } from '../lab/commands.ts';
-import { ComponentsPanel } from '../parts/panel.ts';
+import { ComponentsPanel } from '../components/panel.ts';
 import { workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
 import { createWorkTerminal } from '../work/workTerminal.ts';

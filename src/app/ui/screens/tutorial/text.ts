@@ -1,5 +1,5 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
-import type { Tutorial, TutorialView } from '#practice/session/index.ts';
+import type { Tutorial, TutorialView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';

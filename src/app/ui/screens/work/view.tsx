@@ -5,7 +5,7 @@ import { fitRows, Rows } from '../../frame/rows.tsx';
 import { renderRule } from '../../frame/rule.ts';
 import type { TerminalFrame } from '../../terminal/display.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
-import { wheelLines } from '../read/view.tsx';
+import { wheelLines } from '../pager/view.tsx';
 import {
   minPanelWidth,
   minTaskRows,

@@ -1,0 +1,93 @@
+// npm run animation: records the README's animation, lab.svg, while a lab is solved in the built app in a
+// pseudo-terminal, so that it always shows real output. animation.test.ts fails when the animation is out of date.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Terminal } from '@xterm/headless';
+import { renderAnimatedSvg, renderSvgLine, type SvgFrame } from './animatedSvg.ts';
+
+const require = createRequire(import.meta.url);
+export const animationPath = resolve(import.meta.dirname, '../docs/lab.svg');
+
+const columns = 128;
+const rows = 28;
+const lab = 'wl-rollout-undo-revision';
+
+/** The keys to send, the screen to wait for, and how long the animation shows it. */
+type Step = readonly [keys: string, expected: RegExp, seconds: number];
+
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
+/** Types a command three characters at a time, then waits for its output and the next prompt. */
+function typeCommand(line: string, output: string, seconds: number): Step[] {
+  const typed = (length: number): string => `:~\\$ ${escapeRegExp(line.slice(0, length).trimEnd())} *\\n`;
+  const typing = (line.match(/.{1,3}/g) ?? []).map(
+    (keys, index): Step => [keys, new RegExp(typed(3 * index + 3)), 0.13],
+  );
+  return [...typing, ['\r', new RegExp(`${typed(line.length)}[^$]*${output}[^$]*:~\\$ *\\n`), seconds]];
+}
+
+/** Apart from the clock, nothing that these steps show depends on time or randomness. */
+const steps: readonly Step[] = [
+  ['c', /:~\$ *\n/, 3],
+  ...typeCommand('k -n studio rollout history deploy leaflet', 'elder', 2),
+  ...typeCommand('k -n studio rollout undo deploy leaflet --to-revision=3', 'rolled back', 1.5),
+  ['\x07', /Esc Close/, 2],
+  ['c', /── 80 of 100 .*Menu *$/s, 4],
+  ...typeCommand('echo 6 > ~/revision.txt', '', 0.8),
+  ...typeCommand('cka-lab check', 'solved', 5),
+];
+
+/** Waits for the expected screen, and until it is stable, because a frame may have arrived only in part. */
+async function waitForScreen(screen: Terminal, expected: RegExp): Promise<void> {
+  const read = (): string =>
+    Array.from({ length: rows }, (_, y) => screen.buffer.active.getLine(y)?.translateToString(true) ?? '').join('\n');
+  const deadline = Date.now() + 300_000;
+  for (let [last, text] = ['', read()]; text !== last || !expected.test(text); [last, text] = [text, read()]) {
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${expected}\n${text}`);
+    await sleep(100);
+  }
+}
+
+/** Solves the lab in the given program and returns the animation. */
+export async function recordAnimation(program: string): Promise<string> {
+  const home = mkdtempSync(join(tmpdir(), 'picture-'));
+  // Use a minimal environment, because some variables change the colors.
+  const env = {
+    PATH: process.env.PATH ?? '',
+    HOME: home,
+    CKA_LAB_HOME: join(home, 'lab'),
+    TERM: 'xterm-256color',
+    LANG: 'C.UTF-8',
+  };
+  const started = spawnSync(process.execPath, [program, 'start', lab], { env, encoding: 'utf8' });
+  if (started.status !== 0) throw new Error(started.stderr);
+  const { Terminal: Screen } = require('@xterm/headless') as { Terminal: typeof Terminal };
+  const screen = new Screen({ cols: columns, rows, allowProposedApi: true });
+  const child = (require('@lydell/node-pty') as typeof import('@lydell/node-pty')).spawn(process.execPath, [program], {
+    cols: columns,
+    rows,
+    cwd: home,
+    env,
+  });
+  child.onData((data) => screen.write(data));
+  try {
+    await waitForScreen(screen, /Continue/);
+    const frames: SvgFrame[] = [];
+    for (const [keys, expected, seconds] of steps) {
+      child.write(keys);
+      await waitForScreen(screen, expected);
+      frames.push({ lines: Array.from({ length: rows }, (_, y) => renderSvgLine(screen, y)), seconds });
+    }
+    return renderAnimatedSvg(frames, columns, rows);
+  } finally {
+    child.kill('SIGKILL');
+    rmSync(home, { recursive: true, force: true, maxRetries: 10 });
+  }
+}
+
+if (process.argv[1] === import.meta.filename)
+  writeFileSync(animationPath, await recordAnimation(resolve(import.meta.dirname, '../bin/cka-lab.js')));

@@ -1,0 +1,960 @@
+# English text for the app: its home screen, actions, help, tutorial, components view and dashboard.
+#
+# To add a language, copy this file, name the copy after the language's ISO 639-1 code (for example, ja.yaml), and translate the
+# values. Keep the keys and the {placeholders} unchanged. Where English has the plural forms `one` and `other`, use the forms that
+# your language needs (such as `few` and `many`, or only `other`). Run `npm test -- words` to find missing keys.
+
+# Prompts and messages that every screen uses.
+app:
+  menu: Menu
+  close: Close
+  'yes': 'Yes'
+  'no': 'No'
+  tooSmall: 'The window is too small. Resize it to at least {columns} columns and {rows} rows.'
+  saveChanges: Save your changes?  y Yes  n No  Esc Cancel
+  quitUnsaved: Quit and discard the unsaved changes in the editor?
+  copied: Copied to the clipboard, if your terminal supports it.
+  selectionCopied: Copied. If pasting fails, select with Shift, or turn off the mouse (Ctrl-G m).
+  mouseOn: 'The mouse is on: click, scroll, and drag to copy.'
+  mouseOff: The mouse is off. Your terminal now handles selecting and pasting.
+
+# The home screen.
+home:
+  intro: Practice for the Certified Kubernetes Administrator (CKA) exam on a simulated Kubernetes v{version} cluster.
+  lab: 'the lab "{title}"'
+  openExam: the exam
+  examTask: 'the exam at task {n} of {of}'
+  paused: 'paused with {time} left'
+  over: time is up
+  next:
+    one: '"{title}", {count} minute'
+    other: '"{title}", {count} minutes'
+  labs: 'hands-on, graded tasks ({solved} of {count} solved)'
+  exam: timed mock exams in the format of the real exam
+  drills: short, timed tasks that build speed
+  progress: your results by domain, and labs due for review
+  sandbox: a cluster for experimenting, with no task or score
+  incident: troubleshoot a cluster with randomly drawn faults
+  sandboxInExam: The sandbox is not available during an exam.
+  experience:
+    question: Where do you want to begin?
+    new:
+      label: New to Kubernetes
+      about: learn the basics in tutorials, then try easy labs
+    some:
+      label: Some experience
+      about: start with labs and drills in every domain
+    exam-soon:
+      label: Exam soon
+      about: find your weak skills with a mock exam
+  setDate: To plan toward your exam date, quit and run `cka-lab plan YYYY-MM-DD`.
+  examIn:
+    one: Exam tomorrow
+    other: 'Exam in {count} days'
+  examToday: Exam today
+  readiness: Readiness
+  uncalibrated: not calibrated against real exam results
+  needsTasks: 'Not enough data yet. An estimate needs {count} different tasks, and you have {tasks}.'
+  needsDomains: Not enough data yet. An estimate needs a task in every domain.
+  expected: 'Expected score: {low} to {high} of 100. The pass mark is {pass}.'
+  verdicts:
+    ready: Likely to pass
+    borderline: Borderline
+    not-ready: Not ready yet
+  pointsOf: '{points} of {weight}'
+  gains: 'Most to gain: {skills}'
+  today: Today
+  toGo:
+    one: '{count} minute to go'
+    other: '{count} minutes to go'
+  allDone: all done
+  hidden: '{count} not shown'
+  minutes: '{count} min'
+  incidentLevel: 'Level {level} incident'
+  drillsDone: "Today's drills"
+  notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
+  nextMockExam: 'Your next mock exam is on {date}.'
+  kinds:
+    tutorial: Tutorial
+    drill: Drills
+    lab: Lab
+    incident: Incident
+    exam: Exam
+    page: Page
+  # Why an item is in today's list.
+  reasons:
+    new: new
+    due: due
+    retry: retry
+    exam: lost in exam
+    smaller: smaller step
+    early: early review
+    learn: learn
+    speed: speed
+    diagnose: diagnose
+    rehearse: rehearse
+  domains:
+    cluster-architecture: Cluster Architecture
+    workloads-scheduling: Workloads & Scheduling
+    services-networking: Services & Networking
+    storage: Storage
+    troubleshooting: Troubleshooting
+
+# The screen with a task and its terminals.
+work:
+  more:
+    one: '{count} more line'
+    other: '{count} more lines'
+  moreLinks: Documentation links
+  showAll: Show all
+  below: '{count} more below, Shift-↓'
+  closeBusy: Close this terminal and stop the running command?
+  exited: The terminal closed because you exited the shell.
+  replaced: The cluster was replaced in another window, so this terminal was closed.
+  sandbox: >-
+    Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
+    reset the cluster, run `cka-lab cluster new` outside this app.
+
+# Scenarios, and labs that have steps.
+steps:
+  intro: Introduction
+  position: 'Step {n} of {of}'
+  earlier: 'Step {n} of {of} (earlier step)'
+  finished: Finished
+  done: You have reached the end of this scenario.
+  folded: (Ctrl-G h to unfold)
+  opening: Preparing the next step...
+  skip: Skip this step? Later steps may depend on it.
+  noHints: This page has no more hints.
+  setupFailed: The setup reported errors. Press Ctrl-G d to see them.
+  continued: Continuing where you left off. Press Ctrl-G r to start over.
+  preflight: You can start anyway. If a step cannot pass, press Ctrl-G s to skip it.
+  course:
+    note: '{count} of {total} completed'
+    completed: completed
+    open: in progress
+    invalid: invalid
+
+# Questions and messages about labs.
+lab:
+  preparing: 'Preparing "{title}"...'
+  checking: Checking...
+  start: 'Start "{title}"?'
+  reset: Reset this lab and discard your work?
+  restart: 'Restart "{title}" and discard your work?'
+  switch: 'Discard your work in "{title}" and switch labs?'
+  stop: 'Stop "{title}" and discard your work?'
+  showSolution: You have not solved this lab yet. Show the solution?
+  unsolved: Solve this lab first, or press Ctrl-G l to choose another lab.
+  inExam: Labs are not available during an exam.
+
+# The review of an attempt.
+review:
+  title: 'Review: {title}'
+  attempt: 'attempt {id}'
+  grading: Preparing the review
+  progress: 'Grading state {n} of {of}...'
+  command: 'Command {number}'
+  solution: Reference solution
+  summary: Summary
+  moreLines:
+    one: '{count} more line'
+    other: '{count} more lines'
+  noCommands: No commands were recorded.
+  notRecorded: There is no record of this attempt.
+  discard: 'Leave "{title}" and retry from command {number}?'
+  restored: 'Restored the state before command {number}.'
+  practice: practice
+
+# The documentation.
+docs:
+  saved: 'Saved to {path}.'
+  busy: The terminal is busy, so the commands were only copied to the clipboard.
+
+# The actions of the screens. The footer and the menu show `label`. The help page shows `help`, or else `label`.
+actions:
+  open:
+    label: Open
+    help: Open the selected item
+  start:
+    label: Start
+  continue:
+    label: Continue
+  select:
+    label: Select
+    help: Move the selection
+  scroll:
+    label: Scroll
+  back:
+    label: Back
+    help: Go back
+  home:
+    label: Home
+    help: Go to the home screen
+  help:
+    label: Help
+    help: Show or hide this list of shortcuts
+  quit:
+    label: Quit
+    help: Quit. Your work is saved
+  docs:
+    label: Docs
+    help: Open the documentation
+  dashboard:
+    label: Dashboard
+    help: Open the cluster dashboard
+  describe:
+    label: Describe
+    help: 'Run `kubectl describe` on the selection'
+  components:
+    label: Components
+    help: Watch the cluster components respond to your commands
+  steps:
+    start:
+      label: Start
+      help: Start the scenario anyway
+    check:
+      label: Check
+      help: Check the step, and continue if it passes
+    next:
+      label: Next
+      help: Go to the next page
+    previous:
+      label: Previous
+      help: Reread the previous page
+    type:
+      label: Type command
+      help: Type the next numbered command into the terminal
+    typePrevious:
+      label: Type previous
+      help: Type the previous numbered command into the terminal
+    unfold:
+      label: Unfold
+      help: Unfold the next hint or solution
+    fold:
+      label: Fold
+      help: Fold the hints and solutions again
+    skip:
+      label: Skip step
+      help: Continue although the step has not passed
+    warnings:
+      label: Warnings
+      help: Show what is not simulated, and the errors of the setup
+    course:
+      label: Course
+      help: Go to the list of scenarios
+  tutorial:
+    label: Tutorial
+    help: Start or continue the tutorial
+    next:
+      label: Next step
+    previous:
+      label: Back
+      help: Go to the previous step
+    skip:
+      label: 'Skip {seconds} seconds'
+    exit:
+      label: Exit tutorial
+      help: Exit the tutorial and open the sandbox
+    restart:
+      label: New cluster
+      help: Restart the tutorial on a new cluster
+    hint:
+      label: Hint
+      help: Show a hint for this step
+    answer:
+      label: Answer
+      help: Show commands that complete this step
+    finish:
+      label: Finish
+      help: Finish the tutorial and delete its objects
+    list:
+      label: Tutorials
+      help: Go to the list of tutorials
+    drills:
+      label: Drills
+      help: Practice the commands of the tutorial
+    lab:
+      label: Lab
+      help: Start the lab that follows the tutorial
+    following:
+      label: Next tutorial
+  incidentLevel:
+    label: 'Level {level}'
+  menu:
+    incident:
+      label: Incident
+    next:
+      label: Next lab
+      help: Start the recommended lab
+    labs:
+      label: Labs
+    exam:
+      label: Exam
+    drills:
+      label: Drills
+    progress:
+      label: Progress
+    sandbox:
+      label: Sandbox
+  labs:
+    filter:
+      label: Type to filter
+      help: 'Search by topic, kind, short name, program, or domain, such as `taint`, `pvc`, or `storage`'
+    difficulty:
+      label: Difficulty
+      help: 'Filter by difficulty: `easy`, `exam`, or `hard`'
+    state:
+      label: State
+      help: 'Filter by state: `new`, `open`, `tried`, `solved`, or `due` for review'
+    clear:
+      label: Clear filter
+    stop:
+      label: Stop lab
+      help: Stop the current lab
+  lab:
+    check:
+      label: Check
+      help: Check your work. You can check as often as you like
+    hint:
+      label: Hint
+      help: Show the next hint
+    hintsLeft:
+      label: 'Hint ({count})'
+      help: Show the next hint
+    solution:
+      label: Solution
+      help: Show the solution and its explanation
+    reset:
+      label: Reset
+      help: Reset the lab to its starting state
+    next:
+      label: Next lab
+      help: Start the next lab, after you solve this one
+    list:
+      label: Labs
+      help: Go to the lab list. Your work is saved
+    details:
+      label: Details
+      help: Show the points and all findings of the last check
+    copy:
+      label: Copy
+      help: Copy the commands to the clipboard
+  drill:
+    solution:
+      label: Show solution
+      help: Give up and type the solution once. The drill returns later in the round
+    skip:
+      label: Skip
+      help: Continue without typing the solution
+    end:
+      label: End round
+    insertName:
+      label: Insert name
+      help: Insert and copy a name from the goal. Repeat for the next name
+    retry:
+      label: Retry missed
+      help: Start a round of the drills that you missed
+    again:
+      label: New round
+    results:
+      label: Details
+      help: Show the time and keystrokes of each drill
+    list:
+      label: Drills
+      help: Go to the list of drills
+  drills:
+    expand:
+      label: Expand
+      help: Show the drills of the selected group
+    collapse:
+      label: Collapse
+      help: Hide the drills of the selected group
+    search:
+      label: Type to search
+      help: Search the commands, goals, and solutions of all drills
+    clear:
+      label: Clear search
+  work:
+    insertName:
+      label: Insert name
+      help: Insert and copy a name from the task. Repeat for the next name
+    insertPreviousName:
+      label: Insert the previous name from the task
+    scrollUp:
+      label: Scroll the task up
+    scrollDown:
+      label: Scroll the task down
+    shrink:
+      label: Shrink the task pane
+    enlarge:
+      label: Enlarge the task pane
+    wholeTask:
+      label: Whole task
+      help: Show the whole task, with check results and hints
+    newTab:
+      label: New terminal
+      help: Open another terminal in a tab
+    closeTab:
+      label: Close terminal
+      help: Close this tab and stop its jobs
+    selectTab:
+      label: 'Terminal {number}'
+    nextTab:
+      label: Switch
+      help: Go to the next terminal
+    previousTab:
+      label: Go to the previous terminal
+  exam:
+    number:
+      label: Select a task by its number
+    flag:
+      label: Flag
+      help: Flag or unflag the task for review
+    unflag:
+      label: Unflag
+    done:
+      label: Done
+      help: Mark or unmark the task as done. Unmarked tasks are also graded
+    unmark:
+      label: Unmark
+    previous:
+      label: Previous
+      help: Go to the previous task
+    next:
+      label: Next
+      help: Go to the next task
+    tasks:
+      label: Tasks
+      help: Go to the task list
+    notes:
+      label: Notes
+      help: Open your exam notes
+    pause:
+      label: Pause
+      help: Pause a practice exam
+    resume:
+      label: Resume
+    finish:
+      label: Finish
+      help: Finish the exam
+    topic:
+      label: Select
+      help: Select or deselect a topic. With no selection, all topics are included
+    longer:
+      label: Longer
+      help: Increase the time limit and the number of tasks
+    shorter:
+      label: Shorter
+      help: Decrease the time limit and the number of tasks
+    practice:
+      label: Practice
+      help: Turn practice mode on or off. Practice exams can be paused
+  review:
+    open:
+      label: Review
+      help: Review your commands, and retry from any of them
+    details:
+      label: Details
+      help: Show the whole command and its input
+    retry:
+      label: Retry from here
+      help: Restore the cluster as it was before this command, and continue as practice
+    summary:
+      label: Summary
+      help: Show the checks, slips, failed commands, and time
+    solution:
+      label: Solution
+      help: Show the whole reference solution
+  results:
+    statistics:
+      label: Statistics
+      help: View the analysis, points by competency, and previous exams
+    nextSteps:
+      label: Next steps
+      help: Go to the recommendations
+    save:
+      label: Save
+      help: Save the report as a Markdown file
+    retry:
+      label: Retry
+      help: Retry the task as a lab
+  parts:
+    step:
+      label: Step
+      help: Select the previous or next step. PgUp and PgDn move by ten
+    request:
+      label: Request
+      help: Select the previous or next request
+    live:
+      label: Live
+      help: Follow live activity
+    object:
+      label: View object
+      help: View the object that this step changed
+    stop:
+      label: 'Stop {part}'
+    start:
+      label: 'Start {part}'
+    next:
+      label: Next component
+    previous:
+      label: Previous component
+    all:
+      label: Show all steps
+      help: Show minor steps, such as status updates
+    fewer:
+      label: Hide minor steps
+    requests:
+      label: Requests
+      help: Show the network requests between containers
+    components:
+      label: Components
+  pages:
+    search:
+      label: Type to search
+      help: Search all pages
+    open:
+      label: Open
+      help: Open the selected page
+    all:
+      label: All pages
+    nextMatch:
+      label: Next match
+    nextExample:
+      label: Next example
+    previousExample:
+      label: Previous example
+    insert:
+      label: Insert at cursor
+    copy:
+      label: Copy
+      help: Copy the selected example to the clipboard
+    paste:
+      label: Paste at prompt
+    save:
+      label: Save to file
+      help: Save the selected manifest to a file in your home directory
+  editor:
+    save:
+      label: Save
+    exit:
+      label: Exit
+      help: Exit. You are prompted to save any changes
+    cut:
+      label: Cut
+      help: Cut the line. Repeat to cut more lines
+    paste:
+      label: Paste
+      help: Paste the cut lines
+    undo:
+      label: Undo
+    move:
+      label: Go to the start or end of the line, page, or file
+  mouseOff:
+    label: Turn mouse off
+    help: Let your terminal handle the mouse
+  mouseOn:
+    label: Turn mouse on
+    help: Click, scroll, and select text in the app
+
+# The help page.
+help:
+  title: Keyboard shortcuts
+  shortcut: Shortcut
+  action: Action
+  anyText: Any text
+  atPrompt: At the prompt
+  menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
+  review: >-
+    ✓ marks a command with which a check started to pass, ✗ one with which a check stopped passing, and ! a slip or a
+    failed command. The points are the score after the command and before your next change.
+  home: The shortcuts below work on every screen that has a terminal.
+  steps: >-
+    A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
+    replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
+  baseHost: >-
+    The terminal starts on the host `base`, which has `kubectl` (alias `k`) and common shell tools. Run `ssh node01` to
+    connect to a node, and `sudo -i` to become root.
+
+
+    `vim`, `nano`, `kubectl edit`, and `less` use the programs installed on your computer, but work on the files of the
+    simulated host. If no editor is installed, a built-in editor opens. In vim, run `:Task` to show the task. Press Ctrl-Z
+    to suspend an editor, and run `fg` to return to it.
+  examTask: >-
+    The terminal starts on the host `base`, which has no Kubernetes tools. Connect to the host of the task with the
+    `ssh` command shown above the task. Each task has a separate host and cluster. When you switch tasks, your changes
+    are saved, but running shell jobs are stopped. `vim`, `nano`, and `kubectl edit` use the editor installed on your
+    computer.
+  notes: >-
+    Your notes are saved automatically, shared by all tasks, and included in the exam report. Run `cka-lab exam notes`
+    to print them.
+  grading: Each task is graded in the state it was in when the exam ended. The results appear when grading is complete.
+  drills: Enter starts the selected round, group, or drill. A drill's row shows your best time and the target time.
+  drill: |
+    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. F4 also shows the solution, and F6 ends the round.
+
+    If a shorter command exists, `^` marks the parts that you did not type. A drill is missed if you give up or take more than twice the target time. Missed drills come first in the next round.
+  prompt:
+    complete: Complete the word. Press twice to list the options
+    history: Browse the command history
+    search: Search the command history
+    line: Go to the start or end of the line
+    word: Move back or forward one word
+    cut: Cut the previous word, cut to the start or end of the line, or paste
+    lastWord: Insert the last word of the previous command
+    undo: Undo
+    interrupt: Interrupt the running command
+    suspend: 'Suspend the command. Resume it with `bg` or `fg`'
+    clear: Clear the terminal
+    exit: Exit the shell. Exiting the last shell closes the terminal
+    scroll: Scroll the terminal. The mouse wheel also works
+  labCommands: 'At the prompt, you can also run `cka-lab check`, `cka-lab hint`, `cka-lab task`, and `cka-lab next`.'
+
+# The drill screens.
+drills:
+  search: 'Search:'
+  mixed: Short, timed tasks from all groups. Missed drills come first, then new ones, then those that are due for review.
+  missed: The drills that you gave up on, or that took more than twice the target time.
+  noMatch: 'No drill matches "{query}".'
+  preparing: Preparing the drill...
+  busy: A command is still running. Press Ctrl-C to stop it.
+
+# The lab list.
+labs:
+  title: 'cka-lab: labs'
+  total: '{count} labs, {solved} solved'
+  matches:
+    one: '{count} of {total} labs matches'
+    other: '{count} of {total} labs match'
+  filter: Filter
+  placeholder: type a topic, such as pvc or taint
+  all: all
+  none: No labs are available.
+  noMatch: No lab matches "{query}". Press Esc to clear the filter.
+  noMatchForFilters: No lab matches these filters. Press Esc to clear them.
+  moreLines:
+    one: '{count} more line'
+    other: '{count} more lines'
+
+# The cluster dashboard.
+dashboard:
+  well: 'All nodes and Pods are healthy ({nodes} nodes, {pods} Pods).'
+  wrong: 'Unhealthy: {nodes} of {allNodes} nodes, {pods} of {allPods} Pods.'
+  missing: 'Missing: {what}.'
+  homeless: Pods not assigned to a node
+  trouble: 'Showing the last known state. Error: {trouble}.'
+
+# The tutorial screens. The English text of each tutorial is in labs/tutorials/, whose README explains how to translate it.
+tutorial:
+  title: '{title}, step {n} of {of}'
+  type: 'Type this command at the prompt and press Enter:'
+  typeEach: 'Type these commands at the prompt, and press Enter after each one:'
+  wait: 'This step has no command. Press Ctrl-G s to skip the wait.'
+  already: 'This step is already complete. Press Ctrl-G n to continue.'
+  notYet: 'This step is not complete yet. Finish it, or press Ctrl-G x to exit the tutorial.'
+  impossible: 'The tutorial requires a cluster with node01 and node02. To create one, run `cka-lab cluster new`.'
+  missing: 'Not complete yet. Expected: {what}.'
+  differs: 'The object already exists with different settings. Delete and recreate it:'
+  away: You are logged in to {host}. Run `exit` first.
+  confirmRestart: Delete the sandbox cluster and restart the tutorial?
+  repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
+  connect: 'This step runs on {host}. Run `ssh {host}` first.'
+  unexpectedOutput: Not complete yet. Check the command, or wait a moment and run it again.
+  challenge: 'Choose the commands yourself. Press Ctrl-G h for a hint.'
+  hint: 'Hint: {hint}'
+  answer: 'One way to do it:'
+  list:
+    title: 'cka-lab: tutorials'
+    intro: Tutorials teach one topic at a time on your sandbox cluster. If you are new to Kubernetes, take them in order.
+    note: '{count} of {total} finished'
+    minutes: '{count} min'
+    new: not started
+    started: 'step {n} of {of}'
+    finished: finished
+  finished:
+    title: 'cka-lab: tutorial complete'
+    heading: 'You finished "{title}".'
+    cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
+    drills: '{count} short, timed tasks with these commands'
+    lab: '{title}, {count} min'
+    following: '{title}, {count} min'
+  goOn: 'continue at step {n} of {of}'
+  home: 'new to Kubernetes? Learn the basics in 10 minutes'
+# The exam screens.
+exam:
+  title:
+    list: 'cka-lab: exams'
+    custom: 'cka-lab: custom exam'
+    tasks: 'cka-lab: exam tasks'
+    notes: Exam notes (saved automatically)
+    grading: 'cka-lab: grading the exam'
+    results: 'cka-lab: results for {title}'
+    practiceResults: 'cka-lab: results for {title} (practice)'
+  confirm:
+    start: 'Start the {minutes}-minute exam? It cannot be paused.'
+    practice: 'Start the {minutes}-minute exam?'
+    discard: 'Discard "{title}" and start the {minutes}-minute exam?'
+    finish: Finish the exam and view your results?
+    finishEarly:
+      one: 'Finish the exam? {count} task is not marked as done.'
+      other: 'Finish the exam? {count} tasks are not marked as done.'
+  clock:
+    left: '{time} left'
+    paused: '{left}, paused'
+    warning: 'ONLY {minutes} MINUTES LEFT'
+    over: TIME IS UP
+  intro: >-
+    Mock exams are timed and cover all domains. Each task has a separate cluster.
+    Your work is graded when you finish. The passing score is 66 of 100.
+  customIntro: >-
+    Select the topics for your exam, or leave them all unselected to include every topic.
+    The time limit matches the pace of the real exam.
+  practiceMode: Practice mode (allows pausing)
+  failedOnly: Only labs that you did not fully solve last time
+  summary:
+    one: '{count} task, {done} done, {flagged} flagged.'
+    other: '{count} tasks, {done} done, {flagged} flagged.'
+  preparing: Preparing the task...
+  grading: 'Grading task {n} of {of}...'
+  firstTask: This is the first task.
+  lastTask: This is the last task.
+  pausing: Pausing...
+  resuming: Resuming...
+  isPaused: The exam is paused. Press p to resume.
+  cannotPause: Only practice exams can be paused.
+  finishedElsewhere: The exam was finished in another window.
+  continuedElsewhere: The exam was continued in another window.
+  reportSaved: 'Saved the report to {path}.'
+  reportNotSaved: 'Cannot save the report: {reason}'
+
+# The components view.
+parts:
+  title: components
+  live: live
+  step: step {number} of {count}
+  nothing: >-
+    No recent changes. Run a command that changes the cluster to see how each component responds.
+    (etcd keeps only the last few minutes of history.)
+  who:
+    you: you
+    person: you as {name}
+    server: API server
+    scheduler: scheduler
+    kubelet: kubelet on {name}
+  # Text in the boxes of the diagram. At 80 columns, the API server's box fits 34 characters and a node's box fits 20.
+  box:
+    you: you
+    done: (done)
+    checked: authn ✓  authz ✓  admission ✓
+    authorization: authn ✓  authz ✗
+    admission: authn ✓  authz ✓  admission ✗
+    refused: connection refused
+    mute: cannot reach etcd
+    revision: revision {revision}
+    waits: "{pod}  Pending"
+    off: "{program}: down"
+    pods:
+      one: "containerd  {count} Pod"
+      other: "containerd  {count} Pods"
+    services: "kube-proxy  {count} svc"
+    homeless:
+      one: "{count} Pod pending"
+      other: "{count} Pods pending"
+    untended:
+      one: "{count} object to reconcile"
+      other: "{count} objects to reconcile"
+  # A short summary of each step, shown in the list. {kind} is lowercase, as in kubectl output.
+  what:
+    created: create {kind} {name}
+    changed: update {kind} {name}
+    scaled: scale {kind} {name} to {count}
+    deleted: delete {kind} {name}
+    cordon: cordon node {name}
+    bind: bind pod {name} to {node}
+    unschedulable: "pod {name} is unschedulable"
+    preempt: preempt pod {name}
+    mirror: create mirror pod {name}
+    gone: remove pod {name}
+    stopped: pod {name} has stopped
+    ended: "pod {name} finished: {phase}"
+    failing: "pod {name}: {reason}"
+    restarted: "pod {name} restarted ({count})"
+    running: pod {name} is ready
+    unready: pod {name} is no longer ready
+    starting: start pod {name}, pull {image}
+    joined: register node {name}
+    nodeReady: node {name} is Ready
+    nodeLost: node {name} is unreachable
+    tainted: taint node {name}
+    untainted: remove a taint from node {name}
+    evicted: evict pod {name}
+    garbage: delete {kind} {name}
+    replicaset: create {kind} {name}
+    resized: "scale replicaset {name} to {count}"
+    pod: create pod {name}
+    fewer: delete pod {name}
+    job: create job {name}
+    endpoints:
+      one: "{name}: {count} endpoint"
+      other: "{name}: {count} endpoints"
+    counted: "{kind} {name}: {count} of {wanted} ready"
+    volume: "{name} is bound"
+    furnished: create {kind} {name}
+    made: create {kind} {name}
+    removed: delete {kind} {name}
+    refused: "rejected: {verb} {kind} {name}"
+    noted: update status of {kind} {name}
+  # The explanation of the selected step, shown below the list.
+  why:
+    asked: >-
+      This is your request. It passed authentication (authn), authorization (authz), and admission control, and the API server stored
+      the result in etcd. Your command has finished. The remaining steps come from components that watch the API server.
+    authorization: >-
+      The user is authenticated, but no RBAC rule allows this request: {message}. etcd is unchanged. A Role and a RoleBinding can
+      grant the permission.
+    admission: >-
+      The request is authorized, but it failed validation or admission control: {message}. etcd is unchanged.
+    cordon: >-
+      You marked the node as unschedulable. Its existing Pods keep running, but the scheduler no longer assigns new Pods to it.
+    deleted: >-
+      You requested a deletion. If cleanup is needed first, such as stopping a Pod's containers, the object remains until the
+      responsible component has finished.
+    bind: >-
+      The scheduler watches for Pods that have no node. It filtered out unsuitable nodes and scored the rest, and {node} ranked
+      highest. The scheduler only sets the Pod's nodeName. The kubelet on {node} then starts the Pod.
+    unschedulable: >-
+      The scheduler found no suitable node and recorded the reason: {reason}. The Pod stays Pending, and the scheduler retries after
+      a relevant change in the cluster.
+    preempt: A Pod with a higher priority did not fit on any node, so the scheduler deletes this Pod to make room.
+    mirror: >-
+      This is a static Pod: the kubelet on {node} runs it from a file in its manifests directory. The kubelet creates a mirror Pod in
+      the API server so that you can see it with kubectl.
+    gone: >-
+      The containers have stopped. The kubelet on {node} cleans up the Pod's resources and reports this to the API server. Only then
+      is the Pod object removed.
+    ended: All containers in the Pod have exited. The kubelet on {node} records the result in the Pod's status.
+    failing: >-
+      A container exited or failed to start. The kubelet on {node} retries with an increasing delay (back-off). To find the cause,
+      run `kubectl describe pod` and `kubectl logs`.
+    running: >-
+      The containers are running and their readiness probes, if any, pass. The kubelet on {node} gets the container state from the
+      container runtime and reports it in the Pod's status.
+    unready: >-
+      The Pod is not ready. Services do not send traffic to it until it is ready again.
+    starting: >-
+      The kubelet on {node} watches for Pods that are assigned to its node. It calls the container runtime to pull the image and
+      start the containers, and reports the progress in the Pod's status.
+    node: The kubelet registers its node with the API server and reports the node's status. Pods can be scheduled once the node is Ready.
+    nodeLost: >-
+      The kubelet on {name} has not renewed its Lease for 40 seconds, so the node controller sets the Ready condition to Unknown. The
+      node's Pods might still be running, but no new Pods are scheduled on it.
+    tainted: >-
+      A taint keeps Pods off a node unless they tolerate it. The node controller adds and removes taints based on the node's conditions.
+    evicted: >-
+      The Pod's toleration for the node's taint (5 minutes by default) has expired, so the Pod is deleted. Its controller creates a
+      replacement on another node. If the kubelet is down, it stops the old containers when it recovers.
+    garbage: >-
+      The owner of this object was deleted (see ownerReferences), so the garbage collector deletes this object too. This is how
+      deleting a Deployment also deletes its ReplicaSets and their Pods.
+    replicaset: >-
+      The Deployment controller does not create Pods directly. It creates a ReplicaSet for each revision of the Pod template, and
+      sets the number of replicas in each one.
+    resized: >-
+      The Deployment controller only changes the ReplicaSet's replicas field. The ReplicaSet controller then creates or deletes Pods
+      to match it.
+    pod: >-
+      The {controller} found fewer Pods than desired, so it creates one. The new Pod is only an API object: it has no node and no
+      running containers yet.
+    fewer: >-
+      The {controller} found more Pods than desired, so it deletes this one.
+    job: The CronJob is due, so the CronJob controller creates a Job. The Job controller then creates the Pods.
+    endpoints: >-
+      The EndpointSlice controller records the IP addresses of the Pods that match the Service's selector. On every node, kube-proxy
+      then updates its rules to send connections to those addresses.
+    counted: >-
+      The {controller} updated the Pod counts in the object's status. `kubectl get` shows these stored values instead of counting
+      the Pods itself.
+    volume: >-
+      A PersistentVolumeClaim (PVC) was bound to a PersistentVolume. They now reference each other, and Pods that use the PVC can start.
+    furnished: >-
+      Every namespace automatically gets a ServiceAccount named default, and a ConfigMap with the CA certificate that Pods use to
+      verify the API server.
+    other: >-
+      This component watches the API server. It made this update in response to a change in an object that it manages.
+  # The description of the selected component.
+  is:
+    kube-apiserver: >-
+      All other components communicate through the API server, and only the API server connects to etcd. It checks every request and
+      sends each change to the clients that are watching for it.
+    etcd: >-
+      etcd stores every object under a key. Each write increments the revision, which appears as the object's resourceVersion. The
+      other components can be recreated, but etcd holds the cluster state and needs a backup.
+    kube-controller-manager: >-
+      kube-controller-manager runs many controllers in one process. Each controller watches one kind of object and changes the
+      current state to match the desired state.
+    kube-scheduler: The scheduler selects a node for each unassigned Pod and records it in the Pod's nodeName field.
+    kubelet: >-
+      The kubelet uses the container runtime to run the Pods that are assigned to its node, and reports their status to the API server.
+    kube-proxy: >-
+      kube-proxy maintains rules in each node's kernel that forward connections from a Service's IP address to one of its Pods.
+    coredns: CoreDNS is the cluster's DNS server. It watches Services and resolves names such as kubernetes.default.svc for Pods.
+  # The effect on the cluster while the selected component is stopped.
+  off:
+    kube-apiserver: >-
+      All API requests fail, and kubectl reports "connection refused". Existing Pods keep running, and kubelets still restart
+      containers that exit.
+    etcd: >-
+      The API server cannot read or write objects, so API requests fail. Existing Pods keep running.
+    kube-controller-manager: >-
+      No controllers are running, so new Deployments get no Pods and deleted Pods are not replaced. Existing Pods keep running.
+    kube-scheduler: New Pods are not assigned to a node and stay Pending. Existing Pods keep running.
+    kubelet: >-
+      Pods cannot be started or stopped on this node, but existing containers keep running. The node becomes NotReady after 40
+      seconds, and 5 minutes later its Pods are evicted and replaced on other nodes.
+    kube-proxy: >-
+      The existing rules stay in the kernel, so existing Services keep working. The rules are no longer updated: new Services are
+      unreachable, and connections are still sent to deleted Pods.
+    coredns: Pods can no longer resolve Service names. Connections to IP addresses still work.
+  stop:
+    typed: "Ran on {host}: {line}"
+    refused: "Error on {host}: {answer}"
+    elsewhere: >-
+      The manifest for this component is not in /etc/kubernetes/manifests or /etc/kubernetes, so this shortcut cannot move it. If
+      you stopped the component another way, undo that change in the terminal.
+  # The view of network requests between containers (r).
+  request:
+    title: network requests
+    none: >-
+      No requests since you opened this view. To trace one, send a request from a container, for example with
+      `kubectl exec POD -- curl SERVICE`.
+    position: request {number} of {count}
+    policies: "policies: {policies}"
+    service: >-
+      {asked} is a Service with a virtual IP address. On the client's node, the iptables chain {rule}, created by kube-proxy,
+      changed the destination to {server}.
+    direct: The client connected directly to {server}, without a Service.
+    outside: The destination is outside the cluster.
+    name: >-
+      This is a DNS query. The client's /etc/resolv.conf points to the CoreDNS Service, and {server} responded.
+    nobody: >-
+      The Service {asked} has no ready endpoints. Check that its selector matches the Pod labels and that the Pods are ready.
+    egress: "A NetworkPolicy blocks egress from the client, so the connection times out. Policies that apply: {policies}."
+    ingress: "A NetworkPolicy blocks ingress to {server}, so the connection times out. Policies that apply: {policies}."
+    refused: The request reached {server}, but no process is listening on that port.
+    lost: There was no response. The address is not in use, or the traffic is blocked on the way.
+  object:
+    title: "{kind} {name}, revision {revision}"
+    created: This step created the object.
+    removed: "This step deleted the object. Its last state was:"
+    changed: Changes in this step
+    whole: The object after this step
+
+incident:
+  title: Incident
+  intro: >-
+    Each incident breaks a healthy cluster in a new way. The task describes only the symptom, and any repair that
+    restores health without causing harm earns full points. Press a number to choose a level.
+  level1: One fault.
+  level2: Two faults in different layers.
+  level3: Three or more faults, of which one hides another, and harmless distractions.

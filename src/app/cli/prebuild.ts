@@ -1,0 +1,49 @@
+// Build step: writes a prebuilt cluster for each profile and release, and the parsed labs and other content, to the directory given
+// as the argument.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Cluster } from '#cluster/index.ts';
+import { writeDeployedClusters } from '../content/deployedClusters.ts';
+import { createClusterState } from '../cluster/index.ts';
+import { formatProfileKey, writePrebuiltCluster } from '../content/prebuiltClusters.ts';
+import {
+  loadDrillGroups,
+  loadExams,
+  loadIncidentCatalog,
+  loadLabs,
+  loadPages,
+  loadSkillList,
+  loadTutorials,
+} from '../content/labs.ts';
+import { loadLanguages } from '../content/translations.ts';
+import { profileNames } from '#cluster/profiles/names.ts';
+import { selectableReleases } from '#releases/index.ts';
+
+const [, , out] = process.argv as [string, string, string];
+
+for (const release of selectableReleases)
+  for (const profile of profileNames)
+    writePrebuiltCluster(formatProfileKey(profile, release), Cluster.settled({ profile, release, now: Date.now() }));
+
+try {
+  for (const [name, load] of Object.entries({
+    labs: loadLabs,
+    exams: loadExams,
+    drills: loadDrillGroups,
+    incidents: () => [loadIncidentCatalog()],
+    pages: loadPages,
+    skills: loadSkillList,
+    tutorials: loadTutorials,
+    locales: loadLanguages,
+  }))
+    writeFileSync(
+      join(out, `${name}.json`),
+      load()
+        .map((item) => JSON.stringify(item))
+        .join('\n'),
+    );
+  writeDeployedClusters(loadIncidentCatalog(), (profile, release) => createClusterState(profile, Date.now(), release));
+} catch (error) {
+  // The same error is reported again when the user opens the labs.
+  console.error(`${error instanceof Error ? error.message : error}`);
+}

@@ -1,0 +1,394 @@
+// Exclusive access to the saved cluster: while a command holds the lease, no other process changes the save file. A
+// lease can be suspended (save and unlock) and resumed (lock, and reload if another process wrote). The cluster may
+// then be a different object, so always access it through the lease.
+import { relative, resolve, sep } from 'node:path';
+import { ClusterClock, type ClockRecord, type SnapshotDeadline } from './clock.ts';
+import { type DiskError, isUnwritable, ensureDirectory } from '../store/disk.ts';
+import { isCurrentVersion } from '../store/format.ts';
+import { FileLock } from '../store/lock.ts';
+import { type OnAdvanceProgress, advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
+import {
+  type ClusterLifecycle,
+  type Interval,
+  type LeasedCluster,
+  passInterval,
+  type TimedState,
+} from './leasedCluster.ts';
+import { monotonicNow } from '../system/sleep.ts';
+import { type JsonLines, SaveFile } from '../store/saveFile.ts';
+
+export type { LeasedCluster } from './leasedCluster.ts';
+
+/** Options for replacing the cluster. */
+export interface ClusterReplaceOptions {
+  end?: SnapshotDeadline;
+  guest?: boolean;
+  /** Called before the lock is released, so that the caller can record which lab uses the new cluster. */
+  note?: () => void;
+  /** Called if the new cluster could not be created or saved, so the previous one is still in place. */
+  failed?: () => void;
+}
+
+/** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */
+const isSame = (lines: JsonLines, others: JsonLines): boolean =>
+  lines.length === others.length && lines.every((line, i) => line === others[i]);
+
+export class ClusterReplacedError extends Error {
+  override name = 'ClusterReplacedError';
+
+  constructor(advice = '') {
+    super(`The connection was closed because the cluster was replaced in another window.${advice && ` ${advice}`}`);
+  }
+}
+
+/**
+ * Older versions saved the absolute path of a suspended cluster's directory, which is wrong once the lab home has
+ * moved.
+ */
+const withRelativeFolder = (end: SnapshotDeadline): SnapshotDeadline => ({
+  ...end,
+  folder: end.folder.replaceAll('\\', '/').replace(/^.*\/(?=shelf\/exam\/\d+$)/, ''),
+});
+
+export class ClusterLease<State extends TimedState, Being extends LeasedCluster<State>> {
+  private readonly lock: FileLock;
+  private readonly file: SaveFile;
+  private generation = '';
+  /** The lines that were last saved. */
+  private saved: JsonLines = [];
+  /** Called after the cluster is saved and the lock is released. */
+  whenSaved: () => void = () => {};
+  private being: Being | undefined;
+  private isHeld = false;
+  /** Set while the lease is held without the lock, because the lab home is full or read-only. */
+  private lockFailure: DiskError | undefined;
+  /** The last state that no command has changed since it was saved, and the time that has passed in it. */
+  private unchanged: { lines: JsonLines; now: number; intervals: Interval[] } | undefined;
+  private readonly clock: ClusterClock;
+  private readonly checkpoints = new CheckpointSchedule();
+  /** Receives progress updates during a long clock advance. */
+  passing: OnAdvanceProgress | undefined;
+
+  constructor(
+    readonly folder: string,
+    private readonly life: ClusterLifecycle<State, Being>,
+    wall: () => number = Date.now,
+  ) {
+    ensureDirectory(folder);
+    this.clock = new ClusterClock(wall);
+    this.lock = new FileLock(folder);
+    this.file = new SaveFile(folder, 'cluster');
+  }
+
+  get cluster(): Being {
+    if (!this.being) throw new Error('internal error: the cluster is not loaded');
+    return this.being;
+  }
+
+  /** Whether the cluster belongs to a lab or an exam task, rather than being the user's sandbox. */
+  get isGuest(): boolean {
+    return this.clock.guest ?? false;
+  }
+
+  /**
+   * Identifies the cluster as of the last `resume`. It changes when a lab, an exam task or a new cluster takes its
+   * place.
+   */
+  get clusterId(): string {
+    return this.clock.id;
+  }
+
+  /** Changes whenever any process saves the cluster. */
+  get generationOnDisk(): string {
+    return this.file.generation();
+  }
+
+  /** Takes the lock, reloads changes by other processes, and advances the cluster by the elapsed wall-clock time. */
+  resume(): void {
+    this.acquire(() => this.pass());
+  }
+
+  /** Like `resume`, for callers that must not block: the cluster stays behind if it cannot catch up briefly. */
+  resumeBriefly(): void {
+    this.acquire(() => {
+      if (this.advanceSlice() || this.clock.ended) this.pass();
+      else this.unchanged?.intervals.push({ due: this.cluster.now, bedtime: this.cluster.now });
+    });
+  }
+
+  /**
+   * Does a short slice of the work that `resume` would do, and returns whether none is left. It needs neither the lock
+   * nor a save, because every process computes the same result.
+   */
+  catchUpBriefly(): boolean {
+    if (this.isHeld) return true;
+    if (this.isStale()) this.whileLocked(() => {});
+    // Saving a large cluster takes a whole slice.
+    if (this.checkpoints.saveIfDue(() => this.whileLocked(() => this.saveCheckpoint()))) return false;
+    const start = monotonicNow();
+    const isDone = this.advanceSlice();
+    this.checkpoints.add(monotonicNow() - start);
+    return isDone;
+  }
+
+  private advanceSlice(): boolean {
+    const { cluster, clock } = this;
+    const due = clock.ended?.now ?? this.due();
+    const sleeps = cluster.sleep && due > clock.bedtime;
+    if (sleeps) cluster.postponeResyncs?.(due);
+    return advanceBriefly(cluster, sleeps ? clock.bedtime : due);
+  }
+
+  private acquire(work: () => void): void {
+    this.lockFailure = this.lock.acquireIfWritable();
+    this.isHeld = true;
+    try {
+      this.loadLatest();
+      work();
+    } catch (error) {
+      this.abandon();
+      throw error;
+    }
+  }
+
+  private whileLocked(work: () => void): void {
+    this.acquire(work);
+    this.release();
+  }
+
+  private loadLatest(): void {
+    this.life.undo?.((state) => {
+      this.replace(state);
+      this.save(true);
+    });
+    if (!this.being || this.generation !== this.file.generation()) this.load();
+  }
+
+  /** Saves any changes and releases the lock. */
+  suspend(): void {
+    try {
+      this.save();
+    } finally {
+      this.release();
+    }
+    this.whenSaved();
+  }
+
+  /**
+   * Takes the lock, advances the cluster to the current time and releases the lock. Long-running clients call this
+   * periodically, because an unattended cluster goes to sleep.
+   */
+  visit(): void {
+    if (this.isHeld) return;
+    try {
+      this.resume();
+      this.suspend();
+    } catch {
+      // This is not a user request, so ignore the error. The next command reports it.
+    }
+  }
+
+  /** Saves any changes without releasing the lock. */
+  saveChanges(): void {
+    this.save();
+  }
+
+  /** Releases the lock and discards all changes since the last save. */
+  abandon(): void {
+    this.being = undefined;
+    this.release();
+  }
+
+  private release(): void {
+    this.isHeld = false;
+    this.lockFailure = undefined;
+    this.lock.release();
+  }
+
+  /** Returns the cluster time that corresponds to the current wall-clock time. */
+  due(): number {
+    return this.clock.due();
+  }
+
+  /** Simulates the time since the last access. After the idle timeout, the hosts sleep for the rest of it. */
+  private pass(): void {
+    this.saveDeadlineState();
+    const interval = { due: this.due(), bedtime: this.clock.bedtime };
+    passInterval(this.cluster, interval, (until) => this.advance(until));
+    this.unchanged?.intervals.push(interval);
+  }
+
+  private advance(until: number): void {
+    advanceWithProgress(this.cluster, until, () => this.saveCheckpoint(), this.passing);
+  }
+
+  /**
+   * Saving in the middle of a long interval only avoids repeating the work, so it is skipped if the disk cannot be
+   * written.
+   */
+  private saveCheckpoint(): void {
+    try {
+      this.write(this.pack(this.cluster));
+    } catch (error) {
+      if (!isUnwritable(error)) throw error;
+    }
+  }
+
+  /** On the first access after the deadline, saves the state at the deadline before anything else happens. */
+  private saveDeadlineState(): void {
+    const { ended } = this.clock;
+    if (!ended) return;
+    this.advance(ended.now);
+    if (this.lockFailure) throw this.lockFailure;
+    const folder = resolve(this.folder, ended.folder);
+    ensureDirectory(folder);
+    new SaveFile(folder, 'cluster').write(this.life.pack(this.cluster.state));
+    this.clock.forgetEnd();
+  }
+
+  /** Whether another process has written since the last read. Does not require the lock. */
+  isStale(): boolean {
+    return !this.being || this.generation !== this.file.generation();
+  }
+
+  /** Advances the cluster clock ahead of wall-clock time. */
+  skip(milliseconds: number): void {
+    const keep = (): void => {
+      this.clock.set(this.cluster.now);
+      this.save();
+    };
+    advanceWithProgress(this.cluster, this.cluster.now + milliseconds, keep, this.passing);
+    this.clock.set(this.cluster.now);
+  }
+
+  /** Replaces the saved cluster without reading it. The caller must not hold the lease. */
+  replaceCluster(make: () => State, entry?: ClusterReplaceOptions): void {
+    this.lock.acquire();
+    this.exchange(make, entry);
+  }
+
+  /**
+   * Like `startAnew`, but loads the old cluster first and keeps it if `make` returns undefined. A lab's or task's
+   * cluster is not advanced, since it is about to be discarded.
+   */
+  replaceBy(make: () => State | undefined, entry?: ClusterReplaceOptions): void {
+    this.lock.acquire();
+    this.exchange(() => {
+      this.loadLatest();
+      if (!this.isGuest) this.pass();
+      return make();
+    }, entry);
+  }
+
+  private exchange(make: () => State | undefined, entry?: ClusterReplaceOptions): void {
+    let isSaved = false;
+    try {
+      const state = make();
+      if (state) this.replace(state, entry);
+      this.save(state !== undefined);
+      isSaved = true;
+      if (state) entry?.note?.();
+    } catch (error) {
+      try {
+        if (!isSaved) entry?.failed?.();
+      } finally {
+        this.abandon();
+      }
+      throw error;
+    }
+    this.lock.release();
+  }
+
+  private replace(state: State, { end, guest = false }: ClusterReplaceOptions = {}): void {
+    this.being = this.life.instantiate(state);
+    // A stored cluster was asleep for the time that it was stored.
+    this.being.sleep?.(this.clock.wall());
+    const id = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
+    this.clock.set(this.being.now, {
+      end: end && { ...end, folder: relative(this.folder, end.folder).replaceAll(sep, '/') },
+      guest,
+      id,
+    });
+    this.unchanged = undefined;
+  }
+
+  private load(): void {
+    const saved = this.file.read();
+    this.generation = this.file.generation();
+    if (!saved) {
+      this.replace(this.life.createState(this.clock.wall()), { guest: this.life.isGuest?.() ?? false });
+      return;
+    }
+    const [note, ...packed] = saved.lines;
+    this.saved = packed;
+    const clock = JSON.parse(note as string) as ClockRecord;
+    this.unchanged = { lines: packed, now: clock.now, intervals: [] };
+    this.clock.read({
+      ...clock,
+      end: clock.end && withRelativeFolder(clock.end),
+      guest: clock.guest ?? this.life.isGuest?.() ?? false,
+    });
+    const state = this.life.unpack(packed);
+    state.sim.now = clock.now;
+    const isFromOthers = !isCurrentVersion(saved.by);
+    this.being = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
+    if (isFromOthers) this.clock.isMoved = true;
+  }
+
+  private pack({ state }: Being): JsonLines {
+    return this.life.pack({ ...state, sim: { ...state.sim, now: 0 } });
+  }
+
+  /** A command that only reads succeeds even if the lab home is full or read-only. */
+  private save(isAnother = false): void {
+    if (!this.being) return;
+    const packed = this.pack(this.being);
+    try {
+      if (this.clock.isOld || !isSame(packed, this.saved)) this.write(packed, isAnother);
+    } catch (error) {
+      if (!isUnwritable(error) || !this.hasOnlyTimePassed(packed)) throw error;
+    }
+    this.unchanged = { lines: packed, now: this.being.now, intervals: [] };
+  }
+
+  private write(packed: JsonLines, isAnother = false): void {
+    if (this.lockFailure) throw this.lockFailure;
+    const note = this.clock.noteOf(this.cluster.now);
+    this.file.write([JSON.stringify(note), ...packed], isAnother);
+    this.generation = this.file.generation();
+    this.saved = packed;
+    this.clock.read(note);
+    this.checkpoints.reset();
+  }
+
+  /**
+   * The simulation is deterministic, so a state that results from replaying the same time can be recreated and need not
+   * be saved.
+   */
+  private hasOnlyTimePassed(packed: JsonLines): boolean {
+    if (!this.unchanged) return false;
+    const { lines, now, intervals } = this.unchanged;
+    const state = this.life.unpack(lines);
+    state.sim.now = now;
+    const replay = this.life.instantiate(state);
+    for (const interval of intervals) passInterval(replay, interval, (until) => replay.advance(until));
+    return replay.now === this.cluster.now && isSame(this.pack(replay), packed);
+  }
+}
+
+/** Runs `work` while holding the lease. Its changes are saved unless it throws. */
+export function withLease<Result>(
+  lease: Pick<ClusterLease<TimedState, LeasedCluster<TimedState>>, 'resume' | 'suspend' | 'abandon'>,
+  work: () => Result,
+): Result {
+  lease.resume();
+  let result: Result;
+  try {
+    result = work();
+  } catch (error) {
+    lease.abandon();
+    throw error;
+  }
+  lease.suspend();
+  return result;
+}

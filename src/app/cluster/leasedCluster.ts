@@ -1,0 +1,51 @@
+// What a lease needs from the cluster that it manages, and how time passes in that cluster.
+import type { SaveOrigin } from '../store/format.ts';
+import type { JsonLines } from '../store/saveFile.ts';
+
+/** The store's view of a cluster: a state that can be saved and a clock that can be advanced. */
+export interface LeasedCluster<State> {
+  readonly state: State;
+  readonly now: number;
+  /** True if the last advance was paused, so that work may be due now. */
+  readonly hasDeferredWork?: boolean;
+  advance(until: number, shouldPause?: () => boolean): void;
+  /** Skips to `until` without running anything. A cluster without this method is simulated for the whole interval. */
+  sleep?(until: number): void;
+  /** Postpones periodic resyncs, because the cluster is unattended before `until`. */
+  postponeResyncs?(until: number): void;
+}
+
+export interface TimedState {
+  sim: { now: number };
+}
+
+export interface ClusterLifecycle<State, Being extends LeasedCluster<State>> {
+  /** Creates the initial state when there is no save file yet. */
+  createState(now: number): State;
+  instantiate(state: State): Being;
+  /** Serializes the state as JSON lines. */
+  pack(state: State): string[];
+  unpack(lines: JsonLines): State;
+  /** Migrates a state that another version saved. */
+  adopt?(state: State, by: SaveOrigin): State;
+  /** Restores the previous cluster if a process died while replacing it. */
+  undo?(put: (state: State) => void): void;
+  /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
+  isGuest?(): boolean;
+}
+
+/** The time covered by one call of `resume`: the cluster ran until `bedtime` at most, and then slept until `due`. */
+export interface Interval {
+  bedtime: number;
+  due: number;
+}
+
+export function passInterval(
+  cluster: LeasedCluster<unknown>,
+  { bedtime, due }: Interval,
+  advance: (until: number) => void,
+): void {
+  if (cluster.sleep && due > bedtime) cluster.postponeResyncs?.(due);
+  advance(cluster.sleep ? Math.min(due, bedtime) : due);
+  cluster.sleep?.(due);
+}

@@ -1,0 +1,40 @@
+// Watches the user's cluster during a tutorial and checks it against the current step.
+import type { Session } from '#practice/session/labs/index.ts';
+import type { LabLease } from './index.ts';
+import { withLease } from './lease.ts';
+import { ClusterPoller } from './clusterPoller.ts';
+
+export class TutorialWatcher {
+  private readonly poller: ClusterPoller;
+
+  /** `changed` is called when the step is completed or its unmet requirement changes. */
+  constructor(
+    private readonly lease: LabLease,
+    private readonly session: Pick<Session, 'tutorial'>,
+    private readonly changed: () => void,
+  ) {
+    this.poller = new ClusterPoller(lease);
+    this.poller.watch(() => this.recheck());
+    this.recheck();
+  }
+
+  /**
+   * Rechecks the step. Cluster changes trigger this automatically; call it after a command line to detect changes on a
+   * host.
+   */
+  recheck(): void {
+    // Another window may have started a lab or an exam, in which case the current cluster is not the user's sandbox.
+    if (!this.lease.isGuest && withLease(this.lease, () => this.session.tutorial.recheck(this.lease.cluster)))
+      this.changed();
+  }
+
+  /** Advances the cluster clock ahead of real time. */
+  skip(seconds: number): void {
+    withLease(this.lease, () => this.lease.skip(seconds * 1000));
+    this.recheck();
+  }
+
+  close(): void {
+    this.poller.close();
+  }
+}

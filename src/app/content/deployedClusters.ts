@@ -1,0 +1,30 @@
+// Prebuilt clusters that already run the application of an incident, so that starting one only injects its faults.
+import type { ClusterState } from '#cluster/index.ts';
+import {
+  deployApplication,
+  deploymentKeyOf,
+  type IncidentCatalog,
+  listApplicationDeployments,
+  type SessionStore,
+} from '#practice/session/labs/index.ts';
+import { loadPrebuiltCluster, writePrebuiltCluster } from './prebuiltClusters.ts';
+
+const hour = 3_600_000;
+
+export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: SessionStore['createCluster']): void {
+  for (const deployment of listApplicationDeployments(catalog)) {
+    const state = deployApplication(createCluster(deployment.profile, deployment.release), deployment.manifest);
+    writePrebuiltCluster(`application-${deploymentKeyOf(deployment)}`, state);
+  }
+}
+
+/**
+ * Returns undefined when running from source, for a release that the application does not declare, or if the
+ * application has changed since the build.
+ */
+export const loadDeployedCluster = (key: string): ClusterState | undefined =>
+  // The incident then ages by more than an hour. A shift by whole hours keeps hourly CronJobs on their schedule.
+  loadPrebuiltCluster(
+    `application-${key}`,
+    (builtAt) => builtAt + (Math.floor((Date.now() - builtAt) / hour) - 1) * hour,
+  );

@@ -1,0 +1,196 @@
+// Loads the bundled labs, exams, drills, tutorials and documentation pages from disk.
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { decodeStrictly } from '#lib/formats/encoding.ts';
+import {
+  type DocsPage,
+  type Drill,
+  drillGroups,
+  type ExamPlan,
+  type IncidentCatalog,
+  type Lab,
+  loadDistraction,
+  loadFault,
+  loadIncidentApplication,
+  loadDrills,
+  loadExam,
+  loadLab,
+  loadPage,
+  loadSkills,
+  loadTutorial,
+  pageGroups,
+  type Skill,
+  type Tutorial,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
+} from '#practice/session/labs/index.ts';
+import { getPrebuiltContent, packageFolder, createContentReader } from './packageFolder.ts';
+import { getChosenRelease } from '../cluster/release.ts';
+import type { Release } from '#releases/index.ts';
+
+const labsFolder = (): string => join(packageFolder(), 'labs');
+
+const listSubdirectories = (path: string): string[] =>
+  readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [join(path, entry.name)] : []));
+
+/**
+ * Reads a file and normalizes its line endings to LF. Invalid UTF-8 is reported, with its location, when the lab is
+ * loaded.
+ */
+const readLabText = (path: string): string => decodeStrictly(readFileSync(path)).replace(/\r\n?/g, '\n');
+
+/** Reads all files under a directory, keyed by relative path. */
+export function readFilesRecursively(folder: string): Record<string, string> {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? [join(entry.parentPath ?? entry.path, entry.name)] : [],
+  );
+  return Object.fromEntries(
+    paths.sort().map((path) => [relative(folder, path).replaceAll(sep, '/'), readLabText(path)]),
+  );
+}
+
+const pagesFolder = (root: string): string => join(root, 'pages');
+
+const incidentsFolder = (root: string): string => join(root, 'incidents');
+
+const skillsFile = (): string => join(labsFolder(), 'skills.yaml');
+
+export const loadSkillList = (): readonly Skill[] => loadSkills('labs/skills.yaml', readLabText(skillsFile()));
+
+/** Loads the documentation pages, sorted by group order and then by title. */
+export const loadPages = (root: string = labsFolder()): readonly DocsPage[] => {
+  const order = Object.keys(pageGroups);
+  const pages = Object.entries(readFilesRecursively(pagesFolder(root))).map(([path, text]) =>
+    loadPage(`labs/pages/${path}`, text, readSkills()),
+  );
+  return pages.sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group) || a.title.localeCompare(b.title, 'en'));
+};
+
+/** Loads every lab from its directory, ordered by domain and then by directory name. */
+export const loadLabs = (root: string = labsFolder()): readonly Lab[] => {
+  const pages = loadPages(root).map(({ id }) => id);
+  return listSubdirectories(root)
+    .filter((folder) => folder !== pagesFolder(root) && folder !== incidentsFolder(root))
+    .flatMap(listSubdirectories)
+    .map((folder) =>
+      loadLab(relative(dirname(root), folder).replaceAll('\\', '/'), readFilesRecursively(folder), pages, readSkills()),
+    );
+};
+
+/** Loads the YAML files of a directory in name order. */
+function loadFiles<Item>(folder: string, load: (file: string, text: string) => Item): Item[] {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
+  return names.sort().map((name) => load(`labs/${basename(folder)}/${name}`, readLabText(join(folder, name))));
+}
+
+export const loadExams = (root: string = labsFolder()): readonly ExamPlan[] => loadFiles(join(root, 'exams'), loadExam);
+
+/** Loads the drills, with their groups in teaching order. */
+export const loadDrillGroups = (root: string = labsFolder()): readonly Drill[] => {
+  const order = Object.keys(drillGroups);
+  return loadFiles(join(root, 'drills'), (file, text) => loadDrills(file, text, readSkills()))
+    .flat()
+    .sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group));
+};
+
+/** Loads the applications, faults and distractions of incidents, each in path order. */
+export function loadIncidentCatalog(root: string = labsFolder()): IncidentCatalog {
+  const load = <Item>(name: string, loadFile: (file: string, text: string) => Item): Item[] =>
+    Object.entries(readFilesRecursively(join(incidentsFolder(root), name)))
+      .filter(([path]) => path.endsWith('.yaml'))
+      .map(([path, text]) => loadFile(`labs/incidents/${name}/${path}`, text));
+  const applications = load('applications', loadIncidentApplication);
+  return {
+    applications,
+    faults: load('faults', (file, text) => loadFault(file, text, applications, readSkills())),
+    distractions: load('distractions', (file, text) => loadDistraction(file, text, applications)),
+  };
+}
+
+const tutorialsFolder = (): string => join(labsFolder(), 'tutorials');
+
+/** Loads the tutorials in teaching order. */
+export const loadTutorials = (): readonly Tutorial[] =>
+  loadFiles(tutorialsFolder(), (file, text) => loadTutorial(file, text, readSkills())).sort(
+    (a, b) => a.order - b.order,
+  );
+
+/** Adapts content to the release that the user has chosen, and caches the result. */
+function createReleaseReader<Item>(
+  read: () => readonly Item[],
+  adapt: (item: Item, release: Release) => Item,
+): () => readonly Item[] {
+  const cache = new Map<Release, readonly Item[]>();
+  return () => {
+    const release = getChosenRelease();
+    const items = cache.get(release) ?? read().map((item) => adapt(item, release));
+    cache.set(release, items);
+    return items;
+  };
+}
+
+export const readTutorials = createReleaseReader(
+  createContentReader('tutorials', tutorialsFolder, loadTutorials),
+  (tutorial, release) => withReleaseValues(tutorial, declaredReleaseOf(pinRelease(tutorial, release))),
+);
+
+/** All bundled labs. */
+export const readLabs = createReleaseReader(
+  createContentReader('labs', labsFolder, () => loadLabs()),
+  pinRelease,
+);
+
+const labCache = new Map<string, Lab | undefined>();
+
+/** Returns one lab, without scanning the other labs' directories if the prebuilt data is current. */
+export function readLab(id: string): Lab | undefined {
+  const key = `${getChosenRelease().name} ${id}`;
+  if (!labCache.has(key)) labCache.set(key, findLab(id));
+  return labCache.get(key);
+}
+
+function findLab(id: string): Lab | undefined {
+  const isIt = (lab: Lab): boolean => lab.id === id;
+  const built = getPrebuiltContent('labs');
+  const named = built?.lines
+    .filter((line) => line.includes(`"id":${JSON.stringify(id)}`))
+    .map((line): Lab => JSON.parse(line));
+  const lab = named?.find(isIt);
+  return lab && built?.isStill(join(labsFolder(), lab.domain, id))
+    ? pinRelease(lab, getChosenRelease())
+    : readLabs().find(isIt);
+}
+
+export const readSkills = createContentReader('skills', skillsFile, loadSkillList);
+export const readPages = createReleaseReader(
+  createContentReader(
+    'pages',
+    () => pagesFolder(labsFolder()),
+    () => loadPages(),
+  ),
+  withReleaseValues,
+);
+export const readExams = createContentReader(
+  'exams',
+  () => join(labsFolder(), 'exams'),
+  () => loadExams(),
+);
+export const readDrills = createReleaseReader(
+  createContentReader(
+    'drills',
+    () => join(labsFolder(), 'drills'),
+    () => loadDrillGroups(),
+  ),
+  pinRelease,
+);
+
+const readIncidentCatalogs = createReleaseReader(
+  createContentReader(
+    'incidents',
+    () => incidentsFolder(labsFolder()),
+    () => [loadIncidentCatalog()],
+  ),
+  (catalog, release) => ({ ...catalog, applications: catalog.applications.map((one) => pinRelease(one, release)) }),
+);
+export const readIncidentCatalog = (): IncidentCatalog => readIncidentCatalogs()[0] as IncidentCatalog;

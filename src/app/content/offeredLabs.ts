@@ -1,0 +1,8 @@
+// The bundled labs that are offered to the user, given their saved progress.
+import { type Lab, listOfferedLabs } from '#practice/session/labs/index.ts';
+import { labHome } from '../store/home.ts';
+import { readExams, readLabs } from './labs.ts';
+import { ProgressFile } from '../store/progress.ts';
+
+export const readOfferedLabs = (home: string = labHome()): readonly Lab[] =>
+  listOfferedLabs(readLabs(), readExams(), new ProgressFile(home).read());

@@ -1,0 +1,40 @@
+// Opens the scenarios and courses that the user names.
+import { join } from 'node:path';
+import { printable } from '#lib/formats/printable.ts';
+import { type Course, type CourseEntry, readCourse } from '#practice/scenarios/course.ts';
+import { type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
+import { isScenario, loadScenario } from '#practice/scenarios/index.ts';
+import { type Lab, pinRelease, SessionError } from '#practice/session/labs/index.ts';
+import { getChosenRelease } from '../cluster/release.ts';
+import { openScenarioDirectory } from './scenarioDirectory.ts';
+
+function withScenarioErrors<Result>(path: string, work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    throw new SessionError(`Cannot play ${printable(path)}: ${error.message}.`);
+  }
+}
+
+const loadOnChosenRelease = (directory: ScenarioDirectory, course?: string): Lab =>
+  pinRelease(loadScenario(directory, course), getChosenRelease());
+
+export const readScenarioOrCourse = (path: string): { lab: Lab } | { course: Course } =>
+  withScenarioErrors(path, () => {
+    const directory = openScenarioDirectory(path);
+    return isScenario(directory) ? { lab: loadOnChosenRelease(directory) } : { course: readCourse(directory) };
+  });
+
+export const directoryOfEntry = ({ directory }: Course, { path }: CourseEntry): string => join(directory, path);
+
+export const readCourseScenario = (course: Course, { path, error }: CourseEntry): Lab =>
+  withScenarioErrors(path, () => {
+    if (error !== undefined) throw new ScenarioError(error);
+    return loadOnChosenRelease(openScenarioDirectory(course.directory).open(path), course.directory);
+  });
+
+/** Returns the first scenario that the user has not completed and that can be opened, or else the first one. */
+export const findNextEntry = (course: Course, completed: readonly string[]): CourseEntry =>
+  course.entries.find((entry) => entry.error === undefined && !completed.includes(directoryOfEntry(course, entry))) ??
+  (course.entries[0] as CourseEntry);

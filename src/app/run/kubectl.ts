@@ -1,0 +1,132 @@
+// Runs one kubectl or helm command from the user's computer: loads the cluster, runs the command, and saves.
+import { awakeBetween } from '#lib/sim/index.ts';
+import { sep } from 'node:path';
+import { download } from '#kubernetes/addons/published.ts';
+import { fromOutside } from '#cluster/externalTraffic.ts';
+import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
+import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
+import type { Program, Wait } from '#lib/sim/index.ts';
+import { formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
+import { recordStep } from '../store/attempts/stepRecorder.ts';
+import { driveProgram } from './drive.ts';
+import { createLabPathRedirect, createRealFileSystem } from './files.ts';
+import { currentAccount, labHome, userHomeDirectory } from '../store/home.ts';
+import { fetchFromLoopback } from './loopback.ts';
+import { connectThroughLease, type LabLease, openLab, type LabProfile } from '../cluster/index.ts';
+import { BufferedOutput } from './output.ts';
+import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
+import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from '../system/stdio.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
+
+const userName = (): string =>
+  process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
+
+/** Releases the lease while `work` runs, so that other processes can use the cluster. */
+function withoutLease<Result>(lease: LabLease, work: () => Result): Result {
+  lease.suspend();
+  try {
+    return work();
+  } finally {
+    lease.resume();
+  }
+}
+
+function createUserEnvironment(lease: LabLease): KubectlEnvironment {
+  const output = new BufferedOutput(() => withoutLease(lease, () => {}));
+  lease.whenSaved = () => output.show();
+  const home = userHomeDirectory();
+  const cwd = process.cwd();
+  const terminal = isStdoutTerminal();
+  const restrict = (text: string, isTerminal: () => boolean): string =>
+    lease.cluster.state.isUntrusted && isTerminal() ? restrictEscapes(text) : text;
+  return {
+    stdout: (text) => output.out(restrict(text, () => terminal)),
+    stderr: (text) => output.error(restrict(text, isStderrTerminal)),
+    // A pipe may be fed by another kubectl, which needs the lease to produce its output.
+    files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.folder, process.env), (read) =>
+      withoutLease(lease, read),
+    ),
+    env: process.env,
+    cwd: cwd.replaceAll(sep, '/'),
+    home: home.replaceAll(sep, '/'),
+    windows: process.platform === 'win32',
+    user: userName(),
+    version: selectedReleaseOf(lease.cluster.state).kubectlBuild.gitVersion,
+    ...(process.argv[1] ? { program: process.argv[1] } : {}),
+    terminal,
+    ...(terminal ? { width: process.stdout.columns } : {}),
+    connect(server) {
+      const transport = connectThroughLease(lease)(server);
+      return transport && fromOutside(lease.cluster, server, transport);
+    },
+
+    fetch: (address) => fetchFromLoopback(address) ?? download(address),
+    // Computed lazily, because it is expensive and few commands need it.
+    get zone() {
+      return Intl.DateTimeFormat().resolvedOptions().timeZone;
+    },
+    keepsDiscovery: 'whole',
+    servedSince: (from) => awakeBetween(lease.cluster.state.sim, from, lease.cluster.now),
+    now: () => lease.cluster.now,
+  };
+}
+
+export const openUserLab = (reconcilesPerWrite?: number): LabLease =>
+  openLab(
+    labHome(),
+    process.env.CKA_LAB_PROFILE as LabProfile | undefined,
+    Boolean(process.env.CKA_LAB_STRICT),
+    reconcilesPerWrite,
+  );
+
+/**
+ * Runs a command with these arguments. Returns the exit status, or a promise of it if the command listens on a port.
+ */
+export function runUserCommand(
+  name: string,
+  run: (argv: readonly string[], environment: KubectlEnvironment) => Program<number>,
+  argv: readonly string[],
+): number | Promise<number> {
+  // As on a real cluster, a write returns before the controllers react. The next access runs them.
+  const lease = openUserLab(0);
+  lease.passing = createAdvanceReporter(false);
+  lease.resume();
+  const isCompletion = argv[0]?.startsWith('__complete');
+  const recorder = isCompletion
+    ? undefined
+    : recordStep(lease, () => ({ kind: 'command', line: formatLocalCommand(name, argv) }));
+  const statusOf = (own: number | undefined): number => {
+    const status = brokenPipeExitStatus() ?? own ?? 0;
+    recorder?.end(status);
+    return status;
+  };
+  try {
+    const environment = createUserEnvironment(lease);
+    if (recorder) recordEnvironment(environment, argv, recorder);
+    const program = recorder ? recordWaits(run(argv, environment), recorder) : run(argv, environment);
+    const status = driveProgram(program, lease, () => brokenPipeExitStatus() !== undefined);
+    if (typeof status === 'object') return listen(program, status.listens, lease).then(statusOf);
+    reportInternalErrors(lease.cluster);
+    lease.suspend();
+    return statusOf(status);
+  } catch (error) {
+    lease.abandon();
+    recorder?.end(1);
+    throw error;
+  }
+}
+
+export const kubectl = (argv: readonly string[]): number | Promise<number> =>
+  runUserCommand('kubectl', runKubectl, argv);
+
+async function listen(program: Program<number>, wait: Wait, lease: LabLease): Promise<number> {
+  const { driveListening } = await import('./listen.ts');
+  try {
+    const status = await driveListening(program, wait, lease);
+    lease.suspend();
+    return status;
+  } catch (error) {
+    lease.abandon();
+    throw error;
+  }
+}

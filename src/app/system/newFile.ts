@@ -1,0 +1,26 @@
+// Saves text for the user as a new file in the working directory, or else in their home directory.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { userHomeDirectory } from '../store/home.ts';
+
+/** Writes to an unused file name, so that existing files are never overwritten. */
+function writeNew(folder: string, name: string, extension: string, text: string): string {
+  for (let n = 1; ; n++) {
+    const path = join(folder, `${name}${n === 1 ? '' : `-${n}`}${extension}`);
+    try {
+      writeFileSync(path, text, { flag: 'wx' });
+      return path;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    }
+  }
+}
+
+/** Returns the path of the new file. */
+export function saveAsNewFile(name: string, extension: string, text: string): string {
+  try {
+    return writeNew(process.cwd(), name, extension, text);
+  } catch {
+    return writeNew(userHomeDirectory(), name, extension, text);
+  }
+}

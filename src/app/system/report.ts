@@ -1,0 +1,62 @@
+// Reports warnings, progress and failures of the store and the simulation to the user.
+import { formatUserMessage } from './invocation.ts';
+import { toDiskError } from '../store/disk.ts';
+import type { AdvanceProgress, OnAdvanceProgress } from '../cluster/advanceClock.ts';
+import { isStderrTerminal, writeError } from './stdio.ts';
+
+/** Warnings that are deferred while the app occupies the screen. */
+let deferredWarnings: string[] | undefined;
+
+/** Prints a nonfatal warning. */
+export function warn(text: string): void {
+  if (deferredWarnings) deferredWarnings.push(text);
+  else writeError(`warning: ${text}\n`);
+}
+
+/** Defers warnings until the process exits. For full-screen programs. */
+export function deferWarningsUntilExit(): void {
+  deferredWarnings = [];
+  process.once('exit', () => {
+    for (const text of deferredWarnings ?? []) writeError(`warning: ${text}\n`);
+  });
+}
+
+/** Prints the internal errors that the simulation recovered from. */
+export function reportInternalErrors({ mistakes }: { mistakes: string[] }): void {
+  for (const mistake of mistakes.splice(0)) warn(mistake);
+}
+
+const shareOf = ({ from, now, until }: AdvanceProgress): number => (until > from ? (now - from) / (until - from) : 0);
+
+export const formatAdvanceProgress = (reached: AdvanceProgress): string =>
+  `Advancing the cluster clock: ${new Date(reached.now).toISOString().slice(0, 19)}Z (${Math.floor(shareOf(reached) * 100)}%)`;
+
+/**
+ * Reports the progress of a clock advance on a terminal's status line. Without a terminal, prints separate lines, and
+ * only if the user requested the advance.
+ */
+export function createAdvanceReporter(isRequested: boolean): OnAdvanceProgress {
+  let terminal: boolean | undefined;
+  let tenths = 0;
+  return (reached) => {
+    // Checked lazily, because few commands report progress and the check loads a Node module.
+    terminal ??= isStderrTerminal();
+    if (!reached) {
+      if (terminal) writeError('\r\x1b[K');
+      return;
+    }
+    const share = shareOf(reached);
+    const text = formatAdvanceProgress(reached);
+    if (terminal) writeError(`\r\x1b[K${text}`);
+    else if (isRequested && Math.floor(share * 10) > tenths) writeError(`${text}\n`);
+    tenths = Math.max(tenths, Math.floor(share * 10));
+  };
+}
+
+/** Prints the fatal message for an internal error or a disk error. */
+export function reportFailure(program: string, failure: unknown): void {
+  const error = toDiskError(failure);
+  const { message, stack, cause } = error instanceof Error ? error : new Error(String(error));
+  writeError(formatUserMessage(`${program}: ${message}\n`));
+  if (process.env.CKA_LAB_STRICT) writeError(`${stack}\n${cause instanceof Error ? cause.stack : ''}\n`);
+}

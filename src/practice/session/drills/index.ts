@@ -1,0 +1,338 @@
+// Runs rounds of drills: short tasks, each in a separate cluster. A drill is graded after every command line. If the
+// user gives up, they type the solution once, and the drill returns later in the round.
+import { printable } from '#lib/formats/printable.ts';
+import { makeDirectory } from '#linux/host/index.ts';
+import type { ClusterState } from '#cluster/index.ts';
+import {
+  countKeystrokes,
+  type Drill,
+  type DrillRun,
+  drawValues,
+  drillToLab,
+  fillPlaceholders,
+  type Lab,
+  type LabSnapshot,
+  markDifferences,
+  recordDrillRun,
+  shortestSolution,
+  usesCommandOf,
+  withValues,
+  declaredReleaseOf,
+  withReleaseValues,
+} from '../../labs/index.ts';
+import { computeDrillStanding, isMiss } from '../../study/index.ts';
+import {
+  computeRoundTotals,
+  type DrillRoundPlan,
+  listRoundTotals,
+  planRetryRound,
+  planRound,
+  planTutorialRound,
+} from './rounds.ts';
+import type { DrillPhase, DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from './types.ts';
+import { type PreparedLabCluster, prepareLabCluster } from '../labs/prepare.ts';
+import { scoreLab } from '../labs/score.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+
+/** The number of other drills between giving up on a drill and its repeat. */
+const repeatDistance = 3;
+
+const editorCommand = /(^|[;&|] *|sudo +)(vim?|nano|(k|kubectl) (.* )?edit) /;
+
+interface QueuedDrill {
+  id: string;
+  isRepeat: boolean;
+}
+
+interface RunningRound {
+  name: string;
+  title: string;
+  startedAt: number;
+  /** When a timed round ends. */
+  until?: number;
+  queue: QueuedDrill[];
+  /** The number of drills that have been shown. */
+  shown: number;
+  results: DrillResult[];
+  earlier: readonly DrillRoundTotals[];
+}
+
+interface RunningDrill {
+  drill: Drill;
+  lab: Lab;
+  before: LabSnapshot;
+  isRepeat: boolean;
+  phase: DrillPhase;
+  shownAt: number;
+  keys: number;
+  lines: string[];
+  /** The unmet requirements when the drill was last graded. */
+  unmet: readonly string[];
+  isNearMiss: boolean;
+  /** The best time before this run. */
+  best: number | undefined;
+  result?: DrillResult;
+}
+
+export class DrillRunner {
+  /** The name of the last round started: a drill, a group, `mixed`, or `missed`. */
+  lastRound: string | undefined;
+  private round: RunningRound | undefined;
+  private running: RunningDrill | undefined;
+
+  constructor(private readonly store: SessionStore) {}
+
+  offers(): DrillSummary[] {
+    const runs = this.store.readProgress().drills;
+    return this.store.drills().map((drill) => this.summarize(drill, runs));
+  }
+
+  /** Returns the goal of the drill's next run, in Markdown. */
+  goalOf(id: string): string {
+    const drill = this.store.drills().find((one) => one.id === id);
+    return drill ? this.summarize(drill, this.store.readProgress().drills).goal : '';
+  }
+
+  /** `name` is a drill, a group, `mixed`, `missed`, or `tutorial-ID`. */
+  start(name: string, seed = this.store.now()): DrillView {
+    return this.startRound(planTutorialRound(name, this.store.tutorials()) ?? planRound(name, this.offers(), seed));
+  }
+
+  /** Starts a round of the drills that were missed in an earlier round. */
+  retry({ missed }: DrillRound): DrillView {
+    return this.startRound(planRetryRound(missed));
+  }
+
+  /** Returns the current drill and its position in the round. */
+  view(): DrillView {
+    const { round, running } = this.requireDrill();
+    const { drill, lab, phase, isRepeat, result } = running;
+    const now = this.store.now();
+    return {
+      id: drill.id,
+      title: drill.title,
+      goal: lab.task,
+      par: drill.par,
+      phase,
+      isRepeat,
+      isPracticed: result?.done === false && running.unmet.length === 0,
+      n: round.shown,
+      ...(round.until === undefined
+        ? { of: round.shown + round.queue.length }
+        : { remaining: Math.max(0, round.until - now) }),
+      elapsed: result?.time ?? now - running.shownAt,
+      missing: running.isNearMiss ? running.unmet : [],
+      ...(result ? { result } : {}),
+    };
+  }
+
+  /** Returns the results of the current round so far. */
+  summary(): DrillRound {
+    const { name, title, results, earlier } = this.requireDrill().round;
+    const missed = new Set(results.filter((result) => result.missed).map(({ drill }) => drill));
+    return { name, title, results: [...results], totals: computeRoundTotals(results), earlier, missed: [...missed] };
+  }
+
+  /**
+   * Records an executed command line and checks whether the goal is reached. `keys` is the number of keystrokes used.
+   */
+  ran(line: string, keys: number = line.length + 1): DrillView {
+    const { running } = this.requireDrill();
+    if (running.phase === 'finished') return this.view();
+    const time = this.store.now() - running.shownAt;
+    const { passed, unmet } = this.grade(running);
+    running.isNearMiss =
+      !passed && (String(unmet) !== String(running.unmet) || usesCommandOf(running.lab.solution, line));
+    running.unmet = unmet;
+    if (running.phase === 'solving') {
+      running.lines.push(line);
+      running.keys += keys;
+      if (passed) this.recordResult(true, time);
+      else this.saveRun(false, time);
+    }
+    if (passed) running.phase = 'finished';
+    return this.view();
+  }
+
+  /**
+   * Counts the run as a miss, reveals the solution, and resets the cluster so that the solution works. Giving up again
+   * skips typing the solution.
+   */
+  giveUp(): DrillView {
+    const { round, running } = this.requireDrill();
+    running.isNearMiss = false;
+    if (running.phase !== 'solving') {
+      running.phase = 'finished';
+      return this.view();
+    }
+    this.recordResult(false, this.store.now() - running.shownAt);
+    if (!running.isRepeat) round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
+    if (running.lines.length > 0) Object.assign(running, this.prepareCluster(running.lab));
+    running.phase = 'practicing';
+    return this.view();
+  }
+
+  /** Starts the next drill, or returns undefined if the round is over. Repeats still run after the time is up. */
+  next(): DrillView | undefined {
+    const { round } = this.requireDrill();
+    if (round.until !== undefined && this.store.now() >= round.until)
+      round.queue = round.queue.filter(({ isRepeat }) => isRepeat);
+    if (round.queue.length === 0) return undefined;
+    this.startNextDrill(round);
+    return this.view();
+  }
+
+  /**
+   * Ends the round and returns its results. The current drill counts as given up only if the user ran a command in it.
+   */
+  stop(): DrillRound {
+    const { running } = this.requireDrill();
+    if (!running.result && running.lines.length > 0) this.recordResult(false, this.store.now() - running.shownAt);
+    const summary = this.summary();
+    this.round = undefined;
+    this.running = undefined;
+    this.store.drillRoom.leave();
+    return summary;
+  }
+
+  private requireDrill(): { round: RunningRound; running: RunningDrill } {
+    const { round, running } = this;
+    if (!round || !running) throw new SessionError('No drill is in progress. Run `cka-lab drills` to list the drills.');
+    return { round, running };
+  }
+
+  private summarize(drill: Drill, runs: readonly DrillRun[]): DrillSummary {
+    const { id, group, title, par, goal, solution } = drill;
+    const own = runs.filter((run) => run.drill === id);
+    const standing = computeDrillStanding(own, par);
+    const last = own.findLast(({ repeat }) => !repeat);
+    return {
+      id,
+      group,
+      title,
+      goal: withReleaseValues(fillPlaceholders(goal, drawValues(drill, own.length)), declaredReleaseOf(drill)),
+      solution,
+      par,
+      ...standing,
+      missed: last !== undefined && isMiss(last, par),
+      isDue: standing.due !== undefined && standing.due <= this.store.now(),
+    };
+  }
+
+  private startRound({ name, title, ids, duration }: DrillRoundPlan): DrillView {
+    const { store } = this;
+    const startedAt = store.now();
+    this.lastRound = name;
+    this.round = {
+      name,
+      title,
+      startedAt,
+      ...(duration === undefined ? {} : { until: startedAt + duration }),
+      queue: ids.map((id) => ({ id, isRepeat: false })),
+      shown: 0,
+      results: [],
+      earlier: listRoundTotals(name, store.readProgress().drills, store.drills()),
+    };
+    this.startNextDrill(this.round);
+    return this.view();
+  }
+
+  private startNextDrill(round: RunningRound): void {
+    const { store } = this;
+    const { id, isRepeat } = round.queue.shift() as QueuedDrill;
+    const drill = store.drills().find((one) => one.id === id) as Drill;
+    const runs = store.readProgress().drills.filter((run) => run.drill === id);
+    const template = drillToLab(drill);
+    const lab = withValues(template, drawValues(template, runs.length));
+    const preparingSince = store.now();
+    const prepared = this.prepareCluster(lab);
+    // Preparing the cluster counts against neither the drill's time nor the round's.
+    const shownAt = store.now();
+    if (round.until !== undefined) round.until += shownAt - preparingSince;
+    round.shown += 1;
+    const { best } = computeDrillStanding(runs, drill.par);
+    this.running = {
+      drill,
+      lab,
+      ...prepared,
+      isRepeat,
+      phase: 'solving',
+      shownAt,
+      keys: 0,
+      lines: [],
+      isNearMiss: false,
+      best,
+    };
+  }
+
+  private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
+    const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab)));
+    this.store.drillRoom.enter(state);
+    return { before, unmet: this.grade({ lab, before }).unmet };
+  }
+
+  private grade({ lab, before }: Pick<RunningDrill, 'lab' | 'before'>): { passed: boolean; unmet: string[] } {
+    const { passed, results } = this.store.drillRoom.withCluster((cluster) =>
+      scoreLab(lab, cluster, before, () => undefined),
+    );
+    const findings = results.flatMap((result) => result.findings);
+    return {
+      passed,
+      unmet: findings.map(({ expected, found }) => printable(`Expected: ${expected}. Found: ${found}.`)),
+    };
+  }
+
+  private recordResult(done: boolean, time: number): void {
+    const { round, running } = this.requireDrill();
+    const { drill, keys, best } = running;
+    running.result = {
+      drill: drill.id,
+      title: drill.title,
+      done,
+      time,
+      par: drill.par,
+      keys,
+      inPar: done && time <= drill.par * 1000,
+      missed: isMiss({ done, time }, drill.par),
+      isBest: done && best !== undefined && time < best,
+      ...compareWithSolution(running, done),
+    };
+    round.results.push(running.result);
+    this.saveRun(done, time);
+  }
+
+  /** Saves the run after every command line, so a drill abandoned in any way is recorded as not done. */
+  private saveRun(done: boolean, time: number): void {
+    const { round, running } = this.requireDrill();
+    const run: DrillRun = {
+      drill: running.drill.id,
+      at: running.shownAt,
+      done,
+      time,
+      keys: running.keys,
+      round: { name: round.name, at: round.startedAt },
+      ...(running.isRepeat ? { repeat: true } : {}),
+    };
+    this.store.changeProgress((draft) => recordDrillRun(draft, run));
+  }
+}
+
+function compareWithSolution(
+  { lab, lines, keys }: RunningDrill,
+  done: boolean,
+): Pick<DrillResult, 'fewestKeys' | 'solution' | 'tip'> {
+  const shortest = shortestSolution(lab.solution);
+  const tip = lab.explanation === '' ? {} : { tip: lab.explanation };
+  if (!done) return { solution: shortest.map((text) => ({ text, marks: [] })), ...tip };
+  if (lines.some((line) => editorCommand.test(line))) return {};
+  const fewestKeys = countKeystrokes(shortest);
+  const solution = markDifferences(shortest, lines);
+  const isInstructive = fewestKeys < keys && solution.some(({ marks }) => marks.length > 0);
+  return { fewestKeys, ...(isInstructive ? { solution, ...tip } : {}) };
+}
+
+/** Prepares the cluster for a drill, including the directory for answer files. */
+export function prepareDrill(lab: Lab, initialState: ClusterState): PreparedLabCluster {
+  makeDirectory(initialState.base, '/opt/drill', { owner: 'candidate' });
+  return prepareLabCluster(lab, initialState);
+}

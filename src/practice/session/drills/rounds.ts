@@ -1,0 +1,95 @@
+// Searches the drills, chooses those of a round, and computes the totals of rounds.
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import { type Drill, type DrillGroup, type DrillRun, drillGroups, type Tutorial } from '../../labs/index.ts';
+import type { DrillRoundTotals, DrillSummary } from './types.ts';
+import { SessionError } from '../sessionStore.ts';
+
+export interface DrillRoundPlan {
+  name: string;
+  title: string;
+  ids: readonly string[];
+  /** The time limit in milliseconds, if the round has one. */
+  duration?: number;
+}
+
+export const planRetryRound = (ids: readonly string[]): DrillRoundPlan => ({
+  name: 'missed',
+  title: 'Missed drills',
+  ids,
+});
+
+/** Plans the round `tutorial-ID`, which has the drills of a tutorial. Returns undefined for any other name. */
+export function planTutorialRound(name: string, tutorials: readonly Tutorial[]): DrillRoundPlan | undefined {
+  const tutorial = tutorials.find(({ id }) => name === `tutorial-${id}`);
+  return tutorial && { name, title: tutorial.title, ids: tutorial.drills };
+}
+
+/** Orders new drills before due ones, and those before the rest. Drills of equal rank are shuffled by the seed. */
+function shuffleByNeed(offers: readonly DrillSummary[], seed: number): DrillSummary[] {
+  const rank = ({ runs, isDue }: DrillSummary): number => (runs === 0 ? 0 : isDue ? 1 : 2);
+  return [...offers].sort((a, b) => rank(a) - rank(b) || fnv32(`${seed}/${a.id}`) - fnv32(`${seed}/${b.id}`));
+}
+
+/** Returns the IDs with the missed drills first, starting with the latest miss. */
+function listMissedFirst(offers: readonly DrillSummary[]): string[] {
+  const missed = offers.filter((offer) => offer.missed).sort((a, b) => (b.last ?? 0) - (a.last ?? 0));
+  return [...missed, ...offers.filter((offer) => !offer.missed)].map(({ id }) => id);
+}
+
+/** `name` is a drill, a group, `mixed`, or `missed`. */
+export function planRound(name: string, offers: readonly DrillSummary[], seed: number): DrillRoundPlan {
+  if (name === 'mixed')
+    return { name, title: 'Mixed round', ids: listMissedFirst(shuffleByNeed(offers, seed)), duration: 5 * 60_000 };
+  if (name === 'missed') {
+    const ids = listMissedFirst(offers.filter(({ missed }) => missed));
+    if (ids.length === 0) throw new SessionError('You have no missed drills. Run `cka-lab drill` for a mixed round.');
+    return planRetryRound(ids);
+  }
+  const group = offers.filter((offer) => offer.group === name);
+  if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(group) };
+  const drill = offers.find(({ id }) => id === name || id === `dr-${name}`);
+  if (drill) return { name: drill.id, title: drill.id.replace('dr-', ''), ids: [drill.id] };
+  const names = [...Object.keys(drillGroups), 'mixed', 'missed', ...offers.map(({ id }) => id.replace('dr-', ''))];
+  throw new SessionError(
+    `Unknown drill or group "${name}".${didYouMean(name.replace('dr-', ''), names)} Run \`cka-lab drills\` to list the drills.`,
+  );
+}
+
+/** Returns the drills that match every word of the query in their ID, group, title, goal, or solution. */
+export function searchDrills(offers: readonly DrillSummary[], query: string): DrillSummary[] {
+  const words = query.toLowerCase().split(/\s+/);
+  return offers.filter(({ id, group, title, goal, solution }) => {
+    const text = [id, group, drillGroups[group], title, goal, ...solution].join(' ').toLowerCase();
+    return words.every((word) => text.includes(word));
+  });
+}
+
+interface TimedRun {
+  done: boolean;
+  time: number;
+  par: number;
+}
+
+export function computeRoundTotals(runs: readonly TimedRun[]): DrillRoundTotals {
+  const done = runs.filter((run) => run.done);
+  const sum = (key: 'time' | 'par'): number => done.reduce((total, run) => total + run[key], 0);
+  return {
+    attempted: runs.length,
+    done: done.length,
+    inPar: done.filter(({ time, par }) => time <= par * 1000).length,
+    ...(done.length > 0 ? { pace: Math.round(sum('time') / sum('par') / 10) } : {}),
+  };
+}
+
+/** The totals of the saved rounds with this name, oldest first. Runs of drills that no longer exist are ignored. */
+export function listRoundTotals(name: string, runs: readonly DrillRun[], drills: readonly Drill[]): DrillRoundTotals[] {
+  const pars = new Map(drills.map(({ id, par }) => [id, par]));
+  const rounds = new Map<number, TimedRun[]>();
+  for (const { round, drill, done, time } of runs) {
+    const par = pars.get(drill);
+    if (round?.name === name && par !== undefined)
+      rounds.set(round.at, [...(rounds.get(round.at) ?? []), { done, time, par }]);
+  }
+  return [...rounds.values()].map(computeRoundTotals);
+}

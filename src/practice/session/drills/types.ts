@@ -1,0 +1,84 @@
+// The data that the drill runner gives to the app and the CLI.
+import type { DrillGroup, SolutionLine } from '../../labs/index.ts';
+import type { DrillStanding } from '../../study/index.ts';
+
+export interface DrillSummary extends DrillStanding {
+  id: string;
+  group: DrillGroup;
+  title: string;
+  goal: string;
+  /** For searching only: placeholders are not replaced. */
+  solution: readonly string[];
+  /** The target time, in seconds. */
+  par: number;
+  /** True if the user gave up or took too long when the drill last came up in a round. */
+  missed: boolean;
+  isDue: boolean;
+}
+
+export interface DrillResult {
+  drill: string;
+  title: string;
+  done: boolean;
+  /** `time` is in milliseconds and `par` is in seconds. */
+  time: number;
+  par: number;
+  keys: number;
+  /** The keystrokes of the shortest good solution. Undefined if an editor was used, whose keystrokes are unknown. */
+  fewestKeys?: number;
+  inPar: boolean;
+  /** A missed drill comes first in the next round. */
+  missed: boolean;
+  /** True for a new best time; false if there is no earlier time. */
+  isBest: boolean;
+  /** The shortest good solution, if the user gave up or typed something longer. */
+  solution?: readonly SolutionLine[];
+  /** Markdown to show with the solution. */
+  tip?: string;
+}
+
+/** After giving up, the user is `practicing`: the solution is visible, and typing it is not timed. */
+export type DrillPhase = 'solving' | 'practicing' | 'finished';
+
+export interface DrillView {
+  id: string;
+  title: string;
+  goal: string;
+  par: number;
+  phase: DrillPhase;
+  /** The drill has returned because the user gave up on it earlier in the round. */
+  isRepeat: boolean;
+  /** The user gave up and then typed the solution. */
+  isPracticed: boolean;
+  /** The 1-based position in the round. `of` is the number of drills, or undefined in a timed round. */
+  n: number;
+  of?: number;
+  /** Milliseconds since the goal was shown. */
+  elapsed: number;
+  /** Milliseconds remaining in a timed round. */
+  remaining?: number;
+  /** The unmet requirements, if the last command line was a near miss. */
+  missing: readonly string[];
+  /** Set once the drill is solved or given up. */
+  result?: DrillResult;
+}
+
+export interface DrillRoundTotals {
+  attempted: number;
+  done: number;
+  inPar: number;
+  /** The time spent on the solved drills, as a percentage of their target times. Undefined if none was solved. */
+  pace?: number;
+}
+
+export interface DrillRound {
+  /** A group such as `pods`, `mixed`, `missed`, or the ID of a single drill. */
+  name: string;
+  title: string;
+  results: readonly DrillResult[];
+  totals: DrillRoundTotals;
+  /** The totals of earlier rounds with the same name, oldest first. */
+  earlier: readonly DrillRoundTotals[];
+  /** The IDs of the drills that were missed in this round. */
+  missed: readonly string[];
+}

@@ -1,0 +1,122 @@
+// Derives advice from an exam's statistics: where points and time were lost, and how much time went unused.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import { domains, type ExamRecord, type TaskRecord } from '../../labs/index.ts';
+
+export const roundToTenth = (number: number): number => Math.round(number * 10) / 10;
+
+/** The points that a task contributes to the exam total. */
+export const pointsEarned = ({ weight, points }: Pick<TaskRecord, 'weight' | 'points'>): number =>
+  (weight * points) / 100;
+
+const minutes = (milliseconds: number): string => {
+  const count = Math.round(milliseconds / 60_000);
+  return count === 1 ? '1 minute' : `${count} minutes`;
+};
+
+/** Formats a list of task numbers, or only the count if there are more than eight. */
+export function formatTaskNumbers(numbers: readonly number[]): string {
+  if (numbers.length > 8) return `${numbers.length} tasks`;
+  return `${numbers.length === 1 ? 'Task' : 'Tasks'} ${joinWithAnd(numbers.map(String))}`;
+}
+
+type Advice = (record: ExamRecord) => string | undefined;
+
+const numbersOf = (tasks: readonly TaskRecord[]): string =>
+  formatTaskNumbers(tasks.map(({ n }) => n).sort((a, b) => a - b));
+const were = (tasks: readonly TaskRecord[]): string => (tasks.length === 1 ? 'was' : 'were');
+const overtime = ({ time, minutes: target }: TaskRecord): number => time - target * 60_000;
+
+const lostMost: Advice = ({ tasks }) => {
+  const sums = [...new Set(tasks.map(({ domain }) => domain))].map((domain) => {
+    const own = tasks.filter((task) => task.domain === domain);
+    const weight = own.reduce((sum, task) => sum + task.weight, 0);
+    return { domain, weight, lost: weight - own.reduce((sum, task) => sum + pointsEarned(task), 0) };
+  });
+  const [first, second] = sums.sort((a, b) => b.lost - a.lost);
+  return first && second && first.lost > second.lost
+    ? `You lost the most points in ${domains[first.domain]}: ${roundToTenth(first.lost)} of ${first.weight}.`
+    : undefined;
+};
+
+const perfectScore: Advice = (record) => {
+  const left = timeLeft(record);
+  return record.score === 100 ? `You earned full points on every task${left && `, with ${left}`}.` : undefined;
+};
+
+/** Reports tasks that ran well over their target time. Skipped for a perfect score. */
+const tookTooLong: Advice = ({ tasks, duration, score }) => {
+  const over = tasks.filter((task) => overtime(task) > task.minutes * 30_000).sort((a, b) => overtime(b) - overtime(a));
+  const [worst] = over;
+  if (!worst) return undefined;
+  const lost = over.reduce((sum, task) => sum + overtime(task), 0);
+  if (score === 100 || lost < duration * 0.05) return undefined;
+  const it = `${minutes(worst.time)} (target: ${worst.minutes}) and earned ${roundToTenth(pointsEarned(worst))} of ${worst.weight} points`;
+  const what =
+    over.length === 1
+      ? `Task ${worst.n} took ${it}`
+      : `${numbersOf(over)} ran over their target times by ${minutes(lost)} in total. Task ${worst.n} took ${it}`;
+  return `${what}. When a task reaches its target time, flag it and move on.`;
+};
+
+/**
+ * Reports time spent on tasks that earned no points. Requires at least two, since a single slow task is reported
+ * elsewhere.
+ */
+const wastedTime: Advice = ({ tasks, duration }) => {
+  const unscored = tasks.filter(({ opened, points }) => opened && points === 0);
+  const time = unscored.reduce((sum, task) => sum + task.time, 0);
+  return unscored.length < 2 || time < duration * 0.1
+    ? undefined
+    : `${numbersOf(unscored)} took ${minutes(time)} and earned no points.`;
+};
+
+/** Formats the unused time. Returns an empty string if it is at most 10% of the duration. */
+const timeLeft = ({ duration, time }: ExamRecord): string =>
+  duration - time > duration * 0.1 ? `${minutes(duration - time)} remaining` : '';
+
+const neverOpened: Advice = (record) => {
+  const never = record.tasks.filter(({ opened }) => !opened);
+  if (never.length === 0) return undefined;
+  const weight = never.reduce((sum, task) => sum + task.weight, 0);
+  const left = timeLeft(record);
+  return `${numbersOf(never)} ${were(never)} never opened (${weight} points).${left && ` You finished with ${left}.`} Read every task in the first quarter of the exam, and start with the short tasks that are worth the most points.`;
+};
+
+const pace: Advice = ({ tasks, duration, pass }) => {
+  const used = tasks.reduce((sum, { time }) => sum + time, 0);
+  const earned = tasks.reduce((sum, task) => sum + pointsEarned(task), 0);
+  if (used === 0 || earned === 0) return undefined;
+  return `You averaged ${formatMinutesSeconds(used / earned)} per point. To earn ${pass} points in ${minutes(duration)}, you need to average ${formatMinutesSeconds(duration / pass)} or less.`;
+};
+
+const endedEarly: Advice = (record) => {
+  const left = timeLeft(record);
+  if (record.score === 100 || !left || record.tasks.some(({ opened }) => !opened)) return undefined;
+  return `You finished with ${left}. Use any spare time to reread each task and verify your work.`;
+};
+
+const doneButIncorrect: Advice = ({ tasks }) => {
+  const wrong = tasks.filter(({ opened, answered, points }) => opened && answered && points < 100);
+  return wrong.length === 0
+    ? undefined
+    : `${numbersOf(wrong)} ${were(wrong)} marked as done but lost points. Verify your work with kubectl before you mark a task as done.`;
+};
+
+/** Replaces all other advice when the exam was barely attempted. */
+const barelyAttempted: Advice = ({ tasks, time, duration }) => {
+  const opened = tasks.filter((task) => task.opened).length;
+  if (time > duration * 0.05 || opened > tasks.length / 4) return undefined;
+  return `You finished the exam after ${time < 60_000 ? 'less than a minute' : minutes(time)} and opened ${opened === 0 ? 'no tasks' : `${opened} of ${tasks.length} tasks`}, so there is not enough data to analyze.`;
+};
+
+/** Returns all advice that applies to a finished exam. */
+export function buildExamAdvice(record: ExamRecord): string[] {
+  const whole = [perfectScore, lostMost, tookTooLong, wastedTime, neverOpened, pace, endedEarly, doneButIncorrect];
+  return (barelyAttempted(record) ? [barelyAttempted] : whole).flatMap((advice) => advice(record) ?? []);
+}
+
+/** Formats a duration as minutes and seconds, such as `1:20`. */
+const formatMinutesSeconds = (milliseconds: number): string => {
+  const seconds = Math.round(milliseconds / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+};

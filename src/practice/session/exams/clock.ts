@@ -1,0 +1,28 @@
+// The exam clock. It keeps running while the program is closed and stops during a pause.
+import type { RunningExam } from '../../labs/index.ts';
+
+export const minute = 60_000;
+
+/** Elapsed exam time in milliseconds, excluding pauses. */
+export const elapsedExamTime = ({ startedAt, paused, pausedAt }: RunningExam, now: number): number =>
+  Math.max(0, (pausedAt ?? now) - startedAt - paused);
+
+/** The time at which the exam expires, assuming no further pauses. */
+export const examDeadline = (exam: RunningExam): number => exam.startedAt + exam.paused + exam.minutes * minute;
+
+export const isOver = (exam: RunningExam, now: number): boolean =>
+  exam.pausedAt === undefined && now >= examDeadline(exam);
+
+/** The end time of the exam if it were finished now: the current or pause time, capped at the deadline. */
+export const examEndTime = (exam: RunningExam, now: number): number =>
+  Math.min(exam.pausedAt ?? now, examDeadline(exam));
+
+export const sinceOpened = (exam: RunningExam, now: number): number =>
+  exam.since === undefined ? 0 : Math.max(0, examEndTime(exam, now) - exam.since);
+
+/** Adds the time elapsed since the last update to the current task. */
+export function accrueTaskTime(exam: RunningExam, now: number): void {
+  const task = exam.tasks.find(({ n }) => n === exam.current);
+  if (task) task.time += sinceOpened(exam, now);
+  if (exam.since !== undefined) exam.since = now;
+}

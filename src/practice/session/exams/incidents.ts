@@ -1,0 +1,35 @@
+// Incidents as troubleshooting tasks of random exams.
+import { fnv32 } from '#lib/sim/index.ts';
+import {
+  type ExamPlan,
+  formatIncidentId,
+  generateIncident,
+  type IncidentOptions,
+  type Lab,
+  parseIncidentId,
+} from '../../labs/index.ts';
+import type { SessionStore } from '../sessionStore.ts';
+
+/** A task with at least this target time has room for two faults. */
+const minutesForLevel2 = 10;
+
+/** Replaces every second troubleshooting task with an incident that has the same weight and target time. */
+export function withIncidentTasks(desk: SessionStore, plan: ExamPlan, seed: number): ExamPlan {
+  const replaced = plan.tasks.filter(({ domain }) => domain === 'troubleshooting').filter((_, i) => i % 2 === 1);
+  const tasks = plan.tasks.map((task) => {
+    if (!replaced.includes(task)) return task;
+    const options: IncidentOptions = {
+      level: task.minutes >= minutesForLevel2 ? 2 : 1,
+      seed: fnv32(`${seed}/${task.n}`) % 1_000_000,
+    };
+    return generateIncident(desk.incidents(), options) ? { ...task, lab: formatIncidentId(options) } : task;
+  });
+  return { ...plan, tasks };
+}
+
+/** Generates the labs of those tasks that are incidents. */
+export const generateIncidentLabs = (desk: SessionStore, tasks: readonly { lab: string }[]): Lab[] =>
+  tasks.flatMap(({ lab }) => {
+    const options = parseIncidentId(lab);
+    return (options && generateIncident(desk.incidents(), options)) ?? [];
+  });

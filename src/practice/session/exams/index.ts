@@ -1,0 +1,287 @@
+// Runs exams. Tasks are opened one at a time, each in a separate cluster, and the clock keeps running while the program
+// is closed.
+import type { ExamRecord, RunningExam, RunningTask } from '../../labs/index.ts';
+import { StudyModel } from '../../study/index.ts';
+import { getUserAccount } from '#node/commands/index.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { DrillRunner } from '../drills/index.ts';
+import { isOver, minute } from './clock.ts';
+import { findTaskOfHost } from './hosts.ts';
+import { generateIncidentLabs } from './incidents.ts';
+import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
+import { type ExamReport, buildExamReport } from './report.ts';
+import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsForExam } from './start.ts';
+import { ExamTasks } from './tasks.ts';
+import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
+import type { TerminalState, SavedShell } from '../terminal/index.ts';
+
+export class ExamRunner {
+  private readonly tasks: ExamTasks;
+
+  constructor(private readonly desk: SessionStore) {
+    this.tasks = new ExamTasks(desk);
+  }
+
+  offers(): ExamSummary[] {
+    return listExams(this.desk);
+  }
+
+  /** Returns the plan of the `random` exam for this seed. Throws if no lab matches. */
+  drawn(seed: number, choice: ExamSelection): PlannedExam {
+    return planExam(this.desk, 'random', seed, choice);
+  }
+
+  /** Returns the exam in progress, if any. */
+  view(): ExamView | undefined {
+    return this.isRunning ? this.running() : undefined;
+  }
+
+  get isRunning(): boolean {
+    return this.desk.readExam() !== undefined;
+  }
+
+  /** Starts an exam and its clock. Closes any open lab. Each task is prepared when it is first opened. */
+  start(id: string, options: ExamOptions = {}): ExamView {
+    const { desk } = this;
+    if (this.isRunning)
+      throw new SessionError(
+        'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.',
+      );
+    const exam = createRunningExam(desk, id, options);
+    desk.leave();
+    desk.clearShelf();
+    desk.changeProgress((draft) => {
+      delete draft.opened;
+    });
+    const labs = listLabsForExam(desk, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
+    desk.saveLabs([...labs, ...generateIncidentLabs(desk, exam.tasks)]);
+    desk.changeExam(() => exam);
+    return this.running();
+  }
+
+  /** Switches kubectl and the terminal to this task, preparing it on first use. */
+  open(n: number): ExamTask {
+    const exam = this.atWork();
+    this.taskIn(exam, n);
+    if (exam.current !== n) this.tasks.change(n, exam.current);
+    return this.taskOf(n);
+  }
+
+  /** Opens the task whose cluster has this host. Does nothing if there is none. */
+  openTaskOfHost(host: string): void {
+    const exam = this.desk.readExam();
+    const n = exam && findTaskOfHost(exam, host);
+    if (exam && n !== undefined && exam.current !== n) this.open(n);
+  }
+
+  /** Flags a task for review. Toggles the flag if `on` is omitted. */
+  flag(n: number, on?: boolean): ExamTask {
+    return this.mark(n, (task) => {
+      task.flagged = on ?? !task.flagged;
+    });
+  }
+
+  /** Marks a task as done. Toggles the mark if `on` is omitted. */
+  markDone(n: number, on?: boolean): ExamTask {
+    return this.mark(n, (task) => {
+      task.answered = on ?? !task.answered;
+    });
+  }
+
+  /** Pauses the clock. Allowed only in practice mode. */
+  pause(): ExamView {
+    const exam = this.saved();
+    const { practice, pausedAt, current } = exam;
+    if (!practice) throw new SessionError('Only an exam that was started with --practice can be paused.');
+    if (pausedAt !== undefined)
+      throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
+    this.refuseWhenOver(exam);
+    if (current !== undefined) this.tasks.suspend(current);
+    const now = this.desk.now();
+    this.save((draft) => {
+      draft.pausedAt = now;
+      draft.leaving = true;
+      delete draft.since;
+    });
+    return this.running();
+  }
+
+  resume(): ExamView {
+    if (this.saved().pausedAt === undefined) throw new SessionError('The exam is not paused.');
+    const now = this.desk.now();
+    this.save((exam) => {
+      exam.paused += now - (exam.pausedAt as number);
+      delete exam.pausedAt;
+      exam.entering = exam.current;
+    });
+    return this.running();
+  }
+
+  /** Marks the time warnings that are due as seen. */
+  warningSeen(): void {
+    const { remaining } = this.running();
+    this.save((exam) => {
+      exam.warned = examWarnings.filter((minutes) => remaining <= minutes * minute);
+    });
+  }
+
+  /** Ends the exam, grades each task in its final state, and restores the user's own cluster. */
+  finish(): ExamReport {
+    const grading = this.finishing();
+    for (;;) {
+      const step = grading.next();
+      if (step.done) return step.value;
+    }
+  }
+
+  /** Like finish(), but yields before grading each task so that the caller can show progress. */
+  *finishing(): Generator<{ n: number; of: number }, ExamReport> {
+    const { desk } = this;
+    const exam = this.saved();
+    // The program may have been killed after the exam was graded.
+    if (!desk.readProgress().exams.some(({ startedAt }) => startedAt === exam.startedAt)) {
+      const record = yield* this.tasks.graded(exam);
+      desk.changeProgress((draft) => {
+        draft.exams.push(record);
+      });
+    }
+    desk.leave();
+    desk.clearShelf();
+    desk.changeExam(() => undefined);
+    return this.report();
+  }
+
+  /** Returns the report for a finished exam by its 1-based number. Defaults to the latest. */
+  report(number?: number): ExamReport {
+    const { desk } = this;
+    const progress = desk.readProgress();
+    const { exams } = progress;
+    const record = exams.at(number === undefined ? -1 : number - 1);
+    if (!record || (number ?? 1) < 1)
+      throw new SessionError(
+        exams.length === 0
+          ? 'You have not finished an exam yet.'
+          : `Report ${number} not found. There ${exams.length === 1 ? 'is 1 report' : `are ${exams.length} reports`}.`,
+      );
+    const labs = desk.labs();
+    return buildExamReport(record, progress, {
+      labs: [...labs, ...generateIncidentLabs(desk, record.tasks)],
+      model: new StudyModel(desk),
+      goalOf: (drill) => new DrillRunner(desk).goalOf(drill),
+    });
+  }
+
+  /**
+   * Records an ssh from the base host to a task's host, so that the task's terminal opens on that host. `line` is the
+   * typed command as it was displayed.
+   */
+  reach(n: number, line: string): void {
+    this.save((exam) => {
+      const task = this.taskIn(exam, n);
+      const { shells = [], screen = '' } = (task.terminal ?? {}) as Partial<TerminalState>;
+      const { home: cwd } = getUserAccount('candidate');
+      const [first = { host: 'base', user: 'candidate', cwd }] = shells;
+      if (task.host !== undefined && shells.at(-1)?.host !== task.host)
+        task.terminal = {
+          ...task.terminal,
+          shells: [first, { host: task.host, user: 'candidate', cwd }],
+          screen: `${screen}${line}\n`,
+        };
+    });
+  }
+
+  /**
+   * Saves the terminal state of the current task. The first shell runs on the base host, which all tasks share, so it
+   * carries over between tasks.
+   */
+  saveTerminal(terminal: TerminalState): void {
+    this.save((exam) => {
+      const task = exam.tasks.find(({ n }) => n === exam.current);
+      if (!task) return;
+      task.terminal = { ...terminal };
+      if (task.host !== undefined) exam.shell = terminal.shells[0];
+    });
+  }
+
+  get terminal(): TerminalState | undefined {
+    const { tasks, current, shell } = this.saved();
+    const kept = tasks.find(({ n }) => n === current)?.terminal as TerminalState | undefined;
+    return shell === undefined ? kept : { ...kept, shells: [shell as SavedShell, ...(kept?.shells.slice(1) ?? [])] };
+  }
+
+  /** Returns the notepad of the exam in progress, or else of the last exam. */
+  notepad(): string {
+    const { notepad = '' } = this.desk.readExam() ?? this.desk.readProgress().exams.at(-1) ?? {};
+    return notepad;
+  }
+
+  saveNotepad(text: string): void {
+    this.save((exam) => {
+      exam.notepad = text;
+    });
+  }
+
+  reports(): readonly ExamRecord[] {
+    return this.desk.readProgress().exams;
+  }
+
+  /** Returns the exam in progress. Throws if there is none. */
+  running(): ExamView {
+    return buildExamView(this.saved(), this.desk, this.tasks);
+  }
+
+  private taskOf(n: number): ExamTask {
+    return this.running().tasks.find((task) => task.n === n) as ExamTask;
+  }
+
+  private saved(): RunningExam {
+    const { desk } = this;
+    // The process may have been killed while opening a task, or during a pause before the user's own cluster was
+    // restored.
+    if (desk.readExam()?.entering !== undefined) this.tasks.enter();
+    if (desk.readExam()?.leaving) {
+      desk.leave();
+      this.save((draft) => {
+        delete draft.leaving;
+      });
+    }
+    const exam = desk.readExam();
+    if (!exam) throw new SessionError('No exam is in progress. Run `cka-lab exam start mock-a` to start one.');
+    return exam;
+  }
+
+  /** Returns the exam in progress. Throws if it is paused or time is up. */
+  private atWork(): RunningExam {
+    const exam = this.saved();
+    if (exam.pausedAt !== undefined)
+      throw new SessionError('The exam is paused. Run `cka-lab exam resume` to continue.');
+    this.refuseWhenOver(exam);
+    return exam;
+  }
+
+  private refuseWhenOver(exam: RunningExam): void {
+    if (isOver(exam, this.desk.now()))
+      throw new SessionError('Time is up. Run `cka-lab exam finish` to see your results.');
+  }
+
+  private save(change: (exam: RunningExam) => void): void {
+    this.desk.changeExam((exam) => {
+      if (exam) change(exam);
+      return exam;
+    });
+  }
+
+  private mark(n: number, change: (task: RunningTask) => void): ExamTask {
+    const saved = this.saved();
+    this.refuseWhenOver(saved);
+    this.taskIn(saved, n);
+    this.save((exam) => change(this.taskIn(exam, n)));
+    return this.taskOf(n);
+  }
+
+  private taskIn({ tasks }: RunningExam, n: number): RunningTask {
+    const task = tasks.find((one) => one.n === n);
+    if (!task) throw new SessionError(`Task ${n} not found. This exam has tasks 1 to ${tasks.at(-1)?.n}.`);
+    return task;
+  }
+}

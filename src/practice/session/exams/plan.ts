@@ -1,0 +1,122 @@
+// Plans an exam: either a bundled one, or one drawn at random from all labs or from the user's selection.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import {
+  type ExamDomain,
+  domains,
+  drawCustomExam,
+  drawExam,
+  type ExamPlan,
+  failedLabs,
+  isDomain,
+  type Lab,
+} from '../../labs/index.ts';
+import { fnv32, seededInt } from '#lib/sim/index.ts';
+import { withIncidentTasks } from './incidents.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+
+/** Filters and size for the `random` exam. By default it draws from all labs and is as long as the real exam. */
+export interface ExamSelection {
+  /** Domain IDs, such as `storage`. */
+  domain?: readonly string[];
+  /** Substrings of competency names, such as `rbac`. */
+  competency?: readonly string[];
+  /** Only labs that lost points in their last attempt, largest loss first. */
+  failed?: boolean;
+  /** The time limit. */
+  minutes?: number;
+  tasks?: number;
+}
+
+export interface PlannedExam extends ExamPlan {
+  /** Set for a custom selection, whose score does not represent a full exam. */
+  part?: true;
+  /** One line for each way in which the plan differs from the request. */
+  notes: readonly string[];
+}
+
+/** Whether at least one option is set. */
+const hasSelection = ({ domain = [], competency = [], failed = false, minutes, tasks }: ExamSelection): boolean =>
+  domain.length + competency.length > 0 || failed || minutes !== undefined || tasks !== undefined;
+
+function parseDomain(name: string): ExamDomain {
+  if (isDomain(name)) return name;
+  const names = Object.keys(domains);
+  throw new SessionError(`Unknown domain "${name}".${didYouMean(name, names)} The domains are ${joinWithAnd(names)}.`);
+}
+
+function matchCompetencies(text: string, labs: readonly Lab[]): string[] {
+  const names = [...new Set(labs.map(({ competency }) => competency))];
+  const found = names.filter((name) => name === text);
+  const like = names.filter((name) => name.toLowerCase().includes(text.toLowerCase()));
+  if (like.length === 0)
+    throw new SessionError(`No competency matches "${text}". Run \`cka-lab progress\` to list the competencies.`);
+  return found.length > 0 ? found : like;
+}
+
+function describeShortfall({ minutes, tasks }: ExamSelection, available: number, clock: number): string[] {
+  if (tasks !== undefined && tasks > available)
+    return [
+      `You requested ${tasks} tasks, but only ${available === 1 ? '1 lab matches' : `${available} labs match`} your selection.`,
+    ];
+  return minutes !== undefined && minutes > clock
+    ? [`You requested ${minutes} minutes, but the matching labs fill only ${clock}.`]
+    : [];
+}
+
+/** An exam task has no steps. */
+const listSingleTaskLabs = (desk: SessionStore): Lab[] => desk.labs().filter(({ steps }) => !steps);
+
+function planCustomExam(desk: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
+  const { failed = false, minutes, tasks } = choice;
+  if (tasks === 0) throw new SessionError('An exam must have at least one task.');
+  const all = listSingleTaskLabs(desk);
+  const own = (choice.domain ?? []).map(parseDomain);
+  const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
+  const isSelected = ({ domain, competency }: Lab): boolean =>
+    own.length + competencies.length === 0 || own.includes(domain) || competencies.includes(competency);
+  const labs = (failed ? failedLabs(all, desk.readProgress()) : all).filter(isSelected);
+  const from = joinWithAnd([...new Set([...own.map((domain) => domains[domain]), ...competencies])]);
+  if (labs.length === 0)
+    throw new SessionError(
+      failed ? `You have no failed labs${from && ` in ${from}`} to retry.` : 'No labs are available for this exam.',
+    );
+  const drawn = drawCustomExam(labs, { minutes, tasks }, seed, fnv32, failed);
+  if (drawn.tasks.length === 0)
+    throw new SessionError(
+      `No matching lab fits in ${minutes} minutes. The shortest takes ${Math.min(...labs.map((lab) => lab.minutes))} minutes.`,
+    );
+  const what = [...(from ? [from] : []), ...(failed ? ['failed labs'] : [])].join(', ');
+  return {
+    id: 'random',
+    title: `Custom exam${what && `: ${what}`} (seed ${seed})`,
+    pass: 66,
+    ...drawn,
+    part: true,
+    notes: describeShortfall(choice, labs.length, drawn.minutes),
+  };
+}
+
+/** Shuffles the tasks, so that a task's position does not reveal its domain. */
+function mixTasks(plan: PlannedExam, seed: number): PlannedExam {
+  const rank = (lab: string): number => seededInt(2 ** 31, 'task order', String(seed), lab);
+  const tasks = plan.tasks.toSorted((a, b) => rank(a.lab) - rank(b.lab)).map((task, i) => ({ ...task, n: i + 1 }));
+  return { ...plan, tasks };
+}
+
+export function planExam(desk: SessionStore, id: string, seed: number, choice: ExamSelection): PlannedExam {
+  if (id === 'random') {
+    const drawn = hasSelection(choice)
+      ? planCustomExam(desk, choice, seed)
+      : { ...withIncidentTasks(desk, drawExam(listSingleTaskLabs(desk), seed, fnv32), seed), notes: [] };
+    // Failed labs stay ordered by the points that were lost.
+    return choice.failed ? drawn : mixTasks(drawn, seed);
+  }
+  const plan = desk.exams().find((one) => one.id === id);
+  if (!plan) throw new SessionError(`Unknown exam "${id}". Run \`cka-lab exam list\` to list the exams.`);
+  if (hasSelection(choice))
+    throw new SessionError(
+      `${plan.id} has fixed tasks and a fixed time limit. To customize an exam, run \`cka-lab exam start random\` with these options.`,
+    );
+  return { ...plan, notes: [] };
+}

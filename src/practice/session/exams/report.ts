@@ -1,0 +1,151 @@
+// The exam report: results and explanations per task and check, scores by domain and competency, a comparison with
+// earlier attempts, and time usage.
+import {
+  type CheckResult,
+  type ExamDomain,
+  domains,
+  domainWeights,
+  type ExamRecord,
+  type Lab,
+  type UserProgress,
+  type TaskRecord,
+} from '../../labs/index.ts';
+import { buildExamAdvice, pointsEarned, roundToTenth } from './advice.ts';
+import { labForTask } from './hosts.ts';
+import { type MistakeReport, findMistakes } from './mistakes.ts';
+import { tasksWithLostPoints, suggestPractice, type PracticeSuggestion, type PracticeSources } from './suggestions.ts';
+
+export interface TaskReport extends Omit<TaskRecord, 'results'> {
+  results: readonly CheckResult[];
+  /** The points contributed to the exam total, from 0 to `weight`. */
+  earned: number;
+  /** `explanation` is Markdown and `solution` is bash. Both are undefined if this version does not include the lab. */
+  explanation?: string;
+  solution?: string;
+}
+
+export interface GroupScore {
+  name: string;
+  /** The points earned out of `weight`, the total weight of the group's tasks. */
+  earned: number;
+  weight: number;
+  percent: number;
+}
+
+interface EarlierExam {
+  exam: string;
+  at: number;
+  score: number;
+  passed: boolean;
+  practice: boolean;
+  /** Set for a custom selection, which is not comparable with a full exam. */
+  part?: true;
+  time: number;
+}
+
+export interface ExamReport {
+  /** The 1-based position in the user's exam history. */
+  number: number;
+  exam: string;
+  title: string;
+  seed: number;
+  practice: boolean;
+  startedAt: number;
+  at: number;
+  time: number;
+  duration: number;
+  score: number;
+  pass: number;
+  passed: boolean;
+  tasks: readonly TaskReport[];
+  domains: readonly (GroupScore & { domain: ExamDomain })[];
+  competencies: readonly (GroupScore & { domain: ExamDomain })[];
+  /** All earlier exams, oldest first. */
+  earlier: readonly EarlierExam[];
+  /** The score change from the previous full exam, in points. Undefined if there is none to compare with. */
+  change?: number;
+  /** Deviations from the exam plan. `notepad` holds the user's own notes. */
+  notes?: readonly string[];
+  notepad?: string;
+  /** Advice derived from the user's statistics. */
+  advice: readonly string[];
+  /** The mistakes made, and how often each occurred before. */
+  faults: readonly MistakeReport[];
+  /** The labs to retry, largest loss first. */
+  again: readonly string[];
+  /** Suggestions for further practice. */
+  next: readonly PracticeSuggestion[];
+}
+
+function scoreByGroup<Key extends string>(
+  tasks: readonly TaskRecord[],
+  keyOf: (task: TaskRecord) => Key,
+  nameOf: (key: Key) => string,
+): (GroupScore & { domain: ExamDomain })[] {
+  // The tasks come in mixed order, so list the groups in the order of the domains' weights.
+  const keys = [...new Set(tasks.toSorted((a, b) => domainWeights[b.domain] - domainWeights[a.domain]).map(keyOf))];
+  return keys.map((key) => {
+    const own = tasks.filter((task) => keyOf(task) === key);
+    const weight = own.reduce((sum, task) => sum + task.weight, 0);
+    const earned = own.reduce((sum, task) => sum + pointsEarned(task), 0);
+    return {
+      name: nameOf(key),
+      domain: (own[0] as TaskRecord).domain,
+      earned: roundToTenth(earned),
+      weight,
+      percent: Math.round((earned / Math.max(1, weight)) * 100),
+    };
+  });
+}
+
+export function buildExamReport(record: ExamRecord, progress: UserProgress, sources: PracticeSources): ExamReport {
+  const { exams: all } = progress;
+  const { labs } = sources;
+  const at = all.indexOf(record);
+  const earlier = all.slice(0, at).map(
+    ({ exam, at: when, score, pass, practice, part, time }): EarlierExam => ({
+      exam,
+      at: when,
+      score,
+      passed: score >= pass,
+      practice,
+      ...(part ? { part } : {}),
+      time,
+    }),
+  );
+  const { tasks, ...rest } = record;
+  const before = record.part ? undefined : earlier.findLast(({ part }) => !part);
+  return {
+    number: at + 1,
+    ...rest,
+    passed: record.score >= record.pass,
+    tasks: tasks.map((task) => ({
+      ...task,
+      earned: roundToTenth(pointsEarned(task)),
+      ...explanationAndSolution(task, labs),
+    })),
+    domains: scoreByGroup(
+      tasks,
+      ({ domain }) => domain,
+      (domain) => domains[domain],
+    ),
+    competencies: scoreByGroup(
+      tasks,
+      ({ competency }) => competency,
+      (competency) => competency,
+    ),
+    earlier,
+    ...(before ? { change: roundToTenth(record.score - before.score) } : {}),
+    advice: buildExamAdvice(record),
+    faults: findMistakes(record, progress),
+    again: tasksWithLostPoints(record).map(({ lab }) => lab),
+    next: suggestPractice(record, sources),
+  };
+}
+
+function explanationAndSolution(task: TaskRecord, labs: readonly Lab[]): Pick<TaskReport, 'explanation' | 'solution'> {
+  const template = labs.find(({ id }) => id === task.lab);
+  if (!template) return {};
+  const { explanation, solution } = labForTask(template, task);
+  return { explanation, solution };
+}

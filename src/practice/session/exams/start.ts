@@ -1,0 +1,139 @@
+// Lists the available exams and starts one by assigning available labs to its tasks and drawing their values.
+import {
+  countAvailableTasks,
+  drawValues,
+  examMinutes,
+  type ExamPlan,
+  fillExamPlan,
+  isUnseenExam,
+  type Lab,
+  type RunningExam,
+  type RunningTask,
+  withValues,
+  declaredReleaseOf,
+  hasValues,
+  pinRelease,
+} from '../../labs/index.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
+import { generateIncidentLabs } from './incidents.ts';
+import { type ExamSelection, planExam } from './plan.ts';
+import { examWarnings } from './view.ts';
+
+/** An exam that can be started. */
+export interface ExamSummary {
+  /** `mock-a`, `random`. */
+  id: string;
+  title: string;
+  minutes: number;
+  /**
+   * The number of tasks; `there` counts those whose intended lab is available. Both are undefined for a random exam.
+   */
+  tasks?: number;
+  there?: number;
+  /** Set while the exam reserves its labs. */
+  unseen?: true;
+  attempts: number;
+  /** The best score, out of 100. */
+  best?: number;
+}
+
+export interface ExamOptions extends ExamSelection {
+  seed?: number;
+  practice?: boolean;
+}
+
+/** Returns the labs that an exam can use: the offered labs, and its own if it reserves them. */
+export function listLabsForExam(desk: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
+  const offered = desk.labs();
+  const others = tasks.filter(({ lab }) => !offered.some(({ id }) => id === lab));
+  return [...offered, ...others.flatMap(({ lab }) => desk.findLab(lab) ?? [])];
+}
+
+export function listExams(desk: SessionStore): ExamSummary[] {
+  const progress = desk.readProgress();
+  const past = progress.exams;
+  const offer = (id: string, rest: Omit<ExamSummary, 'id' | 'attempts' | 'best'>): ExamSummary => {
+    const own = past.filter(({ exam, part }) => exam === id && !part);
+    return {
+      id,
+      ...rest,
+      attempts: own.length,
+      ...(own.length > 0 ? { best: Math.max(...own.map(({ score }) => score)) } : {}),
+    };
+  };
+  return [
+    ...desk.exams().map((plan) =>
+      offer(plan.id, {
+        title: plan.title,
+        minutes: plan.minutes,
+        tasks: plan.tasks.length,
+        there: countAvailableTasks(plan, listLabsForExam(desk, plan)),
+        ...(isUnseenExam(plan, progress) ? { unseen: true } : {}),
+      }),
+    ),
+    offer('random', { title: 'Random exam, balanced by domain and difficulty', minutes: examMinutes }),
+  ];
+}
+
+/** Each attempt gets a different seed, and so different values and substitute labs. */
+function seedFor(desk: SessionStore, id: string): number {
+  return id === 'random' ? desk.now() % 1_000_000 : desk.readProgress().exams.filter(({ exam }) => exam === id).length;
+}
+
+/** Draws a task's values and names its hosts. */
+function drawTaskVariant(
+  labs: readonly Lab[],
+  id: string,
+  seed: number,
+  host: string,
+): Pick<RunningTask, 'host' | 'hostnames' | 'values'> {
+  const lab = labs.find((one) => one.id === id) as Lab;
+  const values = drawValues(lab, seed);
+  return { host, hostnames: nameClusterHosts(withValues(lab, values), host), ...(hasValues(lab) ? { values } : {}) };
+}
+
+/** Creates the state of a new exam whose clock starts now. */
+export function createRunningExam(
+  desk: SessionStore,
+  id: string,
+  { seed = seedFor(desk, id), practice = false, ...choice }: ExamOptions,
+): RunningExam {
+  const plan = planExam(desk, id, seed, choice);
+  const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
+  const labs = [...listLabsForExam(desk, plan), ...generateIncidentLabs(desk, plan.tasks)].map((lab) =>
+    pinRelease(lab, release),
+  );
+  const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
+  if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
+  const hosts = assignTaskHostnames(id, seed, tasks);
+  const minutes = tasks.reduce((sum, task) => sum + task.minutes, 0);
+  const short =
+    minutes < plan.minutes * 0.85
+      ? [`The available labs fill only ${minutes} of the exam's ${plan.minutes} minutes.`]
+      : [];
+  return {
+    exam: id,
+    title: plan.title,
+    seed,
+    practice,
+    ...(plan.part ? { part: true } : {}),
+    minutes: plan.minutes,
+    pass: plan.pass,
+    startedAt: desk.now(),
+    paused: 0,
+    tasks: tasks.map(
+      (task): RunningTask => ({
+        ...task,
+        ...drawTaskVariant(labs, task.lab, seed, hosts.get(task.n) as string),
+        flagged: false,
+        answered: false,
+        time: 0,
+      }),
+    ),
+    // Skip warnings that would be due immediately in a short exam.
+    warned: examWarnings.filter((minutes) => minutes >= plan.minutes),
+    notes: [...plan.notes, ...notes, ...short],
+  };
+}

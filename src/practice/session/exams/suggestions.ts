@@ -1,0 +1,78 @@
+// Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
+import type { ExamRecord, Lab, TaskRecord } from '../../labs/index.ts';
+import { buildStudyPlan, rankBySkills, rankLostTasks, type StudyModel } from '../../study/index.ts';
+import { pointsEarned, roundToTenth } from './advice.ts';
+
+export interface PracticeSuggestion {
+  kind: 'lab' | 'page' | 'drill';
+  /** For `cka-lab start`, `cka-lab docs` or `cka-lab drill`. */
+  id: string;
+  title: string;
+  why: string;
+}
+
+/** The content that suggestions are chosen from. */
+export interface PracticeSources {
+  labs: readonly Lab[];
+  model: StudyModel;
+  /** Returns the goal of the drill's next run. */
+  goalOf(drill: string): string;
+}
+
+/** The maximum number of suggestions of each kind. */
+const most = { labs: 4, pages: 2, drills: 2 };
+
+const lostBy = (task: TaskRecord): number => task.weight - pointsEarned(task);
+
+/** Returns the tasks that lost points, largest loss first. */
+export const tasksWithLostPoints = ({ tasks }: ExamRecord): TaskRecord[] =>
+  tasks.filter(({ points }) => points < 100).sort((a, b) => lostBy(b) - lostBy(a));
+
+const whyLab = (task: TaskRecord): string =>
+  task.opened ? `${roundToTenth(lostBy(task))} of ${task.weight} points lost` : `${task.weight} points, never opened`;
+
+/** For each lab, picks the first match that has not been picked yet. */
+function pickOnePerLab<Found extends { id: string }>(
+  labs: readonly Lab[],
+  find: (lab: Lab) => readonly Found[],
+  most: number,
+): { lab: Lab; found: Found }[] {
+  const chosen: { lab: Lab; found: Found }[] = [];
+  for (const lab of labs) {
+    const found = find(lab).find(({ id }) => !chosen.some((one) => one.found.id === id));
+    if (found) chosen.push({ lab, found });
+  }
+  return chosen.slice(0, most);
+}
+
+export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeSources): PracticeSuggestion[] {
+  const [pages, drills] = [model.sources.pages(), model.sources.drills()];
+  const chosen = rankLostTasks(model, record).slice(0, most.labs);
+  if (chosen.length === 0) {
+    const { next } = buildStudyPlan(model);
+    return next ? [{ kind: 'lab', id: next.lab.id, title: next.lab.title, why: 'recommended' }] : [];
+  }
+  const own = chosen.map(({ lab }) => lab);
+  const numberOf = (lab: Lab): number | undefined => chosen.find((one) => one.lab === lab)?.task.n;
+  return [
+    ...chosen.map(
+      ({ task, lab }): PracticeSuggestion => ({ kind: 'lab', id: lab.id, title: lab.title, why: whyLab(task) }),
+    ),
+    ...pickOnePerLab(own, (lab) => rankBySkills(pages, model.skillsOf(lab)), most.pages).map(
+      ({ lab, found }): PracticeSuggestion => ({
+        kind: 'page',
+        id: found.id,
+        title: found.title,
+        why: `helps with task ${numberOf(lab)}`,
+      }),
+    ),
+    ...pickOnePerLab(own, (lab) => rankBySkills(drills, model.skillsOf(lab)), most.drills).map(
+      ({ lab, found }): PracticeSuggestion => ({
+        kind: 'drill',
+        id: found.id,
+        title: goalOf(found.id),
+        why: `related to task ${numberOf(lab)}`,
+      }),
+    ),
+  ];
+}

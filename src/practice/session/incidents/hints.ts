@@ -1,0 +1,42 @@
+// Hints for an incident. They follow the lowest fault whose evidence is still visible.
+import { Cluster } from '#cluster/index.ts';
+import { ensureLabRecord, type IncidentPlan, matchesOutput, type PlannedFault } from '../../labs/index.ts';
+import { runScriptOnHost } from '../scripts/hostScript.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { copyClusterState } from '../world.ts';
+
+/** How long a repair that was just made may take to bring back the API server. */
+const apiRecoveryMs = 90_000;
+
+/** Until a container in backoff restarts, its log shows a cause that may have been repaired, and not the next one. */
+const longestBackoffMs = 300_000;
+
+const noEvidenceHint =
+  'The evidence of the original causes is gone. Check your work: if something still fails, look for Pods that need to be restarted, and for side effects of your own changes.';
+
+/** Returns the first fault in the order of diagnosis whose evidence is visible now. */
+export const findVisibleFault = (cluster: Cluster, { faults }: IncidentPlan, host = 'base'): PlannedFault | undefined =>
+  faults.find(({ evidence }) => matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run)));
+
+/** Returns the first fault that is still present once repairs have taken effect. The cluster is not modified. */
+export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base'): PlannedFault | undefined {
+  const copy = new Cluster(copyClusterState(cluster.state), false);
+  copy.advance(copy.now + apiRecoveryMs);
+  if (copy.transport) copy.advance(copy.now + longestBackoffMs);
+  return findVisibleFault(copy, plan, host);
+}
+
+/** Reveals the next hint for the open fault, or repeats its last one if all have been shown. */
+export function revealIncidentHint(desk: SessionStore, plan: IncidentPlan): { text: string; number: number } {
+  const shown = desk.readProgress().opened?.incidentHints ?? [];
+  const hints = desk.withCluster((cluster) => findOpenFault(cluster, plan))?.hints ?? [];
+  const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? noEvidenceHint;
+  if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
+  desk.changeProgress((draft) => {
+    if (!draft.opened) return;
+    draft.opened.incidentHints = [...shown, text];
+    draft.opened.hints += 1;
+    if (!draft.opened.retry) ensureLabRecord(draft, draft.opened.lab).hints += 1;
+  });
+  return { text, number: shown.length + 1 };
+}

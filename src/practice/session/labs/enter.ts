@@ -1,0 +1,51 @@
+// Replaces the current cluster with a newly prepared one for a lab, and records the lab as open.
+import {
+  ensureLabRecord,
+  firstPageOf,
+  givenFilesOf,
+  hasValues,
+  type Lab,
+  type Opened,
+  type PlaceholderValues,
+  type SetupReport,
+  type UserProgress,
+  withValues,
+} from '../../labs/index.ts';
+import { drawNextAttemptValues } from './selection.ts';
+import { prepareNewLabCluster } from './prepare.ts';
+import { startRecording } from '../review/start.ts';
+import type { SessionStore } from '../sessionStore.ts';
+
+/** `kept` are the values of the attempt that is being restarted. */
+export function enterLab(desk: SessionStore, labTemplate: Lab, kept?: PlaceholderValues): void {
+  const values = kept ?? drawNextAttemptValues(desk, labTemplate);
+  const lab = withValues(labTemplate, values);
+  let before: Opened['before'];
+  let attempt: Opened['attempt'];
+  let setup: SetupReport | undefined;
+  const make = (): ReturnType<SessionStore['createCluster']> => {
+    const made = prepareNewLabCluster(desk, lab);
+    ({ before, setup } = made);
+    desk.writeWorkDirectory(lab.id, givenFilesOf(lab));
+    // A review grades every state with the same checks, so it cannot follow steps.
+    if (!lab.steps && !lab.source)
+      attempt = startRecording(desk, made.state, { template: labTemplate, values, before }, lab.id);
+    return made.state;
+  };
+  const note = (draft: UserProgress): void => {
+    draft.opened = {
+      lab: lab.id,
+      startedAt: desk.now(),
+      ...(hasValues(labTemplate) ? { values } : {}),
+      ...(attempt === undefined ? {} : { attempt }),
+      ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
+      hints: 0,
+      before,
+    };
+    if (!lab.source) ensureLabRecord(draft, lab.id).attempts += 1;
+  };
+  desk.enter(make, () => {
+    desk.saveLabs([labTemplate]);
+    desk.changeProgress(note);
+  });
+}

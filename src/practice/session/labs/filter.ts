@@ -1,0 +1,60 @@
+// The entries of the lab list, and how the app and the command line filter them.
+import { getOwn } from '#lib/json.ts';
+import {
+  createLabMatcher,
+  drawValues,
+  type ExamDomain,
+  isDomain,
+  type Lab,
+  type LabRecord,
+  withValues,
+} from '../../labs/index.ts';
+
+/** `due` means solved and due for review. */
+export const labStates = ['new', 'open', 'tried', 'solved', 'due'] as const;
+
+/** The names of difficulties 1 to 3. */
+export const difficultyNames = ['easy', 'exam', 'hard'] as const;
+
+type DifficultyName = (typeof difficultyNames)[number];
+
+export const difficultyNameOf = ({ difficulty }: Lab): DifficultyName =>
+  difficultyNames[difficulty - 1] as DifficultyName;
+
+/** An entry in the lab list. */
+export interface LabSummary {
+  lab: Lab;
+  state: (typeof labStates)[number];
+  record: LabRecord | undefined;
+}
+
+export interface LabFilter {
+  /** Search terms, all of which must match. The name of a domain, difficulty or state selects exactly those labs. */
+  query: string;
+  difficulty?: DifficultyName | undefined;
+  state?: LabSummary['state'] | undefined;
+}
+
+const domainsByShortName: Readonly<Record<string, ExamDomain>> = {
+  architecture: 'cluster-architecture',
+  workloads: 'workloads-scheduling',
+  networking: 'services-networking',
+};
+
+function createTermMatcher(term: string): (summary: LabSummary) => boolean {
+  const domain = isDomain(term) ? term : getOwn(domainsByShortName, term);
+  if (domain) return ({ lab }) => lab.domain === domain;
+  if (labStates.some((state) => state === term)) return ({ state }) => state === term;
+  if (difficultyNames.some((name) => name === term)) return ({ lab }) => difficultyNameOf(lab) === term;
+  const isAbout = createLabMatcher(term);
+  return ({ lab }) => lab.domain.split('-').some((word) => word.startsWith(term)) || isAbout(lab);
+}
+
+export function filterLabs(labs: readonly LabSummary[], { query, difficulty, state }: LabFilter): LabSummary[] {
+  const terms = [...query.toLowerCase().split(/\s+/), difficulty ?? '', state ?? ''].filter(Boolean);
+  const matchers = terms.map(createTermMatcher);
+  return labs.filter((summary) => matchers.every((matches) => matches(summary)));
+}
+
+/** Returns the lab with the values of its next attempt. */
+export const previewLab = ({ lab, record }: LabSummary): Lab => withValues(lab, drawValues(lab, record?.attempts ?? 0));

@@ -1,0 +1,371 @@
+// The user's actions on labs: list them, start one, read its task, get the score, a hint or the solution, reset, and
+// stop.
+import {
+  createEmptyProgress,
+  type Lab,
+  type LabRecord,
+  labAtPage,
+  playedLabPrefix,
+  type SetupReport,
+  type Opened,
+  type UserProgress,
+  ensureLabRecord,
+  type LabScore,
+} from '../../labs/index.ts';
+import { dueLabs } from '../../study/index.ts';
+import type { LabSummary } from './filter.ts';
+import { requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { DrillRunner } from '../drills/index.ts';
+import { enterLab } from './enter.ts';
+import { ExamRunner } from '../exams/index.ts';
+import { DocsCatalog } from '../docsCatalog.ts';
+import { revealIncidentHint } from '../incidents/hints.ts';
+import { recordScore } from './results.ts';
+import { ProgressTracker } from '../progress.ts';
+import { AttemptReviews } from '../review/index.ts';
+import { scoreLab } from './score.ts';
+import { openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
+import { TutorialRunner } from '../tutorial.ts';
+import type { TerminalState } from '../terminal/index.ts';
+
+export {
+  type CheckResult,
+  type DocsLink,
+  type DocsPage,
+  type ExamDomain,
+  domains,
+  type ExamRecord,
+  type FoundPage,
+  type IncidentCatalog,
+  type IncidentOptions,
+  type Lab,
+  type LabRecord,
+  type UserProgress,
+  type LabScore,
+} from '../../labs/index.ts';
+export {
+  allLabVariants,
+  declaredReleaseOf,
+  pinRelease,
+  withReleaseValues,
+  type Drill,
+  type SolutionLine,
+  drillGroups,
+  type ExamPlan,
+  codeBlockLines,
+  manifestFileName,
+  firstSentence,
+  givenFilesOf,
+  isDomain,
+  labSchema,
+  listOfferedLabs,
+  bestMatchingLines,
+  faultLayerNames,
+  formatIncidentId,
+  maxIncidentSeed,
+  loadDistraction,
+  loadDrills,
+  loadFault,
+  loadIncidentApplication,
+  parseIncidentId,
+  loadExam,
+  loadLab,
+  maxPointsOf,
+  loadTutorial,
+  loadPage,
+  loadSkills,
+  type Skill,
+  createLabTemplate,
+  createEmptyProgress,
+  type PagePart,
+  pageGroups,
+  splitPageParts,
+  type RunningExam,
+  type Tutorial,
+  checkStatusOf,
+  taskHosts,
+  withLocalPaths,
+  splitCommandLine,
+} from '../../labs/index.ts';
+export { type SessionStore, SessionError } from '../sessionStore.ts';
+export { searchDrills } from '../drills/rounds.ts';
+export { DrillRunner } from '../drills/index.ts';
+export type { DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from '../drills/types.ts';
+export { ExamRunner } from '../exams/index.ts';
+export type { ExamSelection } from '../exams/plan.ts';
+export type { ExamSummary, ExamOptions } from '../exams/start.ts';
+export { type ExamTask, type ExamView, examWarnings } from '../exams/view.ts';
+export type { PracticeSuggestion } from '../exams/suggestions.ts';
+export type { ExamReport, GroupScore, TaskReport } from '../exams/report.ts';
+export { printable } from '#lib/formats/printable.ts';
+export {
+  difficultyNameOf,
+  difficultyNames,
+  filterLabs,
+  type LabFilter,
+  labStates,
+  type LabSummary,
+  previewLab,
+} from './filter.ts';
+export { DocsCatalog } from '../docsCatalog.ts';
+export { deployApplication, deploymentKeyOf, listApplicationDeployments } from '../incidents/application.ts';
+export { type PreparedLabCluster, prepareLabCluster } from './prepare.ts';
+export {
+  createRealClusterStore,
+  formatObjectName,
+  type RealLabPlan,
+  RealLabs,
+  type RealServer,
+} from '../real/index.ts';
+export { scoreLab } from './score.ts';
+export type { ProgressTracker, ProgressView, ProgressTotals } from '../progress.ts';
+export type { TutorialRunner, TutorialSummary, TutorialView } from '../tutorial.ts';
+export type { LineCompletions } from '../completion/index.ts';
+export { type HistoryExpansionResult, splitHistoryWords } from '../terminal/historyExpansion.ts';
+export { newTerminal, UserTerminal, type TerminalState } from '../terminal/index.ts';
+export { EndlessWait } from '../scripts/runToCompletion.ts';
+
+/** The lab in progress. */
+export interface OpenLab {
+  /** In a lab with steps, it has the task, hints and checks of the current step. */
+  lab: Lab;
+  /** The directory with the user's files for this lab. */
+  directory: string;
+  /** Milliseconds from when the task was shown until it was solved, or until now; 0 before it is shown. */
+  timeUsed: number;
+  hintsShown: readonly string[];
+  hintsLeft: number;
+  solved: boolean;
+  record: LabRecord;
+  retry?: Opened['retry'];
+  steps?: StepView | undefined;
+}
+
+export class Session {
+  /** Labs are unavailable while `exam.isRunning` is true. */
+  readonly exam: ExamRunner;
+  readonly drills: DrillRunner;
+  /** The tutorials, which run on the sandbox cluster. */
+  readonly tutorial: TutorialRunner;
+  readonly progress: ProgressTracker;
+  readonly pages: DocsCatalog;
+  readonly reviews: AttemptReviews;
+
+  constructor(private readonly desk: SessionStore) {
+    this.exam = new ExamRunner(desk);
+    this.drills = new DrillRunner(desk);
+    this.tutorial = new TutorialRunner(desk);
+    this.progress = new ProgressTracker(desk);
+    this.pages = new DocsCatalog(desk);
+    this.reviews = new AttemptReviews(desk);
+  }
+
+  labs(): LabSummary[] {
+    const progress = this.desk.readProgress();
+    const { opened, labs } = progress;
+    const due = new Set(dueLabs(this.desk.labs(), progress, this.desk.now()));
+    return this.desk
+      .labs()
+      .map((lab) => ({ lab, state: labStateOf(lab, opened, labs[lab.id], due.has(lab)), record: labs[lab.id] }));
+  }
+
+  get isOpen(): boolean {
+    return this.desk.readProgress().opened !== undefined;
+  }
+
+  /** Returns the lab in progress, or undefined if there is none. */
+  current(): OpenLab | undefined {
+    const progress = this.desk.readProgress();
+    const { opened } = progress;
+    const found = opened && this.desk.labInUse(opened.lab);
+    if (!found) return undefined;
+    const whole = fillOpenedLab(found, opened);
+    const steps = opened.position && viewSteps(whole, opened.position);
+    const lab = steps ? labAtPage(whole, steps.page) : whole;
+    const until = opened.solvedAt ?? this.desk.now();
+    return {
+      lab,
+      directory: this.desk.directoryOf(lab.id),
+      timeUsed: opened.shownAt === undefined ? 0 : Math.max(0, until - opened.shownAt),
+      hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
+      hintsLeft: Math.max(0, lab.hints.length - opened.hints),
+      solved: opened.solvedAt !== undefined,
+      record: progress.labs[lab.id] ?? ensureLabRecord(createEmptyProgress(), lab.id),
+      retry: opened.retry,
+      steps,
+    };
+  }
+
+  /** Starts a lab on a new cluster that has been prepared and has settled. Any lab in progress is stopped. */
+  start(id: string): OpenLab {
+    this.refuseInExam();
+    return this.play(requireLabById(this.desk, id));
+  }
+
+  /** Like `start`, for a lab that need not be bundled. */
+  play(lab: Lab): OpenLab {
+    this.refuseInExam();
+    enterLab(this.desk, lab);
+    return this.opened();
+  }
+
+  /** Call when the task is displayed: starts the lab's timer. */
+  taskShown(): void {
+    const now = this.desk.now();
+    this.change((opened) => {
+      opened.shownAt ??= now;
+    });
+  }
+
+  /**
+   * Grades the current state of the cluster and files. If a step passes, the next one opens. Pass a grading function
+   * for a lab on a real cluster.
+   */
+  check(graded: (lab: Lab, opened: Opened) => LabScore = (lab, opened) => this.graded(lab, opened)): LabScore {
+    this.leaveIntro();
+    const { lab, steps } = this.opened();
+    const opened = this.desk.readProgress().opened as Opened;
+    const score = graded(lab, opened);
+    if (opened.attempt !== undefined) this.desk.attempts?.append(opened.attempt, { type: 'check' });
+    if (steps?.isFinished) return score;
+    const now = this.desk.now();
+    this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
+    if (steps && score.passed) openNextPage(this.desk);
+    return score;
+  }
+
+  private graded(lab: Lab, { before }: Opened): LabScore {
+    return this.desk.withCluster((cluster) =>
+      scoreLab(lab, cluster, before, (path) => this.desk.readFile(lab.id, path)),
+    );
+  }
+
+  /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
+  leaveIntro(): SetupReport | undefined {
+    return this.opened().steps?.page === 0 ? openNextPage(this.desk) : undefined;
+  }
+
+  /** Moves to the next step although the current one has not passed. */
+  skipStep(): void {
+    this.leaveIntro();
+    if (!openNextPage(this.desk, true)) throw new SessionError('There are no more steps.');
+  }
+
+  /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
+  hint(): { text: string; number: number; of?: number } {
+    const { lab, hintsLeft } = this.opened();
+    if (lab.incident) return revealIncidentHint(this.desk, lab.incident);
+    if (lab.hints.length === 0)
+      throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
+    const number = lab.hints.length - Math.max(0, hintsLeft - 1);
+    this.change((opened, record) => {
+      if (hintsLeft === 0) return;
+      opened.hints = number;
+      record.hints += 1;
+    });
+    return { text: lab.hints[number - 1] as string, number, of: lab.hints.length };
+  }
+
+  /** Returns the bash script that solves the lab and its explanation in Markdown. */
+  solution(): { script: string; explanation: string } {
+    const { lab } = this.opened();
+    if (lab.solution === '')
+      throw new SessionError('This step has no separate solution. Run `cka-lab hint` to see its hints.');
+    this.change((opened, record) => {
+      record.solutionSeen = true;
+      opened.helped = true;
+    });
+    return { script: lab.solution, explanation: lab.explanation };
+  }
+
+  /** Restarts the current lab, resetting its cluster, files, hints and timer. */
+  reset(): OpenLab {
+    const { lab } = this.opened();
+    enterLab(this.desk, this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values ?? {});
+    return this.opened();
+  }
+
+  /** Stops the current lab and returns its ID. */
+  stop(): Pick<Lab, 'id'> {
+    this.refuseInExam();
+    const { opened } = this.desk.readProgress();
+    if (!opened) throw noLabInProgressError();
+    this.desk.leave();
+    this.desk.changeProgress((draft) => {
+      delete draft.opened;
+    });
+    return { id: opened.lab };
+  }
+
+  /** Returns the current lab, or throws if there is none. */
+  opened(): OpenLab {
+    this.refuseInExam();
+    const current = this.current();
+    if (current) return current;
+    const { opened } = this.desk.readProgress();
+    if (!opened) throw noLabInProgressError();
+    throw new SessionError(
+      `The current lab, ${opened.lab}, is not included in this version of cka-lab. Run \`cka-lab stop\` to return to the sandbox cluster.`,
+    );
+  }
+
+  /** Whether the user is working on an exam task. During a pause, the user is on the sandbox cluster. */
+  private get isAtTask(): boolean {
+    const exam = this.desk.readExam();
+    return exam !== undefined && exam.pausedAt === undefined;
+  }
+
+  /**
+   * Returns the saved terminal state (location and history) of the exam task, the current lab or the sandbox cluster.
+   */
+  terminal(): TerminalState | undefined {
+    if (this.isAtTask) return this.exam.terminal;
+    const { opened, terminal } = this.desk.readProgress();
+    return (opened ? opened.terminal : terminal) as TerminalState | undefined;
+  }
+
+  /** Saves the terminal state for the next session. */
+  saveTerminal(state: TerminalState): void {
+    const kept = { ...structuredClone(state) };
+    if (this.isAtTask) this.exam.saveTerminal(kept);
+    else
+      this.desk.changeProgress((draft) => {
+        (draft.opened ?? draft).terminal = kept;
+      });
+  }
+
+  /** Throws if an exam or lab is using the cluster, so that it is not replaced unexpectedly. */
+  refuseWhenBusy(): void {
+    this.refuseInExam();
+    const lab = this.desk.readProgress().opened?.lab;
+    if (lab)
+      throw new SessionError(
+        `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
+      );
+  }
+
+  /** The directories of the scenarios that the user has completed. */
+  completedScenarios(): readonly string[] {
+    return this.desk.readProgress().played ?? [];
+  }
+
+  refuseInExam(): void {
+    if (this.exam.isRunning)
+      throw new SessionError(
+        'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.',
+      );
+  }
+
+  private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {
+    this.desk.changeProgress((draft) => {
+      // The results of a retry and of a third-party lab are discarded.
+      const isPractice = draft.opened?.retry || draft.opened?.lab.startsWith(playedLabPrefix);
+      const results = isPractice ? createEmptyProgress() : draft;
+      if (draft.opened) change(draft.opened, ensureLabRecord(results, draft.opened.lab), results);
+    });
+  }
+}
+
+const noLabInProgressError = (): SessionError =>
+  new SessionError('No lab is in progress. Run `cka-lab labs` to list the labs, and `cka-lab start LAB` to start one.');

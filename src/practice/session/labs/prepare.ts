@@ -1,0 +1,64 @@
+// Brings a new cluster into a lab's starting state.
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import {
+  firstPageOf,
+  givenFilesOf,
+  type Lab,
+  PreparationError,
+  prepareLab,
+  captureLabSnapshot,
+  type LabSnapshot,
+  type SetupReport,
+  declaredReleaseOf,
+} from '../../labs/index.ts';
+import { deployApplication, deploymentKeyOf } from '../incidents/application.ts';
+import { injectIncident } from '../incidents/injection.ts';
+import { mergeSetupReports, openLabPage } from './pages.ts';
+import { copyHostFiles } from '../scripts/setup.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { writeFilesToBase } from '../userFiles.ts';
+import { createLabWorld } from '../world.ts';
+
+export interface PreparedLabCluster {
+  state: ClusterState;
+  before: LabSnapshot;
+  /** Set for a lab that has steps. */
+  setup?: SetupReport;
+}
+
+/** Runs the lab's setup. Takes ownership of the given state and mutates it. */
+export const prepareLabCluster = (lab: Lab, initialState: ClusterState): PreparedLabCluster =>
+  runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState);
+
+/** Runs the lab's setup on a new cluster. */
+export function prepareNewLabCluster(desk: SessionStore, lab: Lab): PreparedLabCluster {
+  const { profile, incident } = lab;
+  const release = declaredReleaseOf(lab);
+  const deployed =
+    incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
+  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile, release));
+}
+
+function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
+  const cluster = new Cluster(initialState, false);
+  const world = createLabWorld(cluster);
+  if (lab.login !== undefined) cluster.state.login = { host: lab.login, user: 'root', changes: [] };
+  if (lab.source) cluster.state.isUntrusted = true;
+  const problems = lab.hostFiles ? copyHostFiles(cluster, lab) : [];
+  if (problems[0] && !lab.steps) throw new PreparationError(problems[0].file, problems[0].reason);
+  prepareLab(lab, world);
+  const files = givenFilesOf(lab);
+  writeFilesToBase(workHostOf(cluster.state), files);
+  const page = lab.steps && openLabPage(cluster, lab, firstPageOf(lab), { readUserFile: (path) => files[path] });
+  // An incident is compared with the healthy cluster, so its faults are injected after the snapshot.
+  const before = page?.before ?? captureLabSnapshot(lab, world, (path) => files[path]);
+  if (lab.incident) injectIncident(cluster.state, lab.incident, lab.namespace);
+  // Clear the write log so that observers see the user's activity, not the lab's setup.
+  delete cluster.state.server.writes;
+  return {
+    state: cluster.state,
+    before,
+    ...(page && { setup: mergeSetupReports({ output: '', problems }, page.setup) }),
+  };
+}

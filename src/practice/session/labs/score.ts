@@ -1,0 +1,40 @@
+// Grades a lab against the current state of the cluster and the user's files.
+import type { Cluster } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../../labs/index.ts';
+import { createAnswerFileReader } from '../userFiles.ts';
+import { createLabWorld } from '../world.ts';
+
+/** `directory` reads a file in the working directory. */
+export function scoreLab(
+  lab: Lab,
+  cluster: Cluster,
+  before: LabSnapshot,
+  directory: (path: string) => string | undefined,
+): LabScore {
+  const { hosts } = cluster.state;
+  const names = taskHosts(lab);
+  const reader = createAnswerFileReader(
+    givenFilesOf(lab),
+    directory,
+    workHostOf(cluster.state),
+    hosts.filter(({ name }) => names.includes(name)),
+  );
+  return gradeLab(lab, createLabWorld(cluster).fork(), before, reader);
+}
+
+/** The zero score of a task that was never opened. It has no findings. */
+export const unopenedScore = ({ checks }: Lab): LabScore => ({
+  points: 0,
+  passed: false,
+  results: checks.map(({ id, kind, title, weight, why }) => ({
+    id,
+    kind,
+    title,
+    weight,
+    ...(why === undefined ? {} : { why }),
+    points: 0,
+    passed: false,
+    findings: [],
+  })),
+});

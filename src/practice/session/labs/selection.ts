@@ -1,0 +1,60 @@
+// Looks up a lab by ID and picks the values that vary in its next attempt.
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import {
+  type PlaceholderValues,
+  drawValues,
+  findReservingExam,
+  generateIncident,
+  type IncidentOptions,
+  type Lab,
+  type LabRecord,
+  type Opened,
+  parseIncidentId,
+} from '../../labs/index.ts';
+import { labForTask } from '../exams/hosts.ts';
+import type { LabSummary } from './filter.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+
+function requireIncident(desk: SessionStore, options: IncidentOptions): Lab {
+  const lab = generateIncident(desk.incidents(), options);
+  if (!lab) throw new SessionError('No faults match these options. Run `cka-lab incident list` to list the faults.');
+  return lab;
+}
+
+/** The ID of an incident is accepted too, and generates that incident. */
+export function requireLabById(desk: SessionStore, id: string): Lab {
+  const options = parseIncidentId(id);
+  if (options) return requireIncident(desk, options);
+  const exam = findReservingExam(id, desk.exams(), desk.readProgress());
+  if (exam)
+    throw new SessionError(
+      `The lab ${id} is reserved for the exam ${exam.id}, and becomes available after you finish that exam. Run \`cka-lab exam start ${exam.id}\` to take it.`,
+    );
+  const found = desk.findLab(id);
+  if (found) return found;
+  const names = desk.labs().map((lab) => lab.id);
+  throw new SessionError(`Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`);
+}
+
+/** Returns the open lab with its values. The retry of an exam task also keeps the task's hosts. */
+export function fillOpenedLab(template: Lab, { values = {}, retry }: Opened): Lab {
+  const lab = labForTask(template, { values, ...retry });
+  return retry?.host === undefined ? lab : { ...lab, host: lab.host ?? retry.host };
+}
+
+/** Each attempt gets different values, determined by the lab and the attempt number. */
+export function drawNextAttemptValues(desk: SessionStore, labTemplate: Lab): PlaceholderValues {
+  const attempt = desk.readProgress().labs[labTemplate.id]?.attempts ?? 0;
+  return drawValues(labTemplate, attempt);
+}
+
+export function labStateOf(
+  lab: Lab,
+  opened: Opened | undefined,
+  record: LabRecord | undefined,
+  isDue: boolean,
+): LabSummary['state'] {
+  if (opened?.lab === lab.id) return 'open';
+  if (record?.best === 100) return isDue ? 'due' : 'solved';
+  return record ? 'tried' : 'new';
+}

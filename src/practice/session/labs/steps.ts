@@ -1,0 +1,83 @@
+// Moves through the pages of the open lab, if it has steps.
+import {
+  isScriptCheck,
+  type Lab,
+  type LabScore,
+  type Opened,
+  type SetupReport,
+  type StepPosition,
+} from '../../labs/index.ts';
+import { mergeSetupReports, openLabPage } from './pages.ts';
+import { fillOpenedLab } from './selection.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
+import type { TerminalState } from '../terminal/index.ts';
+
+export {
+  firstPageOf,
+  formatBlockLabel,
+  labAtPage,
+  type LabPage,
+  labPageAt,
+  type LabSource,
+  type MissingRequirement,
+  type ParsedPage,
+  parsePage,
+  playedLabPrefix,
+  renderPage,
+  type RunnableBlock,
+  type SetupProblem,
+  type SetupReport,
+} from '../../labs/index.ts';
+
+export const checkScriptsOf = ({ checks }: Lab): string[] => checks.filter(isScriptCheck).map(({ file }) => file);
+
+/** The position in the open lab. */
+export interface StepView extends StepPosition {
+  /** The number of steps. */
+  count: number;
+  /** The closing page has been reached. */
+  isFinished: boolean;
+}
+
+export function viewSteps({ steps = [] }: Lab, position: StepPosition): StepView {
+  return { ...position, count: steps.length, isFinished: position.page > steps.length };
+}
+
+/** The result of the whole lab, in which each step counts equally. `score` is that of the current step. */
+export function scoreAllSteps({ page, count, skipped }: StepView, score: LabScore): LabScore {
+  const points = Math.floor((100 * (page - 1 - skipped.length) + score.points) / count);
+  return { ...score, points, passed: points === 100 };
+}
+
+/** Opens the page after the current one and runs its setup. Does nothing on the closing page. */
+export function openNextPage(store: SessionStore, isSkipped = false): SetupReport | undefined {
+  const { opened } = store.readProgress();
+  const template = opened && store.labInUse(opened.lab);
+  if (!opened?.position || !template) throw new SessionError('The current lab has no steps.');
+  const lab = fillOpenedLab(template, opened);
+  const { page, skipped, earlierHints, isFinished, count } = viewSteps(lab, opened.position);
+  if (isFinished) return undefined;
+  const { before, setup } = store.withCluster((cluster) =>
+    openLabPage(cluster, lab, page + 1, {
+      readUserFile: (path) => store.readFile(lab.id, path),
+      terminal: opened.terminal as TerminalState | undefined,
+    }),
+  );
+  const position: StepPosition = {
+    page: page + 1,
+    skipped: isSkipped ? [...skipped, page] : skipped,
+    earlierHints: earlierHints + opened.hints,
+    // The command line shows the introduction together with the first step.
+    setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
+  };
+  store.changeProgress((draft) => {
+    // Another window may have opened a different lab in the meantime.
+    if (!draft.opened || draft.opened.startedAt !== opened.startedAt) return;
+    Object.assign(draft.opened, { position, before, hints: 0 } satisfies Partial<Opened>);
+    if (page < count) return;
+    draft.opened.solvedAt ??= store.now();
+    if (lab.source && position.skipped.length === 0)
+      draft.played = [...new Set(draft.played).add(lab.source.directory)];
+  });
+  return setup;
+}

@@ -1,0 +1,301 @@
+// End-to-end tests of cka-lab commands. Each runs the built program in a separate process and compares the full output.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { docsLinkLines } from '#app/ui/text/task.ts';
+import { node, shippedPackageDir } from '../../shipped/package.ts';
+import { cleanProcessEnv } from '../../environment.ts';
+import {
+  collapseWhitespace,
+  getLab,
+  pageTitle,
+  renderPlainMarkdown,
+  solvedScreen,
+} from '../../practice/labs/labText.ts';
+
+const lab = getLab('ca-rbac-sa-deployer');
+
+const home = mkdtempSync(join(tmpdir(), 'commands-'));
+afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+const env = { ...cleanProcessEnv, CKA_LAB_HOME: home, HOME: home, NO_COLOR: '1' };
+
+/** Runs a command and returns stdout, then stderr prefixed with `2> `, then the exit status. */
+function type(line: string, options: { input?: string; env?: Record<string, string> } = {}): string {
+  const [program = '', ...words] = line.split(' ');
+  const { stdout, stderr, status } = spawnSync(node, [join(shippedPackageDir, 'bin', `${program}.js`), ...words], {
+    cwd: home,
+    env: { ...env, ...options.env },
+    encoding: 'utf8',
+    input: options.input ?? '',
+  });
+  const told = stderr.replace(/^(?=.*\n)/gm, '2> ') + (status === 0 ? '' : `=> ${status}\n`);
+  // Replace the program's path with `cka-lab`, as a user would see it.
+  return (stdout + told)
+    .replaceAll(`node ${join(shippedPackageDir, 'bin', 'cka-lab.js')}`, 'cka-lab')
+    .replaceAll(home, '~')
+    .replace(/\(time \d:\d\d,/g, '(time 0:00,');
+}
+
+describe('a lab from start to finish', () => {
+  it('starts in the sandbox cluster with no lab in progress', () => {
+    expect(type('cka-lab check')).toBe(
+      '2> cka-lab: No lab is in progress. Run `cka-lab labs` to list the labs, and `cka-lab start LAB` to start one.\n=> 1\n',
+    );
+    expect(type('cka-lab start ca-rbac-sa')).toBe(
+      '2> cka-lab: Unknown lab "ca-rbac-sa". Did you mean ca-rbac-sa-deployer? Run `cka-lab labs` to list the labs.\n=> 1\n',
+    );
+    expect(type('cka-lab start nothing-like-it')).toBe(
+      '2> cka-lab: Unknown lab "nothing-like-it". Run `cka-lab labs` to list the labs.\n=> 1\n',
+    );
+    expect(type('cka-lab drill uncordn')).toBe(
+      '2> cka-lab: Unknown drill or group "uncordn". Did you mean uncordon? Run `cka-lab drills` to list the drills.\n=> 1\n',
+    );
+    expect(type('kubectl create namespace mine')).toBe('namespace/mine created\n');
+    expect(type('kubectl config set-context --current --namespace=mine')).toBe(
+      'Context "kubernetes-admin@kubernetes" modified.\n',
+    );
+  });
+
+  it('start shows the task', () => {
+    expect(type('cka-lab start ca-rbac-sa-deployer')).toBe(`${lab.title}
+Cluster Architecture, Installation & Configuration · 4 minutes · namespace shipyard
+
+${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, 110, plainTheme)].join('\n')}
+
+Working directory: ~/work/ca-rbac-sa-deployer
+Run \`cka-lab shell\` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.
+Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
+`);
+  });
+
+  it('a partial solution earns partial points', () => {
+    expect(type('kubectl get namespace mine')).toBe(
+      '2> Error from server (NotFound): namespaces "mine" not found\n=> 1\n',
+    );
+    type('kubectl create serviceaccount crane-bot -n shipyard');
+    type('kubectl create clusterrole workload-creator --verb=create --resource=deployments,statefulsets,daemonsets');
+    const [account, permissions, binding, nothingElse] = lab.checks;
+    const forbidden = (resource: string): string =>
+      `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
+    expect(collapseWhitespace(type('cka-lab check'))).toBe(
+      collapseWhitespace(`${lab.title}
+      10/10 ✓ passed ${account?.title}
+      0/40 ✗ failed ${permissions?.title}
+        ${['deployments', 'statefulsets', 'daemonsets'].map(forbidden).join(' ')}
+        Why: ${permissions?.why}
+      0/15 ✗ failed ${binding?.title}
+        Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
+        Why: ${binding?.why}
+      0/35 ✗ failed ${nothingElse?.title}
+        ${forbidden('deployments')}
+        Why: ${nothingElse?.why}
+      10 of 100 points (time 0:00, target 4:00)
+      Related documentation:
+        cka-lab docs rbac ${pageTitle('rbac')}
+      => 1`),
+    );
+  });
+
+  it('shows a hint and awards full points for the complete solution', () => {
+    expect(type('cka-lab hint')).toBe(`Hint 1 of ${lab.hints.length}\n${renderPlainMarkdown(lab.hints[0] ?? '')}\n`);
+    type(
+      'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
+    );
+    expect(type('cka-lab check')).toBe(solvedScreen(lab));
+  });
+
+  it('solution includes the explanation', () => {
+    expect(type('cka-lab solution')).toBe(
+      `${lab.solution.trimEnd()}\n\n${renderPlainMarkdown(lab.explanation)}\n\nRelated documentation:\n  cka-lab docs rbac  ${pageTitle('rbac')}\n`,
+    );
+  });
+
+  it('the documentation is listed, searched and shown', () => {
+    expect(type('cka-lab docs')).toMatch(
+      /^kubectl\n( {2}\S+ +\S.*\n)+\nCluster Architecture, Installation & Configuration\n/,
+    );
+    expect(type('cka-lab docs rolebinding subjects').split('\n')[0]).toBe(pageTitle('rbac'));
+    expect(type('cka-lab docs sidecar')).toMatch(/^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\n$/i);
+    expect(type('cka-lab docs node')).toMatch(/^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\n$/);
+    expect(type('cka-lab docs zeppelin')).toBe(
+      'No page matches "zeppelin". Run `cka-lab docs` to list all pages.\n=> 1\n',
+    );
+    expect(JSON.parse(type('cka-lab docs --json rbac'))).toEqual([
+      expect.objectContaining({
+        id: 'rbac',
+        group: 'cluster-architecture',
+        text: expect.stringContaining('kind: RoleBinding'),
+      }),
+    ]);
+  });
+
+  it('reset restarts the lab, and stop restores the sandbox cluster', () => {
+    expect(type('cka-lab reset')).toBe(
+      'Restarted ca-rbac-sa-deployer. The cluster and files are back in their starting state.\n',
+    );
+    expect(type('kubectl get sa -n shipyard crane-bot')).toBe(
+      '2> Error from server (NotFound): serviceaccounts "crane-bot" not found\n=> 1\n',
+    );
+    expect(type('cka-lab stop')).toBe('Stopped ca-rbac-sa-deployer. Switched to the sandbox cluster.\n');
+    expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
+    expect(type('kubectl config view --minify -o jsonpath={..namespace}')).toBe('mine');
+  });
+
+  it('the lab list shows the saved result', () => {
+    const [domain, heading, ...rows] = type('cka-lab labs').split('\n');
+    // A long title continues on the next row.
+    const titleStart = ({ title }: typeof lab): unknown => expect.toSatisfy((cell: string) => title.startsWith(cell));
+    expect(domain).toBe('Cluster Architecture, Installation & Configuration');
+    expect(heading?.trim().split(/ {2,}/)).toEqual(['LAB', 'TITLE', 'LEVEL', 'MIN', 'STATUS', 'BEST', 'TIME']);
+    expect(
+      rows
+        .find((row) => row.includes('ca-rbac-sa-deployer'))
+        ?.trim()
+        .split(/ {2,}/),
+    ).toEqual([
+      'ca-rbac-sa-deployer',
+      titleStart(lab),
+      'easy',
+      '4',
+      'solved',
+      '100',
+      expect.stringMatching(/^0:\d\d$/),
+    ]);
+    expect(
+      rows
+        .find((row) => row.includes('ca-rbac-subresources'))
+        ?.trim()
+        .split(/ {2,}/),
+    ).toEqual(['ca-rbac-subresources', titleStart(getLab('ca-rbac-subresources')), 'exam', '6']);
+  });
+});
+
+describe('solution --script', () => {
+  // Earlier attempts would change the variant that a lab starts with.
+  const env = { CKA_LAB_HOME: join(home, 'scripts') };
+  const run = (command: string, input = ''): string => type(`cka-lab ${command}`, { env, input });
+  const runSolution = (): string => run('ssh base bash -s', run('solution --script'));
+  const score = (): string | undefined => /^\d+ of 100 points/m.exec(run('check'))?.[0];
+  afterAll(() => rmSync(env.CKA_LAB_HOME, { recursive: true, force: true }));
+
+  it('prints only the commands of a lab, which solve it on the base host', () => {
+    run('start ca-rbac-sa-deployer');
+    const commands = lab.solution.replace(/^(#!|set -e).*\n/gm, '').trim();
+    expect(run('solution --script')).toBe(`{\n${commands}\n} < /dev/null\n`);
+    expect(runSolution()).toBe(`serviceaccount/crane-bot created
+clusterrole.rbac.authorization.k8s.io/workload-creator created
+rolebinding.rbac.authorization.k8s.io/crane-bot created
+`);
+    expect(score()).toBe('100 of 100 points');
+  });
+
+  it.each(['start ts-kubelet-stopped', 'incident --layer services --seed 1'])(
+    'solves `cka-lab %s`',
+    { tags: 'long' },
+    (command) => {
+      run(command);
+      expect(score()).toBe('0 of 100 points');
+      runSolution();
+      expect(score()).toBe('100 of 100 points');
+    },
+  );
+});
+
+it('a drill counts as missed if abandoned midway, but not if only viewed', { tags: 'long' }, () => {
+  const end = (input: string): string => type('cka-lab drill cronjob', { input }).replace(/^.*(?=cronjob: )/s, '');
+  expect(end('')).toBe('cronjob: no drills attempted.\n=> 1\n');
+  expect(type('cka-lab drills')).not.toContain('missed');
+  expect(end('kubectl get cj\n')).toBe(
+    'cronjob: 0 of 1 done, 0 within target\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
+  );
+  expect(type('cka-lab drills')).toMatch(/dr-cronjob .* missed\n/);
+});
+
+it.each(['components', 'parts'])('%s is listed in the help and requires a terminal', (name) => {
+  expect(type('cka-lab --help')).toMatch(new RegExp(`^ {2}${name} {2,}\\S`, 'm'));
+  expect(type(`cka-lab ${name} --lang ko`)).toBe(`2> cka-lab ${name} requires an interactive terminal\n=> 1\n`);
+});
+
+it('rejects unknown commands and extra arguments', () => {
+  expect(type('cka-lab chek')).toBe("2> error: unknown command 'chek'\n2> (Did you mean check?)\n=> 1\n");
+  expect(type('cka-lab frobnicate')).toBe("2> error: unknown command 'frobnicate'\n=> 1\n");
+  expect(type('cka-lab next now')).toBe(
+    "2> error: too many arguments for 'next'. Expected 0 arguments but got 1.\n=> 1\n",
+  );
+});
+
+it('lab files are created and graded in the working directory', { tags: 'long' }, () => {
+  type('cka-lab start wl-config-env-and-files');
+  const directory = join(home, 'work', 'wl-config-env-and-files');
+  expect(readdirSync(directory)).toEqual(['oven.properties', 'pantry.pass']);
+  expect(type('cka-lab start sn-clusterip-endpoints-file')).toContain(
+    'Your work in the previous lab, wl-config-env-and-files, was discarded.\n',
+  );
+  writeFileSync(join(home, 'work', 'sn-clusterip-endpoints-file', 'endpoints.txt'), '10.0.0.1\n');
+  expect(type('cka-lab check')).toMatch(/ 0\/40 ✗ failed .*endpoints\.txt[^✓✗]*Found: +10\.0\.0\.1\n/);
+});
+
+it("the demo runs without a terminal or delays, and leaves the user's state untouched", { tags: 'long' }, () => {
+  const before = type('cka-lab task');
+  const noWaits = "Atomics.wait = () => { throw new Error('it waits') }";
+  const screen = type('cka-lab demo', {
+    env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(noWaits)}` },
+  });
+  expect(screen.split('\n').slice(0, 2)).toEqual(['$ cka-lab start ca-rbac-sa-deployer', lab.title]);
+  expect(screen).toMatch(/\n100 of 100 points: solved \(time 0:00, target 4:00\)\n$/);
+  expect(type('cka-lab task')).toBe(before);
+});
+
+describe.skipIf(process.platform === 'win32')('shell', { tags: 'long' }, () => {
+  it("provides kubectl, k and the lab's directory and name, and returns the shell's exit status", () => {
+    const screen = type('cka-lab shell', {
+      input:
+        'echo "$CKA_LAB_SHELL" in $PWD; k get ns gallery -o name; kubectl auth whoami -o name >/dev/null; exit 7\n',
+      env: { SHELL: '/bin/sh' },
+    });
+    expect(screen).toContain('sn-clusterip-endpoints-file in ~/work/sn-clusterip-endpoints-file\nnamespace/gallery\n');
+    expect(screen).toMatch(/=> 7\n$/);
+  });
+
+  /** A wide terminal keeps bash from wrapping echoed input, regardless of the hostname length. */
+  const wide = { TERM: 'xterm', COLUMNS: '500' };
+
+  it("hides the user's real clusters from all programs, regardless of the user's settings", () => {
+    const settings = 'export KUBECONFIG=~/.kube/prod HELM_KUBECONTEXT=prod\nalias ssh="kitten ssh" kubectl=kubecolor\n';
+    for (const [name, text] of Object.entries({
+      '.bashrc': settings,
+      helm: '#!/bin/sh\necho "helm: $KUBECONFIG $HELM_KUBECONTEXT"\n',
+    }))
+      writeFileSync(join(home, name), text, { mode: 0o755 });
+    const input =
+      './helm\nunset KUBECONFIG\n./helm\n. ~/.bashrc\nHELM_KUBECONTEXT= ./helm\nssh node01 hostname\necho sent > sent; scp sent node02:; ssh node02 cat sent; type kubectl\n';
+    const screen = type('cka-lab shell', {
+      input: `cd\n${input}`,
+      env: { ...wide, SHELL: '/bin/bash', KUBECONFIG: '/prod', HELM_KUBEAPISERVER: 'https://prod' },
+    });
+    rmSync(join(home, '.bashrc'));
+    expect(screen.split('\n').filter((line) => !line.startsWith('2> '))).toEqual([
+      ...Array(3).fill('helm: ~/kubeconfig '),
+      'node01',
+      'sent',
+      "kubectl is aliased to `kubecolor'",
+      '',
+    ]);
+  });
+
+  it('sets up bash completion and shows the lab in the prompt', () => {
+    const screen = type('cka-lab shell', { input: 'complete -p k\n', env: { SHELL: '/bin/bash' } });
+    expect(screen).toContain('complete -o default -F __start_kubectl k\n');
+    expect(screen).toContain('(sn-clusterip-endpoints-file) ');
+  });
+
+  it('reports a missing shell', () => {
+    expect(type('cka-lab shell', { env: { SHELL: '/no/shell' } })).toBe(
+      '2> cka-lab: could not start the shell /no/shell (ENOENT)\n=> 1\n',
+    );
+  });
+});

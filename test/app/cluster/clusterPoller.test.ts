@@ -1,0 +1,76 @@
+// Tests observing a cluster from another process while it is in use.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { TraceStepCache } from '#practice/trace/index.ts';
+import { openLab } from '#app/cluster/index.ts';
+import { withLease } from '#app/cluster/lease.ts';
+import { ClusterPoller } from '#app/cluster/clusterPoller.ts';
+import { createLabWorld } from '#practice/session/world.ts';
+import { waitUntil } from '../../until.ts';
+
+const home = mkdtempSync(join(tmpdir(), 'onlooker-'));
+afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+it("sees other processes' writes and their later effects without blocking them", {
+  tags: 'long',
+}, async () => {
+  const worker = openLab(home);
+  const onlooker = new ClusterPoller(openLab(home));
+  const steps = new TraceStepCache();
+  const kinds = (): string[] => steps.of(onlooker.cluster).flatMap(({ kind, isMinor }) => (isMinor ? [] : [kind]));
+  let notifications = 0;
+  onlooker.watch(() => {
+    notifications += 1;
+  });
+  expect(kinds()).toEqual([]);
+  withLease(worker, () => {
+    const client = worker.cluster.client('kubectl', {
+      kind: 'component',
+      user: 'kubernetes-admin',
+      groups: ['system:masters'],
+    });
+    client.create('pods', {
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { containers: [{ name: 'c', image: 'nginx' }] },
+    });
+    worker.cluster.settle();
+  });
+  await waitUntil(() => kinds().includes('running'));
+  expect(kinds()).toEqual(['created', 'bind', 'starting', 'running']);
+  expect(notifications).toBeGreaterThan(1);
+  expect(onlooker.type([{ host: 'node01', line: 'systemctl stop kubelet' }])).toBeUndefined();
+  expect(onlooker.type([{ host: 'node01', line: 'systemctl stop nobody' }])).toBe(
+    'Failed to stop nobody.service: Unit nobody.service not loaded.',
+  );
+  onlooker.close();
+});
+
+it('is notified only of changes, whether by its process or another', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'cka-lab-onlooker-'));
+  const [own, other] = [openLab(folder, 'plain'), openLab(folder, 'plain')];
+  const create = (lease: typeof own, name: string): unknown =>
+    withLease(lease, () => createLabWorld(lease.cluster).kubectl(['create', 'configmap', name], {}));
+  const onlooker = new ClusterPoller(own);
+  let notificationCount = 0;
+  onlooker.watch(() => {
+    notificationCount += 1;
+  });
+  const news = async (): Promise<number> => {
+    for (let waited = 0, before = notificationCount; notificationCount === before && waited < 2000; waited += 50)
+      await pause(50);
+    return notificationCount;
+  };
+  expect(await news()).toBe(0);
+  create(own, 'mine');
+  expect(await news()).toBe(1);
+  create(other, 'theirs');
+  expect(await news()).toBe(2);
+  onlooker.close();
+  create(other, 'late');
+  expect(await news()).toBe(2);
+  rmSync(folder, { recursive: true });
+}, 60_000);

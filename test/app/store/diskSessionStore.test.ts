@@ -1,0 +1,128 @@
+// Tests the session store: working directories, and preserving the sandbox cluster during a lab, even across failures.
+import { mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import type { Cluster } from '#cluster/index.ts';
+import { closeOrphanedCluster, createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { openLab } from '#app/cluster/index.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'desk-'));
+const home = join(root, 'lab');
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+/** Opens the store as a new process would. */
+const opened = () => createDiskSessionStore(home, openLab(home, 'plain'));
+const client = (cluster: Cluster) =>
+  cluster.client('test', { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] });
+const make = (name: string): void =>
+  void opened().withCluster((cluster) =>
+    client(cluster).create('namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
+  );
+const made = (): string[] =>
+  opened().withCluster((cluster) =>
+    client(cluster)
+      .list('namespaces')
+      .flatMap(({ metadata: { name } }) => (/^(default|kube-.*)$/.test(name) ? [] : [name])),
+  );
+
+it('ignores a file written after the deadline', () => {
+  const desk = opened();
+  desk.writeWorkDirectory('exam/01', { 'out/names.txt': 'web\n' });
+  utimesSync(join(desk.directoryOf('exam/01'), 'out/names.txt'), 1_000, 1_000);
+  const until = [undefined, 1_000_000, 999_999].map((end) => desk.readFile('exam/01', 'out/names.txt', end));
+  expect(until).toEqual(['web\n', 'web\n', undefined]);
+});
+
+it('a lab neither writes nor reads outside its working directory', () => {
+  writeFileSync(join(root, 'secret'), 'mine');
+  for (const name of ['../../../secret', 'a/../../../../secret']) {
+    expect(() => opened().writeWorkDirectory('stranger', { 'a/b': '', [name]: 'replaced' })).toThrow(
+      'which is outside its working directory',
+    );
+    expect(() => opened().readFile('stranger', name)).toThrow('which is outside its working directory');
+  }
+  expect(readFileSync(join(root, 'secret'), 'utf8')).toBe('mine');
+});
+
+it('a crash while opening a lab leaves no lab open, and later changes are kept', () => {
+  make('before');
+  const dies = () => {
+    throw new Error('killed');
+  };
+  expect(() => opened().enter(opened().createCluster('plain'), dies)).toThrow('killed');
+  make('after');
+  expect(made()).toEqual(['after', 'before']);
+  opened().enter(opened().createCluster('plain'));
+  make('of-the-lab');
+  expect(() => opened().enter(opened().createCluster('plain'), dies)).toThrow('killed');
+  expect(made()).toEqual(['after', 'before']);
+});
+
+it('a failed lab setup leaves all state unchanged, including the previous lab', () => {
+  const fails = () => {
+    throw new Error('the disk is full');
+  };
+  expect(() => opened().enter(fails)).toThrow('the disk is full');
+  expect(readdirSync(home)).not.toContain('aside');
+  opened().enter(opened().createCluster('plain'));
+  make('of-the-lab');
+  expect(() => opened().enter(fails)).toThrow('the disk is full');
+  expect(made()).toEqual(['of-the-lab']);
+});
+
+it('a lab corrupted right after it starts recovers to its initial state, not to the sandbox', () => {
+  const state = opened().createCluster('plain');
+  opened().enter(() => state);
+  const file = join(home, 'cluster.json');
+  writeFileSync(file, readFileSync(file).subarray(0, 1000));
+  expect(made()).toEqual([]);
+});
+
+it('exits a lab that has no progress record, and stays in one that has', () => {
+  opened().changeProgress((draft) => {
+    draft.opened = { lab: 'some', hints: 0, before: {} as never };
+  });
+  const come = () => closeOrphanedCluster(home, () => openLab(home, 'plain'));
+  come();
+  expect(made()).toEqual([]);
+  rmSync(join(home, 'progress'), { recursive: true });
+  come();
+  expect(made()).toEqual(['after', 'before']);
+});
+
+it('reads progress once for all readers until it changes', () => {
+  const [one, other] = [opened(), opened()];
+  one.changeProgress(() => {});
+  const before = one.readProgress();
+  expect(other.readProgress()).toBe(before);
+  other.changeProgress((draft) => {
+    draft.labs.some = { best: 1 } as never;
+  });
+  expect(one.readProgress().labs.some?.best).toBe(1);
+});
+
+it('rewrites a kubeconfig emptied by a power failure, and removes leftover drafts', () => {
+  const kubeconfig = join(home, 'kubeconfig');
+  // No process has a PID this high.
+  writeFileSync(`${kubeconfig}.99999999.draft`, 'apiVersion');
+  const text = readFileSync(kubeconfig, 'utf8');
+  for (const left of ['', '\0'.repeat(text.length)]) {
+    writeFileSync(kubeconfig, left);
+    made();
+    expect(readFileSync(kubeconfig, 'utf8')).toBe(text);
+  }
+  expect(readdirSync(home).filter((name) => name.endsWith('.draft'))).toEqual([]);
+});
+
+it('keeps a corrupted sandbox for recovery and replaces it with a new one', () => {
+  opened().enter(opened().createCluster('plain'));
+  writeFileSync(join(home, 'aside', 'cluster.json'), 'nonsense');
+  opened().leave();
+  expect(made()).toEqual([]);
+  make('new');
+  opened().leave();
+  expect(made()).toEqual(['new']);
+  const left = readdirSync(home).filter((name) => name.startsWith('cluster.damaged-'));
+  expect(left.map((name) => readFileSync(join(home, name), 'utf8'))).toContain('nonsense');
+});

@@ -1,0 +1,119 @@
+// Tests full frames of the components view while commands run against a cluster.
+import { expect, it } from 'vitest';
+import { observeTraffic } from '#cluster/trafficLog.ts';
+import type { Cluster } from '#practice/trace/index.ts';
+import { runScriptOnHost } from '#practice/session/scripts/hostScript.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import type { AppClusterObserver } from '#app/ui/appDeps.ts';
+import { renderComponentsScene } from '#app/ui/screens/components/drawing.ts';
+import { ComponentsViewState } from '#app/ui/screens/components/state.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { widthOf } from '#app/ui/text/width.ts';
+import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { keys, openTestApp, sizes } from './window.tsx';
+
+const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {
+  const type: AppClusterObserver['type'] = (lines) => {
+    for (const { host, line } of lines) {
+      const { status, stderr } = runScriptOnHost(cluster, host, line);
+      if (status !== 0) return stderr;
+    }
+    return undefined;
+  };
+  const onlooker: AppClusterObserver = {
+    ...{ cluster, type, listens: false, close: () => {} },
+    watch: () => {
+      if (onlooker.listens) observeTraffic(cluster.state);
+    },
+  };
+  return () => onlooker;
+};
+
+it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'long' }, async (columns, rows) => {
+  const { type, cluster, pass } = createKubectlTerminal();
+  type('create deployment hello --image=nginx --replicas=2');
+  pass(10);
+  const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
+  app.app.navigate('parts');
+  await app.type(...Array<string>(9).fill(keys.left));
+  expect(app.frame()).toMatchSnapshot();
+  expect(app.frame().split('\n')).toHaveLength(rows);
+  await app.type('\r');
+  expect(app.frame()).toContain(' + spec.nodeName: node02\n');
+});
+
+it.each(sizes)('shows the sandbox and the tutorial at %dx%d', { tags: 'long' }, async (columns, rows) => {
+  const { type, cluster, pass } = createKubectlTerminal();
+  type('create deployment hello --image=nginx --replicas=2');
+  pass(10);
+  const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
+  await app.type('s');
+  expect(app.frame()).toMatchSnapshot('sandbox');
+  await app.type(`${keys.menu}u`);
+  expect(app.frame()).toMatchSnapshot('tutorial');
+});
+
+it('stops a component as an administrator would, shows pending work, and restarts it', { tags: 'long' }, async () => {
+  const { type, cluster, pass } = createKubectlTerminal();
+  const app = openTestApp(100, 30, { observeCluster: observerFactory(cluster) });
+  app.app.navigate('parts');
+  // Tab from the API server past etcd and the controller manager.
+  await app.type('\t', '\t', '\t', 's');
+  expect(type('create deployment hello --image=nginx --replicas=2')).toBe('deployment.apps/hello created\n');
+  pass(30);
+  await app.type('l', '\t', '\t', '\x1b[Z');
+  expect(app.frame()).toMatchSnapshot();
+  await app.type('s');
+  expect(app.frame()).toContain(
+    'Ran on controlplane: mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/\n',
+  );
+  pass(30);
+  expect(type('get pods')).toMatch(/(hello-7df5d97f8d-\w+ +1\/1 +Running .*\n){2}/);
+});
+
+it("shows a request's client, Service, rule and target, and the NetworkPolicy that blocks it", async () => {
+  const { type, cluster, pass, apply } = createKubectlTerminal();
+  type('create deployment web --image=nginx --replicas=2');
+  type('expose deployment web --port=80');
+  type('run client --image=nicolaka/netshoot -- sleep 1d');
+  pass(30);
+  type('exec client -- curl -s web');
+  const app = openTestApp(80, 24, { observeCluster: observerFactory(cluster) });
+  app.app.navigate('parts');
+  await app.type('r');
+  expect(app.frame()).toContain('No requests since you opened this view.');
+  expect(type('exec client -- curl -sI web')).toContain('HTTP/1.1 200 OK');
+  await app.type('l');
+  expect(app.frame()).toMatchSnapshot('answered');
+  apply(
+    'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed}\nspec: {podSelector: {matchLabels: {app: web}}}\n',
+  );
+  expect(type('exec client -- curl -s -m 3 web')).toContain('exit code 28');
+  await app.type('l');
+  expect(app.frame()).toMatchSnapshot('stopped by a policy');
+});
+
+it.each(['en', 'ko'])('fits in every size, and says the same without colours (%s)', (language) => {
+  const { type, cluster, pass } = createKubectlTerminal();
+  type('create deployment hello --image=nginx --replicas=2');
+  pass(10);
+  const state = new ComponentsViewState(
+    () => cluster,
+    loadTranslations(language),
+    () => undefined,
+  );
+  for (const [width, height] of [
+    [76, 22],
+    [98, 28],
+    [198, 58],
+  ] as const) {
+    const [plain, coloured] = [0, 3].map((level) =>
+      renderComponentsScene(state.scene(), width, height, createTheme(level as 0 | 3)).map((line) =>
+        line.replace(/\x1b\[[\d;]*m/g, ''),
+      ),
+    ) as [string[], string[]];
+    expect(coloured).toEqual(plain);
+    expect(plain).toHaveLength(height);
+    expect(Math.max(...plain.map(widthOf))).toBeLessThanOrEqual(width);
+  }
+});

@@ -1,0 +1,125 @@
+// Tests a host's process list and the effects of killing processes.
+import { expect, it } from 'vitest';
+import type { ClusterState } from '#cluster/index.ts';
+import { type HostState, processesOf } from '#linux/host/index.ts';
+import { bornOnce } from '../../practice/labs/learner.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/unanswered.ts';
+
+const rootOn = async (node: string): Promise<TerminalDriver> => {
+  const user = new TerminalDriver(bornOnce('standard'));
+  await user.session([`ssh ${node}`, 'sudo -i']);
+  return user;
+};
+
+it('lists all processes on a worker', async () => {
+  const user = await rootOn('node01');
+  expect(
+    await user.session(['ps -eo user,pid,ppid,comm', 'ps -o comm= -p $(ps -o ppid= -p $(pgrep -x coredns))', 'ps']),
+  ).toBe(`root@node01:~# ps -eo user,pid,ppid,comm
+USER         PID    PPID COMMAND
+root           1       0 systemd
+root          95       1 systemd-journal
+root         102       1 containerd
+root         122       1 cron
+root         128       1 kubelet
+root         129       1 sshd
+root         136       1 systemd-resolve
+root         143       1 containerd-shim
+65535        166     143 pause
+root         180       1 containerd-shim
+65535        203     180 pause
+root         209       1 containerd-shim
+65535        232     209 pause
+root         247       1 containerd-shim
+65535        270     247 pause
+root         279     180 kube-proxy
+candida+     389     247 metrics-server
+65532        444     209 coredns
+root         553     143 flanneld
+root         597     143 netpol
+root        3998     129 sshd
+root        3999    3998 bash
+root        4000    3999 ps
+root@node01:~# ps -o comm= -p $(ps -o ppid= -p $(pgrep -x coredns))
+containerd-shim
+root@node01:~# ps
+    PID TTY          TIME CMD
+   3999 pts/0    00:00:00 bash
+   4000 pts/0    00:00:00 ps
+`);
+});
+
+it('systemd restarts a killed kubelet', async () => {
+  const user = await rootOn('node01');
+  expect(
+    await user.session([
+      'pkill -9 -x kubelet; systemctl is-active kubelet',
+      'systemctl status kubelet -n 2 --no-pager | sed -n "5p;8p;10,13p"',
+      'sleep 11; systemctl is-active kubelet; journalctl -u kubelet -o cat | grep -A1 Scheduled',
+      'kill $(pidof kubelet); sleep 11; journalctl -u kubelet -o cat | grep -A1 Deactivated',
+    ]),
+  ).toBe(`root@node01:~# pkill -9 -x kubelet; systemctl is-active kubelet
+activating
+root@node01:~# systemctl status kubelet -n 2 --no-pager | sed -n "5p;8p;10,13p"
+     Active: activating (auto-restart) (Result: signal) since Mon 2026-03-02 10:00:00 UTC; now
+   Main PID: 128 (code=killed, signal=KILL)
+
+Mar 02 10:00:00 node01 systemd[1]: kubelet.service: Main process exited, code=killed, status=9/KILL
+Mar 02 10:00:00 node01 systemd[1]: kubelet.service: Failed with result 'signal'.
+root@node01:~# sleep 11; systemctl is-active kubelet; journalctl -u kubelet -o cat | grep -A1 Scheduled
+active
+kubelet.service: Scheduled restart job, restart counter is at 1.
+Started kubelet.service - kubelet: The Kubernetes Node Agent.
+root@node01:~# kill $(pidof kubelet); sleep 11; journalctl -u kubelet -o cat | grep -A1 Deactivated
+kubelet.service: Deactivated successfully.
+kubelet.service: Scheduled restart job, restart counter is at 2.
+`);
+});
+
+it('the kubelet restarts a container whose process is killed', async () => {
+  const user = await rootOn('controlplane');
+  expect(
+    await user.session([
+      'pkill -9 -x kube-apiserver; kubectl get nodes; sleep 10',
+      'kubectl get pod -n kube-system kube-apiserver-controlplane',
+      `kubectl get pod -n kube-system kube-apiserver-controlplane -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}{"\\n"}'`,
+      'kill 1; kill 99999; su candidate -c "kill $(pidof etcd)"',
+    ]),
+  ).toBe(`root@controlplane:~# pkill -9 -x kube-apiserver; kubectl get nodes; sleep 10
+${discoveryFailureLog('https://172.30.1.2:6443', Date.parse('2026-03-02T10:00:00Z'))}The connection to the server 172.30.1.2:6443 was refused - did you specify the right host or port?
+root@controlplane:~# kubectl get pod -n kube-system kube-apiserver-controlplane
+NAME                          READY   STATUS    RESTARTS      AGE
+kube-apiserver-controlplane   0/1     Running   1 (10s ago)   75m
+root@controlplane:~# kubectl get pod -n kube-system kube-apiserver-controlplane -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}{"\\n"}'
+137
+root@controlplane:~# kill 1; kill 99999; su candidate -c "kill $(pidof etcd)"
+-bash: kill: (99999) - No such process
+bash: line 1: kill: (470) - Operation not permitted
+`);
+});
+
+/** Returns the host as an older version saved it, without PIDs. */
+function withoutPids(host: HostState): HostState {
+  const copy = structuredClone(host);
+  delete copy.lastPid;
+  for (const unit of Object.values(copy.units)) delete unit.pid;
+  for (const { sandbox, containers } of Object.values(copy.pods)) {
+    delete sandbox?.pid;
+    for (const { run } of Object.values(containers)) delete run?.pid;
+  }
+  return copy;
+}
+
+const machinesOf = ({ base, hosts }: ClusterState): HostState[] =>
+  [base, ...hosts].flatMap((host) => [host, withoutPids(host)]);
+
+it.each(['standard', 'plain'] as const)('every process has a unique PID and a running parent: %s', (profile) => {
+  const state = bornOnce(profile);
+  for (const host of machinesOf(state)) {
+    const processes = processesOf(host, state.sim.now);
+    const pids = processes.map(({ pid }) => pid);
+    expect(new Set(pids).size).toBe(pids.length);
+    for (const { ppid } of processes) expect([0, ...pids]).toContain(ppid);
+  }
+});

@@ -1,0 +1,61 @@
+// Helpers that grade a minimal lab, consisting only of checks, after running a script.
+import { Cluster } from '#cluster/index.ts';
+import { type CheckResult, loadLab, checkStatusOf } from '#practice/labs/index.ts';
+import { scoreLab } from '#practice/session/labs/score.ts';
+import { runScript } from '#app/proofs/script.ts';
+import { prepareLabCached } from '../learner.ts';
+
+export interface CheckFixture {
+  /** The checks in lab.yaml syntax. The first one gets the remaining weight. */
+  checks: string;
+  prepare?: readonly string[];
+  /** Contents of the lab's files/ directory. */
+  files?: Readonly<Record<string, string>>;
+}
+
+/** Returns each check's result by ID: `passed`, `not scored`, or one line per finding. */
+export async function gradeScript(fixture: CheckFixture, script: string): Promise<Record<string, string[] | string>> {
+  const results = await resultsAfter(fixture, script);
+  return Object.fromEntries(
+    results.map((result) => [
+      result.id,
+      checkStatusOf(result) === 'failed'
+        ? result.findings.map(({ expected, found }) => `${expected}: ${found}`)
+        : checkStatusOf(result),
+    ]),
+  );
+}
+
+/**
+ * Returns the check results after a script. The state is round-tripped through JSON, as on a restart of the program.
+ */
+export async function resultsAfter(
+  { checks, prepare = ['rest'], files = {} }: CheckFixture,
+  script: string,
+): Promise<readonly CheckResult[]> {
+  const yaml = `id: demo
+title: A lab
+domain: storage
+competency: Any
+difficulty: 1
+minutes: 3
+task: Do it.
+hints: [Think.]
+explanation: It is so.
+prepare: ${JSON.stringify(prepare)}
+checks:
+${checks}`;
+  const folder = Object.fromEntries(Object.entries(files).map(([name, text]) => [`files/${name}`, text]));
+  const lab = loadLab('labs/storage/demo', {
+    'lab.yaml': yaml,
+    'solution.sh': 'true\n',
+    'wrong/a.sh': 'true\n',
+    'wrong/b.sh': 'true\n',
+    ...folder,
+  });
+  const { state, before } = prepareLabCached(lab);
+  const cluster = new Cluster(JSON.parse(JSON.stringify(state)), false);
+  await runScript(cluster, script);
+  const later = new Cluster(JSON.parse(JSON.stringify(cluster.state)), false);
+  return scoreLab(lab, later, before, () => undefined).results;
+}

@@ -1,0 +1,38 @@
+// Tests the unchanged check, including how it reports a deleted protected object.
+import { expect, it } from 'vitest';
+import { gradeScript } from './fixture.ts';
+
+const checks = `
+  - {id: kept, kind: unchanged, title: It is as it was, weight: 50, resource: configmaps, namespace: default, name: shelf-a}
+  - {id: made, kind: absent, title: The other is gone, weight: 50, resource: configmaps, namespace: default, name: shelf-z, expect: no shelf-z, goal: true}`;
+const prepare = [
+  'kubectl create configmap shelf-a',
+  'kubectl create configmap shelf-b',
+  'kubectl create configmap shelf-z',
+];
+
+it('reports the object as deleted even if another has a similar name', async () => {
+  expect(await gradeScript({ checks, prepare }, 'kubectl delete configmap shelf-a shelf-z')).toEqual({
+    kept: ['ConfigMap shelf-a in namespace default: it was deleted'],
+    made: 'passed',
+  });
+});
+
+it('a rollout restart or a no-op apply does not count as a change', async () => {
+  const kept = `
+  - {id: template, kind: unchanged, title: Its pods are as they were, weight: 40, resource: deployments.apps, namespace: default, name: shelf, fields: [spec.template]}
+  - {id: whole, kind: unchanged, title: It is as it was, weight: 40, resource: deployments.apps, namespace: default, name: shelf}
+  - {id: made, kind: absent, title: The other is gone, weight: 20, resource: configmaps, namespace: default, name: shelf-z, expect: no shelf-z, goal: true}`;
+  const lab = {
+    checks: kept,
+    prepare: ['kubectl create deployment shelf --image=nginx:1.29', 'kubectl create configmap shelf-z'],
+  };
+  const restarted =
+    'kubectl rollout restart deployment shelf\nkubectl get deployment shelf -o yaml | kubectl apply -f -\nkubectl delete configmap shelf-z';
+  expect(await gradeScript(lab, restarted)).toEqual({ template: 'passed', whole: 'passed', made: 'passed' });
+  expect(await gradeScript(lab, `${restarted}\nkubectl annotate deployment shelf shop=open`)).toEqual({
+    template: 'passed',
+    whole: ['Deployment shelf in namespace default is unchanged: it was modified'],
+    made: 'passed',
+  });
+});

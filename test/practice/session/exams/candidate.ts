@@ -1,0 +1,87 @@
+// A simulated exam candidate that opens tasks and types in their terminals, in simulated time.
+import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
+import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { type UserTerminal, Session } from '#practice/session/labs/index.ts';
+import { bornOnce } from '../../labs/learner.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
+import { runLineForOutput } from '../../../terminalScreen.ts';
+
+/** Splits a script into commands, keeping multiline quotes and here-documents together. */
+function commandsIn(script: string, terminal: UserTerminal): string[] {
+  const commands: string[] = [];
+  let pendingLines: string[] = [];
+  for (const line of script.trimEnd().split('\n')) {
+    pendingLines.push(line);
+    if (terminal.wantsMore(pendingLines.join('\n'))) continue;
+    commands.push(pendingLines.join('\n'));
+    pendingLines = [];
+  }
+  return commands;
+}
+
+export class Candidate {
+  readonly desk: MemorySessionStore;
+  readonly session: Session;
+  private typist: TerminalDriver | undefined;
+  /** The task to open next, because the candidate connected to its host. */
+  private next: number | undefined;
+  now = Date.parse('2026-03-02T18:00:00Z');
+
+  constructor(
+    labs: readonly Lab[],
+    plan: ExamPlan,
+    { incidents, ...options }: { practice?: boolean; incidents?: IncidentCatalog } = {},
+  ) {
+    this.desk = createMemorySessionStore(labs, bornOnce, () => this.now, {
+      exams: [plan],
+      ...(incidents && { incidents }),
+    });
+    this.session = new Session(this.desk);
+    this.session.exam.start(plan.id, { seed: 1, ...options });
+  }
+
+  /** Opens task `n` and returns its host. The previous task's terminal keeps its state. */
+  open(n: number): string {
+    this.leave();
+    const [host = 'base'] = this.session.exam.open(n).hosts;
+    const cluster = this.desk.withCluster((found) => found);
+    this.typist = new TerminalDriver(cluster, this.session.terminal(), undefined, (task) => {
+      this.next = task;
+      return true;
+    });
+    return host;
+  }
+
+  leave(): void {
+    if (this.typist) this.session.saveTerminal(JSON.parse(JSON.stringify(this.typist.terminal.state)));
+    this.typist = undefined;
+  }
+
+  get terminal(): TerminalDriver {
+    return this.typist as TerminalDriver;
+  }
+
+  /** Connects to the task's host, types a solution there, and returns the output. */
+  async solve(host: string, solution: string): Promise<string> {
+    const { cluster, terminal } = this.terminal;
+    let screen = '';
+    for (const command of [`ssh ${host}`, ...commandsIn(solution, terminal)]) {
+      screen += `${terminal.prompt}${command}\n`;
+      screen += await runLineForOutput(command, terminal, cluster);
+    }
+    return screen;
+  }
+
+  /** Types lines and returns the output. As in the app, connecting to another task's host opens that task. */
+  async type(...lines: string[]): Promise<string> {
+    let screen = '';
+    for (const line of lines) {
+      screen += await this.terminal.type(line);
+      if (this.next === undefined) continue;
+      this.session.exam.reach(this.next, line);
+      this.open(this.next);
+      this.next = undefined;
+    }
+    return screen;
+  }
+}

@@ -1,0 +1,242 @@
+// Tests the exam report, which is derived only from check results, times and earlier mistakes.
+import { describe, expect, it } from 'vitest';
+import type { OutputStyle } from '#app/cli/text/outputStyle.ts';
+import { reportMarkdown, formatExamReport } from '#app/cli/text/reportText.ts';
+import {
+  type LabAttempt,
+  type CheckResult,
+  type Drill,
+  type ExamRecord,
+  classifyMistakes,
+  type Finding,
+  type Lab,
+  createEmptyProgress,
+  recordAttempt,
+  type UserProgress,
+  type TaskRecord,
+} from '#practice/labs/index.ts';
+import { buildExamReport } from '#practice/session/exams/report.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { StudyModel } from '#practice/study/index.ts';
+import { bornOnce } from '../../labs/learner.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
+
+const minute = 60_000;
+const began = Date.parse('2026-03-02T18:00:00Z');
+const look: OutputStyle = { theme: createTheme(0), width: 100 };
+
+const result = (kind: string, title: string, weight: number, ...findings: Finding[]): CheckResult => ({
+  ...{
+    id: title,
+    kind,
+    title,
+    weight,
+    passed: findings.length === 0,
+    points: findings.length === 0 ? weight : 0,
+    findings,
+  },
+  ...(findings.length > 0 ? { why: 'Others rely on it.' } : {}),
+});
+
+interface TaskFixture extends Partial<TaskRecord> {
+  lab: string;
+  results: CheckResult[];
+}
+
+const exam = (startedAt: number, tasks: TaskFixture[], passed = 120): ExamRecord => {
+  const whole = tasks.map(
+    (task, i): TaskRecord => ({
+      ...{
+        n: i + 1,
+        title: `About ${task.lab}`,
+        domain: 'troubleshooting',
+        competency: 'Troubleshoot clusters and nodes',
+        weight: 20,
+        minutes: 6,
+        time: 6 * minute,
+      },
+      ...{
+        opened: true,
+        flagged: false,
+        answered: false,
+        points: task.results.reduce((sum, { points }) => sum + points, 0),
+      },
+      ...task,
+    }),
+  );
+  const score = whole.reduce((sum, { points, weight }) => sum + (points * weight) / 100, 0);
+  return {
+    exam: 'mock-x',
+    title: 'Mock exam X',
+    seed: 4,
+    practice: false,
+    startedAt,
+    at: startedAt + passed * minute,
+    time: passed * minute,
+    duration: 120 * minute,
+    score,
+    pass: 66,
+    tasks: whole,
+  };
+};
+
+const labOf = (id: string, solution: string): Lab =>
+  ({
+    id,
+    title: `About ${id}`,
+    competency: 'Troubleshoot clusters and nodes',
+    skills: [id],
+    minutes: 6,
+    difficulty: 2,
+    domain: 'troubleshooting',
+    explanation: `Why ${id}.`,
+    solution,
+    checks: [],
+  }) as unknown as Lab;
+
+const labs = [
+  labOf('roles', 'kubectl create role reader --verb=get --resource=pods\n'),
+  labOf('nodes', 'ssh node01 sudo systemctl enable kubelet\n'),
+  ...['web', 'disk', 'late'].map((id) => labOf(id, `kubectl get ${id}\n`)),
+];
+const drills = [{ id: 'dr-role', group: 'rbac', par: 20, skills: ['roles'] }] as unknown as Drill[];
+const pages = [
+  {
+    id: 'nodes',
+    group: 'troubleshooting',
+    title: 'Nodes that are not ready',
+    competency: 'Troubleshoot clusters and nodes',
+    skills: ['nodes'],
+    profile: 'standard',
+    words: [],
+    text: '',
+  },
+] as const;
+function reportAfter(record: ExamRecord, before: Partial<UserProgress> = {}) {
+  const progress = { ...createEmptyProgress(), ...before, exams: [...(before.exams ?? []), record] };
+  const store = createMemorySessionStore(labs, bornOnce, () => record.at, { drills, pages });
+  store.changeProgress((draft) => void Object.assign(draft, progress));
+  return buildExamReport(record, progress, {
+    labs,
+    model: new StudyModel(store),
+    goalOf: () => 'Make the Role `reader`.',
+  });
+}
+
+const elsewhere: Finding = {
+  expected: 'role reader in namespace shop',
+  found: 'role reader is in namespace default',
+  slip: 'namespace',
+};
+const closed: Finding = { expected: 'an answer', found: 'none' };
+
+const bad = exam(began, [
+  {
+    lab: 'roles',
+    results: [result('object', 'There is a role', 60, elsewhere), result('object', 'There is an account', 40)],
+    answered: true,
+  },
+  {
+    lab: 'nodes',
+    results: [
+      result('host', 'The kubelet runs', 50),
+      result('reboot', 'It does after a reboot', 50, {
+        expected: 'a kubelet, after a reboot of node01',
+        found: 'inactive',
+        slip: 'reboot',
+      }),
+    ],
+    time: 19 * minute,
+  },
+  { lab: 'web', results: [result('probe', 'Clients reach it', 100, closed)], time: 22 * minute },
+  {
+    lab: 'disk',
+    results: [result('object', 'It is bound', 100)],
+    domain: 'storage',
+    competency: 'Manage persistent volumes and persistent volume claims',
+  },
+  {
+    lab: 'late',
+    results: [result('object', 'It is there', 100)].map((one) => ({ ...one, passed: false, points: 0 })),
+    opened: false,
+    time: 0,
+    minutes: 5,
+  },
+]);
+
+const before = {
+  exams: [
+    exam(
+      began - 90 * 24 * 60 * minute,
+      [{ lab: 'roles', results: [result('probe', 'Clients reach it', 100, closed)] }],
+      80,
+    ),
+  ],
+  attempts: [
+    { lab: 'web', startedAt: 1, at: 2, points: 100, time: 3, hints: 0, faults: ['namespace'] },
+  ] as LabAttempt[],
+};
+
+it('renders the full report for an exam that ran out of time', () => {
+  expect(stripStyles(formatExamReport(reportAfter(bad, before), look))).toMatchSnapshot('text');
+  expect(reportMarkdown(reportAfter(bad, before))).toMatchSnapshot('Markdown');
+});
+
+it.each<[string, ExamRecord, string[], string[]]>([
+  [
+    'a good one',
+    exam(
+      began,
+      labs.map(({ id }) => ({ lab: id, results: [result('object', 'It is there', 100)] })),
+      30,
+    ),
+    [
+      'You earned full points on every task, with 90 minutes remaining.',
+      'You averaged 0:18 per point. To earn 66 points in 120 minutes, you need to average 1:49 or less.',
+    ],
+    ['recommended'],
+  ],
+  [
+    'one that was finished after a minute',
+    exam(
+      began,
+      labs.map(({ id }) => ({ lab: id, results: [], opened: false, time: 0 })),
+      1,
+    ),
+    ['You finished the exam after 1 minute and opened no tasks, so there is not enough data to analyze.'],
+    [
+      '20 points, never opened',
+      '20 points, never opened',
+      '20 points, never opened',
+      '20 points, never opened',
+      'helps with task 2',
+      'related to task 1',
+    ],
+  ],
+])('%s', (_, record, advice, next) => {
+  const report = reportAfter(record);
+  expect([report.advice, report.faults, report.next.map(({ why }) => why)]).toEqual([advice, [], next]);
+});
+
+describe('mistakes', () => {
+  it('a missing file counts as a careless mistake only if the task was started', () => {
+    const missing = result('file', 'The answer', 50, {
+      expected: 'file a.txt',
+      found: 'there is none',
+      slip: 'unwritten',
+    });
+    expect([classifyMistakes([missing]), classifyMistakes([missing, result('object', 'It is there', 50)])]).toEqual([
+      ['check/file'],
+      ['unwritten'],
+    ]);
+  });
+
+  it('rechecking a lab keeps careless mistakes and drops those for unfinished work', () => {
+    const progress = createEmptyProgress();
+    const attempt = { lab: 'web', startedAt: 1, time: 1, hints: 0 };
+    recordAttempt(progress, { ...attempt, at: 2, points: 0, faults: ['namespace', 'check/probe', 'unwritten'] });
+    recordAttempt(progress, { ...attempt, at: 3, points: 100 });
+    expect(progress.attempts).toEqual([{ ...attempt, at: 3, points: 100, firstPoints: 0, faults: ['namespace'] }]);
+  });
+});

@@ -1,0 +1,13 @@
+import type { Cluster } from '#cluster/index.ts';
+import type { UserTerminal } from '#practice/session/labs/index.ts';
+import { runInSimulatedTime } from '#app/proofs/script.ts';
+
+/** Runs a line at a terminal and returns its output, completing waits immediately. */
+export async function runLineForOutput(line: string, terminal: UserTerminal, cluster: Cluster): Promise<string> {
+  let screen = '';
+  const program = terminal.run(line, (text) => {
+    screen += text;
+  });
+  await runInSimulatedTime(program, cluster);
+  return screen;
+}
