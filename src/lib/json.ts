@@ -10,6 +10,10 @@ Reflect.deleteProperty(Object.prototype, '__proto__');
 // biome-ignore lint/suspicious/noExplicitAny: unvalidated API values are described by schema.json
 export type Json = any;
 
+/** Whether a value is a JSON object, as opposed to an array, a scalar or null. */
+export const isObject = (value: unknown): value is Record<string, Json> =>
+  value !== null && typeof value === 'object' && !Array.isArray(value);
+
 export function deepCopy<T>(value: T): T {
   if (Array.isArray(value)) return value.map(deepCopy) as T;
   if (value === null || typeof value !== 'object') return value;

@@ -2,6 +2,7 @@
 // as the argument.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorMessage } from '#lib/errors.ts';
 import { Cluster } from '#cluster/index.ts';
 import { writeDeployedClusters } from '../content/deployedClusters.ts';
 import { createClusterState } from '../cluster/index.ts';
@@ -45,5 +46,5 @@ try {
   writeDeployedClusters(loadIncidentCatalog(), (profile, release) => createClusterState(profile, Date.now(), release));
 } catch (error) {
   // The same error is reported again when the user opens the labs.
-  console.error(`${error instanceof Error ? error.message : error}`);
+  console.error(`${errorMessage(error)}`);
 }

@@ -1,4 +1,5 @@
 // Keeps the dashboard's view of the cluster up to date while it is open.
+import { errorMessage } from '#lib/errors.ts';
 import { createApiGetter, ClusterOverviewReader, type ClusterOverview } from '#practice/dashboard/index.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import type { LabLease } from './index.ts';
@@ -47,7 +48,7 @@ export class Dashboard {
     try {
       this.trouble = withLease(this.lease, () => this.read(measures));
     } catch (error) {
-      this.trouble = error instanceof Error ? error.message : String(error);
+      this.trouble = errorMessage(error);
     }
     this.changed();
   }

@@ -2,6 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import { errorMessage } from '#lib/errors.ts';
 import { type ShellEditorResult, type ShellEditorWait, FileError, resolveShellPath } from '#linux/shell/index.ts';
 import type { TerminalWindow } from '../shell/terminalWindow.ts';
 import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
@@ -35,7 +36,7 @@ function saveFile(
     return [];
   } catch (error) {
     lease.abandon();
-    return [`${path}: ${(error as Error).message}`, saveRecoveryCopy(path, text)];
+    return [`${path}: ${errorMessage(error)}`, saveRecoveryCopy(path, text)];
   }
 }
 
@@ -66,7 +67,7 @@ export async function editInApp(
     try {
       lease.resume();
     } catch (error) {
-      throw new Error([...messages, (error as Error).message].join('\n'), { cause: error });
+      throw new Error([...messages, errorMessage(error)].join('\n'), { cause: error });
     }
   }
   return { status: Math.sign(messages.length), complaints: messages };

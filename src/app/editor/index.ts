@@ -1,6 +1,7 @@
 // Runs a real editor on the files of a simulated host. Each write is synced to the host when it happens.
 import { existsSync, rmSync } from 'node:fs';
 import { join, resolve as resolveReal } from 'node:path';
+import { errorMessage } from '#lib/errors.ts';
 import { type ShellEditorResult, type ShellEditorWait, resolveShellPath } from '#linux/shell/index.ts';
 import { toDiskError } from '../store/disk.ts';
 import { currentOwner } from '../store/lockOwner.ts';
@@ -122,7 +123,7 @@ export class RunningEditor {
       this.failure = undefined;
     } catch (error) {
       lease.abandon();
-      this.failure = (toDiskError(error) as Error).message;
+      this.failure = errorMessage(toDiskError(error));
     }
     this.generation = lease.generation;
   }

@@ -1,4 +1,5 @@
 // Syncs the mirrors of editors that run in other windows, and recovers those that a killed process left behind.
+import { errorMessage } from '#lib/errors.ts';
 import { getUserAccount } from '#node/commands/index.ts';
 import { HostFiles } from '#linux/shell/index.ts';
 import { allMachines } from '#cluster/state.ts';
@@ -46,7 +47,7 @@ function visitMirrors(lab: string, visit: (mirror: FileMirror, session: EditingS
       return visit(FileMirror.open(folder), session);
     } catch (error) {
       return isAbandoned(session)
-        ? [`Could not recover the files of an earlier editor from ${folder}: ${(error as Error).message}`]
+        ? [`Could not recover the files of an earlier editor from ${folder}: ${errorMessage(error)}`]
         : [];
     }
   });

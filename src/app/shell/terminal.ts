@@ -1,5 +1,6 @@
 // The app's terminal on the simulated hosts. Runs command lines asynchronously and releases the lease while they wait.
 import { isatty } from 'node:tty';
+import { errorMessage } from '#lib/errors.ts';
 import {
   type DriverProgram,
   type ShellFileSystem,
@@ -293,7 +294,7 @@ export class InteractiveShell {
       done: (this.resting ? this.quiet().then(run) : run())
         .catch((error): number => {
           if (error instanceof ShellInterrupted) return 130;
-          outlet.write(`${error instanceof Error ? error.message : error}\n`);
+          outlet.write(`${errorMessage(error)}\n`);
           return 1;
         })
         .then((status) => {
@@ -360,7 +361,7 @@ export class InteractiveShell {
     };
     const ended = this.driver
       .drive(() => recordBackgroundJobs(this.lease, this.terminal), line)
-      .catch((error) => outlet.write(`${error instanceof Error ? error.message : error}\n`));
+      .catch((error) => outlet.write(`${errorMessage(error)}\n`));
     this.resting = { end: () => line.control.abort(), ended };
   }
 

@@ -1,4 +1,5 @@
 // Reports warnings, progress and failures of the store and the simulation to the user.
+import { toError } from '#lib/errors.ts';
 import { formatUserMessage } from './invocation.ts';
 import { toDiskError } from '../store/disk.ts';
 import type { AdvanceProgress, OnAdvanceProgress } from '../cluster/advanceClock.ts';
@@ -56,7 +57,7 @@ export function createAdvanceReporter(isRequested: boolean): OnAdvanceProgress {
 /** Prints the fatal message for an internal error or a disk error. */
 export function reportFailure(program: string, failure: unknown): void {
   const error = toDiskError(failure);
-  const { message, stack, cause } = error instanceof Error ? error : new Error(String(error));
+  const { message, stack, cause } = toError(error);
   writeError(formatUserMessage(`${program}: ${message}\n`));
   if (process.env.CKA_LAB_STRICT) writeError(`${stack}\n${cause instanceof Error ? cause.stack : ''}\n`);
 }

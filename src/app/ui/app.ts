@@ -1,5 +1,6 @@
 // The app's state: the current screen, its overlays, prompts and messages, and redraw scheduling. AppView renders it
 // with React.
+import { errorMessage } from '#lib/errors.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, TerminalWindow, AppShell } from './appDeps.ts';
@@ -323,7 +324,7 @@ export class AppController implements App {
       try {
         work();
       } catch (error) {
-        this.message = error instanceof Error ? error.message : String(error);
+        this.message = errorMessage(error);
       }
       this.changed();
     });

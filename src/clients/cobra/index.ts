@@ -1,4 +1,5 @@
 // Runs a cobra program: resolves the subcommand, parses its flags and calls its action with the remaining arguments.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type ParsedKubectlArguments, type ParsedFlags, parseFlags } from '../kubectl/grammar/parse.ts';
 import { checkRequiredFlags } from '../kubectl/grammar/required.ts';
@@ -91,7 +92,7 @@ export function parseCobraCommand(
   try {
     return { path, ...parseFlags(args, flagsFor(app, path)) };
   } catch (error) {
-    throw new CobraUsageError((error as Error).message, path);
+    throw new CobraUsageError(errorMessage(error), path);
   }
 }
 

@@ -1,4 +1,5 @@
 // Loads the chart and values given on the command line of install, upgrade and template.
+import { errorMessage } from '#lib/errors.ts';
 import { join } from '../kubectl/kubeconfig/paths.ts';
 import type { HelmCall, Program } from './call.ts';
 import { detectChart } from './chart/chart.ts';
@@ -31,7 +32,7 @@ function ensureDependencies(call: HelmCall, chart: Chart, reference: string): Ch
       return locateChart(call, reference, detectChart);
     }
     throw new Error(
-      `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: ${(error as Error).message}`,
+      `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: ${errorMessage(error)}`,
     );
   }
 }

@@ -1,4 +1,5 @@
 // Timestamps as Go serializes and prints them: with nanoseconds, in the time zone of the writer.
+import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
 import { fnv32a } from '#kubernetes/apimachinery/index.ts';
 import { wallTime, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
 import type { KubectlEnvironment } from './call.ts';
@@ -26,14 +27,11 @@ function parseTimestampParts(text: string): TimestampParts {
   return { date, time, fraction, offset: offset === 'Z' ? '+00:00' : offset };
 }
 
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 /** Formats a timestamp in Go's ANSIC layout: `Fri Dec 18 23:17:30 2026`. */
 export function formatAnsic(text: string): string {
   const { date, time } = parseTimestampParts(text);
   const day = new Date(`${date}T00:00:00Z`);
-  return `${days[day.getUTCDay()]} ${months[day.getUTCMonth()]} ${String(day.getUTCDate()).padStart(2)} ${time} ${day.getUTCFullYear()}`;
+  return `${shortDayNames[day.getUTCDay()]} ${shortMonthNames[day.getUTCMonth()]} ${String(day.getUTCDate()).padStart(2)} ${time} ${day.getUTCFullYear()}`;
 }
 
 /** Formats a timestamp like Go's Time.String: `2026-12-18 23:17:30.839275923 +0000 UTC`. */

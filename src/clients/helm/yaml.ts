@@ -1,4 +1,5 @@
 // Parses YAML as Helm does: every number is a float64.
+import { errorMessage } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -17,7 +18,7 @@ export function readYaml(text: string): Json {
     // The parser returns a bigint only for long numbers, so shorter ones need no conversion.
     return /\d{16}/.test(text) ? convertBigIntsToFloats(value) : value;
   } catch (error) {
-    throw new Error(`error converting YAML to JSON: ${(error as Error).message}`);
+    throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
   }
 }
 

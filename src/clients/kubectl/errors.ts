@@ -1,4 +1,5 @@
 // kubectl's error types and the formatting of all its error messages. Mirrors cmdutil.CheckErr.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { ApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
 
@@ -88,7 +89,7 @@ export const rawErrorMessageOf = (error: Error): string =>
  * (cmdutil.AddSourceToErr).
  */
 export function addSource(verb: string, source: string, error: unknown): Error {
-  if (!source || !(error instanceof Error)) return error as Error;
+  if (!source || !(error instanceof Error)) return toError(error);
   return withMessage(error, `error when ${verb} ${goQuote(source)}: ${error.message}`);
 }
 

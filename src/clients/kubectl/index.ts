@@ -1,4 +1,5 @@
 // The entry point of kubectl: parses the command line, runs the command and reports errors.
+import { errorMessage } from '#lib/errors.ts';
 import { explainMissingKubectlPlugin } from '#lib/unsimulated/index.ts';
 import { toJson } from '#lib/go/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
@@ -136,7 +137,7 @@ function parseCommandFlags(found: ResolvedKubectlCommand): ParsedKubectlArgument
   try {
     return parseFlags(found.args, found.flags);
   } catch (error) {
-    throw new CommandError(`${(error as Error).message}\n${usageHintFor(commandPath(found.command))}`);
+    throw new CommandError(`${errorMessage(error)}\n${usageHintFor(commandPath(found.command))}`);
   }
 }
 

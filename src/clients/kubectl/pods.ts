@@ -1,4 +1,5 @@
 // Selects a Pod of an object, and a container of a Pod. Mirrors upstream's polymorphichelpers, podcmd and podutils.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -89,7 +90,7 @@ function selectorText({ mapping, object }: ResourceInfo, before: string, type: s
   try {
     return selector(object);
   } catch (error) {
-    throw new CommandError(`${before}${(error as Error).message}`);
+    throw new CommandError(`${before}${errorMessage(error)}`);
   }
 }
 

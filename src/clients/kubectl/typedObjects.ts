@@ -1,4 +1,5 @@
 // Converts objects to the shape of kubectl's Go types, which commands that modify specific fields operate on and print.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { decode } from '#kubernetes/apis/decode.ts';
@@ -88,9 +89,7 @@ export function typedInfo(info: ResourceInfo, release: Release): ResourceInfo {
   try {
     return { ...info, object: typedCopy(info.object, release) };
   } catch (error) {
-    throw info.source
-      ? new CommandError(`unable to decode ${goQuote(info.source)}: ${(error as Error).message}`)
-      : error;
+    throw info.source ? new CommandError(`unable to decode ${goQuote(info.source)}: ${errorMessage(error)}`) : error;
   }
 }
 

@@ -1,5 +1,6 @@
 // Runs leader election for kube-scheduler and kube-controller-manager. A leader that cannot renew its Lease exits.
 // Renewals are derived from the clock, so a leader is reconciled only when a relevant change occurs.
+import { toError } from '#lib/errors.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import { formatMicroTime } from '#kubernetes/apimachinery/object.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
@@ -175,7 +176,7 @@ function clientOf(turn: CandidateContext): Client {
   try {
     client.list('nodes');
   } catch (error) {
-    throw new LeaseRequestError(says, error as Error);
+    throw new LeaseRequestError(says, toError(error));
   }
   recordElectionStatus(turn, 'synced');
   return client;

@@ -1,15 +1,12 @@
 // Applies JSON merge patches (RFC 7386), and creates them as kubectl apply does for kinds without a schema.
-import { deepCopy, deepEqual, getOwn, withoutNulls } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, withoutNulls, isObject } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
-
-const isMap = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** Returns the patched target without modifying either argument. */
 export function mergePatch(target: Json, patch: Json): Json {
   // The API server also removes nulls from objects inside lists, although the RFC keeps them.
-  if (!isMap(patch)) return withoutNulls(patch);
-  const merged: Record<string, Json> = isMap(target) ? { ...target } : {};
+  if (!isObject(patch)) return withoutNulls(patch);
+  const merged: Record<string, Json> = isObject(target) ? { ...target } : {};
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete merged[key];
     else merged[key] = mergePatch(getOwn(merged, key), value);
@@ -23,10 +20,10 @@ export function mergePatch(target: Json, patch: Json): Json {
  */
 function diff(original: Json, modified: Record<string, Json>, current: Record<string, Json>): Record<string, Json> {
   const patch: Record<string, Json> = {};
-  const before = isMap(original) ? original : {};
+  const before = isObject(original) ? original : {};
   for (const [key, value] of Object.entries(modified)) {
     const live = getOwn(current, key);
-    if (isMap(value) && isMap(live)) {
+    if (isObject(value) && isObject(live)) {
       const change = diff(getOwn(before, key), value, live);
       if (Object.keys(change).length > 0) patch[key] = change;
     } else if (value !== undefined && !deepEqual(live, value)) {

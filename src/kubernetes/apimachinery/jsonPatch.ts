@@ -1,4 +1,5 @@
 // Applies JSON patches (RFC 6902) with the error messages and leniency of the library that Kubernetes uses.
+import { errorMessage } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
@@ -56,7 +57,7 @@ function addAt({ container, key }: PatchLocation, value: Json): void {
     try {
       index = parseIndex(key);
     } catch (error) {
-      throw new Error(`value was not a proper array index: '${key}': ${(error as Error).message}`);
+      throw new Error(`value was not a proper array index: '${key}': ${errorMessage(error)}`);
     }
     const length = container.length + 1;
     if (index >= length || index < -length) throw invalidIndex(key);
@@ -74,7 +75,7 @@ function withErrorContext<T>(what: string, path: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
-    throw new Error(`error in ${what} for path: '${path}': ${(error as Error).message}`);
+    throw new Error(`error in ${what} for path: '${path}': ${errorMessage(error)}`);
   }
 }
 

@@ -2,7 +2,7 @@
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { type JsonPathNode, parseJsonPathNodes, type JsonPathSlice } from './jsonpathParser.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 
 export interface JsonPathOptions {
@@ -10,8 +10,6 @@ export interface JsonPathOptions {
   allowMissingKeys?: boolean;
 }
 
-const isMap = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
 const valuesOf = (map: Record<string, Json>): Json[] =>
   Object.keys(map)
     .filter((key) => map[key] !== undefined)
@@ -21,7 +19,7 @@ const valuesOf = (map: Record<string, Json>): Json[] =>
 /** Returns the Go type name of a decoded JSON value. */
 function goType(value: Json): string {
   if (Array.isArray(value)) return '[]interface {}';
-  if (isMap(value)) return 'map[string]interface {}';
+  if (isObject(value)) return 'map[string]interface {}';
   if (isIntegerValue(value)) return 'int64';
   if (typeof value === 'number') return 'float64';
   return typeof value === 'boolean' ? 'bool' : 'string';
@@ -45,7 +43,7 @@ function applySlice(value: Json, { start, end, step, isIndex }: JsonPathSlice): 
 
 /** Returns the value and all nested maps and lists, in pre-order. */
 function descendants(value: Json): Json[] {
-  const inside = Array.isArray(value) ? value : isMap(value) ? valuesOf(value) : [];
+  const inside = Array.isArray(value) ? value : isObject(value) ? valuesOf(value) : [];
   return inside.length === 0 ? [] : [value, ...inside.flatMap(descendants)];
 }
 
@@ -152,7 +150,7 @@ export class JsonPath {
       case 'field':
         return this.fields(input, node.name);
       case 'wildcard':
-        return input.flatMap((value) => (Array.isArray(value) ? value : isMap(value) ? valuesOf(value) : []));
+        return input.flatMap((value) => (Array.isArray(value) ? value : isObject(value) ? valuesOf(value) : []));
       case 'recursive':
         return input.flatMap(descendants);
       case 'slice':
@@ -167,7 +165,7 @@ export class JsonPath {
   private fields(input: Json[], name: string): Json[] {
     if (input.length === 0) return [];
     const found = input
-      .filter((value) => isMap(value) && Object.hasOwn(value, name) && value[name] !== undefined)
+      .filter((value) => isObject(value) && Object.hasOwn(value, name) && value[name] !== undefined)
       .map((value) => value[name]);
     if (found.length === 0 && !this.options.allowMissingKeys) throw new Error(`${name} is not found`);
     return found;

@@ -1,4 +1,5 @@
 // The label selector parser, with the error messages of k8s.io/apimachinery/pkg/labels.
+import { errorMessage } from '#lib/errors.ts';
 
 export type SelectionOperator = '=' | '==' | '!=' | 'in' | 'notin' | 'exists' | '!' | 'gt' | 'lt';
 
@@ -122,7 +123,7 @@ class Parser {
     try {
       return this.requirement();
     } catch (error) {
-      throw this.requirementError((error as Error).message);
+      throw this.requirementError(errorMessage(error));
     }
   }
 

@@ -1,6 +1,6 @@
 // Detects conflicts between two strategic merge patches for the same object.
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
-import { patchDirectives, isMap, type SchemaLookup } from './strategicMerge.ts';
+import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { patchDirectives, type SchemaLookup } from './strategicMerge.ts';
 
 type Strategy = 'merge' | 'replace' | undefined;
 
@@ -15,7 +15,7 @@ function mapsConflict(a: Record<string, Json>, b: Record<string, Json>, schema: 
 }
 
 function listsConflict(a: readonly Json[], b: readonly Json[], schema: SchemaLookup | undefined): boolean {
-  const areMaps = [...a, ...b].some(isMap);
+  const areMaps = [...a, ...b].some(isObject);
   if (strategyOf(schema) !== 'merge') {
     if (a.length !== b.length) return true;
     const [these, those] = areMaps ? [a, b] : [[...a].sort(), [...b].sort()];
@@ -35,8 +35,8 @@ export function patchesConflict(
   schema: SchemaLookup | undefined,
   strategy = strategyOf(schema),
 ): boolean {
-  if (isMap(a)) {
-    if (!isMap(b) || getOwn(a, patchDirectives.patch) !== getOwn(b, patchDirectives.patch)) return true;
+  if (isObject(a)) {
+    if (!isObject(b) || getOwn(a, patchDirectives.patch) !== getOwn(b, patchDirectives.patch)) return true;
     return strategy !== 'replace' && mapsConflict(a, b, schema);
   }
   return Array.isArray(a) ? !Array.isArray(b) || listsConflict(a, b, schema) : !deepEqual(a, b);

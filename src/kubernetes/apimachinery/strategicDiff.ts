@@ -1,8 +1,8 @@
 // Creates the strategic merge patches that kubectl apply and kubectl edit send.
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, getOwn } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, isObject } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
-import { patchDirectives, isMap } from './strategicMerge.ts';
+import { patchDirectives } from './strategicMerge.ts';
 import type { SchemaLookup } from './strategicMerge.ts';
 import { indexOfElement, sortByOrder, sameElement } from './strategicOrder.ts';
 
@@ -102,10 +102,10 @@ function diffLists(states: States<Json[]>, schema: SchemaLookup): ListPatch {
   const { original, modified, current } = states;
   if (current.length === 0 && (original ?? []).length === 0)
     return { changes: deepCopy(modified), deleted: [], order: [] };
-  if (![...current, ...modified].some(isMap)) return diffScalars(states);
+  if (![...current, ...modified].some(isObject)) return diffScalars(states);
   if (!schema.mergeKey) throw new Error('cannot merge lists without merge key');
   const lacking = [...current, ...modified, ...(original ?? [])].find(
-    (element) => !isMap(element) || element[schema.mergeKey as string] === undefined,
+    (element) => !isObject(element) || element[schema.mergeKey as string] === undefined,
   );
   if (lacking !== undefined)
     throw new Error(`map: ${goValue(lacking)} does not contain declared merge key: ${schema.mergeKey}`);
@@ -119,12 +119,12 @@ function diffField(
   schema: SchemaLookup | undefined,
 ): void {
   const { original, modified, current } = states;
-  if (isMap(modified) && schema?.strategy.includes('replace')) {
+  if (isObject(modified) && schema?.strategy.includes('replace')) {
     // A map with the replace strategy is always sent, even if unchanged (upstream: handleMapDiff).
     patch[key] = deepCopy(modified);
-  } else if (isMap(modified)) {
+  } else if (isObject(modified)) {
     const change = diffMaps(
-      { original: isMap(original) ? original : undefined, modified, current },
+      { original: isObject(original) ? original : undefined, modified, current },
       schema,
       schema?.strategy.includes('retainKeys') ?? false,
     );

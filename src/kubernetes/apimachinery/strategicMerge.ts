@@ -1,6 +1,6 @@
 // Applies strategic merge patches: merges lists by key and honors directives such as $patch and $setElementOrder.
 import { goValue } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, getOwn } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, isObject } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
 import { indexOfElement, orderMerged, sameElement } from './strategicOrder.ts';
 
@@ -21,9 +21,6 @@ export const patchDirectives = {
   elementOrder: '$setElementOrder/',
 } as const;
 
-export const isMap = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
-
 const isDirective = (key: string): boolean =>
   key === patchDirectives.patch ||
   key === patchDirectives.retainKeys ||
@@ -35,7 +32,7 @@ const isDirective = (key: string): boolean =>
  */
 function asStored(value: Json): Json {
   if (Array.isArray(value)) return value.map(asStored).filter((item) => item !== undefined && item !== null);
-  if (!isMap(value)) return value;
+  if (!isObject(value)) return value;
   if (value[patchDirectives.patch] !== undefined) return undefined;
   const out: Record<string, Json> = {};
   for (const [key, item] of Object.entries(value)) {
@@ -112,7 +109,7 @@ const isMerged = (schema: SchemaLookup | undefined): schema is SchemaLookup =>
   schema?.strategy.includes('merge') ?? false;
 
 function kindOf(list: readonly Json[]): string {
-  const kinds = new Set(list.map((item) => (isMap(item) ? 'map' : Array.isArray(item) ? 'list' : typeof item)));
+  const kinds = new Set(list.map((item) => (isObject(item) ? 'map' : Array.isArray(item) ? 'list' : typeof item)));
   if (kinds.has('list')) throw new Error('lists of lists are not supported');
   if (kinds.size > 1) throw new Error(`list element types are not identical: ${goValue(list)}`);
   return [...kinds][0] ?? 'none';
@@ -128,7 +125,7 @@ function mergeLists(original: readonly Json[], patch: readonly Json[], schema: S
 
 /** Checks that the patch's elements follow its $setElementOrder list. */
 function checkOrder(patch: readonly Json[], order: readonly Json[], mergeKey: string | undefined): void {
-  const ordered = patch.filter((element) => !isMap(element) || element[patchDirectives.patch] !== 'delete');
+  const ordered = patch.filter((element) => !isObject(element) || element[patchDirectives.patch] !== 'delete');
   // Several elements can have the same key, and each needs a separate position in the order.
   let next = 0;
   for (const place of order) if (next < ordered.length && sameElement(ordered[next], place, mergeKey)) next++;
@@ -170,7 +167,7 @@ function mergeOrdered(
 function mergeField(original: Record<string, Json>, key: string, value: Json, schema: SchemaLookup | undefined): void {
   const live = getOwn(original, key);
   if (value === null) delete original[key];
-  else if (isMap(live) && isMap(value))
+  else if (isObject(live) && isObject(value))
     original[key] = schema?.strategy.includes('replace') ? value : mergeMaps(live, value, schema);
   else if (Array.isArray(live) && Array.isArray(value)) original[key] = mergeLists(live, value, schema);
   else {

@@ -1,19 +1,17 @@
 // Orders a merged list: elements named in the patch follow the patch's order, and the others keep their live positions.
-import { deepEqual } from '#lib/json.ts';
+import { deepEqual, isObject } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
-
-const isMap = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** Whether two elements are the same: by merge key, or by value in lists of scalars. */
 export const sameElement = (a: Json, b: Json, mergeKey: string | undefined): boolean =>
-  mergeKey && isMap(a) && isMap(b) ? deepEqual(a[mergeKey], b[mergeKey]) : deepEqual(a, b);
+  mergeKey && isObject(a) && isObject(b) ? deepEqual(a[mergeKey], b[mergeKey]) : deepEqual(a, b);
 
 export const indexOfElement = (list: readonly Json[], element: Json, mergeKey: string | undefined): number =>
   list.findIndex((other) => sameElement(other, element, mergeKey));
 
 /** Sorts elements by their position in `order`. Delete directives go last. */
 export function sortByOrder(elements: readonly Json[], order: readonly Json[], mergeKey: string | undefined): Json[] {
-  const deletes = elements.filter((element) => isMap(element) && element.$patch === 'delete');
+  const deletes = elements.filter((element) => isObject(element) && element.$patch === 'delete');
   const rest = elements
     .filter((element) => !deletes.includes(element))
     .map((element) => ({ element, at: indexOfElement(order, element, mergeKey) }));

@@ -1,5 +1,6 @@
 // Simulates the errors of the API server's conversion from maps to Go structs for strategic merge patches. Field paths
 // are not tracked because upstream's messages omit them.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
@@ -27,7 +28,7 @@ function quantityError(value: Json): string | undefined {
     parseQuantity(value);
     return undefined;
   } catch (error) {
-    return (error as Error).message;
+    return errorMessage(error);
   }
 }
 

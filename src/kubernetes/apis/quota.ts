@@ -1,5 +1,6 @@
 // Computes the ResourceQuota usage of objects. The admission plugin and the quota controller share this table of
 // evaluators.
+import { isPodTerminal } from './core/pod/phase.ts';
 import { getOwn, deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../apimachinery/quantity.ts';
@@ -21,7 +22,6 @@ export interface QuotaScopeRequirement {
 }
 
 const one = (): Quantity => Quantity.of(1);
-const isFinished = (pod: Json): boolean => pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 
 type ResourceList = Record<string, string | number>;
 type Amounts = Map<string, Quantity>;
@@ -65,7 +65,7 @@ export function podResources(pod: Json, which: 'requests' | 'limits'): ReadonlyM
 }
 
 function podUsage(pod: Json): QuotaUsage {
-  if (isFinished(pod)) return {};
+  if (isPodTerminal(pod)) return {};
   const usage: QuotaUsage = { pods: one() };
   for (const [name, value] of podResources(pod, 'requests')) {
     if (['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')) usage[name] = value;

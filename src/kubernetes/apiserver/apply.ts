@@ -2,7 +2,7 @@
 // unless the apply is forced.
 import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json, isObject } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { badRequest, conflict, createApiError, notFound } from '../apimachinery/status.ts';
 import type { FieldErrorCause } from '../apimachinery/fieldErrors.ts';
@@ -17,7 +17,6 @@ import {
   toFieldSet,
   intersectFieldSets,
   isAtomic,
-  isObject,
   formatFieldSetPaths,
   unionFieldSets,
   subtractFieldSet,

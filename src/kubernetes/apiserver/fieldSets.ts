@@ -2,14 +2,12 @@
 import { nullFields } from '../apis/emptyFields.ts';
 import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
+import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
 
 /** A set of fields, such as `{"f:spec": {"f:replicas": {}}}`. The key `.` denotes the containing element itself. */
 export interface FieldSet {
   [element: string]: FieldSet;
 }
-
-export const isObject = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /**
  * Returns the path element for a list item: by its keys (map list) or its value (set list), or undefined for an atomic

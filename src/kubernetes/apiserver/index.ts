@@ -1,4 +1,5 @@
 // The API server: the handler chain from request to response. It is synchronous and independent of HTTP.
+import { errorMessage } from '#lib/errors.ts';
 import { builtInApiOf, findBuiltInByName, builtInResources, type ResourceDefinition } from '../apis/resources.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
@@ -195,8 +196,7 @@ export class ApiServer implements Transport, ApiServerServices {
       const { code, body, watch } = this.dispatch(this.admit(request, warnings, asked));
       return watch ? { code, body, watch, warnings } : { code, body, warnings };
     } catch (error) {
-      const { status } =
-        error instanceof ApiError ? error : internalError(error instanceof Error ? error.message : String(error));
+      const { status } = error instanceof ApiError ? error : internalError(errorMessage(error));
       if (!(error instanceof ApiError) && this.options.onInternalError) this.options.onInternalError(error);
       return { code: status.code, body: status, warnings };
     }

@@ -1,5 +1,6 @@
 // Authenticates ServiceAccount bearer tokens: bound, expiring tokens from the TokenRequest API and legacy tokens stored
 // in Secrets.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, type Json, parseTime } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { notFound } from '../apimachinery/status.ts';
@@ -44,9 +45,7 @@ export function authenticateToken(
     if (claims.iss !== pki.issuer) throw undefined;
     return authenticateBoundToken(server, claims, now, targetAudiences);
   } catch (error) {
-    throw new Error(
-      error === undefined ? 'invalid bearer token' : `[invalid bearer token, ${(error as Error).message}]`,
-    );
+    throw new Error(error === undefined ? 'invalid bearer token' : `[invalid bearer token, ${errorMessage(error)}]`);
   }
 }
 

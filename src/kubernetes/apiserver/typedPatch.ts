@@ -3,8 +3,8 @@
 import { resolveSchemaRef, type OpenApiSchema, specialTypeNames } from '../apis/schema.ts';
 import { goSyntax } from '#lib/go/goFormat.ts';
 import { goText } from '#lib/go/goPrintf.ts';
-import { getOwn, type Json } from '#lib/json.ts';
-import { listItemPathElement, formatPathElement, isObject } from './fieldSets.ts';
+import { getOwn, type Json, isObject } from '#lib/json.ts';
+import { listItemPathElement, formatPathElement } from './fieldSets.ts';
 
 const goTypes: Readonly<Record<string, string>> = { string: 'string', boolean: 'bool' };
 const typeOf = (value: Json): string =>

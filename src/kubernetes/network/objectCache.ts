@@ -1,4 +1,5 @@
 // A cache of the API objects that the network depends on, read once per cluster state and queried as of a given time.
+import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { isReason } from '../apimachinery/status.ts';
@@ -97,7 +98,7 @@ export class NetworkObjectCache {
     const pods = this.pods();
     if (this.ips.size === 0)
       for (const pod of pods)
-        if (pod.status?.podIP && !pod.spec.hostNetwork && !isDone(pod)) this.ips.set(pod.status.podIP, pod);
+        if (pod.status?.podIP && !pod.spec.hostNetwork && !isPodTerminal(pod)) this.ips.set(pod.status.podIP, pod);
     return this.ips.get(ip);
   }
 
@@ -126,5 +127,3 @@ export class NetworkObjectCache {
     return ready?.status !== 'True' || parseTime(ready.lastTransitionTime) <= at;
   }
 }
-
-const isDone = ({ status }: KubeObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';

@@ -1,4 +1,5 @@
 // Determines which changes requeue unscheduled Pods, and returns their keys with the highest priority first.
+import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { keyOf } from '../apimachinery/object.ts';
 import type { Node, PersistentVolumeClaim, Pod } from '../apis/types.ts';
@@ -13,7 +14,7 @@ import { priorityOf } from './snapshot.ts';
  * scheduler.
  */
 export const findProfileForPod = (pod: Pod, profiles: readonly SchedulerProfile[]): SchedulerProfile | undefined =>
-  pod.spec.nodeName || pod.metadata.deletionTimestamp || isTerminated(pod)
+  pod.spec.nodeName || pod.metadata.deletionTimestamp || isPodTerminal(pod)
     ? undefined
     : profiles.find(({ name }) => name === (pod.spec.schedulerName ?? 'default-scheduler'));
 
@@ -36,15 +37,12 @@ const nodeFacts = (node: Node | undefined): object | undefined =>
     allocatable: node.status?.allocatable,
   };
 
-const isTerminated = (pod: Pod | undefined): boolean =>
-  pod?.status?.phase === 'Succeeded' || pod?.status?.phase === 'Failed';
-
 /** A Pod that is deleted, terminates or is resized may free resources for any pending Pod. */
 function freesResources({ type, object, old }: ObjectChange<Pod>): boolean {
   if (!object.spec.nodeName) return type === 'DELETED' && Boolean(object.status?.nominatedNodeName);
   if (type === 'DELETED') return true;
   return (
-    Boolean(old?.spec.nodeName) && (isTerminated(object) !== isTerminated(old) || !deepEqual(object.spec, old?.spec))
+    Boolean(old?.spec.nodeName) && (isPodTerminal(object) !== isPodTerminal(old) || !deepEqual(object.spec, old?.spec))
   );
 }
 

@@ -1,10 +1,9 @@
 // The snapshot of nodes and their Pods that one scheduling cycle uses.
+import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import type { Node, ObjectOf, Pod, ResourceName } from '../apis/types.ts';
 import type { Client } from '../client/index.ts';
 import { sumRequests, parseResourceAmounts, nonZeroRequestsOf, requestsOf } from './amounts.ts';
 import type { SchedulerLister, NodeInfo } from './framework.ts';
-
-const finished = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 
 export function createNodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
   const labels = node.metadata.labels ?? {};
@@ -22,7 +21,7 @@ export function createNodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
 export function takeSnapshot(lister: SchedulerLister): NodeInfo[] {
   const byNode = new Map<string, Pod[]>();
   for (const pod of lister.list('pods')) {
-    if (!pod.spec.nodeName || finished(pod)) continue;
+    if (!pod.spec.nodeName || isPodTerminal(pod)) continue;
     const nodePods = byNode.get(pod.spec.nodeName);
     if (nodePods) nodePods.push(pod);
     else byNode.set(pod.spec.nodeName, [pod]);

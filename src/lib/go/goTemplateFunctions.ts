@@ -1,4 +1,5 @@
 // The built-in Go template functions: those of text/template, plus kubectl's exists and base64decode.
+import { errorMessage } from '../errors.ts';
 import { fromBase64 } from './goBase64.ts';
 import { byCodePoint } from './goFormat.ts';
 import { goFunction } from './goFunctions.ts';
@@ -141,7 +142,7 @@ function base64decode(text: string): string {
   try {
     return fromBase64(text).toString();
   } catch (error) {
-    throw new Error(`base64 decode failed: ${(error as Error).message}`);
+    throw new Error(`base64 decode failed: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // Executes a parsed Go template. Mirrors text/template/exec.go, including its error messages.
+import { errorMessage } from '../errors.ts';
 import type { GoTemplateOptions } from './goValues.ts';
 import { goQuote } from './goFormat.ts';
 import { convertArgument, convertConstant, GoArgumentError } from './goFunctions.ts';
@@ -301,7 +302,7 @@ class GoTemplateExecutor {
     } catch (error) {
       if (isStackOverflow(error)) throw error;
       this.place = node;
-      return this.fail(`error calling ${name}: ${(error as Error).message}`, error);
+      return this.fail(`error calling ${name}: ${errorMessage(error)}`, error);
     }
   }
 

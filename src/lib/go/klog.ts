@@ -1,7 +1,7 @@
 // Formats the klog header that starts each log line of Kubernetes components.
-export type KlogSeverity = 'I' | 'W' | 'E' | 'F';
+import { padTwoDigits } from '../formats/calendar.ts';
 
-const padTwoDigits = (n: number): string => String(n).padStart(2, '0');
+export type KlogSeverity = 'I' | 'W' | 'E' | 'F';
 
 /** `1223 10:00:00.123`, without a year. */
 export function klogTime(at: number): string {

@@ -1,4 +1,5 @@
 // Time zone conversion. kubectl prints times in the user's time zone.
+import { padTwoDigits } from '../formats/calendar.ts';
 
 export interface WallTime {
   /** `2026-11-21T02:31:40.123`, without a zone. */
@@ -34,14 +35,12 @@ export function isTimeZone(name: string): boolean {
   }
 }
 
-const twoDigits = (value: number): string => String(value).padStart(2, '0');
-
 export function wallTime(at: number, zone = 'UTC'): WallTime {
   const ahead = zone === 'UTC' || zone === '' ? 0 : utcOffsetMinutes(at, zone);
   const size = Math.abs(ahead);
   return {
     iso: new Date(at + ahead * 60_000).toISOString().slice(0, -1),
-    offset: `${ahead < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`,
+    offset: `${ahead < 0 ? '-' : '+'}${padTwoDigits(Math.floor(size / 60))}:${padTwoDigits(size % 60)}`,
   };
 }
 

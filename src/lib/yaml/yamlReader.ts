@@ -1,14 +1,12 @@
 // Parses YAML tokens into JSON values, with go-yaml's parser error messages.
 import { goFloat, goSyntax } from '../go/goFormat.ts';
-import type { Json } from '../json.ts';
+import { type Json, isObject } from '../json.ts';
 import { type YamlMark, YamlError } from './yamlCursor.ts';
 import { resolvePlain } from './yamlScalars.ts';
 import { YamlScanner, type YamlToken, type YamlTokenKind } from './yamlScanner.ts';
 
 /** A decoding error. go-yaml reports these only after the whole document has parsed without syntax errors. */
 class ValueError extends Error {}
-
-const isMap = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 const standardTags = /^(?:!!|!<tag:yaml\.org,2002:)(\w+)>?$/;
 
@@ -44,7 +42,7 @@ class Mapping {
       return;
     }
     const sources = Array.isArray(value) ? value : [value];
-    if (!sources.every(isMap)) throw new ValueError('yaml: map merge requires map or sequence of maps as the value');
+    if (!sources.every(isObject)) throw new ValueError('yaml: map merge requires map or sequence of maps as the value');
     for (const source of sources) for (const field in source) this.lent[field] ??= source[field];
   }
 

@@ -1,5 +1,6 @@
 // An error that a simulated program does not catch terminates that program with a message and an exit status, and
 // nothing else.
+import { errorMessage } from '#lib/errors.ts';
 import { ShellExit, ShellError, KilledBySignal, ShellLoopControl, ShellReturn } from './flow.ts';
 import type { CommandCall } from './machine.ts';
 import { BrokenPipe } from './streams.ts';
@@ -53,7 +54,7 @@ function isControlFlow(error: unknown): boolean {
 
 export function describeCrash(program: string, error: unknown): Crash {
   const isInternal = isInternalError(error);
-  const text = error instanceof Error ? error.message : String(error);
+  const text = errorMessage(error);
   const crash = {
     program,
     error,

@@ -1,4 +1,5 @@
 // The `who`, `w` and `last` commands: current and past logins on a host. Only sessions with a terminal are listed.
+import { padTwoDigits } from '#lib/formats/calendar.ts';
 import {
   type CommandCall,
   type ShellCommand,
@@ -71,8 +72,6 @@ export const w: ShellCommand = defineSyncTool(
     return 0;
   },
 );
-
-const padTwoDigits = (count: number): string => String(count).padStart(2, '0');
 
 /** Formats an end time and duration, such as `- 10:12 (01:29)` or `- 10:12 (2+01:29)`. */
 function formatEndAndDuration(from: number, until: number): string {

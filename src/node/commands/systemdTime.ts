@@ -1,19 +1,17 @@
 // Formats and parses timestamps and durations as the systemd tools do. All host clocks are in UTC.
+import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
-
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 const iso = (at: Instant): string => new Date(at).toISOString();
 
 /** `Mon 2026-03-02 10:00:00 UTC` */
 export const formatSystemdTimestamp = (at: Instant): string =>
-  `${days[new Date(at).getUTCDay()]} ${iso(at).slice(0, 10)} ${iso(at).slice(11, 19)} UTC`;
+  `${shortDayNames[new Date(at).getUTCDay()]} ${iso(at).slice(0, 10)} ${iso(at).slice(11, 19)} UTC`;
 
 /** The syslog format: `Mar 02 10:00:00`. */
 export const formatSyslogTime = (at: Instant): string =>
-  `${months[new Date(at).getUTCMonth()]} ${iso(at).slice(8, 10)} ${iso(at).slice(11, 19)}`;
+  `${shortMonthNames[new Date(at).getUTCMonth()]} ${iso(at).slice(8, 10)} ${iso(at).slice(11, 19)}`;
 
 /** `2026-03-02T10:00:00+00:00` */
 export const formatIsoTime = (at: Instant): string => `${iso(at).slice(0, 19)}+00:00`;

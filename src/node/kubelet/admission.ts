@@ -1,5 +1,6 @@
 // Kubelet admission: decides whether to accept a new Pod. A rejected Pod is marked Failed and none of its containers
 // run.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import type { Pod, PodStatus } from '#kubernetes/apis/types.ts';
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
@@ -13,7 +14,7 @@ import { podForRecord } from './catchUp.ts';
 import { getNodeAnyWay } from './node.ts';
 import { preemptForCriticalPod } from './preemption.ts';
 import { forbiddenSysctl } from './sysctls.ts';
-import { ifReachable, isSystemCritical, isTerminated, type KubeletContext } from './podSyncContext.ts';
+import { ifReachable, isSystemCritical, type KubeletContext } from './podSyncContext.ts';
 import type { PodAdmitAttributes, PodRejection } from './admissionTypes.ts';
 
 type AdmitHandler = (attributes: PodAdmitAttributes) => PodRejection | undefined;
@@ -56,7 +57,7 @@ export function markAdmitted(host: HostState, record: HostPod): void {
 const activePods = (host: HostState, context: KubeletContext): Pod[] =>
   Object.values(host.pods).flatMap((record) => {
     const pod = record.made || !isAdmitted(host, record) ? undefined : podForRecord(host, record, context);
-    return pod && !isTerminated(pod) ? [pod] : [];
+    return pod && !isPodTerminal(pod) ? [pod] : [];
   });
 
 /** Whether the Pod is static or system-critical. Other Pods are preempted to make room for such a Pod. */

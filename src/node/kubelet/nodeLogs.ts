@@ -1,5 +1,6 @@
 // The kubelet's /logs endpoint: the files in /var/log and, if enableSystemLogQuery is set, queries of the journal.
 // Mirrors pkg/kubelet/kubelet_server_journal.go.
+import { errorMessage } from '#lib/errors.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
 import { type HostState, isDirectory, type JournalEntry, listDirectory, readFile } from '#linux/host/index.ts';
 import { kubeletConfigOf } from './settings.ts';
@@ -37,7 +38,7 @@ function queryJournal(host: HostState, unit: string, query: QueryLookup): string
     // journalctl ignores case if the pattern has no uppercase letter.
     pattern = goRegexp(/[A-Z]/.test(source) ? source : `(?i)${source}`);
   } catch (error) {
-    return `pattern: Invalid value: ${JSON.stringify(source)}: ${(error as Error).message}\n`;
+    return `pattern: Invalid value: ${JSON.stringify(source)}: ${errorMessage(error)}\n`;
   }
   const lines = entries
     .filter(({ at, text }) => !(at < since || at > until) && pattern.test(text))

@@ -88,9 +88,6 @@ export function slotOf({ record }: PodSyncContext, container: Container): Contai
 /** Whether the Pod's priority is system-cluster-critical or higher. */
 export const isSystemCritical = (spec: PodSpec): boolean => (spec.priority ?? 0) >= 2_000_000_000;
 
-/** Whether the Pod is in a terminal phase in the API. */
-export const isTerminated = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
-
 export const isRunning = (slot: ContainerSlot | undefined, now: Instant): boolean =>
   Boolean(slot?.run && !(slot.run.exit && slot.run.exit.at <= now));
 export const hasExited = (slot: ContainerSlot | undefined, now: Instant): boolean =>

@@ -1,18 +1,12 @@
 // In-place Pod resize: applies a container's new resources if the node has room, and otherwise reports why not.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
 import { deepEqual, getOwn } from '#lib/json.ts';
 import type { Container, PodSpec, ResourceRequirements } from '#kubernetes/apis/types.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { resourcesOf } from './runtimeConfig.ts';
 import { stopContainerRun } from './termination.ts';
-import {
-  allContainers,
-  ifReachable,
-  isRunning,
-  isTerminated,
-  recordPodEvent,
-  type PodSyncContext,
-} from './podSyncContext.ts';
+import { allContainers, ifReachable, isRunning, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
 
 const resizableResources = ['cpu', 'memory'] as const;
 type ResizableResource = (typeof resizableResources)[number];
@@ -37,7 +31,7 @@ function findResizeBlocker({
   const node = ifReachable(() => context.client.find('nodes', nodeNameOf(host)));
   const others = (
     ifReachable(() => context.client.list('pods', { fieldSelector: `spec.nodeName=${nodeNameOf(host)}` })) ?? []
-  ).filter((other) => other.metadata.uid !== pod.metadata.uid && !isTerminated(other));
+  ).filter((other) => other.metadata.uid !== pod.metadata.uid && !isPodTerminal(other));
   for (const measure of resizableResources) {
     const capacity = amount(node?.status?.allocatable?.[measure] ?? host.facts[measure], measure);
     const wanted = requested(spec, measure);

@@ -1,4 +1,5 @@
 // The kubelet's sync loop: its Node, its static Pods, and the Pods scheduled to it.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { splitKey } from '#kubernetes/apimachinery/object.ts';
@@ -29,13 +30,7 @@ import {
 } from './staticPods.ts';
 import { generatePodStatus } from './status.ts';
 import { allContainersExited, startPodTermination } from './termination.ts';
-import {
-  tryApiRequest,
-  isTerminated,
-  type KubeletContext,
-  type PodSyncContext,
-  createPodSyncContext,
-} from './podSyncContext.ts';
+import { tryApiRequest, type KubeletContext, type PodSyncContext, createPodSyncContext } from './podSyncContext.ts';
 
 /** How often the kubelet retries while the API server or the runtime is unavailable, in milliseconds. */
 const retryIntervalMs = 10_000;
@@ -203,7 +198,7 @@ function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContex
 
 function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): RequeueAt {
   const known = host.pods[pod.metadata.uid as string];
-  const done = isTerminated(pod);
+  const done = isPodTerminal(pod);
   if (done && !known) {
     if (pod.metadata.deletionTimestamp) deletePodObject(pod, context);
     return undefined;

@@ -1,7 +1,7 @@
 // Computes a node's load, from metrics-server or from its Pods' resource requests.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity, type Quantity } from '#kubernetes/apimachinery/quantity.ts';
-import { isFinished } from '#kubernetes/apis/core/pod/drain.ts';
 import { podResources } from '#kubernetes/apis/quota.ts';
 import type { ApiGetter } from './table.ts';
 
@@ -21,7 +21,7 @@ function sumRequests(name: string, pods: readonly Json[]): Quantity | undefined 
 }
 
 export function computeRequestedLoad({ status }: Json, pods: readonly Json[]): NodeLoad {
-  const counted = pods.filter((pod) => !isFinished(pod));
+  const counted = pods.filter((pod) => !isPodTerminal(pod));
   const { cpu, memory } = status?.allocatable ?? {};
   return {
     cpu: share(sumRequests('cpu', counted), cpu),

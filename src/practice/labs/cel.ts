@@ -1,6 +1,7 @@
 // Evaluates lab conditions in CEL, the language that Kubernetes uses for such rules, with the Kubernetes function
 // libraries.
 import { Environment } from '@marcbachmann/cel-js';
+import { errorMessage, toError } from '#lib/errors.ts';
 import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { registerLibraries } from '#kubernetes/apimachinery/cel/celLibraries.ts';
 import { type Json, memoizeFrozen } from '#lib/json.ts';
@@ -50,7 +51,7 @@ export function checkCelType(expression: string, variables: readonly string[]): 
   strictEnvironment ??= registerLibraries(new Environment({ ...options, unlistedVariablesAreDyn: false }));
   const known = variables.reduce((all, name) => all.registerVariable(name, 'dyn'), strictEnvironment.clone());
   const { valid, type, error } = known.check(expression);
-  return valid ? { type: String(type) } : { fault: (error as Error).message.split('\n')[0] as string };
+  return valid ? { type: String(type) } : { fault: errorMessage(error).split('\n')[0] as string };
 }
 
 /**
@@ -62,7 +63,7 @@ export function evaluateCel(expression: string, variables: Readonly<Record<strin
     return parseCel(expression)(variables as never);
   } catch (error) {
     const { code } = error as { code?: string };
-    if (code === 'unknown_variable' || (error as Error).name === 'ParseError') throw error;
+    if (code === 'unknown_variable' || toError(error).name === 'ParseError') throw error;
     return undefined;
   }
 }

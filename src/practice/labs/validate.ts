@@ -1,5 +1,5 @@
 // Validates a value against a JSON Schema and reports every error with its path.
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import type { JsonSchema } from './checks/kind.ts';
 
 export type SchemaValuePath = readonly (string | number)[];
@@ -10,8 +10,6 @@ export interface SchemaViolation {
   /** The error refers to the key at the end of the path, not to its value. */
   key?: true;
 }
-
-const isObject = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 const isOfType: Readonly<Record<NonNullable<JsonSchema['type']>, (value: Json) => boolean>> = {
   object: isObject,

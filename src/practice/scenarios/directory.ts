@@ -1,4 +1,5 @@
 // A scenario's directory as the importer sees it, and the parsing of its JSON files.
+import { toError } from '#lib/errors.ts';
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../labs/checks/kind.ts';
@@ -70,7 +71,7 @@ export function readJsonFile(directory: ScenarioDirectory, file: string, schema:
   try {
     value = JSON.parse(text, (_, field) => (field === null || field === '' ? undefined : field));
   } catch (error) {
-    throw new ScenarioError(`${file} is not valid JSON: ${describeSyntaxError(text, error as Error)}`);
+    throw new ScenarioError(`${file} is not valid JSON: ${describeSyntaxError(text, toError(error))}`);
   }
   const [fault] = validateAgainstSchema(schema, restoreHoles(value));
   if (!fault) return value;

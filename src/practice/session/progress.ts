@@ -1,4 +1,5 @@
 // The user's progress statistics, and their export and import.
+import { isObject } from '#lib/json.ts';
 import {
   dailyMinutesRange,
   normalizeProgress,
@@ -147,9 +148,6 @@ interface ProgressExportFile {
   progress: UserProgress;
 }
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
-
 export class ProgressTracker {
   constructor(private readonly desk: SessionStore) {}
 
@@ -278,7 +276,7 @@ function parseProgressExport(text: string, name: string): UserProgress {
       `Cannot import ${name}: it is not valid JSON. Use a file created by \`cka-lab progress export\`.`,
     );
   }
-  if (!isRecord(file) || file['cka-lab'] !== 'progress')
+  if (!isObject(file) || file['cka-lab'] !== 'progress')
     throw new SessionError(`Cannot import ${name}: it was not created by \`cka-lab progress export\`.`);
   if (file.format !== 1 && file.format !== exportFormatVersion) {
     const version = Number(file.format) > exportFormatVersion ? 'a newer' : 'a different';
@@ -286,7 +284,7 @@ function parseProgressExport(text: string, name: string): UserProgress {
       `Cannot import ${name}: it was exported by ${version} version of cka-lab (format ${file.format}; this version supports formats 1 and ${exportFormatVersion}).`,
     );
   }
-  if (!isRecord(file.progress) || file.checksum !== fnv32(JSON.stringify(file.progress)))
+  if (!isObject(file.progress) || file.checksum !== fnv32(JSON.stringify(file.progress)))
     throw new SessionError(`Cannot import ${name}: the file is corrupted (checksum mismatch).`);
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);

@@ -1,6 +1,6 @@
 // Counts the work that piles up while a component is stopped.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { isFinished } from '#kubernetes/apis/core/pod/drain.ts';
 import { findBuiltInByName, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
@@ -12,7 +12,7 @@ export const listStoredObjects = ({ server }: Cluster, resource: string): KubeOb
 
 /** Returns the Pods that are waiting to be scheduled. */
 export const filterUnscheduledPods = (pods: readonly KubeObject[]): KubeObject[] =>
-  pods.filter((pod) => !pod.spec.nodeName && !pod.metadata.deletionTimestamp && !isFinished(pod));
+  pods.filter((pod) => !pod.spec.nodeName && !pod.metadata.deletionTimestamp && !isPodTerminal(pod));
 
 /**
  * Returns workloads whose latest generation has not been observed, and ReplicaSets without their desired number of

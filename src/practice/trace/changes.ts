@@ -1,8 +1,7 @@
 // Computes the field-by-field diff of an API write.
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { isObject } from '#kubernetes/apiserver/fieldSets.ts';
 import type { TraceStep } from './steps.ts';
 
 /** Omits managedFields and resourceVersion, which are server bookkeeping and change with every write. */

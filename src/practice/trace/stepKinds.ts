@@ -1,5 +1,6 @@
 // Classifies a trace step by its actor and the change it made. The first matching kind selects the messages
 // `parts.what.NAME` and `parts.why.NAME`; several kinds may share an explanation.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { ObjectChange } from '#kubernetes/client/index.ts';
@@ -37,7 +38,6 @@ const containersOf = (pod: KubeObject | undefined): Json[] => [
   ...(pod?.status?.initContainerStatuses ?? []),
   ...(pod?.status?.containerStatuses ?? []),
 ];
-const isTerminated = (pod: KubeObject | undefined): boolean => ['Succeeded', 'Failed'].includes(pod?.status?.phase);
 const countRestarts = (pod: KubeObject | undefined): number =>
   containersOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0);
 const isReady = (object: KubeObject | undefined): boolean => conditionOf(object, 'Ready')?.status === 'True';
@@ -112,16 +112,16 @@ const kubeletKinds: readonly StepKind[] = [
     of: (change) =>
       isPodChange(change) &&
       change.object.metadata.deletionTimestamp !== undefined &&
-      isTerminated(change.object) &&
-      !isTerminated(change.old) &&
+      isPodTerminal(change.object) &&
+      !isPodTerminal(change.old) &&
       none,
   },
   {
     name: 'ended',
     of: (change) =>
       isPodChange(change) &&
-      isTerminated(change.object) &&
-      !isTerminated(change.old) && { phase: change.object.status.phase },
+      isPodTerminal(change.object) &&
+      !isPodTerminal(change.old) && { phase: change.object.status.phase },
   },
   {
     name: 'failing',

@@ -1,6 +1,7 @@
 // Reads a request body up to the server's size limit and decodes it from JSON, YAML or protobuf.
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { badRequest, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -32,7 +33,7 @@ function gunzipBody(bytes: Buffer): Buffer {
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
       ? requestTooLarge()
-      : badRequest(`the request body is not valid gzip data: ${(error as Error).message}`);
+      : badRequest(`the request body is not valid gzip data: ${errorMessage(error)}`);
   }
 }
 
@@ -62,7 +63,7 @@ function readYaml(text: string): DecodedRequestBody {
   try {
     return { value: parseYaml(text), strict: [] };
   } catch (error) {
-    throw new Error(`error converting YAML to JSON: ${(error as Error).message}`);
+    throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
   }
 }
 
@@ -78,7 +79,7 @@ function readObject(bytes: Buffer): DecodedRequestBody {
   try {
     return readJson(bytes.toString('utf8'));
   } catch (error) {
-    throw new Error(`couldn't get version/kind; json parse error: ${(error as Error).message}`);
+    throw new Error(`couldn't get version/kind; json parse error: ${errorMessage(error)}`);
   }
 }
 
@@ -98,7 +99,7 @@ export function decodeBody(method: string, header: string, bytes: Buffer, kind: 
   try {
     return reader(bytes);
   } catch (error) {
-    throw unrecognizedBodyError(kind || 'DeleteOptions', (error as Error).message, bytes);
+    throw unrecognizedBodyError(kind || 'DeleteOptions', errorMessage(error), bytes);
   }
 }
 
@@ -114,7 +115,7 @@ function decodePatch(type: string, bytes: Buffer, kind: string): DecodedRequestB
   try {
     return { ...(type.endsWith('yaml') ? readYaml(text) : readJson(text)), contentType };
   } catch (error) {
-    const { message } = error as Error;
+    const message = errorMessage(error);
     if (type.endsWith('yaml'))
       throw badRequest(`error decoding YAML: ${message.replace('error converting YAML to JSON: ', '')}`);
     throw badRequest(type.includes('strategic') ? message : `error decoding patch: ${message}`);

@@ -1,6 +1,7 @@
 // Writes an API response over HTTP, with its encoding, warnings and status.
 import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
+import { errorMessage } from '#lib/errors.ts';
 import { toJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, internalError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
@@ -118,7 +119,6 @@ export function writeApiResponse(
 
 /** Converts any error to a response: an ApiError keeps its Status, and others become internal errors. */
 export function toErrorResponse(error: unknown): ApiResponse {
-  const { status } =
-    error instanceof ApiError ? error : internalError(error instanceof Error ? error.message : String(error));
+  const { status } = error instanceof ApiError ? error : internalError(errorMessage(error));
   return { code: status.code, body: status, warnings: [] };
 }

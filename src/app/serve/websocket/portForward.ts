@@ -1,6 +1,7 @@
 // The port-forward protocols for external clients: a WebSocket with two channels per port (v4.channel.k8s.io), or SPDY
 // with two streams per connection, either directly or tunneled in a WebSocket (SPDY/3.1+portforward.k8s.io).
 import type { Duplex } from 'node:stream';
+import { errorMessage } from '#lib/errors.ts';
 import { PodConnection } from '../podConnection.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
 import { WebSocketConnection } from './frames.ts';
@@ -8,8 +9,7 @@ import { WebSocketConnection } from './frames.ts';
 /** Sends bytes to a Pod's port and returns the response. */
 export type PodPortExchange = (port: number, data: string) => Promise<string>;
 
-const encodeErrorMessage = (error: unknown): Buffer =>
-  Buffer.from(error instanceof Error ? error.message : String(error));
+const encodeErrorMessage = (error: unknown): Buffer => Buffer.from(errorMessage(error));
 
 /**
  * Forwards over WebSocket. The ports come from the query, and the first message on each channel identifies its port.

@@ -1,6 +1,5 @@
 // Formats durations in clock style.
-
-const padTwoDigits = (number: number): string => String(number).padStart(2, '0');
+import { padTwoDigits } from '#lib/formats/calendar.ts';
 
 /** For example, `4:05` or `1:02:03`. */
 export function formatClockDuration(milliseconds: number): string {

@@ -1,4 +1,5 @@
 // The Chart type, and loading a chart from a directory or an archive.
+import { errorMessage } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '../../kubectl/environment.ts';
@@ -44,11 +45,11 @@ function decodeChartFile(file: ChartFile, shape: HelmStructShape): Json {
     try {
       value = parseYaml(chartFileText(file));
     } catch (error) {
-      throw new Error(`error converting YAML to JSON: ${(error as Error).message}`);
+      throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
     }
     return new HelmStructDecoder().read(value, shape) ?? {};
   } catch (error) {
-    throw new Error(`cannot load ${file.name}: ${(error as Error).message}`);
+    throw new Error(`cannot load ${file.name}: ${errorMessage(error)}`);
   }
 }
 
@@ -66,7 +67,7 @@ function addFileToChart(chart: Chart, file: ChartFile, log: HelmLogger): void {
       try {
         chart.values = readValues(chartFileText(file));
       } catch (error) {
-        throw new Error(`cannot load values.yaml: ${(error as Error).message}`);
+        throw new Error(`cannot load values.yaml: ${errorMessage(error)}`);
       }
       return;
     case 'values.schema.json':
@@ -122,7 +123,7 @@ export function loadChartFiles(files: readonly ChartFile[], log: HelmLogger = si
       const [first] = inner;
       return first?.name === '' ? loadChartArchive(first.data, log) : loadChartFiles(inner, log);
     } catch (error) {
-      throw new Error(`error unpacking subchart ${name} in ${metadata.name}: ${(error as Error).message}`);
+      throw new Error(`error unpacking subchart ${name} in ${metadata.name}: ${errorMessage(error)}`);
     }
   });
   setSubcharts(chart, dependencies);
@@ -205,7 +206,7 @@ export function detectChart(
     try {
       files.readFile(file);
     } catch (error) {
-      throw new Error(`unable to detect chart at ${file}: ${(error as Error).message}`);
+      throw new Error(`unable to detect chart at ${file}: ${errorMessage(error)}`);
     }
   }
   return loadChart(files, path, log);

@@ -1,4 +1,5 @@
 // Processes a chart's dependencies: applies conditions, tags and aliases, and imports values from subcharts.
+import { errorMessage } from '#lib/errors.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { satisfiesRange } from '../semver.ts';
@@ -113,9 +114,9 @@ function processImportValues(chart: Chart, log: HelmLogger): void {
         if (isNamed)
           log('WARN', 'ImportValues missing table from chart', {
             chart: dependency.name,
-            error: (error as Error).message,
+            error: errorMessage(error),
           });
-        else log('WARN', 'ImportValues missing table', { error: (error as Error).message });
+        else log('WARN', 'ImportValues missing table', { error: errorMessage(error) });
       }
     }
     dependency['import-values'] = entries.map(({ child, parent }) => ({ child, parent }));

@@ -1,4 +1,5 @@
 // helm create: scaffolds a new chart.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { exists } from '../../kubectl/kubeconfig/load.ts';
@@ -39,7 +40,7 @@ function loadStarterFiles({ environment, flags }: HelmCall, name: string): Recor
       .map((file) => [file.name, substituteChartName(chartFileText(file), name)]);
     return { 'Chart.yaml': toYaml(own), ...Object.fromEntries(others) };
   } catch (error) {
-    throw new Error(`could not load ${path}: ${(error as Error).message}`);
+    throw new Error(`could not load ${path}: ${errorMessage(error)}`);
   }
 }
 

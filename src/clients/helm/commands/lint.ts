@@ -1,4 +1,5 @@
 // helm lint: checks charts for problems.
+import { errorMessage } from '#lib/errors.ts';
 import { atLeast, CobraError, type KubectlFileSystem, type HelmCall, type HelmCommand } from '../call.ts';
 import { type KubeVersion, parseKubeVersion, defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { resolveNamespace } from '../kube/factory.ts';
@@ -54,7 +55,7 @@ function lintChart(call: HelmCall, path: string, values: HelmValues, kubeVersion
     };
   } catch (error) {
     if (error instanceof TypeError || error instanceof RangeError) throw error;
-    return { text: `Error ${(error as Error).message}\n`, isFine: false, hasFailed: true };
+    return { text: `Error ${errorMessage(error)}\n`, isFine: false, hasFailed: true };
   }
 }
 

@@ -1,4 +1,5 @@
 // helm package: packages a chart directory as an archive.
+import { errorMessage } from '#lib/errors.ts';
 import { directoryOf, join } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, type HelmCall, type HelmCommand } from '../call.ts';
 import { packChartArchive } from '../chart/archive.ts';
@@ -19,7 +20,7 @@ function saveChartArchive(
   try {
     checkMetadata(chart.metadata);
   } catch (error) {
-    throw new Error(`chart validation: ${(error as Error).message}`);
+    throw new Error(`chart validation: ${errorMessage(error)}`);
   }
   const path = join(folder, `${chart.metadata.name}-${chart.metadata.version}.tgz`);
   files.mkdir(directoryOf(path));
@@ -43,7 +44,7 @@ function packageDirectory(call: HelmCall, typed: string): string {
   try {
     return saveChartArchive(call, chart, destination === '.' ? cwd : destination);
   } catch (error) {
-    throw new Error(`failed to save: ${(error as Error).message}`);
+    throw new Error(`failed to save: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // helm registry and helm push. Simulated registries are read-only, so every push is rejected.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#kubernetes/apimachinery/index.ts';
 import { toJson } from '#lib/go/json.ts';
@@ -54,7 +55,7 @@ const login: HelmCommand = {
     try {
       fetchText(call.environment, `https://${host.replace(/\/.*$/, '')}/v2/`);
     } catch (error) {
-      throw new Error(`authenticating to ${JSON.stringify(host)}: ${(error as Error).message}`);
+      throw new Error(`authenticating to ${JSON.stringify(host)}: ${errorMessage(error)}`);
     }
     const config = readRegistryConfig(call);
     saveRegistryConfig(call, {

@@ -1,4 +1,5 @@
 // helm repo: adds, lists, removes, updates and indexes chart repositories.
+import { errorMessage } from '#lib/errors.ts';
 import { toJson } from '#lib/go/json.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { toYaml } from '#kubernetes/apimachinery/index.ts';
@@ -143,7 +144,7 @@ const index: HelmCommand = {
       try {
         if (text !== undefined) found = mergeIndexes(found, readIndex(text));
       } catch (error) {
-        throw new Error(`merge failed: error loading ${other}: ${(error as Error).message}`);
+        throw new Error(`merge failed: error loading ${other}: ${errorMessage(error)}`);
       }
     }
     files.writeFile(`${folder}/index.yaml`, inFormat(sortIndex(found) as Json));

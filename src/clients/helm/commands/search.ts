@@ -1,4 +1,5 @@
 // helm search: searches the configured repositories or Artifact Hub.
+import { errorMessage } from '#lib/errors.ts';
 import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Json } from '#lib/json.ts';
@@ -31,7 +32,7 @@ function listAllChartVersions(call: HelmCall): Omit<RepoSearchResult, 'score'>[]
           .map((chart) => ({ name: `${repository.name}/${name}`, chart })),
       );
     } catch (error) {
-      log(call, 'WARN', 'repo is corrupt or missing', { repo: repository.name, error: (error as Error).message });
+      log(call, 'WARN', 'repo is corrupt or missing', { repo: repository.name, error: errorMessage(error) });
       return [];
     }
   });
@@ -54,7 +55,7 @@ function searchRepositories(call: HelmCall): RepoSearchResult[] {
   try {
     new SemverRange(range);
   } catch (error) {
-    throw new Error(`an invalid version/constraint format: ${(error as Error).message}`);
+    throw new Error(`an invalid version/constraint format: ${errorMessage(error)}`);
   }
   const scoreOf = createScorer(call);
   const found = all

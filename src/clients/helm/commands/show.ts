@@ -1,4 +1,5 @@
 // helm show: prints a chart's metadata, values, README or CRDs.
+import { errorMessage } from '#lib/errors.ts';
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
@@ -28,7 +29,7 @@ function queryValues(path: string, { values }: Chart): string {
   try {
     return parseJsonPath(path, { allowMissingKeys: true }).execute(values ?? {});
   } catch (error) {
-    throw new Error(`error parsing jsonpath ${path}: ${(error as Error).message}`);
+    throw new Error(`error parsing jsonpath ${path}: ${errorMessage(error)}`);
   }
 }
 

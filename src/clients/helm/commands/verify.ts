@@ -1,4 +1,5 @@
 // helm verify: checks a chart's provenance file. Verification always fails in the simulator.
+import { errorMessage } from '#lib/errors.ts';
 import { exactly, type HelmCommand } from '../call.ts';
 
 export const verify: HelmCommand = {
@@ -12,7 +13,7 @@ export const verify: HelmCommand = {
     try {
       files.stat(signature);
     } catch (error) {
-      throw new Error(`could not load provenance file ${signature}: ${(error as Error).message}`);
+      throw new Error(`could not load provenance file ${signature}: ${errorMessage(error)}`);
     }
     const keyring = flags.string('keyring');
     try {

@@ -1,4 +1,5 @@
 // Resolves and downloads chart dependencies from repositories and OCI registries.
+import { errorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { createHash } from 'node:crypto';
 import type { HelmCall } from '../call.ts';
@@ -85,7 +86,7 @@ export class ChartDependencySources {
       return readCachedIndex(this.call, repository);
     } catch (error) {
       throw new Error(
-        `no cached repository for ${repository.name} found. (try 'helm repo update'): ${(error as Error).message}`,
+        `no cached repository for ${repository.name} found. (try 'helm repo update'): ${errorMessage(error)}`,
       );
     }
   }

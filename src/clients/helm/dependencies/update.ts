@@ -1,6 +1,7 @@
 // Downloads the dependencies in Chart.yaml into charts/ and records their versions in Chart.lock. Mirrors Helm's
 // pkg/downloader/manager.go.
 import { createHash } from 'node:crypto';
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
@@ -37,7 +38,7 @@ function loadUnpackedChart(call: HelmCall, path: string): Chart {
   try {
     isFolder = files.stat(path).directory;
   } catch (error) {
-    throw new Error(`could not find ${path}: ${(error as Error).message}`);
+    throw new Error(`could not find ${path}: ${errorMessage(error)}`);
   }
   if (!isFolder) throw new Error('only unpacked charts can be updated');
   return loadChart(files, path, createLogger(call));
@@ -62,9 +63,7 @@ function rangeOf({ name, version = '' }: ChartDependency): SemverRange {
   try {
     return new SemverRange(version);
   } catch (error) {
-    throw new Error(
-      `dependency ${goQuote(name)} has an invalid version/constraint format: ${(error as Error).message}`,
-    );
+    throw new Error(`dependency ${goQuote(name)} has an invalid version/constraint format: ${errorMessage(error)}`);
   }
 }
 
@@ -132,7 +131,7 @@ function deleteOutdatedCharts(
     try {
       if (!inside.has(loadChartArchive(readFileBytes(files, path)).metadata.name)) files.remove(path);
     } catch (error) {
-      print(`Could not verify ${path} for deletion: ${(error as Error).message} (Skipping)\n`);
+      print(`Could not verify ${path} for deletion: ${errorMessage(error)} (Skipping)\n`);
     }
   }
 }
@@ -157,7 +156,7 @@ function saveDependencies(
       }
     }
   } catch (error) {
-    call.print(`Save error occurred:  ${(error as Error).message}\n`);
+    call.print(`Save error occurred:  ${errorMessage(error)}\n`);
     throw error;
   }
   for (const [name, archive] of archives) replaceArchive(files, `${folder}/${name}`, archive);

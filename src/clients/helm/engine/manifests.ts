@@ -1,4 +1,5 @@
 // Splits rendered templates into one manifest per object, separates the hooks, and sorts both into install order.
+import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { HelmLogger } from '../chart/chart.ts';
 import { HelmStructDecoder, type HelmStructShape } from '../chart/structDecoder.ts';
@@ -74,7 +75,7 @@ function parseManifestHead(
   try {
     return new HelmStructDecoder().read(readYaml(text), simpleHeadSchema) ?? {};
   } catch (error) {
-    throw new Error(`YAML parse error on ${source}: ${(error as Error).message}`);
+    throw new Error(`YAML parse error on ${source}: ${errorMessage(error)}`);
   }
 }
 

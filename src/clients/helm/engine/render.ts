@@ -1,4 +1,5 @@
 // Renders a chart with the user's values into manifests, hooks, notes and CRDs.
+import { errorMessage } from '#lib/errors.ts';
 import { seededBytes as randomBytes } from '#lib/sim/index.ts';
 import { crdsOf, type HelmLogger, chartFullPath, chartFileText } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
@@ -87,8 +88,8 @@ export function renderChart(chart: Chart, values: HelmValues, options: ChartRend
     processDependencies(chart, values, log);
   } catch (error) {
     const summary = 'chart dependencies processing failed';
-    log('ERROR', summary, { error: (error as Error).message });
-    throw new Error(`${summary}: ${(error as Error).message}`);
+    log('ERROR', summary, { error: errorMessage(error) });
+    throw new Error(`${summary}: ${errorMessage(error)}`);
   }
   const all = coalesceValues(chart, values, log);
   if (!options.skipsSchema) checkValues(chart, all);

@@ -1,5 +1,6 @@
 // Executes the templates of a chart and its subcharts. Each chart has separate values, but named templates are shared.
 // Mirrors Helm's pkg/engine/engine.go.
+import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { GoTemplateError, isStackOverflow } from '#lib/go/goTemplate.ts';
@@ -77,7 +78,7 @@ function createIncludeFunctions(
       try {
         return work();
       } catch (error) {
-        throw new Error(`${what} ${goQuote(text)}: ${(error as Error).message}`, { cause: error });
+        throw new Error(`${what} ${goQuote(text)}: ${errorMessage(error)}`, { cause: error });
       }
     };
     const template = phase('cannot parse template', () => inner.parse('gotpl', text));
@@ -196,7 +197,7 @@ export function renderTemplates(
     try {
       return { source, template: templates.parse(source.name, source.text) };
     } catch (error) {
-      throw new Error(formatTemplateParseError((error as Error).message));
+      throw new Error(formatTemplateParseError(errorMessage(error)));
     }
   });
   const rendered = new Map<string, string>();

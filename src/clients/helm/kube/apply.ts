@@ -1,4 +1,5 @@
 // Creates, updates and deletes the objects of a release, using server-side apply or client-side patches.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { createMergePatch, createThreeWayMergePatch, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import { createThreeWayJSONMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
@@ -34,7 +35,7 @@ function forEachResource(infos: readonly ResourceInfo[], work: (info: ResourceIn
     try {
       work(info);
     } catch (error) {
-      errors.push(error as Error);
+      errors.push(toError(error));
     }
   }
   const failed = joinErrors(errors);
@@ -47,7 +48,7 @@ function applyOnServer(cluster: HelmKubeClient, info: ResourceInfo, force: boole
   } catch (error) {
     const object = `object ${info.namespace}/${info.name} ${formatGroupVersionKind(info)}`;
     const prefix = isReason(error, 'Conflict') ? 'conflict occurred while applying' : 'server-side apply failed for';
-    throw Object.assign(new Error(`${prefix} ${object}: ${(error as Error).message}`), { cause: error });
+    throw Object.assign(new Error(`${prefix} ${object}: ${errorMessage(error)}`), { cause: error });
   }
 }
 
@@ -95,7 +96,7 @@ function patchClientSide(
   try {
     cluster.patch(target, schema ? 'strategic' : 'merge', body);
   } catch (error) {
-    throw new Error(`cannot patch ${JSON.stringify(target.name)} with kind ${kind}: ${(error as Error).message}`);
+    throw new Error(`cannot patch ${JSON.stringify(target.name)} with kind ${kind}: ${errorMessage(error)}`);
   }
 }
 
@@ -113,7 +114,7 @@ function updateResource(
         metadata: { ...target.object.metadata, resourceVersion: live.metadata.resourceVersion },
       });
     } catch (error) {
-      throw new Error(`failed to replace object: ${(error as Error).message}`);
+      throw new Error(`failed to replace object: ${errorMessage(error)}`);
     }
   } else if (options.serverSide) {
     if (options.takesOverManagers) upgradeFieldManager(cluster, target);
@@ -140,7 +141,7 @@ function deleteObsoleteResources(cluster: HelmKubeClient, others: readonly Resou
       if (!isNotFound(error))
         errors.push(
           new Error(
-            `failed to delete resource namespace=${info.namespace}, name=${info.name}, kind=${info.mapping.kind}: ${(error as Error).message}`,
+            `failed to delete resource namespace=${info.namespace}, name=${info.name}, kind=${info.mapping.kind}: ${errorMessage(error)}`,
           ),
         );
     }
@@ -169,7 +170,7 @@ export function updateAll(
       try {
         createResource(cluster, target, options);
       } catch (error) {
-        throw new Error(`failed to create resource: ${(error as Error).message}`);
+        throw new Error(`failed to create resource: ${errorMessage(error)}`);
       }
       continue;
     }
@@ -182,7 +183,7 @@ export function updateAll(
         options,
       );
     } catch (error) {
-      errors.push(error as Error);
+      errors.push(toError(error));
     }
   }
   const failed = joinErrors(errors, ' && ');
@@ -204,7 +205,7 @@ export function deleteAll(
       cluster.delete(info, policy);
       return [];
     } catch (error) {
-      return isNotFound(error) ? [] : [error as Error];
+      return isNotFound(error) ? [] : [toError(error)];
     }
   });
 }

@@ -1,4 +1,5 @@
 // Gives the linter uniform access to a chart in a directory or an archive.
+import { errorMessage } from '#lib/errors.ts';
 import { clean, join } from '../../kubectl/kubeconfig/paths.ts';
 import { unpackChartArchive } from '../chart/archive.ts';
 import type { KubectlFileSystem } from '../call.ts';
@@ -29,12 +30,12 @@ function extractArchive(files: KubectlFileSystem, path: string): ChartFile[] {
   try {
     archive = readFileBytes(files, path);
   } catch (error) {
-    throw new Error(`unable to open tarball: ${(error as Error).message}`);
+    throw new Error(`unable to open tarball: ${errorMessage(error)}`);
   }
   try {
     return unpackChartArchive(archive);
   } catch (error) {
-    throw new Error(`unable to extract tarball: ${(error as Error).message}`);
+    throw new Error(`unable to extract tarball: ${errorMessage(error)}`);
   }
 }
 
@@ -54,7 +55,7 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
   try {
     files.stat(`${path}/Chart.yaml`);
   } catch (error) {
-    throw new Error(`unable to check Chart.yaml file in chart: ${(error as Error).message}`);
+    throw new Error(`unable to check Chart.yaml file in chart: ${errorMessage(error)}`);
   }
   return {
     path: join(cwd, path),

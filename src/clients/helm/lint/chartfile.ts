@@ -1,4 +1,5 @@
 // Lint rules for Chart.yaml.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goTypeOf } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
@@ -65,7 +66,7 @@ export function lintChartfile(findings: LintFindings, folder: LintChartSource): 
     written = readYaml(folder.read(path) ?? '');
     metadata = decoder.read(written, metadataShape) ?? {};
   } catch (error) {
-    findings.add('ERROR', path, `unable to parse YAML\n\t${(error as Error).message}`);
+    findings.add('ERROR', path, `unable to parse YAML\n\t${errorMessage(error)}`);
     return;
   }
   const { name = '', version = '', icon = '', apiVersion, type, dependencies = [] } = metadata;

@@ -1,4 +1,5 @@
 // Implements `helm lint`: checks Chart.yaml, values, rendered templates, dependencies and CRDs.
+import { errorMessage } from '#lib/errors.ts';
 import { coalesceTables } from '../values/coalesce.ts';
 import { validateAgainstSingleSchema } from '../values/check.ts';
 import type { HelmValues } from '../values/documents.ts';
@@ -29,7 +30,7 @@ function lintValues(
     if (schema && !skipsSchema)
       findings.add('ERROR', 'values.yaml', validateAgainstSingleSchema(Buffer.from(schema), all));
   } catch (error) {
-    findings.add('ERROR', 'values.yaml', `unable to parse YAML: ${(error as Error).message}`);
+    findings.add('ERROR', 'values.yaml', `unable to parse YAML: ${errorMessage(error)}`);
   }
 }
 
@@ -41,7 +42,7 @@ function lintDependencies(findings: LintFindings, source: LintChartSource): void
   try {
     chart = source.chart();
   } catch (error) {
-    findings.add('ERROR', '', `unable to load chart\n\t${(error as Error).message}`);
+    findings.add('ERROR', '', `unable to load chart\n\t${errorMessage(error)}`);
     return;
   }
   const wanted = chart.metadata.dependencies ?? [];

@@ -1,4 +1,5 @@
 // Lint rules for the objects that a chart's templates and CRD files produce.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import {
@@ -73,7 +74,7 @@ function* parseObjects(text: string, findings: LintFindings, path: string): Gene
       if (object !== null) yield object;
     }
   } catch (error) {
-    findings.add('ERROR', path, `unable to parse YAML: ${(error as Error).message}`);
+    findings.add('ERROR', path, `unable to parse YAML: ${errorMessage(error)}`);
   }
 }
 
@@ -140,7 +141,7 @@ export function lintTemplates(
     texts = renderForLint(chart, values, options);
   } catch (error) {
     if (error instanceof TypeError) throw error;
-    findings.add('ERROR', path, (error as Error).message);
+    findings.add('ERROR', path, errorMessage(error));
     return;
   }
   for (const { name } of chart.templates) {
@@ -164,7 +165,7 @@ export function lintCrds(findings: LintFindings, source: LintChartSource): void 
   try {
     chart = source.chart();
   } catch (error) {
-    findings.add('ERROR', 'crds/', (error as Error).message);
+    findings.add('ERROR', 'crds/', errorMessage(error));
     return;
   }
   for (const { file } of crdsOf(chart)) {

@@ -1,5 +1,6 @@
 // Runs chart hooks: creates their objects at a lifecycle event, waits for them, and deletes them according to their
 // policy.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { byCodePoint, parseYaml } from '#kubernetes/apimachinery/index.ts';
 import type { Program } from '../call.ts';
 import { createAll, deleteAll, joinErrors } from '../kube/apply.ts';
@@ -81,7 +82,7 @@ function* runHook(
     createAll(cluster, infos, { serverSide: release.apply_method === 'ssa' });
   } catch (error) {
     end('Failed');
-    throw new Error(`warning: Hook ${event} ${hook.path} failed: ${(error as Error).message}`);
+    throw new Error(`warning: Hook ${event} ${hook.path} failed: ${errorMessage(error)}`);
   }
   try {
     yield* waitForHook(cluster, infos, waitOptions.timeout);
@@ -108,7 +109,7 @@ export function* executeHooks(
       const ran = hook.last_run.phase === 'Failed';
       if (ran) ignoreErrors(() => printHookLogs(context, hook, release.namespace, 'hook-failed'));
       return {
-        failed: error as Error,
+        failed: toError(error),
         clean: function* () {
           if (ran) yield* deleteHookByPolicy(context, hook, 'hook-failed', waitOptions);
           for (const each of done) yield* deleteHookByPolicy(context, each, 'hook-succeeded', waitOptions);

@@ -1,4 +1,5 @@
 // Installs a chart as a release. Mirrors Helm's pkg/action/install.go.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { byCodePoint, isReason, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { crdsOf, chartFileText } from '../chart/chart.ts';
 import type { Chart, ChartFile } from '../chart/types.ts';
@@ -65,8 +66,8 @@ function runLoggedCheck<Result>({ call }: ReleaseContext, prefix: string, work: 
   try {
     return work();
   } catch (error) {
-    log(call, 'ERROR', prefix, { error: (error as Error).message });
-    throw new Error(`${prefix}: ${(error as Error).message}`);
+    log(call, 'ERROR', prefix, { error: errorMessage(error) });
+    throw new Error(`${prefix}: ${errorMessage(error)}`);
   }
 }
 
@@ -84,8 +85,8 @@ function* installCrds(
       createAll(cluster, infos, options);
       created.push(...infos);
     } catch (error) {
-      if (!isReason((error as Error).cause ?? error, 'AlreadyExists'))
-        throw new Error(`failed to install CRD ${file.name}: ${(error as Error).message}`);
+      if (!isReason(toError(error).cause ?? error, 'AlreadyExists'))
+        throw new Error(`failed to install CRD ${file.name}: ${errorMessage(error)}`);
     }
   }
   if (created.length === 0) return;
@@ -101,7 +102,7 @@ function createNamespace(cluster: HelmKubeClient, name: string, serverSide: bool
       { serverSide },
     );
   } catch (error) {
-    if (!isReason((error as Error).cause ?? error, 'AlreadyExists')) throw error;
+    if (!isReason(toError(error).cause ?? error, 'AlreadyExists')) throw error;
   }
 }
 
@@ -129,7 +130,7 @@ function* performInstall(
     try {
       yield* runHooks(work, release, event, options);
     } catch (error) {
-      throw new Error(`failed ${event}: ${(error as Error).message}`);
+      throw new Error(`failed ${event}: ${errorMessage(error)}`);
     }
   };
   yield* hook('pre-install');
@@ -163,7 +164,7 @@ function* failInstall(
     yield* uninstall(work, release.name, { ...options, cascade: 'Background', keepHistory: false, description: '' });
   } catch (another) {
     throw new Error(
-      `an error occurred while uninstalling the release. original install error: ${error.message}: ${(another as Error).message}`,
+      `an error occurred while uninstalling the release. original install error: ${error.message}: ${errorMessage(another)}`,
     );
   }
   throw new Error(
@@ -230,12 +231,12 @@ function* prepareInstall(
   try {
     infos = cluster.build(manifest).map((each) => withOwnershipMetadata(each, release));
   } catch (error) {
-    throw new Error(`unable to build kubernetes objects from release manifest: ${(error as Error).message}`);
+    throw new Error(`unable to build kubernetes objects from release manifest: ${errorMessage(error)}`);
   }
   try {
     return { release, infos, adopted: findAdoptableResources(cluster, infos, release, options.takeOwnership) };
   } catch (error) {
-    throw new Error(`unable to continue with install: ${(error as Error).message}`);
+    throw new Error(`unable to continue with install: ${errorMessage(error)}`);
   }
 }
 
@@ -265,7 +266,7 @@ export function* install(
       performInstall(work, release, infos, adopted, effectiveOptions),
     );
   } catch (error) {
-    yield* failInstall(work, release, error as Error, effectiveOptions);
+    yield* failInstall(work, release, toError(error), effectiveOptions);
   }
   ignoreErrors(() => releases.update(release));
   return release;

@@ -1,4 +1,5 @@
 // Checks whether a release may adopt objects that already exist in the cluster.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { HelmKubeClient, ResourceInfo } from '../kube/client.ts';
 import type { HelmRelease } from './release.ts';
@@ -45,7 +46,7 @@ export function findAdoptableResources(
     try {
       live = cluster.find(info);
     } catch (error) {
-      throw new Error(`could not get information about the resource ${description}: ${(error as Error).message}`);
+      throw new Error(`could not get information about the resource ${description}: ${errorMessage(error)}`);
     }
     const problem = live && !takeOwnership ? validateOwnership(live, release) : undefined;
     if (problem) throw new Error(`${description} exists and cannot be imported into the current release: ${problem}`);

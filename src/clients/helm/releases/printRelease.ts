@@ -1,4 +1,5 @@
 // Prints a release for `helm install`, `upgrade`, `status` and similar commands.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { selectorFromSet, formatSelector, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { alignColumns } from '../../kubectl/printers/index.ts';
@@ -54,7 +55,7 @@ export function fetchReleaseResources(
       const pods = cluster.pods(info.namespace, selector, accept);
       add('v1/Pod(related)', accept === 'table' ? (pods.rows?.length ? [pods] : []) : pods.items);
     } catch (error) {
-      log(call, 'WARN', 'get the relation pod is failed', { error: (error as Error).message });
+      log(call, 'WARN', 'get the relation pod is failed', { error: errorMessage(error) });
     }
   }
   return found;

@@ -1,4 +1,5 @@
 // Rolls a release back to an earlier revision. Mirrors Helm's pkg/action/rollback.go.
+import { errorMessage } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { deleteAll, joinErrors, updateAll, type HelmApplyOptions } from '../kube/apply.ts';
 import { type ResourceInfo, withOwnershipMetadata } from '../kube/client.ts';
@@ -83,7 +84,7 @@ function applyRollback(
   try {
     updateAll(cluster, originals, infos, applyOptions, (info) => created.push(info));
   } catch (error) {
-    const message = `Rollback ${JSON.stringify(target.name)} failed: ${(error as Error).message}`;
+    const message = `Rollback ${JSON.stringify(target.name)} failed: ${errorMessage(error)}`;
     log(call, 'WARN', message);
     current.info.status = 'superseded';
     setReleaseStatus(target, 'failed', message);
@@ -110,9 +111,9 @@ export function* rollback(context: ReleaseContext, name: string, options: HelmRo
   try {
     yield* waitUntilReady(cluster, infos, options);
   } catch (error) {
-    setReleaseStatus(target, 'failed', `Release ${JSON.stringify(name)} failed: ${(error as Error).message}`);
+    setReleaseStatus(target, 'failed', `Release ${JSON.stringify(name)} failed: ${errorMessage(error)}`);
     for (const release of [current, target]) ignoreErrors(() => releases.update(release));
-    throw new Error(`release ${name} failed: ${(error as Error).message}`);
+    throw new Error(`release ${name} failed: ${errorMessage(error)}`);
   }
   if (options.hooks) yield* runHooks(context, target, 'post-rollback', options);
   for (const release of releases.deployed(name)) {

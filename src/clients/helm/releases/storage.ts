@@ -1,4 +1,5 @@
 // Stores each release revision in a Secret, or in a ConfigMap if HELM_DRIVER selects that driver.
+import { toError } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
@@ -172,7 +173,7 @@ export class ReleaseStorage {
         }),
       );
     } catch (error) {
-      throw isReason((error as Error).cause, 'AlreadyExists') ? new Error('release: already exists') : error;
+      throw isReason(toError(error).cause, 'AlreadyExists') ? new Error('release: already exists') : error;
     }
   }
 

@@ -1,4 +1,5 @@
 // Uninstalls a release. Mirrors Helm's pkg/action/uninstall.go.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { parseYaml, yamlDocuments } from '#kubernetes/apimachinery/index.ts';
 import type { Program } from '../call.ts';
 import { deleteAll, joinErrors } from '../kube/apply.ts';
@@ -57,7 +58,7 @@ function purge({ releases }: ReleaseContext, all: readonly HelmRelease[]): void 
   try {
     for (const release of all) releases.delete(release);
   } catch (error) {
-    throw new Error(`uninstall: Failed to purge the release: ${(error as Error).message}`);
+    throw new Error(`uninstall: Failed to purge the release: ${errorMessage(error)}`);
   }
 }
 
@@ -81,7 +82,7 @@ function* deleteObjects(
   try {
     yield* waitUntilDeleted(cluster, infos, { strategy, timeout });
   } catch (error) {
-    errors.push(error as Error);
+    errors.push(toError(error));
   }
   const kept = documents.filter((document) => document.kept).map(({ kind, name }) => `[${kind}] ${name}\n`);
   return kept.length > 0 ? `These resources were kept due to the resource policy:\n${kept.join('')}` : '';
@@ -108,7 +109,7 @@ export function* uninstall(context: ReleaseContext, name: string, options: HelmU
     try {
       yield* runHooks(context, release, 'post-delete', options);
     } catch (error) {
-      errors.push(error as Error);
+      errors.push(toError(error));
     }
   }
   setReleaseStatus(release, 'uninstalled', options.description || 'Uninstallation complete');

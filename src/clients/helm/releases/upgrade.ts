@@ -1,4 +1,5 @@
 // Upgrades a release to a new chart or new values. Mirrors Helm's pkg/action/upgrade.go.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import type { Chart } from '../chart/types.ts';
 import type { Program } from '../call.ts';
@@ -133,7 +134,7 @@ function buildCurrentObjects({ cluster }: ReleaseContext, { manifest = '' }: Hel
   try {
     return cluster.build(manifest);
   } catch (error) {
-    throw new Error(`unable to build kubernetes objects from current release manifest: ${(error as Error).message}`);
+    throw new Error(`unable to build kubernetes objects from current release manifest: ${errorMessage(error)}`);
   }
 }
 
@@ -154,7 +155,7 @@ function planUpdate(
       targets,
     };
   } catch (error) {
-    throw new Error(`unable to continue with update: ${(error as Error).message}`);
+    throw new Error(`unable to continue with update: ${errorMessage(error)}`);
   }
 }
 
@@ -171,7 +172,7 @@ function* performUpgrade(
     try {
       yield* runHooks(context, next, event, options);
     } catch (error) {
-      throw new Error(`${event} hooks failed: ${(error as Error).message}`);
+      throw new Error(`${event} hooks failed: ${errorMessage(error)}`);
     }
   };
   yield* hook('pre-upgrade');
@@ -213,7 +214,7 @@ function* rollBackFailedUpgrade(
     yield* rollback(context, name, { ...options, revision: good.version, dryRun: false, cleanupOnFail: false });
   } catch (another) {
     throw new Error(
-      `an error occurred while rolling back the release. original upgrade error: ${why}: ${(another as Error).message}`,
+      `an error occurred while rolling back the release. original upgrade error: ${why}: ${errorMessage(another)}`,
     );
   }
   throw new Error(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${why}`);
@@ -260,7 +261,7 @@ export function* upgrade(
   try {
     yield* cancelable(context.call, name, performUpgrade(context, step, effectiveOptions, objects, created));
   } catch (error) {
-    yield* failUpgrade(context, step.next, error as Error, effectiveOptions, created);
+    yield* failUpgrade(context, step.next, toError(error), effectiveOptions, created);
   }
   context.releases.update(step.next);
   return step.next;

@@ -1,4 +1,5 @@
 // Resolves a chart reference: a local directory or archive, a chart in a repository, or a URL.
+import { errorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { explainMissingChart, isKnownSite } from '#lib/unsimulated/index.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
@@ -60,7 +61,7 @@ function findChartUrlInCache(call: HelmCall, reference: string, version: string)
   try {
     index = readCachedIndex(call, repository);
   } catch (error) {
-    throw new Error(`no cached repo found. (try 'helm repo update'): ${(error as Error).message}`);
+    throw new Error(`no cached repo found. (try 'helm repo update'): ${errorMessage(error)}`);
   }
   try {
     const [url] = findVersion(index, name, version, createFallbackWarning(call, name, version)).urls;
@@ -69,7 +70,7 @@ function findChartUrlInCache(call: HelmCall, reference: string, version: string)
   } catch (error) {
     noteMissingChart(call, repository.url, index, name);
     throw new Error(
-      `chart ${JSON.stringify(name)} matching ${version} not found in ${owner} index. (try 'helm repo update'): ${(error as Error).message}`,
+      `chart ${JSON.stringify(name)} matching ${version} not found in ${owner} index. (try 'helm repo update'): ${errorMessage(error)}`,
     );
   }
 }

@@ -1,4 +1,5 @@
 // Pulls charts from OCI registries (oci://...) through the registry API.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { HelmCall } from '../call.ts';
 import { compareVersions, isStrictVersion, parseVersion, SemverRange, formatSemanticVersion } from '../semver.ts';
@@ -39,7 +40,7 @@ function resolveTag(call: HelmCall, reference: OciReference, rawReference: strin
     parseVersion(version);
     return version;
   } catch (error) {
-    if ((error as Error).message !== 'invalid semantic version') throw error;
+    if (errorMessage(error) !== 'invalid semantic version') throw error;
     return selectMatchingTag(call, reference, rawReference, version);
   }
 }

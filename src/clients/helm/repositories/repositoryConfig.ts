@@ -1,4 +1,5 @@
 // Manages the repositories that the user has added: repositories.yaml and the cached copies of their indexes.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
@@ -27,7 +28,7 @@ export function loadRepositories({ environment, settings }: RepositoryContext): 
     text = environment.files.readFile(settings.repositoryConfig);
   } catch (error) {
     if ((error as { code?: string }).code === 'ENOENT') return [];
-    throw new Error(`couldn't load repositories file (${settings.repositoryConfig}): ${(error as Error).message}`);
+    throw new Error(`couldn't load repositories file (${settings.repositoryConfig}): ${errorMessage(error)}`);
   }
   return parseYaml(text)?.repositories ?? [];
 }
@@ -53,7 +54,7 @@ export function withRepositoryError<Result>(url: string, work: () => Result): Re
     return work();
   } catch (error) {
     throw new Error(
-      `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: ${(error as Error).message}`,
+      `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: ${errorMessage(error)}`,
     );
   }
 }
@@ -92,7 +93,7 @@ export function updateIndexes(
     } catch (error) {
       const place = name === repository.url ? '' : ` (${repository.url})`;
       call.print(
-        `...Unable to get an update from the ${JSON.stringify(name)} chart repository${place}:\n\t${(error as Error).message}\n`,
+        `...Unable to get an update from the ${JSON.stringify(name)} chart repository${place}:\n\t${errorMessage(error)}\n`,
       );
       return true;
     }
@@ -106,7 +107,7 @@ export function readCachedIndex(place: RepositoryContext, { name }: HelmReposito
   try {
     return readIndex(text);
   } catch (error) {
-    throw new Error(`error loading ${path}: ${(error as Error).message}`);
+    throw new Error(`error loading ${path}: ${errorMessage(error)}`);
   }
 }
 

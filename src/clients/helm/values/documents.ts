@@ -1,4 +1,5 @@
 // Parses values files. Multiple YAML documents in one file are merged in order.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import { SeparatorError, yamlDocuments } from '#lib/yaml/yaml.ts';
@@ -25,9 +26,7 @@ export function readValues(text: string): HelmValues {
     for (const document of yamlDocuments(text)) values = mergeValues(values, readYamlMapping(document));
   } catch (error) {
     const isSeparatorError = error instanceof SeparatorError;
-    throw new Error(
-      `${isSeparatorError ? 'error reading' : 'cannot unmarshal'} yaml document: ${(error as Error).message}`,
-    );
+    throw new Error(`${isSeparatorError ? 'error reading' : 'cannot unmarshal'} yaml document: ${errorMessage(error)}`);
   }
   return values;
 }

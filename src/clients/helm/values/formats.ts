@@ -1,4 +1,5 @@
 // Validators for the JSON Schema `format` keyword, with the messages of santhosh-tekuri/jsonschema.
+import { errorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
@@ -87,7 +88,7 @@ function validateSemver(text: string): string | undefined {
     parseVersion(text);
     return undefined;
   } catch (error) {
-    return (error as Error).message;
+    return errorMessage(error);
   }
 }
 

@@ -1,4 +1,5 @@
 // Collects user-supplied values in Helm's order of precedence: values files first, then the --set flags.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import type { ParsedFlags } from '../../cobra/index.ts';
@@ -47,7 +48,7 @@ export function* readUserValues(flags: ParsedFlags, environment: KubectlEnvironm
     try {
       values = mergeValues(values, readValues(text));
     } catch (error) {
-      throw new Error(`failed to parse ${path}: ${(error as Error).message}`);
+      throw new Error(`failed to parse ${path}: ${errorMessage(error)}`);
     }
   }
   for (const text of flags.list('set-json')) values = applySetJson(values, text);
@@ -63,7 +64,7 @@ export function* readUserValues(flags: ParsedFlags, environment: KubectlEnvironm
       try {
         setValues(values, text, mode);
       } catch (error) {
-        throw new Error(`failed parsing --${flag} data: ${(error as Error).message}`);
+        throw new Error(`failed parsing --${flag} data: ${errorMessage(error)}`);
       }
     }
   }

@@ -1,4 +1,5 @@
 // Parses the flags and arguments of a command as pflag does.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlFlags } from '../flagValues.ts';
 import type { FlagDefinition, KnownFlags } from './flagTypes.ts';
@@ -93,7 +94,7 @@ export class ParsedFlags implements KubectlFlags {
 }
 
 export function invalidArgument({ short, name }: FlagDefinition, text: string, error: unknown): string {
-  return `invalid argument ${goQuote(text)} for "${short ? `-${short}, ` : ''}--${name}" flag: ${(error as Error).message}`;
+  return `invalid argument ${goQuote(text)} for "${short ? `-${short}, ` : ''}--${name}" flag: ${errorMessage(error)}`;
 }
 
 /** Parses the arguments of a command in a single pass. */

@@ -1,5 +1,6 @@
 // Resolves the server, credentials and namespace from the kubeconfig and flag overrides. Mirrors
 // clientcmd.DirectClientConfig.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { splitPemCertificates, type TlsVerifyOptions } from '#lib/pki/certificateVerification.ts';
@@ -237,7 +238,7 @@ export class EffectiveConfig {
       this.environment.files.readFile(path);
       return [];
     } catch (error) {
-      return [`unable to read ${what} ${path} for ${name} due to ${(error as Error).message}`];
+      return [`unable to read ${what} ${path} for ${name} due to ${errorMessage(error)}`];
     }
   }
 

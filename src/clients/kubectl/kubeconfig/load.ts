@@ -1,4 +1,5 @@
 // Locates kubeconfig files and merges them. Mirrors clientcmd.ClientConfigLoadingRules.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -51,14 +52,14 @@ export function readConfigFile(environment: KubectlEnvironment, path: string): K
     text = readYamlText(environment, path);
   } catch (error) {
     if ((error as { code?: string }).code === 'ENOENT') return emptyConfig();
-    throw new Error(`error loading config file "${path}": ${(error as Error).message}`);
+    throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
   }
   try {
     const raw = deepCopy(parseShared(text));
     validateKubeconfigFile(raw);
     return decodeKubeconfig(raw, path);
   } catch (error) {
-    throw new Error(`error loading config file "${path}": ${(error as Error).message}`);
+    throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
   }
 }
 

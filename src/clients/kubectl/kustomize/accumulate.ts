@@ -1,5 +1,6 @@
 // Builds the kustomization of one directory: collects its resources, bases and components, then runs its generators and
 // transformers.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { parseYamlStrictly, SeparatorError, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
@@ -52,7 +53,7 @@ export interface KustomizeTarget {
   origin?: string;
 }
 
-const errorMessageOf = (error: unknown): string => (error as Error).message;
+const errorMessageOf = (error: unknown): string => errorMessage(error);
 
 /** Expands a List into its items. */
 const expandList = (document: Json): Json[] =>

@@ -1,5 +1,5 @@
 // Updates the references to objects that kustomize has renamed.
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, type Json, isObject } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import { changeAt, splitFieldPath } from './fieldSpecs.ts';
 import { nameReferences, type NameReference } from './nameReferences.ts';
@@ -8,7 +8,6 @@ import {
   idOf,
   formatResourceId,
   isClusterScoped,
-  isMap,
   originalId,
   type KustomizeResource,
 } from './resource.ts';
@@ -80,7 +79,7 @@ function updateReference(
     selectReferent(reference, referrer, resources, name, namespace);
   if (typeof value === 'string') return find(value)?.object.metadata.name ?? value;
   if (Array.isArray(value)) return value.map((item) => updateReference(reference, referrer, resources, item));
-  if (!isMap(value) || typeof value.name !== 'string') return value;
+  if (!isObject(value) || typeof value.name !== 'string') return value;
   if (value.kind !== undefined && value.kind !== reference.target.kind) return value;
   const referent = find(value.name, value.namespace);
   if (!referent) return value;

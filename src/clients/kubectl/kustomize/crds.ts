@@ -1,11 +1,11 @@
 // The kustomization's `crds` field: files with OpenAPI definitions of custom kinds, whose extensions mark the fields
 // that hold names, labels and annotations.
+import { errorMessage } from '#lib/errors.ts';
 import { checkJson, jsonKind } from '#lib/go/goJson.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
 import type { TransformerConfig } from './configurations.ts';
-import { isMap } from './resource.ts';
 
 type Definitions = Readonly<Record<string, Json>>;
 
@@ -25,19 +25,19 @@ function parse(text: string, file: string): Json {
   try {
     return parseYaml(text) ?? {};
   } catch (error) {
-    throw parseError(file, `error converting YAML to JSON: ${(error as Error).message}`);
+    throw parseError(file, `error converting YAML to JSON: ${errorMessage(error)}`);
   }
 }
 
 function parseDefinitions(text: string, file: string): Definitions {
   const found = parse(text, file);
   const prefix = text.startsWith('{') ? '' : 'error unmarshaling JSON: while decoding JSON: ';
-  if (!isMap(found))
+  if (!isObject(found))
     throw parseError(
       file,
       `${prefix}json: cannot unmarshal ${jsonKind(found)} into Go value of type accumulator.nameToApiMap`,
     );
-  const wrong = Object.values(found).find((definition) => !isMap(definition));
+  const wrong = Object.values(found).find((definition) => !isObject(definition));
   if (wrong !== undefined)
     throw parseError(
       file,

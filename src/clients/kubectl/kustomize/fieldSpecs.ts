@@ -1,6 +1,6 @@
 // Field specs: the paths at which a transformer modifies objects. Paths traverse lists and can create missing fields.
-import type { Json } from '#lib/json.ts';
-import { idOf, isMap, type KustomizeResource } from './resource.ts';
+import { type Json, isObject } from '#lib/json.ts';
+import { idOf, type KustomizeResource } from './resource.ts';
 
 export interface FieldSpec {
   /** For example `spec/template/metadata/labels`. A list along the path matches all of its items. */
@@ -40,7 +40,7 @@ export function changeAt(
     for (const item of value) changeAt(item, path, create, change, missing);
     return;
   }
-  if (!isMap(value)) return;
+  if (!isObject(value)) return;
   const field = first.endsWith('[]') ? first.slice(0, -2) : first;
   if (value[field] === undefined || value[field] === null) {
     if (!create || first.endsWith('[]')) return;

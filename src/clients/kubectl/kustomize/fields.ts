@@ -2,9 +2,8 @@
 // case-insensitive.
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
-import { isMap } from './resource.ts';
 
 interface Struct {
   struct: string;
@@ -189,7 +188,7 @@ function decodeValue(value: Json, of: Shape, at: FieldLocation): Json {
     if (!Array.isArray(value)) throw wrong();
     return value.map((item) => decodeValue(item, of.list, at));
   }
-  if (!isMap(value)) throw wrong();
+  if (!isObject(value)) throw wrong();
   if ('map' in of)
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decodeValue(item, of.map, at)]));
   return decodeStruct(value, of, at.path);

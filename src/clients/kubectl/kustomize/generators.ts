@@ -1,4 +1,5 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlEnvironment } from '../environment.ts';
@@ -65,7 +66,7 @@ function readSources<T>(what: string, sources: readonly string[], read: (source:
     try {
       return read(source);
     } catch (error) {
-      throw new CommandError(`loading KV pairs: ${what}: [${sources.join(' ')}]: ${(error as Error).message}`);
+      throw new CommandError(`loading KV pairs: ${what}: [${sources.join(' ')}]: ${errorMessage(error)}`);
     }
   });
 }
@@ -79,9 +80,7 @@ function pairsOf(folder: GeneratorDirectory, args: Json, kind: string): Map<stri
       try {
         return literalPair(source);
       } catch (error) {
-        throw new CommandError(
-          `loading KV pairs: literal sources [${literals.join(' ')}]: ${(error as Error).message}`,
-        );
+        throw new CommandError(`loading KV pairs: literal sources [${literals.join(' ')}]: ${errorMessage(error)}`);
       }
     }),
     ...readSources('file sources', args.files ?? [], (source) => filePair(folder, source)),

@@ -1,4 +1,5 @@
 // Parses and validates kustomization.yaml, including its deprecated fields.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
@@ -24,7 +25,7 @@ export function readKustomization(text: string, folder: string): { kustomization
   try {
     read = parseYaml(text);
   } catch (error) {
-    throw new CommandError(`invalid Kustomization: ${(error as Error).message}`);
+    throw new CommandError(`invalid Kustomization: ${errorMessage(error)}`);
   }
   if (read === null) throw new CommandError('kustomization.yaml is empty');
   const kustomization: Kustomization = Object.fromEntries(

@@ -1,8 +1,7 @@
 // Strategic merge as kustomize implements it: uses the kind's schema if known, and puts a list's patched items before
 // its other items.
-import { deepCopy, getOwn, type Json } from '#lib/json.ts';
+import { deepCopy, getOwn, type Json, isObject } from '#lib/json.ts';
 import type { SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
-import { isMap } from './resource.ts';
 
 /**
  * Undefined for a kind without a known schema. kustomize does not merge the lists of such kinds by name, not even lists
@@ -15,10 +14,10 @@ function withoutDirectives(value: Json): Json {
     return value
       .filter(
         (item) =>
-          item?.$patch !== 'delete' && !(isMap(item) && item.$patch === 'replace' && Object.keys(item).length === 1),
+          item?.$patch !== 'delete' && !(isObject(item) && item.$patch === 'replace' && Object.keys(item).length === 1),
       )
       .map(withoutDirectives);
-  if (!isMap(value)) return value;
+  if (!isObject(value)) return value;
   const out: Record<string, Json> = {};
   for (const [field, child] of Object.entries(value))
     if (field !== '$patch' && child !== null) out[field] = withoutDirectives(child);
@@ -41,9 +40,9 @@ function mergeItems(live: Json[], patch: Json[], key: string, items: Lookup): Js
 
 /** Returns the patched value, or undefined if the patch deletes it. */
 export function mergeValue(live: Json, patch: Json, schema: Lookup): Json {
-  if (isMap(patch)) {
+  if (isObject(patch)) {
     if (patch.$patch === 'delete') return undefined;
-    if (patch.$patch === 'replace' || !isMap(live)) return withoutDirectives(patch);
+    if (patch.$patch === 'replace' || !isObject(live)) return withoutDirectives(patch);
     const out: Record<string, Json> = { ...live };
     for (const [field, value] of Object.entries(patch)) {
       if (field === '$patch') continue;

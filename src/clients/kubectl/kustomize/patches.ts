@@ -1,29 +1,22 @@
 // Applies kustomize patches: strategic merge patches to the object they name or to a target, and JSON patches to a
 // target.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, type Json, isObject } from '#lib/json.ts';
 import { parseYamlStrictly, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { loadFile } from './files.ts';
 import { mergeValue } from './merge.ts';
-import {
-  idOf,
-  formatResourceId,
-  isMap,
-  newResource,
-  storePreviousId,
-  type KustomizeResource,
-  sameId,
-} from './resource.ts';
+import { idOf, formatResourceId, newResource, storePreviousId, type KustomizeResource, sameId } from './resource.ts';
 import { matchesResourceSelector } from './selectors.ts';
 
 type ParsedPatch = { merges: Json[] } | { operations: Json[] } | undefined;
 
-const isObject = (document: Json): boolean =>
-  isMap(document) && Boolean(document.kind) && Boolean(document.metadata?.name);
+const isResource = (document: Json): boolean =>
+  isObject(document) && Boolean(document.kind) && Boolean(document.metadata?.name);
 
 function parse(text: string): ParsedPatch {
   try {
@@ -33,8 +26,8 @@ function parse(text: string): ParsedPatch {
       .map(parseYamlStrictly)
       .filter((d) => d !== null);
     if (documents.length === 1 && Array.isArray(documents[0]))
-      return documents[0].every(isMap) ? { operations: documents[0] } : undefined;
-    return documents.length > 0 && documents.every(isObject) ? { merges: documents } : undefined;
+      return documents[0].every(isObject) ? { operations: documents[0] } : undefined;
+    return documents.length > 0 && documents.every(isResource) ? { merges: documents } : undefined;
   } catch {
     return undefined;
   }
@@ -62,7 +55,7 @@ function applyOperations(target: KustomizeResource, operations: readonly Json[])
     target.object = applyJsonPatch(target.object, operations as Json[]);
   } catch (error) {
     // Matches kubectl v1.36.4; in v1.36.3 the word was still capitalized.
-    throw new CommandError((error as Error).message.replace(/: Unable /, ': unable '));
+    throw new CommandError(errorMessage(error).replace(/: Unable /, ': unable '));
   }
 }
 
@@ -96,7 +89,7 @@ function loadPatchText(
   try {
     return loadFile(environment, folder, path);
   } catch (error) {
-    throw refuse(`failed to get the patch file from path(${path}): ${(error as Error).message}`);
+    throw refuse(`failed to get the patch file from path(${path}): ${errorMessage(error)}`);
   }
 }
 
@@ -139,7 +132,7 @@ export function applyMergePatch(
   try {
     if (!inline) text = loadFile(environment, folder, entry);
   } catch (error) {
-    throw pluginConfigError('PatchStrategicMergeTransformer', { paths: [entry] }, (error as Error).message);
+    throw pluginConfigError('PatchStrategicMergeTransformer', { paths: [entry] }, errorMessage(error));
   }
   const parsed = parse(text);
   if (!parsed || 'operations' in parsed)

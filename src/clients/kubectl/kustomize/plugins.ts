@@ -1,6 +1,6 @@
 // `generators`, `transformers` and `validators`: kustomize's built-in plugins, each configured by an object. External
 // plugins are executables, which kubectl does not run.
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { parseYamlStrictly, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
@@ -13,7 +13,6 @@ import { recordTransformer, originPath } from './origins.ts';
 import {
   idOf,
   formatResourceId,
-  isMap,
   formatGvk,
   newResource,
   type ResourceOrigin,
@@ -35,7 +34,7 @@ const keyValueTransformer =
   (resources, config) => {
     if (!config.fieldSpecs) throw pluginConfigError(config, 'fieldSpecs is not expected to be nil');
     for (const resource of resources)
-      changeFields(resource, config.fieldSpecs, (found) => ({ ...(isMap(found) ? found : {}), ...config[field] }));
+      changeFields(resource, config.fieldSpecs, (found) => ({ ...(isObject(found) ? found : {}), ...config[field] }));
   };
 
 const affix =

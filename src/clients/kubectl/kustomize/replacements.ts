@@ -1,11 +1,11 @@
 // `replacements`: copies a value from one object into fields of others.
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { loadFile } from './files.ts';
-import { formatResourceId, isMap, type KustomizeResource } from './resource.ts';
+import { formatResourceId, type KustomizeResource } from './resource.ts';
 import { matchesResourceSelector } from './selectors.ts';
 
 /**
@@ -60,7 +60,7 @@ function findFields(value: Json, parts: readonly string[], create: boolean): Fie
   const name = /^\[([^=]+)\]$/.exec(part)?.[1] ?? part;
   const keys = Array.isArray(value)
     ? itemsOf(value, part, create)
-    : !isMap(value)
+    : !isObject(value)
       ? []
       : part === '*'
         ? Object.keys(value)

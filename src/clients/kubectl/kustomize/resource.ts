@@ -34,9 +34,6 @@ export interface KustomizeResource {
   vars?: readonly string[];
 }
 
-export const isMap = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
-
 export const newResource = (object: Json): KustomizeResource => ({
   object: deepCopy(object),
   previous: [],

@@ -1,5 +1,5 @@
 // kustomize's built-in transformers: namespace, name prefix and suffix, labels, annotations, replicas and images.
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
   fieldSpecApplies,
@@ -12,7 +12,7 @@ import {
   replicaKinds,
   templateLabels,
 } from './fieldSpecs.ts';
-import { idOf, isClusterScoped, isMap, storePreviousId, type KustomizeResource, sameId } from './resource.ts';
+import { idOf, isClusterScoped, storePreviousId, type KustomizeResource, sameId } from './resource.ts';
 
 const bindings = new Set(['RoleBinding', 'ClusterRoleBinding']);
 const webhooks = new Set(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']);
@@ -48,7 +48,7 @@ export function setNamespace(resources: readonly KustomizeResource[], namespace:
 
 const sortKeys = (value: Json): Json => {
   if (Array.isArray(value)) return value.map(sortKeys);
-  return isMap(value)
+  return isObject(value)
     ? Object.fromEntries(
         Object.keys(value)
           .sort()
@@ -102,7 +102,7 @@ export function addAffix(
 
 const add =
   (pairs: Json): ((found: Json) => Json) =>
-  (found) => ({ ...(isMap(found) ? found : {}), ...pairs });
+  (found) => ({ ...(isObject(found) ? found : {}), ...pairs });
 
 export function addLabels(
   resources: readonly KustomizeResource[],
@@ -187,11 +187,12 @@ function changeImages(value: Json, change: Json): void {
     for (const item of value) changeImages(item, change);
     return;
   }
-  if (!isMap(value)) return;
+  if (!isObject(value)) return;
   for (const [field, child] of Object.entries(value)) {
     if ((field === 'containers' || field === 'initContainers') && Array.isArray(child)) {
       for (const container of child)
-        if (isMap(container) && container.image !== undefined) container.image = renameImage(container.image, change);
+        if (isObject(container) && container.image !== undefined)
+          container.image = renameImage(container.image, change);
     }
     changeImages(child, change);
   }

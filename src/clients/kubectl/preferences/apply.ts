@@ -1,4 +1,5 @@
 // Applies the user's kuberc preferences to a command line: expands aliases and overrides flag defaults.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError, exitError, UnknownCommand } from '../errors.ts';
@@ -15,7 +16,7 @@ export interface CommandWithPreferences {
 }
 
 const preferencesError = (error: unknown): Error =>
-  exitError(1, `error occurred while applying preferences ${(error as Error).message}`);
+  exitError(1, `error occurred while applying preferences ${errorMessage(error)}`);
 
 /** Like `findCommand`, but applies the kuberc preferences. */
 export function findCommandWithPreferences(

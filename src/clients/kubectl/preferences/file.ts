@@ -1,4 +1,5 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
@@ -165,9 +166,9 @@ export function readPreferences(
   try {
     raw = findPreferenceDocument(file.path, readYamlText(environment, file.path));
   } catch (error) {
-    if (file.explicit) throw new Error(`kuberc error kuberc: ${(error as Error).message}`);
+    if (file.explicit) throw new Error(`kuberc error kuberc: ${errorMessage(error)}`);
     if ((error as { code?: string }).code !== 'ENOENT')
-      environment.stderr(`kuberc: no preferences loaded from ${file.path}: ${(error as Error).message}`);
+      environment.stderr(`kuberc: no preferences loaded from ${file.path}: ${errorMessage(error)}`);
     return undefined;
   }
   if (!raw) return undefined;
@@ -193,6 +194,6 @@ export function parseRawPreferences(text: string): Json {
   try {
     return stringifyScalars(parseYaml(text) ?? null);
   } catch (error) {
-    throw new Error(`error parsing kuberc file: ${(error as Error).message}`);
+    throw new Error(`error parsing kuberc file: ${errorMessage(error)}`);
   }
 }

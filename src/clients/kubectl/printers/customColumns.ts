@@ -1,4 +1,5 @@
 // -o custom-columns: one JSONPath for each column, given inline or in a file.
+import { errorMessage } from '#lib/errors.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import type { Json } from '#lib/json.ts';
@@ -57,7 +58,7 @@ function readColumns(request: PrintRequest, format: string, argument: string): C
   try {
     text = request.readFile(argument);
   } catch (error) {
-    throw new CommandError(`error reading template ${argument}, ${error instanceof Error ? error.message : error}`);
+    throw new CommandError(`error reading template ${argument}, ${errorMessage(error)}`);
   }
   return columnsOfFile(text);
 }

@@ -1,4 +1,5 @@
 // The go-template and jsonpath printers.
+import { errorMessage } from '#lib/errors.ts';
 import { goSyntax, goQuote, goValue } from '#lib/go/goFormat.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
@@ -6,8 +7,6 @@ import { toJson } from '#lib/go/json.ts';
 import { CommandError } from '../errors.ts';
 import type { ResourcePrinter } from './printer.ts';
 import { sortedKeys } from './structured.ts';
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 export function goTemplatePrinter(text: string, allowMissingKeys: boolean): ResourcePrinter {
   const template = withErrorPrefix(`error parsing template ${text}, `, () =>
@@ -21,11 +20,13 @@ export function goTemplatePrinter(text: string, allowMissingKeys: boolean): Reso
       } catch (error) {
         // Real kubectl writes this to stdout, after the template's partial output.
         if (error instanceof GoTemplateError) write(error.output);
-        write(`Error executing template: ${messageOf(error)}. Printing more information for debugging the template:\n`);
+        write(
+          `Error executing template: ${errorMessage(error)}. Printing more information for debugging the template:\n`,
+        );
         write(
           `\ttemplate was:\n\t\t${text}\n\traw data was:\n\t\t${JSON.stringify(object)}\n\tobject given to template engine was:\n\t\t${goValue(data)}\n\n`,
         );
-        throw new CommandError(`error executing template ${goQuote(text)}: ${messageOf(error)}`);
+        throw new CommandError(`error executing template ${goQuote(text)}: ${errorMessage(error)}`);
       }
     },
   };
@@ -35,7 +36,7 @@ function withErrorPrefix<T>(before: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw new CommandError(`${before}${messageOf(error)}`);
+    throw new CommandError(`${before}${errorMessage(error)}`);
   }
 }
 
@@ -50,7 +51,7 @@ export function jsonPathPrinter(text: string, allowMissingKeys: boolean, asJson:
       } catch (error) {
         const more = `template was:\n\t\t${text}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(data)}\n\n\n`;
         throw new CommandError(
-          `error executing jsonpath ${goQuote(text)}: Error executing template: ${messageOf(error)}. Printing more information for debugging the template:\n\t${more}`,
+          `error executing jsonpath ${goQuote(text)}: Error executing template: ${errorMessage(error)}. Printing more information for debugging the template:\n\t${more}`,
         );
       }
     },

@@ -1,9 +1,8 @@
 // The jsonpath and go-template output formats, with the template given inline, in --template or in a file.
+import { errorMessage } from '#lib/errors.ts';
 import { CommandError } from '../errors.ts';
 import { type OutputFormatFamily, type PrintRequest, parseTemplateArgument } from './printer.ts';
 import { goTemplatePrinter, jsonPathPrinter } from './templatePrinters.ts';
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Returns the template: the argument itself, or the contents of the file it names. */
 function templateText(request: PrintRequest, format: string, argument: string, fileFormats: readonly string[]): string {
@@ -12,7 +11,7 @@ function templateText(request: PrintRequest, format: string, argument: string, f
   try {
     return request.readFile(argument);
   } catch (error) {
-    throw new CommandError(`error reading --template ${argument}, ${messageOf(error)}`);
+    throw new CommandError(`error reading --template ${argument}, ${errorMessage(error)}`);
   }
 }
 

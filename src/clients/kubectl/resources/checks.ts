@@ -1,14 +1,12 @@
 // The checks that a decoded document must pass to be treated as an object.
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { decode, DecodeError } from '#kubernetes/apis/decode.ts';
 import { specialTypeNames, getSchemaByName } from '#kubernetes/apis/schema.ts';
 import { CommandError } from '../errors.ts';
 
 const stopValidation = 'if you choose to ignore these errors, turn validation off with --validate=false';
-
-const isObject = (value: Json): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns the errors in a document's `apiVersion` and `kind`. */
 export function kindErrors(document: Json): string[] {

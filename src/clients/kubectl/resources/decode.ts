@@ -1,4 +1,5 @@
 // Decodes the JSON or YAML documents in a file or stream.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, SeparatorError, yamlDocuments } from '#lib/yaml/yaml.ts';
 import { readJson } from '#lib/go/goJson.ts';
@@ -6,7 +7,7 @@ import { readJson } from '#lib/go/goJson.ts';
 /** A document, with its source text if that was JSON, or the error that ends the stream. */
 export type DecodedDocument = { document: Json; json?: string } | { error: Error };
 
-const yamlFailure = (error: unknown): Error => new Error(`error converting YAML to JSON: ${(error as Error).message}`);
+const yamlFailure = (error: unknown): Error => new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
 
 /** Adds a missing final newline, so that a block scalar at the end of the file keeps its line break. */
 function* decodeYaml(text: string): Generator<DecodedDocument> {

@@ -1,5 +1,6 @@
 // Converts the documents of a file or stream to resource infos, validating them according to --validate. Loaded only
 // when there is a file to read.
+import { toError } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import { CommandError, Unreachable } from '../errors.ts';
@@ -20,7 +21,7 @@ export function* readDocumentInfos(
   try {
     checkManifestSize(source || 'the manifest', Buffer.byteLength(text));
   } catch (error) {
-    return yield { error: error as Error };
+    return yield { error: toError(error) };
   }
   for (const decoded of decodeStream(text)) {
     if ('error' in decoded) {
@@ -70,7 +71,7 @@ function validate(context: ResourceBuilderContext, document: Json, source: strin
     if (isGenericList(document)) validateList(context, document, source);
     return undefined;
   } catch (error) {
-    if (!(error instanceof Unreachable)) return error as Error;
+    if (!(error instanceof Unreachable)) return toError(error);
     return validationError(source, `failed to download openapi: ${error.sentence}`);
   }
 }
@@ -93,6 +94,6 @@ function attempt(make: () => ResourceInfo): ResourceSourceItem {
   try {
     return { info: make() };
   } catch (error) {
-    return { error: error as Error };
+    return { error: toError(error) };
   }
 }

@@ -1,4 +1,5 @@
 // Expands a -f argument to file paths.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlEnvironment, FileStat } from '../environment.ts';
 import { CommandError } from '../errors.ts';
@@ -13,7 +14,7 @@ function statOf(environment: KubectlEnvironment, path: string): FileStat | undef
     return environment.files.stat(path);
   } catch (error) {
     if (errorCode(error) === 'ENOENT' || errorCode(error) === 'ENOTDIR') return undefined;
-    throw new CommandError(`the path ${goQuote(path)} cannot be accessed: ${(error as Error).message}`);
+    throw new CommandError(`the path ${goQuote(path)} cannot be accessed: ${errorMessage(error)}`);
   }
 }
 
@@ -72,7 +73,7 @@ function filesIn(environment: KubectlEnvironment, directory: string, recursive: 
   try {
     names = environment.files.readDir(directory);
   } catch (error) {
-    throw new CommandError(`error reading ${goQuote(directory)}: ${(error as Error).message}`);
+    throw new CommandError(`error reading ${goQuote(directory)}: ${errorMessage(error)}`);
   }
   return names.flatMap((name) => {
     const path = `${base}${name}`;

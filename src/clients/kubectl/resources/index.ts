@@ -1,4 +1,5 @@
 // The resource builder: resolves files, types, names and selectors to objects. Mirrors cli-runtime's resource.Builder.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall } from '../call.ts';
 import { groupVersionOf, type RestMapping, formatGroupResource } from '../discovery/mapping.ts';
@@ -72,7 +73,7 @@ function collect(errors: Error[], act: () => void): void {
   try {
     act();
   } catch (error) {
-    errors.push(error as Error);
+    errors.push(toError(error));
   }
 }
 
@@ -155,7 +156,7 @@ function kustomizeSource(
     try {
       text = buildKustomization(context.environment, directory);
     } catch (error) {
-      yield { error: error as Error };
+      yield { error: toError(error) };
       return;
     }
     yield* textSource(context, options, text, directory)();

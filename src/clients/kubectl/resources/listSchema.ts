@@ -1,6 +1,6 @@
 // Client-side validation of a List. It can hold any kinds and the server never validates it as a whole, so kubectl
 // checks its items against the OpenAPI schema before sending any. Mirrors kubectl/pkg/validation.
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import {
   resolveSchemaRef,
@@ -17,8 +17,6 @@ interface ValidationPath {
   /** The path in the OpenAPI document, such as `io.k8s.api.core.v1.PodSpec.containers`. */
   type: string;
 }
-
-const isMap = (value: Json): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function typeOfValue(value: Json): string {
   if (Array.isArray(value)) return 'array';
@@ -52,7 +50,7 @@ function valueErrors(value: Json, schema: OpenApiSchema, location: ValidationPat
     return [formatError(where, `invalid type for ${where.type}: got "${given}", expected "${expected}"`)];
   if (Array.isArray(value))
     return value.flatMap((item, i) => itemErrors(item, type.items ?? {}, { ...where, at: `${where.at}[${i}]` }));
-  if (!isMap(value)) return [];
+  if (!isObject(value)) return [];
   if (type.properties) return structErrors(value, type, where);
   return Object.keys(value)
     .sort()

@@ -1,5 +1,6 @@
 // Visits the objects that the builder resolved. Mirrors resource.Result and its visitors, including how errors are
 // nested, which affects how they are printed.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Program } from '#lib/sim/index.ts';
@@ -59,7 +60,7 @@ export class VisitorResult implements ResourceResult {
         if (program) yield* program;
       } catch (error) {
         if (!continueOnError) throw error;
-        objectErrors.push(error as Error);
+        objectErrors.push(toError(error));
       }
     }
     const failed = aggregateErrors([
@@ -78,7 +79,7 @@ export class VisitorResult implements ResourceResult {
       }).next();
       return { infos, error: undefined };
     } catch (error) {
-      return { infos, error: error as Error };
+      return { infos, error: toError(error) };
     }
   }
 
@@ -111,7 +112,7 @@ export class VisitorResult implements ResourceResult {
       const selector = parseSelector(text);
       return (info) => selector.matches(info.object?.metadata?.labels ?? {});
     } catch (error) {
-      throw new CommandError(`the provided selector ${goQuote(text)} is not valid: ${(error as Error).message}`);
+      throw new CommandError(`the provided selector ${goQuote(text)} is not valid: ${errorMessage(error)}`);
     }
   }
 
@@ -150,7 +151,7 @@ export class VisitorResult implements ResourceResult {
     try {
       return placed(make());
     } catch (error) {
-      return [{ error: error as Error }];
+      return [{ error: toError(error) }];
     }
   }
 
@@ -164,7 +165,7 @@ export class VisitorResult implements ResourceResult {
       if (info.name !== '') info.object = fetchObject(this.context, this.options, info);
       return { info };
     } catch (error) {
-      return { error: error as Error };
+      return { error: toError(error) };
     }
   }
 

@@ -1,4 +1,5 @@
 // Lazy sources of resource infos: documents in files, named objects and selector queries.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { ApiError, isNotFound } from '#kubernetes/apimachinery/status.ts';
@@ -24,7 +25,7 @@ export function fileSource(
     try {
       text = readManifestText(context.environment, path);
     } catch (error) {
-      yield { error: error as Error };
+      yield { error: toError(error) };
       return;
     }
     yield* readDocumentInfos(context, options, text, path);
@@ -85,7 +86,7 @@ export function fetchObject(
 
 function selectorFailure(error: unknown, options: ResourceBuilderOptions, mapping: RestMapping): Error {
   if (!(error instanceof ApiError) || (error.reason !== 'BadRequest' && error.reason !== 'NotFound'))
-    return error as Error;
+    return toError(error);
   const resource = goQuote(`${mapping.group}/${mapping.version}, Resource=${mapping.resource}`);
   const { labelSelector = '', fieldSelector = '' } = options;
   const what =

@@ -1,4 +1,5 @@
 // kubectl autoscale: creates a HorizontalPodAutoscaler for a scalable object.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
@@ -96,7 +97,7 @@ function v1Incompatibility({ flags }: KubectlCall): string | undefined {
     const fits = flags.string('memory') === '' && (flags.int('cpu-percent') >= 0 || target.type === 'Utilization');
     return fits ? undefined : '%!w(<nil>)';
   } catch (error) {
-    return (error as Error).message;
+    return errorMessage(error);
   }
 }
 

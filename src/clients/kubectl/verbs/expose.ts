@@ -1,4 +1,5 @@
 // kubectl expose: creates a Service for an object's Pods.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
@@ -45,9 +46,7 @@ function introspectSelector(exposure: ExposeStrategy, object: Json): Labels {
   try {
     return exposure.selector(object);
   } catch (error) {
-    throw new CommandError(
-      `couldn't retrieve selectors via --selector flag or introspection: ${(error as Error).message}`,
-    );
+    throw new CommandError(`couldn't retrieve selectors via --selector flag or introspection: ${errorMessage(error)}`);
   }
 }
 

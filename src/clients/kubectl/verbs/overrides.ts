@@ -3,7 +3,7 @@
 import { checkJson } from '#lib/go/goJson.ts';
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { parseJson } from '#lib/go/int64.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
@@ -12,8 +12,6 @@ import { typedCopy } from '../typedObjects.ts';
 import { clientReleaseOf } from '../environment.ts';
 
 type PatchFunction = (object: Json, patch: Json) => Json;
-
-const isObject = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** Applies a merge patch. An array replaces the object; any other non-object is invalid. */
 function applyMergeOverride(object: Json, patch: Json): Json {

@@ -1,4 +1,5 @@
 // kubectl patch: updates fields of an object.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
@@ -25,7 +26,7 @@ function readPatch(environment: KubectlCall['environment'], path: string): strin
   try {
     return readYamlText(environment, path);
   } catch (error) {
-    throw new CommandError(`unable to read patch file: ${(error as Error).message}`);
+    throw new CommandError(`unable to read patch file: ${errorMessage(error)}`);
   }
 }
 
@@ -50,7 +51,7 @@ function patchOf({ flags, environment }: KubectlCall): ParsedPatch {
   try {
     return { patch: checked ? parseJson(text.replace(/\p{Surrogate}/gu, '\ufffd')) : parseYaml(text) };
   } catch (error) {
-    throw new CommandError(`unable to parse ${goQuote(flags.string('patch'))}: ${(error as Error).message}`);
+    throw new CommandError(`unable to parse ${goQuote(flags.string('patch'))}: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // kubectl plugin list: lists the executables on the PATH whose names start with `kubectl-`.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
@@ -13,7 +14,7 @@ function namesIn(call: KubectlCall, directory: string): string[] {
       .filter((name) => name.startsWith('kubectl-') && !files.stat(`${directory}/${name}`).directory);
   } catch (error) {
     call.printError(
-      `Unable to read directory ${goQuote(directory)} from your PATH: ${(error as Error).message}. Skipping...`,
+      `Unable to read directory ${goQuote(directory)} from your PATH: ${errorMessage(error)}. Skipping...`,
     );
     return [];
   }

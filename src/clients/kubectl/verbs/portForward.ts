@@ -1,4 +1,5 @@
 // kubectl port-forward: forwards local ports to a Pod.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -165,7 +166,7 @@ function serviceFor(call: KubectlCall, pod: KubeObject, routes: Routes, onLost: 
     failed(local, error) {
       const { environment } = call;
       const remote = routes.get(local);
-      const why = `an error occurred forwarding ${local} -> ${remote}: error forwarding port ${remote} to pod ${pod.metadata.uid}, uid : ${(error as Error).message}`;
+      const why = `an error occurred forwarding ${local} -> ${remote}: error forwarding port ${remote} to pod ${pod.metadata.uid}, uid : ${errorMessage(error)}`;
       environment.stderr(
         logLine('E', environment.now(), 'portforward.go:413', `"Unhandled Error" err=${goQuote(why)}`),
       );

@@ -1,4 +1,5 @@
 // kubectl proxy: serves the API on a local port, for clients that have no credentials.
+import { errorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
 import type { LocalProxyResponse, ProxyService } from '#kubernetes/client/localPortServices.ts';
@@ -20,7 +21,7 @@ function compileRegexps(call: KubectlCall, flag: string): GoRegexp[] {
         'E',
         call.environment.now(),
         'proxy_server.go:114',
-        `Error compiling re: ${(error as Error).message}`,
+        `Error compiling re: ${errorMessage(error)}`,
       );
       call.environment.stderr(line.replace(/^E/, 'F'));
       throw exitError(255);
@@ -100,7 +101,7 @@ function warnOfDirectory({ environment }: KubectlCall, directory: string): void 
   try {
     if (!environment.files.stat(directory).directory) warn(`Static file directory ${directory} is not a directory`);
   } catch (error) {
-    warn(`Failed to stat static file directory ${directory}: ${(error as Error).message}`);
+    warn(`Failed to stat static file directory ${directory}: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // kubectl run: creates a Pod from flags and, with --expose, a Service for it.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
@@ -190,7 +191,7 @@ function expose(call: KubectlCall, pod: Json): { service?: Json; error?: Error }
   try {
     return { service: createObject(call, serviceOf(call, pod)) };
   } catch (error) {
-    return { error: error as Error };
+    return { error: toError(error) };
   }
 }
 

@@ -1,5 +1,6 @@
 // kubectl run with --attach, -i or --rm: streams the new Pod's output, returns its exit status, and optionally deletes
 // it.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -11,7 +12,6 @@ import { watchNamed } from '../watch.ts';
 import { resolveAttachTarget, attachTo } from './exec/attach.ts';
 import { printContainerLog } from './logs/consume.ts';
 
-const hasTerminated = ({ status }: Json): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 const isReady = ({ status }: Json): boolean =>
   status?.phase === 'Running' && (status.conditions ?? []).some((c: Json) => c.type === 'Ready' && c.status === 'True');
 
@@ -37,11 +37,11 @@ function* waitForPod(call: KubectlCall, { metadata }: KubeObject, holds: (pod: J
 }
 
 function* showOutput(call: KubectlCall, created: KubeObject): Program<void> {
-  const pod = yield* waitForPod(call, created, (each) => hasTerminated(each) || isReady(each));
+  const pod = yield* waitForPod(call, created, (each) => isPodTerminal(each) || isReady(each));
   const attachment = resolveAttachTarget(call, pod, '');
   const log = { pod, container: attachment.container.spec.name };
   printContainerLog(call, log, {});
-  if (hasTerminated(pod)) return;
+  if (isPodTerminal(pod)) return;
   try {
     yield* attachTo(call, attachment);
   } catch (error) {
@@ -59,7 +59,7 @@ function* exitStatus(call: KubectlCall, created: KubeObject): Program<number> {
   const policy = created.spec.restartPolicy;
   if (call.flags.bool('leave-stdin-open') || policy === 'Always') return 0;
   const pod = yield* waitForPod(call, created, (each) =>
-    policy === 'Never' ? hasTerminated(each) : each.status?.phase === 'Succeeded',
+    policy === 'Never' ? isPodTerminal(each) : each.status?.phase === 'Succeeded',
   );
   if (pod.status.phase === 'Succeeded') return 0;
   const what = `pod ${pod.metadata.namespace}/${pod.metadata.name}`;

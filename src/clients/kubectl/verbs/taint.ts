@@ -1,4 +1,5 @@
 // kubectl taint: adds and removes node taints.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { isQualifiedName, isValidLabelValue } from '#kubernetes/apimachinery/names.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
@@ -82,7 +83,7 @@ function readArguments(call: KubectlCall): TaintArgs {
   try {
     return { resources, changes: parseChanges(specs) };
   } catch (error) {
-    throw usageError(call, (error as Error).message);
+    throw usageError(call, errorMessage(error));
   }
 }
 

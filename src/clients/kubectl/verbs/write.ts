@@ -1,5 +1,6 @@
 // Helpers for commands that write objects: request paths, and the query parameters for --dry-run, --field-manager and
 // --validate.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
@@ -90,7 +91,7 @@ export function patchInfo(
     if (!isReason(error, 'UnsupportedMediaType')) throw error;
     const { group, version, kind } = info.mapping;
     throw new CommandError(
-      `${contentType} is not supported by ${group ? `${group}/` : ''}${version}, Kind=${kind}: ${(error as Error).message}`,
+      `${contentType} is not supported by ${group ? `${group}/` : ''}${version}, Kind=${kind}: ${errorMessage(error)}`,
     );
   }
 }

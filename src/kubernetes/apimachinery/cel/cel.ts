@@ -1,6 +1,7 @@
 // Compiles and evaluates CEL over JSON values, with the standard functions, the Kubernetes libraries and cel-go's error
 // messages.
 import { Environment } from '@marcbachmann/cel-js';
+import { errorMessage } from '#lib/errors.ts';
 import type { CelNode } from './celCheckContext.ts';
 import { checkCel } from './celCheck.ts';
 import { estimateCelCost } from './celCost.ts';
@@ -138,7 +139,7 @@ export function evaluateCel(expression: string, variables: CelVariables): unknow
   try {
     return run(variables);
   } catch (error) {
-    throw new CelError(translateRuntimeError((error as Error).message));
+    throw new CelError(translateRuntimeError(errorMessage(error)));
   }
 }
 
@@ -170,7 +171,7 @@ export function runCel(expression: string, variables: CelVariables): CelEvalResu
     try {
       return { value: run(variables) };
     } catch (error) {
-      return { fault: translateRuntimeError((error as Error).message) };
+      return { fault: translateRuntimeError(errorMessage(error)) };
     }
   })();
   // `||` can absorb an operand's error, including the cost limit error, so check the total cost again.

@@ -1,4 +1,5 @@
 // The output writer for `kubectl describe`: collects indented lines of tab-separated cells and aligns them on flush.
+import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
 import { parseTime } from '#lib/json.ts';
 import { describeOptions, TabWriter } from '#lib/go/tabwriter.ts';
 import { wallTime } from '#lib/go/timeZone.ts';
@@ -28,9 +29,6 @@ class AlignedOutput {
   }
 }
 
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 export class DescribeWriter {
   constructor(
     /** The release of kubectl, which determines the layout. */
@@ -52,8 +50,8 @@ export class DescribeWriter {
     const at = parseTime(time);
     if (Number.isNaN(at)) return 'Mon, 01 Jan 0001 00:00:00 +0000';
     const { iso, offset } = wallTime(at, this.zone);
-    const day = days[new Date(`${iso}Z`).getUTCDay()];
-    return `${day}, ${iso.slice(8, 10)} ${months[Number(iso.slice(5, 7)) - 1]} ${iso.slice(0, 4)} ${iso.slice(11, 19)} ${offset.replace(':', '')}`;
+    const day = shortDayNames[new Date(`${iso}Z`).getUTCDay()];
+    return `${day}, ${iso.slice(8, 10)} ${shortMonthNames[Number(iso.slice(5, 7)) - 1]} ${iso.slice(0, 4)} ${iso.slice(11, 19)} ${offset.replace(':', '')}`;
   }
 
   /** Writes raw text after the margin. */

@@ -1,5 +1,6 @@
 // The authentication and authorization review APIs: TokenReview, SelfSubjectReview, SelfSubjectRulesReview and the
 // SubjectAccessReview kinds.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { badRequest, invalid } from '../../apimachinery/status.ts';
@@ -127,7 +128,7 @@ export const tokenReview: RegistryHooks = {
       );
       return { ...review, status: { authenticated: true, user: userStatus(user), audiences: validAudiences } };
     } catch (error) {
-      return { ...review, status: { user: {}, error: (error as Error).message } };
+      return { ...review, status: { user: {}, error: errorMessage(error) } };
     }
   },
 };

@@ -1,6 +1,7 @@
 // Attach/detach controller: creates a VolumeAttachment for each CSI volume that must be attached before the kubelet can
 // mount it. No simulated node runs a driver to fulfill it, so the Pod waits and gets an Event after each timeout.
 import { createHash } from 'node:crypto';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { claimNameOf } from '../../apis/core/pod/claims.ts';
@@ -9,7 +10,6 @@ import { type Client, type Component, watchResource } from '../../client/index.t
 import { afterAwakeTime, earliest } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isTerminated } from '../shared/pods.ts';
 
 const attachments = 'volumeattachments.storage.k8s.io';
 
@@ -36,7 +36,7 @@ const getAttachmentName = ({ spec: { csi } }: PersistentVolume, node: string): s
   `csi-${createHash('sha256').update(`${csi!.volumeHandle}${csi!.driver}${node}`).digest('hex')}`;
 
 function detachUnused(client: Client): void {
-  const users = client.list('pods').filter((pod) => pod.spec.nodeName && !isTerminated(pod));
+  const users = client.list('pods').filter((pod) => pod.spec.nodeName && !isPodTerminal(pod));
   const wanted = new Set(
     users.flatMap((pod) =>
       listAttachableVolumes(pod, client).map((volume) => getAttachmentName(volume, pod.spec.nodeName ?? '')),
@@ -58,7 +58,7 @@ export const attachDetach: Component = {
     const { client, now } = context;
     const { namespace, name } = splitKey(key);
     const pod = client.find('pods', name, namespace);
-    if (!pod || isTerminated(pod)) {
+    if (!pod || isPodTerminal(pod)) {
       if (client.list(attachments).length > 0) detachUnused(client);
       return undefined;
     }

@@ -1,4 +1,5 @@
 // CronJob controller: creates a Job at each scheduled time. Mirrors pkg/controller/cronjob.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
 import { controllerReference, formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
@@ -67,7 +68,7 @@ function scheduleOf(object: CronJob, context: ComponentContext): CronJobSchedule
       object,
       'Warning',
       'UnparseableSchedule',
-      `unparseable schedule: "${object.spec.schedule}" : ${(error as Error).message}`,
+      `unparseable schedule: "${object.spec.schedule}" : ${errorMessage(error)}`,
       context,
     );
     return undefined;
@@ -96,7 +97,7 @@ function getMissedRuns(
       object,
       'Warning',
       'InvalidSchedule',
-      `invalid schedule: ${object.spec.schedule} : ${(error as Error).message}`,
+      `invalid schedule: ${object.spec.schedule} : ${errorMessage(error)}`,
       context,
     );
     return undefined;

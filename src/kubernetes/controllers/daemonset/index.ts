@@ -1,4 +1,5 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
@@ -9,7 +10,7 @@ import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, ignoreNotFound, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
-import { isActive, isAvailable, isReady, isTerminated, nextAvailability } from '../shared/pods.ts';
+import { isActive, isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
 import {
   ensureCurrentRevision,
   revisionHashOf,
@@ -133,7 +134,7 @@ function cleanUpNodePods(
   requeueTimes: Instant[],
 ): boolean {
   for (const pod of pods) {
-    if (pod.metadata.deletionTimestamp || !isTerminated(pod)) continue;
+    if (pod.metadata.deletionTimestamp || !isPodTerminal(pod)) continue;
     const failed = pod.status?.phase === 'Failed';
     const until = failed ? getFailedPodBackoffEnd(set, node, context) : 0;
     if (until > context.now) {
@@ -158,7 +159,7 @@ function cleanUpNodePods(
     for (const pod of oldestFirst.slice(1)) deleteDaemonPod(set, pod, context);
   }
   // A terminating Pod still blocks its replacement.
-  return pods.every((pod) => !pod.metadata.deletionTimestamp && isTerminated(pod));
+  return pods.every((pod) => !pod.metadata.deletionTimestamp && isPodTerminal(pod));
 }
 
 function createDaemonPod(set: DaemonSet, node: string, hash: string, context: ComponentContext): void {

@@ -1,4 +1,5 @@
 // The RollingUpdate and Recreate strategies. Mirrors rolling.go and recreate.go in pkg/controller/deployment.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import type { ReplicaSet } from '../../apis/types.ts';
 import { isComplete } from './conditions.ts';
@@ -34,9 +35,7 @@ export function rolloutRecreate(rollout: DeploymentRollout): RequeueAt {
 }
 
 const oldPodsLeft = (rollout: DeploymentRollout): boolean =>
-  rollout.oldSets.some((set) =>
-    rollout.podsOf(set).some((pod) => pod.status?.phase !== 'Failed' && pod.status?.phase !== 'Succeeded'),
-  );
+  rollout.oldSets.some((set) => rollout.podsOf(set).some((pod) => !isPodTerminal(pod)));
 
 function scaleNewReplicaSet(rollout: DeploymentRollout): boolean {
   const { newSet, deployment } = rollout;

@@ -1,5 +1,6 @@
 // HorizontalPodAutoscaler controller: scales each target according to its metrics. Mirrors
 // pkg/controller/podautoscaler/horizontal.go.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, deepEqual, parseTime } from '#lib/json.ts';
 import { formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector, formatSelector } from '../../apimachinery/labels.ts';
@@ -92,9 +93,9 @@ class HpaSync {
         'AbleToScale',
         false,
         'FailedGetScale',
-        `the HPA controller was unable to get the target's current scale: ${(error as Error).message}`,
+        `the HPA controller was unable to get the target's current scale: ${errorMessage(error)}`,
       );
-      this.recordEvent('Warning', 'FailedGetScale', (error as Error).message);
+      this.recordEvent('Warning', 'FailedGetScale', errorMessage(error));
       return undefined;
     }
   }

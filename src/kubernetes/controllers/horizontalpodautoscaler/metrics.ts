@@ -1,4 +1,5 @@
 // Computes the replica count that each HPA metric proposes. Mirrors pkg/controller/podautoscaler/replica_calculator.go.
+import { errorMessage } from '#lib/errors.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import type { MetricSpec, MetricStatus, MetricValueStatus, Pod } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
@@ -73,7 +74,7 @@ export function proposeReplicas(metric: MetricSpec, target: HpaScaleTarget, clie
     const what = isUtilization ? 'utilization' : 'usage';
     throw new MetricError(
       `FailedGet${type}Metric`,
-      `failed to get ${resource} ${what}: ${(error as Error).message}`,
+      `failed to get ${resource} ${what}: ${errorMessage(error)}`,
       type === 'Resource' ? `${resource} resource` : `${resource} container`,
     );
   }

@@ -1,4 +1,5 @@
 // Fetches Pod metrics for an HPA and groups the Pods into measured, unready and missing metrics.
+import { errorMessage } from '#lib/errors.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
@@ -88,7 +89,7 @@ export function groupPodsByMetrics(
   try {
     metrics = fetchMetrics(measure, namespace, labelSelector, client);
   } catch (error) {
-    throw new Error(`unable to get metrics for resource ${measure.resource}: ${(error as Error).message}`);
+    throw new Error(`unable to get metrics for resource ${measure.resource}: ${errorMessage(error)}`);
   }
   if (pods.length === 0) throw new Error('no pods returned by selector while calculating replica count');
   const counted: PodMetricGroups = { used: new Map(), unready: [], missing: [] };

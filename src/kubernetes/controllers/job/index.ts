@@ -1,4 +1,5 @@
 // Job controller: runs Pods until enough have succeeded or the Job fails. Mirrors pkg/controller/job/job_controller.go.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
 import { formatTime, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
@@ -10,7 +11,7 @@ import { tryRecordEvent } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
-import { isPodTerminating, isTerminated } from '../shared/pods.ts';
+import { isPodTerminating } from '../shared/pods.ts';
 import {
   findTrueCondition,
   getActiveDeadline,
@@ -205,7 +206,9 @@ function finishJob(
   );
   const left = context.client
     .list('pods', { namespace: object.metadata.namespace })
-    .some((pod) => counted.activePods.some((active) => active.metadata.uid === pod.metadata.uid) && !isTerminated(pod));
+    .some(
+      (pod) => counted.activePods.some((active) => active.metadata.uid === pod.metadata.uid) && !isPodTerminal(pod),
+    );
   if (left || counted.terminating > 0) return false;
   ensureJobCondition(conditions, newCondition(verdict.final, 'True', verdict.reason, verdict.message, context.now));
   if (verdict.final === 'Complete') recordJobEvent(object, 'Normal', 'Completed', 'Job completed', context);

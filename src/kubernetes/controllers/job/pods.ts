@@ -1,4 +1,5 @@
 // Creates and deletes a Job's Pods, and computes the backoff after failures.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
@@ -113,9 +114,7 @@ export const getIndexBackoffEnd = (last: Pod | undefined, sleeper: SleepHistory)
 
 /** Returns the end of the Job-wide backoff. */
 export function getJobBackoffEnd(pods: readonly Pod[], sleeper: SleepHistory): Instant {
-  const finished = pods
-    .filter((pod) => pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded')
-    .sort((a, b) => finishedAt(a) - finishedAt(b));
+  const finished = pods.filter(isPodTerminal).sort((a, b) => finishedAt(a) - finishedAt(b));
   let failures = 0;
   for (const pod of finished) failures = pod.status?.phase === 'Failed' ? failures + 1 : 0;
   return computeBackoffEnd(failures, finished.at(-1), sleeper);

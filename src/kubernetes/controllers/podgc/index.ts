@@ -1,5 +1,6 @@
 // Pod garbage collector: deletes Pods of deleted nodes, terminated Pods beyond a threshold, and terminating Pods that
 // are unscheduled or on an out-of-service node. Mirrors pkg/controller/podgc.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { Node, Pod } from '../../apis/types.ts';
@@ -13,7 +14,7 @@ import {
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
-import { conditionOf, isTerminated } from '../shared/pods.ts';
+import { conditionOf } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 
 /** Time allowed for a deleted node to reappear: upstream's quarantine time plus its check period. */
@@ -32,7 +33,7 @@ export const podGarbageCollector: Component = {
 // Keys are `finished`, and `<namespace>/<pod> <since>` for a Pod that may have lost its node at instant `since`.
 function keysOfPod({ type, object, old }: ObjectChange<Pod>, { client, now }: ComponentContext): string[] {
   if (type === 'DELETED') return [];
-  const keys = isTerminated(object) && !(old && isTerminated(old)) ? ['finished'] : [];
+  const keys = isPodTerminal(object) && !(old && isPodTerminal(old)) ? ['finished'] : [];
   const moved =
     object.spec?.nodeName !== old?.spec?.nodeName ||
     object.metadata.deletionTimestamp !== old?.metadata.deletionTimestamp;
@@ -77,7 +78,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
 function collectFinished(context: ComponentContext): RequeueAt {
   const kept = commandLineOf(context).number('terminated-pod-gc-threshold', defaultTerminatedPodThreshold);
   if (kept <= 0) return undefined;
-  const finished = context.client.list('pods').filter(isTerminated);
+  const finished = context.client.list('pods').filter(isPodTerminal);
   const oldestFirst = finished.sort(
     (a, b) => parseTime(a.metadata.creationTimestamp) - parseTime(b.metadata.creationTimestamp),
   );
@@ -99,7 +100,7 @@ function markFailedAndDelete(pod: Pod, disruption: string | undefined, { client,
   };
   const status = { phase: 'Failed', ...(disruption ? { conditions: [condition] } : {}) };
   ignoreNotFound(() => {
-    if (!isTerminated(pod))
+    if (!isPodTerminal(pod))
       client.patch('pods', name, namespace, { status }, { type: 'strategic', subresource: 'status' });
     client.delete('pods', name, namespace, { gracePeriodSeconds: 0 });
   });

@@ -1,12 +1,12 @@
 // Uses a finalizer to delay the deletion of a PVC while a scheduled Pod uses it, and reports whether a PVC is unused.
 // Mirrors pkg/controller/volume/pvcprotection.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { formatTime, splitKey } from '../../apimachinery/object.ts';
 import { claimNameOf } from '../../apis/core/pod/claims.ts';
 import type { PersistentVolumeClaim, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, featuresOf, watchResource } from '../../client/index.ts';
 import { addFinalizer, hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isTerminated } from '../shared/pods.ts';
 
 const finalizer = 'kubernetes.io/pvc-protection';
 const resource = 'persistentvolumeclaims';
@@ -14,7 +14,7 @@ const resource = 'persistentvolumeclaims';
 /** Returns the names of the PVCs that a Pod uses. A terminated Pod no longer uses those of its ephemeral volumes. */
 const claimsOf = (pod: Pod): string[] =>
   (pod.spec?.volumes ?? []).flatMap((volume) =>
-    volume.ephemeral && isTerminated(pod) ? [] : (claimNameOf(pod, volume) ?? []),
+    volume.ephemeral && isPodTerminal(pod) ? [] : (claimNameOf(pod, volume) ?? []),
   );
 
 const inUse = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' };
@@ -23,7 +23,7 @@ const unused = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are
 /** Unlike for deletion, a Pod that is not scheduled yet counts, and a terminated one does not. */
 function updateUnusedCondition(claim: PersistentVolumeClaim, { client, now }: ComponentContext): void {
   const { name, namespace } = claim.metadata;
-  const isUsed = client.list('pods', { namespace }).some((pod) => !isTerminated(pod) && claimsOf(pod).includes(name));
+  const isUsed = client.list('pods', { namespace }).some((pod) => !isPodTerminal(pod) && claimsOf(pod).includes(name));
   const condition = { type: 'Unused', lastTransitionTime: formatTime(now), ...(isUsed ? inUse : unused) };
   const conditions = claim.status?.conditions ?? [];
   const existing = conditions.find(({ type }) => type === condition.type);
@@ -45,7 +45,7 @@ export const pvcProtection: Component = {
       const claims = (object.spec.volumes ?? []).flatMap((volume) => claimNameOf(object, volume) ?? []);
       const keysOf = (names: string[]): string[] => names.map((name) => `${object.metadata.namespace}/${name}`);
       if (claims.length === 0) return [];
-      const isGone = type === 'DELETED' || isTerminated(object);
+      const isGone = type === 'DELETED' || isPodTerminal(object);
       if (featuresOf(context).pvcUnusedCondition) return isGone || type === 'ADDED' ? keysOf(claims) : [];
       return isGone ? keysOf(claimsOf(object)) : [];
     }),

@@ -1,6 +1,7 @@
 // Helpers shared by the Endpoints and EndpointSlice controllers: selecting a Service's Pods, and resolving and ordering
 // its ports.
 import { createHash } from 'node:crypto';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { ObjectReference, Pod, Service, ServicePort } from '../../apis/types.ts';
 
@@ -87,8 +88,7 @@ export const portsKey = (ports: readonly ResolvedEndpointPort[]): string => md5(
 
 /** Whether a Pod should be listed as an endpoint, ready or not. */
 export function shouldPodBeInEndpoints(pod: Pod, includeTerminating: boolean): boolean {
-  if (pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded' || addressesOf(pod).length === 0)
-    return false;
+  if (isPodTerminal(pod) || addressesOf(pod).length === 0) return false;
   return includeTerminating || !pod.metadata.deletionTimestamp;
 }
 

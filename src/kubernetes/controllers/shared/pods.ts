@@ -1,14 +1,14 @@
 // Pod helpers for controllers: whether a Pod is active, ready or available, and building a Pod from a template.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
 import type { Pod, PodTemplateSpec } from '../../apis/types.ts';
 
-export const isTerminated = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
-export const isActive = (pod: Pod): boolean => !isTerminated(pod) && !pod.metadata.deletionTimestamp;
+export const isActive = (pod: Pod): boolean => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp;
 
 /** Whether a Pod is being deleted and has not reached a terminal phase. */
-export const isPodTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isTerminated(pod);
+export const isPodTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isPodTerminal(pod);
 
 export const conditionOf = <C extends { type: string }>(
   object: { status?: { conditions?: C[] } },

@@ -1,4 +1,5 @@
 // Shared controller for ReplicaSets and ReplicationControllers. Mirrors pkg/controller/replicaset/replica_set.go.
+import { errorMessage } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
 import { controllerReference, controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
@@ -186,7 +187,7 @@ function conditions(
       status: 'True',
       lastTransitionTime: formatTime(now),
       reason,
-      message: (failure as Error).message,
+      message: errorMessage(failure),
     },
   ];
 }

@@ -1,4 +1,5 @@
 // StatefulSet controller: manages ordered Pods with stable names and PVCs. Mirrors pkg/controller/statefulset.
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepEqual } from '#lib/json.ts';
 import { splitKey } from '../../apimachinery/object.ts';
 import { scaledValue } from '../../apimachinery/intOrString.ts';
@@ -8,7 +9,7 @@ import { type Client, type Component, type ComponentContext, watchResource, feat
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
-import { isAvailable, isReady, isTerminated, nextAvailability } from '../shared/pods.ts';
+import { isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
 import { ensureCurrentRevision, claimRevisions, truncateHistory } from '../shared/revisions.ts';
 import { withoutZeros } from '../shared/status.ts';
 import {
@@ -137,7 +138,7 @@ function processReplica(view: StatefulSetSyncContext, ordinal: number, pod: Pod 
     createPod(set, buildStatefulSetPod(set, ordinal, revision, revision.metadata.name), context);
     return false;
   }
-  if (isTerminated(pod)) {
+  if (isPodTerminal(pod)) {
     if (pod.metadata.deletionTimestamp) return false;
     recordRecreatingPodEvent(set, pod, context);
     deletePod(set, pod, context);
@@ -199,7 +200,7 @@ function writeStatus(view: StatefulSetSyncContext): void {
   const pods = context.client
     .list('pods', { namespace: set.metadata.namespace })
     .filter((pod) => uids.has(pod.metadata.uid));
-  const alive = pods.filter((pod) => !pod.metadata.deletionTimestamp && !isTerminated(pod));
+  const alive = pods.filter((pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod));
   const of = (revision: ControllerRevision): number =>
     alive.filter((pod) => revisionOfPod(pod) === revision.metadata.name).length;
   const counts = { ready: pods.filter(isReady).length, current: of(current), updated: of(update) };

@@ -1,7 +1,8 @@
 // Parses the date strings accepted by GNU date, touch and find: `2026-03-02 +3 days`, `Dec 23 12:43:04 2027 GMT`, `next
 // monday`.
 import { getOwn } from '#lib/json.ts';
-import { dayNames, fromDateParts, monthNames, toDateParts } from './dates.ts';
+import { dayNames, monthNames } from '#lib/formats/calendar.ts';
+import { fromDateParts, toDateParts } from './dates.ts';
 
 const units: Readonly<Record<string, readonly [number, number]>> = {
   // The index of the date component that the unit adds to, and the multiplier.

@@ -1,22 +1,7 @@
 // Date formatting (strftime) and time zone conversion. Hosts run on UTC; other zones are selected by name.
+import { padTwoDigits, monthNames, dayNames } from '#lib/formats/calendar.ts';
 import { utcOffsetMinutes, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
 
-const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
-const months = [
-  'January',
-  'February',
-  'March',
-  'April',
-  'May',
-  'June',
-  'July',
-  'August',
-  'September',
-  'October',
-  'November',
-  'December',
-];
-const two = (number: number): string => String(number).padStart(2, '0');
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
@@ -30,7 +15,7 @@ interface ZonedTime {
 }
 
 const formatOffset = (offset: number, colon = ''): string =>
-  `${offset < 0 ? '-' : '+'}${two(Math.floor(Math.abs(offset) / 60))}${colon}${two(Math.abs(offset) % 60)}`;
+  `${offset < 0 ? '-' : '+'}${padTwoDigits(Math.floor(Math.abs(offset) / 60))}${colon}${padTwoDigits(Math.abs(offset) % 60)}`;
 
 /** Converts an instant to a zone such as `Europe/Berlin`, `UTC` or `CET-1`. Unknown zones have the offset of UTC. */
 function toZonedTime(instant: number, zone: string): ZonedTime {
@@ -66,10 +51,10 @@ function isoWeek(date: Date): { year: number; week: number } {
 }
 
 const fields: Readonly<Record<string, (local: ZonedTime) => string | number>> = {
-  a: ({ date }) => (days[date.getUTCDay()] as string).slice(0, 3),
-  A: ({ date }) => days[date.getUTCDay()] as string,
-  b: ({ date }) => (months[date.getUTCMonth()] as string).slice(0, 3),
-  B: ({ date }) => months[date.getUTCMonth()] as string,
+  a: ({ date }) => (dayNames[date.getUTCDay()] as string).slice(0, 3),
+  A: ({ date }) => dayNames[date.getUTCDay()] as string,
+  b: ({ date }) => (monthNames[date.getUTCMonth()] as string).slice(0, 3),
+  B: ({ date }) => monthNames[date.getUTCMonth()] as string,
   C: ({ date }) => Math.floor(date.getUTCFullYear() / 100),
   d: ({ date }) => date.getUTCDate(),
   e: ({ date }) => String(date.getUTCDate()).padStart(2),
@@ -126,7 +111,7 @@ export function dateText(format: string, instant: number, zone = ''): string {
         const value = fields[letter]?.(local);
         if (value === undefined) return all;
         if (letter === 'N' && width !== '') return String(value).slice(0, Number(width));
-        const shown = typeof value === 'number' ? two(value) : value;
+        const shown = typeof value === 'number' ? padTwoDigits(value) : value;
         const bare = flags.includes('-')
           ? shown.replace(/^[0 ]+(?=.)/, '')
           : flags.includes('_')
@@ -166,4 +151,3 @@ export const toDateParts = (instant: number, zone = ''): number[] => {
     date.getUTCSeconds() + date.getUTCMilliseconds() / 1000,
   ];
 };
-export { days as dayNames, months as monthNames };

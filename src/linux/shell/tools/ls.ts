@@ -1,4 +1,5 @@
 // The `ls` command, in column and long formats.
+import { padTwoDigits, shortMonthNames } from '#lib/formats/calendar.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { accountIdOf } from '../accounts.ts';
 import { type CommandCall, FileError, type FileInfo } from '../machine.ts';
@@ -36,9 +37,7 @@ export function formatFileMode({
   return (link !== undefined ? 'l' : directory ? 'd' : special ? letterOf[special] : '-') + text;
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const halfYear = 182 * 24 * 3600_000;
-const two = (number: number): string => String(number).padStart(2, '0');
 
 /**
  * Formats a file time as `ls -l` does: with the time of day if it is within the last six months, otherwise with the
@@ -46,9 +45,9 @@ const two = (number: number): string => String(number).padStart(2, '0');
  */
 export function formatLsTime(at: number, now: number): string {
   const date = new Date(at);
-  const day = `${months[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)}`;
+  const day = `${shortMonthNames[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)}`;
   return now - at < halfYear && at <= now
-    ? `${day} ${two(date.getUTCHours())}:${two(date.getUTCMinutes())}`
+    ? `${day} ${padTwoDigits(date.getUTCHours())}:${padTwoDigits(date.getUTCMinutes())}`
     : `${day}  ${date.getUTCFullYear()}`;
 }
 

@@ -1,4 +1,5 @@
 // The flags and JSON input of cfssl: certificate requests and signing profiles.
+import { errorMessage } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -95,7 +96,7 @@ export function parseExpiry(text: Json): number {
   try {
     return parseGoDuration(String(text ?? ''));
   } catch (error) {
-    throw new CfsslError(JSON.stringify({ code: 5200, message: (error as Error).message }));
+    throw new CfsslError(JSON.stringify({ code: 5200, message: errorMessage(error) }));
   }
 }
 

@@ -1,5 +1,6 @@
 // crictl runp, create, start and run: create Pod sandboxes and containers from files, bypassing Kubernetes. A kubelet
 // on the host stops them.
+import { errorMessage } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { CriContainerConfig, PodSandboxConfig } from '../../runtime/index.ts';
 import { FileError, type ShellProgram } from '#linux/shell/index.ts';
@@ -23,7 +24,7 @@ function readConfigFile<T>({ call }: UrfaveContext, path: string): Partial<T> {
   try {
     return parseYaml(text) ?? {};
   } catch (error) {
-    throw new UrfaveCommandError(`error converting YAML to JSON: ${(error as Error).message}`);
+    throw new UrfaveCommandError(`error converting YAML to JSON: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // Formats runtime responses for crictl as tables, JSON, YAML or Go templates.
+import { errorMessage } from '#lib/errors.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
@@ -59,7 +60,7 @@ function renderTemplate(text: string, data: Json): string {
   try {
     template = parseGoTemplate(text, { name: templateName, missingKey: 'error', functions });
   } catch (error) {
-    throw new UrfaveCommandError(`execute template: failed to generate go-template: ${(error as Error).message}`);
+    throw new UrfaveCommandError(`execute template: failed to generate go-template: ${errorMessage(error)}`);
   }
   try {
     return template.execute(data);

@@ -1,4 +1,5 @@
 // ctr images. Each name of an image is a separate reference.
+import { errorMessage } from '#lib/errors.ts';
 import { imageId, imagesIn, isPinned, criNamespace, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
@@ -178,10 +179,7 @@ export const pullImage: UrfaveAction = function* (context): ShellProgram<void> {
     pull.done();
   } catch (error) {
     throw new UrfaveCommandError(
-      (error as Error).message.replace(
-        /^rpc error: code = \w+ desc = (failed to pull and unpack image "[^"]*": )?/,
-        '',
-      ),
+      errorMessage(error).replace(/^rpc error: code = \w+ desc = (failed to pull and unpack image "[^"]*": )?/, ''),
     );
   }
   const { image } = findReference(context, name);

@@ -1,4 +1,5 @@
 // kubeadm certs: checks the expiration of control plane certificates and renews them.
+import { shortMonthNames } from '#lib/formats/calendar.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
@@ -246,11 +247,9 @@ function expiryOf(
   };
 }
 
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
 /** Formats a date as `Dec 18, 2027 22:59 UTC`. */
 const formatExpiryDate = (date: string): string =>
-  `${months[Number(date.slice(5, 7)) - 1]} ${date.slice(8, 10)}, ${date.slice(0, 4)} ${date.slice(11, 16)} UTC`;
+  `${shortMonthNames[Number(date.slice(5, 7)) - 1]} ${date.slice(8, 10)}, ${date.slice(0, 4)} ${date.slice(11, 16)} UTC`;
 
 function expiryRow(
   { name, expirationDate, residualTime, externallyManaged, missing }: Expiry,

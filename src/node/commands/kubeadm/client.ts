@@ -1,4 +1,5 @@
 // Builds kubeadm's API client from a kubeconfig. Errors are worded like those of Go's HTTP client.
+import { errorMessage } from '#lib/errors.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { credentialFromKubeconfig, currentIn, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { ApiClient, type ApiRequest, type ApiResponse, type Client, type Transport } from '#kubernetes/client/index.ts';
@@ -64,7 +65,7 @@ export function loadKubeconfig(call: CommandCall, path: string): ResolvedKubecon
   try {
     text = filesOf(call).readFile(path);
   } catch (error) {
-    throw new CobraError(`failed to load admin kubeconfig: ${(error as Error).message}`);
+    throw new CobraError(`failed to load admin kubeconfig: ${errorMessage(error)}`);
   }
   const current = wrapErrors(`failed to load admin kubeconfig: error loading config file ${JSON.stringify(path)}`, () =>
     parseCurrentContext(call, text),

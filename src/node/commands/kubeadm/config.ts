@@ -1,4 +1,5 @@
 // kubeadm config: prints defaults for, validates and migrates the configuration files of init, join and other commands.
+import { errorMessage } from '#lib/errors.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
@@ -67,7 +68,7 @@ function readFileFromFlag({ call, flags }: CobraContext, flag: string): string {
   try {
     return filesOf(call).readFile(path);
   } catch (error) {
-    throw new CobraError((error as Error).message);
+    throw new CobraError(errorMessage(error));
   }
 }
 

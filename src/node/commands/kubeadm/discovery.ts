@@ -1,5 +1,6 @@
 // Discovery for kubeadm join: establishes trust in an unknown cluster through a shared bootstrap token or a discovery
 // file.
+import { errorMessage } from '#lib/errors.ts';
 import { detachedSignature } from '#lib/pki/x509.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
@@ -85,7 +86,7 @@ function discoverByFile(call: CommandCall, path: string): ResolvedKubeconfig {
   try {
     return parseCurrentContext(call, filesOf(call).readFile(path));
   } catch (error) {
-    throw new CobraError((error as Error).message);
+    throw new CobraError(errorMessage(error));
   }
 }
 

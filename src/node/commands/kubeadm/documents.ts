@@ -1,4 +1,5 @@
 // Parses kubeadm configuration files, which consist of YAML documents of known kinds.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -178,6 +179,6 @@ export function readConfig(
   try {
     return filesOf(call).readFile(path);
   } catch (error) {
-    throw new CobraError(`${context}: ${(error as Error).message}`);
+    throw new CobraError(`${context}: ${errorMessage(error)}`);
   }
 }

@@ -1,5 +1,6 @@
 // Reads, issues and writes the certificates and keys on a host's disk.
 import { createPrivateKey } from 'node:crypto';
+import { errorMessage } from '#lib/errors.ts';
 import { rsaKeyPairAt, keyCount } from '#lib/pki/rsaKeys.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { parseTime } from '#lib/json.ts';
@@ -40,7 +41,7 @@ function readWith<T>(call: CommandCall, path: string, what: string, parse: (text
   try {
     text = filesOf(call).readFile(path);
   } catch (error) {
-    throw new CobraError(`couldn't load the ${what} file ${path}: ${(error as Error).message}`);
+    throw new CobraError(`couldn't load the ${what} file ${path}: ${errorMessage(error)}`);
   }
   return parse(text);
 }

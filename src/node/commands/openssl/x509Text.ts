@@ -1,5 +1,6 @@
 // Parses certificates and certificate requests, and formats them as `openssl -text` does.
 import { createPublicKey, createHash, type KeyObject } from 'node:crypto';
+import { shortMonthNames } from '#lib/formats/calendar.ts';
 import { readDerChildren, type DerValue, decodeOid, pem, readDer, readPem, decodeDerTime } from '#lib/pki/der.ts';
 import { formatIpAddress } from '#lib/formats/ip.ts';
 import { cannotReadError } from './errors.ts';
@@ -122,12 +123,10 @@ const formatHexRows = (bytes: Buffer, width: number, indent: string): string[] =
   );
 };
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 /** Formats a date as `Mar 2 10:00:00 2027 GMT`, with the day padded to two columns. */
 export function formatOpensslDate(text: string): string {
   const date = new Date(text);
-  return `${months[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${date.toISOString().slice(11, 19)} ${date.getUTCFullYear()} GMT`;
+  return `${shortMonthNames[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${date.toISOString().slice(11, 19)} ${date.getUTCFullYear()} GMT`;
 }
 
 export const modulusOf = (key: KeyObject): Buffer =>

@@ -1,9 +1,6 @@
 // Timestamp formats used in server logs.
+import { padTwoDigits, shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
-
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const padTwoDigits = (n: number): string => String(n).padStart(2, '0');
 
 /** Formats a time as `2026-11-21T01:00:00.020Z`. */
 export const formatIsoTime = (at: number): string => new Date(at).toISOString();
@@ -16,7 +13,7 @@ export const formatGoLogTime = (at: number): string => formatDateTimeSeconds(at)
 /** Formats a time as `21/Nov/2026:01:00:00 +0000`. */
 export function formatAccessLogTime(at: number): string {
   const d = new Date(at);
-  return `${padTwoDigits(d.getUTCDate())}/${months[d.getUTCMonth()]}/${d.getUTCFullYear()}:${formatIsoTime(at).slice(11, 19)} +0000`;
+  return `${padTwoDigits(d.getUTCDate())}/${shortMonthNames[d.getUTCMonth()]}/${d.getUTCFullYear()}:${formatIsoTime(at).slice(11, 19)} +0000`;
 }
 /** Formats a time as `21/Nov/2026 01:00:00`, like Python's HTTP servers. */
 export const formatPythonLogTime = (at: number): string =>
@@ -24,7 +21,7 @@ export const formatPythonLogTime = (at: number): string =>
 /** Formats a time as `Sat Nov 21 01:00:00.020000 2026`, like Apache's error log. */
 export function formatApacheLogTime(at: number): string {
   const d = new Date(at);
-  return `${days[d.getUTCDay()]} ${months[d.getUTCMonth()]} ${padTwoDigits(d.getUTCDate())} ${formatIsoTime(at).slice(11, 23)}000 ${d.getUTCFullYear()}`;
+  return `${shortDayNames[d.getUTCDay()]} ${shortMonthNames[d.getUTCMonth()]} ${padTwoDigits(d.getUTCDate())} ${formatIsoTime(at).slice(11, 23)}000 ${d.getUTCFullYear()}`;
 }
 /** Formats a klog line header for PID 1: `I1121 01:00:00.020000 1 main.go:211]`. */
 export const formatKlogPrefix = (at: number, source: string, severity: KlogSeverity = 'I'): string =>

@@ -1,4 +1,5 @@
 // Loads the applications, faults and distractions of incidents. Every error is reported with its file, line and column.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
@@ -23,7 +24,7 @@ function validatePattern(value: Json, key: string): SchemaViolation[] {
     new RegExp(value[key].pattern);
     return [];
   } catch (error) {
-    return [{ path: [key, 'pattern'], message: (error as Error).message }];
+    return [{ path: [key, 'pattern'], message: errorMessage(error) }];
   }
 }
 

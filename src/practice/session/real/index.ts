@@ -1,4 +1,5 @@
 // Runs labs on a real cluster: sets them up in dedicated namespaces, grades them, and deletes their resources.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import {
@@ -107,7 +108,7 @@ export class RealLabs {
         ensureLabRecord(draft, lab.id).attempts += 1;
       });
     } catch (error) {
-      report(`Lab setup failed: ${(error as Error).message}`);
+      report(`Lab setup failed: ${errorMessage(error)}`);
       this.undo(server, report);
       throw new SessionError(`${lab.id} could not be started. The resources that it created were deleted.`);
     }
@@ -118,7 +119,7 @@ export class RealLabs {
       this.remove(server, report);
     } catch (error) {
       throw new SessionError(
-        `Could not delete the lab's resources: ${(error as Error).message}. Run \`cka-lab stop\` to try again.`,
+        `Could not delete the lab's resources: ${errorMessage(error)}. Run \`cka-lab stop\` to try again.`,
       );
     }
   }

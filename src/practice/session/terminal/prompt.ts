@@ -1,8 +1,7 @@
 // Expands the PS1 and PS2 prompts. Color sequences are removed because the input line is positioned by the prompt's
 // text length.
+import { padTwoDigits } from '#lib/formats/calendar.ts';
 import type { Shell } from '#linux/shell/index.ts';
-
-const padTwoDigits = (number: number): string => String(number).padStart(2, '0');
 
 /** The directory as `\w` shows it. */
 function displayDirectory(shell: Shell): string {

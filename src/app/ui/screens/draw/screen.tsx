@@ -1,4 +1,5 @@
 // The custom exam screen: selects domains, competencies, previously failed labs and the time limit.
+import { errorMessage } from '#lib/errors.ts';
 import { type ExamSelection, type ExamDomain, domains } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
@@ -89,7 +90,7 @@ class CustomExamState {
         minutes,
       };
     } catch (error) {
-      this.drawn = { description: (error as Error).message };
+      this.drawn = { description: errorMessage(error) };
     }
     this.list.rows = this.rows();
   }

@@ -1,4 +1,5 @@
 // The state of the drill screen: one terminal for the whole round, the current drill, and the last verdict.
+import { errorMessage } from '#lib/errors.ts';
 import type { DrillRound, DrillView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
@@ -100,7 +101,7 @@ export class DrillScreenState {
     try {
       work();
     } catch (error) {
-      this.app.showMessage(error instanceof Error ? error.message : String(error));
+      this.app.showMessage(errorMessage(error));
     }
   }
 }

@@ -1,4 +1,5 @@
 // `cka-lab check`, `hint`, `task` and `next` at the app's prompt.
+import { errorMessage } from '#lib/errors.ts';
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
 import { startLab } from './start.ts';
@@ -34,7 +35,7 @@ export const createLabCommandHandler =
     try {
       return commands[name](isTerminal);
     } catch (error) {
-      return { status: 1, stderr: `cka-lab: ${error instanceof Error ? error.message : error}\n` };
+      return { status: 1, stderr: `cka-lab: ${errorMessage(error)}\n` };
     }
   };
 

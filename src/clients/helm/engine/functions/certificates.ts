@@ -1,5 +1,6 @@
 // Sprig's functions that generate keys and certificates.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { errorMessage } from '#lib/errors.ts';
 import { pem, readPem } from '#lib/pki/der.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
@@ -49,7 +50,7 @@ function customPair(certificate: string, key: string): CertificateKeyPair {
   try {
     publicKeyOf(privateKey);
   } catch (error) {
-    throw new Error(`error parsing private key: ${(error as Error).message}`);
+    throw new Error(`error parsing private key: ${errorMessage(error)}`);
   }
   return pairOf(cert, privateKey);
 }
@@ -74,7 +75,7 @@ function validatePrivateKey(key: string): string {
     publicKeyOf(key);
     return key;
   } catch (error) {
-    throw new Error(`parsing private key: ${(error as Error).message}`);
+    throw new Error(`parsing private key: ${errorMessage(error)}`);
   }
 }
 

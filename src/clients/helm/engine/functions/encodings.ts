@@ -1,4 +1,5 @@
 // Template functions that encode and decode YAML, JSON, TOML, base64 and base32.
+import { errorMessage } from '#lib/errors.ts';
 import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { checkJson, jsonKind, findUnmarshalMapError } from '#lib/go/goJson.ts';
@@ -41,7 +42,7 @@ const orErrorMessage =
     try {
       return write(value);
     } catch (error) {
-      return (error as Error).message;
+      return errorMessage(error);
     }
   };
 
@@ -59,7 +60,7 @@ function mappingFrom(read: () => Json): Json {
   try {
     return read();
   } catch (error) {
-    return { Error: (error as Error).message };
+    return { Error: errorMessage(error) };
   }
 }
 
@@ -69,7 +70,7 @@ function listFrom(read: () => Json, type: string): Json {
     if (value === null || Array.isArray(value)) return value ?? [];
     throw new Error(`${type}json: cannot unmarshal ${jsonKind(value)} into Go value of type []interface {}`);
   } catch (error) {
-    return [(error as Error).message];
+    return [errorMessage(error)];
   }
 }
 

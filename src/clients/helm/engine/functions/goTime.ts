@@ -1,5 +1,6 @@
 // Go's time.Time for templates, formatted and parsed with layouts based on the reference time (Mon Jan 2 15:04:05 MST
 // 2006).
+import { padTwoDigits, monthNames, dayNames } from '#lib/formats/calendar.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { GoInt, type GoType, withGoType, taggedGoTypeOf } from '#lib/go/goValues.ts';
 import { utcOffsetMinutes, wallTime, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
@@ -10,22 +11,6 @@ export interface GoTime {
   zone: string;
 }
 
-const months = [
-  'January',
-  'February',
-  'March',
-  'April',
-  'May',
-  'June',
-  'July',
-  'August',
-  'September',
-  'October',
-  'November',
-  'December',
-];
-const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
-const padTwoDigits = (value: number): string => String(value).padStart(2, '0');
 const hour12 = (hour: number): number => hour % 12 || 12;
 
 /** Matches the tokens of a layout. Longer tokens come before their prefixes. */
@@ -60,10 +45,10 @@ export function formatGoTimeLayout(time: GoTime, layout: string): string {
   const { wall, offset } = clock(time);
   const [year, month, day, hour] = [wall.getUTCFullYear(), wall.getUTCMonth(), wall.getUTCDate(), wall.getUTCHours()];
   const written: Readonly<Record<string, () => string>> = {
-    January: () => months[month] as string,
-    Jan: () => (months[month] as string).slice(0, 3),
-    Monday: () => days[wall.getUTCDay()] as string,
-    Mon: () => (days[wall.getUTCDay()] as string).slice(0, 3),
+    January: () => monthNames[month] as string,
+    Jan: () => (monthNames[month] as string).slice(0, 3),
+    Monday: () => dayNames[wall.getUTCDay()] as string,
+    Mon: () => (dayNames[wall.getUTCDay()] as string).slice(0, 3),
     2006: () => String(year).padStart(4, '0'),
     '06': () => padTwoDigits(year % 100),
     '01': () => padTwoDigits(month + 1),
@@ -90,10 +75,10 @@ export function formatGoTimeLayout(time: GoTime, layout: string): string {
 }
 
 const tokenPatterns: Readonly<Record<string, string>> = {
-  January: months.join('|'),
-  Jan: months.map((name) => name.slice(0, 3)).join('|'),
-  Monday: days.join('|'),
-  Mon: days.map((name) => name.slice(0, 3)).join('|'),
+  January: monthNames.join('|'),
+  Jan: monthNames.map((name) => name.slice(0, 3)).join('|'),
+  Monday: dayNames.join('|'),
+  Mon: dayNames.map((name) => name.slice(0, 3)).join('|'),
   2006: '\\d{4}',
   _2: ' ?\\d{1,2}',
   '002': '\\d{3}',
@@ -140,7 +125,7 @@ export function parseGoTimeLayout(layout: string, text: string, zone: string): G
   const valuesByToken = new Map(kinds.map((kind, i) => [kind, found[i + 1] as string]));
   const numberOf = (fallback: number, ...names: readonly string[]): number =>
     Number(names.map((name) => valuesByToken.get(name)).find((value) => value !== undefined) ?? fallback);
-  const named = months.findIndex(
+  const named = monthNames.findIndex(
     (name) => name === valuesByToken.get('January') || name.slice(0, 3) === valuesByToken.get('Jan'),
   );
   const half = valuesByToken.get('PM') ?? valuesByToken.get('pm')?.toUpperCase();
@@ -174,8 +159,8 @@ const timeType: GoType = {
     UnixNano: goFunction('', (time: GoTime) => BigInt(time.at) * 1_000_000n),
     Year: createIntGetter((wall) => wall.getUTCFullYear()),
     YearDay: createIntGetter(dayOfYear),
-    Month: goFunction('', (time: GoTime) => months[clock(time).wall.getUTCMonth()]),
-    Weekday: goFunction('', (time: GoTime) => days[clock(time).wall.getUTCDay()]),
+    Month: goFunction('', (time: GoTime) => monthNames[clock(time).wall.getUTCMonth()]),
+    Weekday: goFunction('', (time: GoTime) => dayNames[clock(time).wall.getUTCDay()]),
     Day: createIntGetter((wall) => wall.getUTCDate()),
     Hour: createIntGetter((wall) => wall.getUTCHours()),
     Minute: createIntGetter((wall) => wall.getUTCMinutes()),

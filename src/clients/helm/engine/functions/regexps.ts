@@ -1,4 +1,5 @@
 // Sprig's regular expression functions.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
@@ -11,7 +12,7 @@ function mustCompile(pattern: string): GoRegexp {
   try {
     return goRegexp(pattern);
   } catch (error) {
-    throw new Error(`regexp: Compile(${quotePattern(pattern)}): ${(error as Error).message}`);
+    throw new Error(`regexp: Compile(${quotePattern(pattern)}): ${errorMessage(error)}`);
   }
 }
 

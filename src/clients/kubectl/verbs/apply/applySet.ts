@@ -1,6 +1,7 @@
 // --applyset (alpha, enabled by KUBECTL_APPLYSET): a parent object tracks which objects were applied together, so that
 // those removed from the files can be pruned.
 import { createHash } from 'node:crypto';
+import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
@@ -37,8 +38,7 @@ interface ApplySetScope {
 /** `Deployment.apps`, `Secret` */
 const formatGroupKind = ({ kind, group }: RestMapping): string => (group ? `${kind}.${group}` : kind);
 
-const wrapError = (what: string, error: unknown): CommandError =>
-  new CommandError(`${what}: ${(error as Error).message}`);
+const wrapError = (what: string, error: unknown): CommandError => new CommandError(`${what}: ${errorMessage(error)}`);
 
 const unionOfScopes = (a: ApplySetScope, b: ApplySetScope): ApplySetScope => ({
   kinds: new Map([...a.kinds, ...b.kinds]),

@@ -1,8 +1,8 @@
 // kubectl apply --overwrite=false: fails instead of reverting changes that others made since the last apply.
-import type { Json } from '#lib/json.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { patchesConflict } from '#kubernetes/apimachinery/strategicConflicts.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
-import { patchDirectives, isMap, type SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
+import { patchDirectives, type SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { type KubectlCall, CommandError } from '../../call.ts';
 import { sortedKeys } from '../../printers/index.ts';
@@ -11,7 +11,7 @@ import { compactJson, lastAppliedAnnotation, lastAppliedOf } from '../lastApplie
 /** Removes the element order directives from a patch. */
 function withoutOrderDirectives(patch: Json): Json {
   if (Array.isArray(patch)) return patch.map(withoutOrderDirectives);
-  if (!isMap(patch)) return patch;
+  if (!isObject(patch)) return patch;
   const entries = Object.entries(patch).filter(([key]) => !key.startsWith(patchDirectives.elementOrder));
   return Object.fromEntries(entries.map(([key, value]) => [key, withoutOrderDirectives(value)]));
 }

@@ -1,5 +1,6 @@
 // kubectl apply: makes the cluster match the files, either with patches based on the last applied configuration or with
 // server-side apply.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, withoutNulls } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
@@ -156,7 +157,7 @@ export const apply: KubectlVerb = {
         objects.push(object);
         if (!atEnd) operationPrinter(call, operation).print(object, call.environment.stdout);
       } catch (failure) {
-        errors.push(failure as Error);
+        errors.push(toError(failure));
       }
     }
     const failed = aggregateErrors(errors);

@@ -1,4 +1,5 @@
 // Server-side apply of one object: the server merges and tracks field ownership.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
 import { type KubectlCall, CommandError } from '../../call.ts';
@@ -45,7 +46,7 @@ export function applyServerSide(call: KubectlCall, info: ResourceInfo): Json {
   try {
     object = send();
   } catch (error) {
-    if (isReason(error, 'Conflict')) throw new CommandError(`${(error as Error).message}\n${advice}`);
+    if (isReason(error, 'Conflict')) throw new CommandError(`${errorMessage(error)}\n${advice}`);
     throw error;
   }
   let step: keyof typeof warnings = 'keep';
@@ -61,7 +62,7 @@ export function applyServerSide(call: KubectlCall, info: ResourceInfo): Json {
     }
   } catch (error) {
     call.printError(
-      `Warning: ${warnings[step]}. This is non-fatal and will be retried next time you apply. Error: ${(error as Error).message}`,
+      `Warning: ${warnings[step]}. This is non-fatal and will be retried next time you apply. Error: ${errorMessage(error)}`,
     );
   }
   if (object.metadata.deletionTimestamp)

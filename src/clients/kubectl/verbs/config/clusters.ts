@@ -1,4 +1,5 @@
 // kubectl config set-cluster.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
@@ -11,9 +12,7 @@ export function readEmbeddedFile(call: KubectlCall, what: string, path: string):
   try {
     return Buffer.from(call.environment.files.readFile(path)).toString('base64');
   } catch (error) {
-    throw new CommandError(
-      `could not stat ${what} file ${path}: ${(error as Error).message.replace(/^open /, 'stat ')}`,
-    );
+    throw new CommandError(`could not stat ${what} file ${path}: ${errorMessage(error).replace(/^open /, 'stat ')}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
+import { errorMessage } from '#lib/errors.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
@@ -72,7 +73,7 @@ function readFor(call: KubectlCall, path: string): string {
   try {
     return call.environment.files.readFile(path);
   } catch (error) {
-    throw new CommandError(`Cannot read file ${path}, ${(error as Error).message}`);
+    throw new CommandError(`Cannot read file ${path}, ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // kubectl create namespace, serviceaccount, quota, poddisruptionbudget, priorityclass.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
@@ -54,7 +55,7 @@ function selectorOf(text: string): Json {
   try {
     return toLabelSelector(parseSelector(text));
   } catch (error) {
-    throw new CommandError(`couldn't parse the selector string ${goQuote(text)}: ${(error as Error).message}`);
+    throw new CommandError(`couldn't parse the selector string ${goQuote(text)}: ${errorMessage(error)}`);
   }
 }
 

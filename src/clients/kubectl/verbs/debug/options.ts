@@ -1,4 +1,5 @@
 // Parses and validates the flags of kubectl debug.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -34,13 +35,13 @@ function loadCustomProfile({ flags, environment }: KubectlCall): Json | undefine
   try {
     text = readYamlText(environment, path);
   } catch (error) {
-    throw new CommandError(`must pass a container spec json file for custom profile: ${(error as Error).message}`);
+    throw new CommandError(`must pass a container spec json file for custom profile: ${errorMessage(error)}`);
   }
   try {
     // Fields that a Container does not have are dropped.
     return decode(parseYaml(text), containerType, getSchemaByName(containerType) ?? {}).value;
   } catch (error) {
-    throw new CommandError(`${path} does not contain a valid container spec: ${(error as Error).message}`);
+    throw new CommandError(`${path} does not contain a valid container spec: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // kubectl describe: prints human-readable details of resources.
+import { errorMessage, toError } from '#lib/errors.ts';
 import type { DescribeContext, Describer } from '#kubernetes/apis/describe/contract.ts';
 import { describeObject } from '#kubernetes/apis/describe/object.ts';
 import { describerFor } from '#kubernetes/apis/describers.ts';
@@ -67,8 +68,8 @@ function describeAll(call: KubectlCall, infos: readonly ResourceInfo[], context:
       call.environment.stdout(before + describe(call, info, context));
       before = '\n\n';
     } catch (error) {
-      const { message } = error as Error;
-      if (!failures.has(message)) failures.set(message, error as Error);
+      const message = errorMessage(error);
+      if (!failures.has(message)) failures.set(message, toError(error));
     }
   }
   return [...failures.values()];

@@ -1,5 +1,6 @@
 // Evicts Pods concurrently. Each eviction is retried until the PodDisruptionBudget allows it, and the Pod is then
 // polled until it is gone.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import type { Json } from '#lib/json.ts';
@@ -74,7 +75,7 @@ function refreshPod({ call }: DrainContext, pod: KubeObject): KubeObject {
 function handleEvictionError(drain: DrainContext, eviction: PodEviction, error: unknown): void {
   const { call } = drain;
   const { name, namespace, deletionTimestamp } = eviction.pod.metadata;
-  const { message } = error as Error;
+  const message = errorMessage(error);
   const again = `(will retry after ${formatGoDuration(retryDelay)}): ${message}`;
   if (isNotFound(error)) eviction.step = 'done';
   else if (isReason(error, 'TooManyRequests'))
@@ -142,7 +143,7 @@ function waitFor({ call, end }: DrainContext, eviction: PodEviction): void {
     else if (call.environment.now() >= end) fail(eviction, explain('context deadline exceeded'));
     else eviction.at = Math.min(call.environment.now() + pollIntervalMs, end);
   } catch (error) {
-    fail(eviction, explain((error as Error).message));
+    fail(eviction, explain(errorMessage(error)));
   }
 }
 

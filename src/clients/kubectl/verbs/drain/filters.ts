@@ -1,8 +1,10 @@
 // Decides which Pods of a node drain deletes, skips or rejects with an error. Mirrors drain/filters.go.
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import { errorMessage } from '#lib/errors.ts';
 import { parseTime } from '#lib/json.ts';
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import { hasLocalStorage, isFinished, isMirror, daemonSetOwnerOf } from '#kubernetes/apis/core/pod/drain.ts';
+import { hasLocalStorage, isMirror, daemonSetOwnerOf } from '#kubernetes/apis/core/pod/drain.ts';
 import type { KubectlCall } from '../../call.ts';
 
 interface Verdict {
@@ -32,11 +34,11 @@ const skipDeleted: Filter = (pod, call) => (exceedsSkipWaitTimeout(pod, call) ? 
 
 const daemonSet: Filter = (pod, call) => {
   const owner = daemonSetOwnerOf(pod);
-  if (!owner || isFinished(pod)) return okay;
+  if (!owner || isPodTerminal(pod)) return okay;
   try {
     call.factory.request('GET', `/apis/apps/v1/namespaces/${pod.metadata.namespace}/daemonsets/${owner.name}`);
   } catch (error) {
-    const { message } = error as Error;
+    const message = errorMessage(error);
     return isNotFound(error) && call.flags.bool('force') ? { deletes: true, warning: message } : refuse(message);
   }
   if (!call.flags.bool('ignore-daemonsets'))
@@ -47,14 +49,14 @@ const daemonSet: Filter = (pod, call) => {
 const mirrorPod: Filter = (pod) => (isMirror(pod) ? skip : okay);
 
 const localStorage: Filter = (pod, { flags }) => {
-  if (!hasLocalStorage(pod) || isFinished(pod)) return okay;
+  if (!hasLocalStorage(pod) || isPodTerminal(pod)) return okay;
   return flags.bool('delete-emptydir-data')
     ? { deletes: true, warning: 'deleting Pods with local storage' }
     : refuse('Pods with local storage (use --delete-emptydir-data to override)');
 };
 
 const unreplicated: Filter = (pod, { flags }) => {
-  if (isFinished(pod) || controllerOf(pod)) return okay;
+  if (isPodTerminal(pod) || controllerOf(pod)) return okay;
   return flags.bool('force')
     ? { deletes: true, warning: 'deleting Pods that declare no controller' }
     : refuse('Pods that declare no controller (use --force to override)');

@@ -1,4 +1,5 @@
 // kubectl cordon, uncordon and drain: take nodes out of service and return them to it.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -89,7 +90,7 @@ function* drainOne(call: KubectlCall, { name }: ResourceInfo): Program<void> {
   try {
     yield* removeAll(call, pods);
   } catch (error) {
-    reportPendingPods(call, name, error as Error);
+    reportPendingPods(call, name, toError(error));
     throw error;
   }
 }
@@ -117,9 +118,9 @@ export const drain: KubectlVerb = {
         printOperationResult(call, info.object, 'drained');
       } catch (error) {
         call.printError(
-          `error: unable to drain node ${goQuote(info.name)} due to error: ${formatError(error as Error)}, continuing command...`,
+          `error: unable to drain node ${goQuote(info.name)} due to error: ${formatError(toError(error))}, continuing command...`,
         );
-        failures.push(error as Error);
+        failures.push(toError(error));
         remaining.push(info.name);
       }
     }

@@ -1,4 +1,5 @@
 // Shared by cordon, uncordon and drain: finds the target nodes and sets whether they are schedulable.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type KubectlCall, CommandError, type Program, usageError } from '../../call.ts';
 import { getDryRunStrategy, formatQualifiedName } from '../../printers/index.ts';
@@ -50,7 +51,7 @@ export function setUnschedulable(call: KubectlCall, infos: readonly ResourceInfo
         patchInfo(call, info, 'strategic', { spec: { unschedulable: desired || null } });
       printOperationResult(call, info.object, `${verb}ed`);
     } catch (error) {
-      call.printError(`error: unable to ${verb} node ${goQuote(info.name)}: ${(error as Error).message}`);
+      call.printError(`error: unable to ${verb} node ${goQuote(info.name)}: ${errorMessage(error)}`);
     }
   }
 }

@@ -1,5 +1,6 @@
 // The edit loop: opens the editor, tries to save the result, and reopens invalid input until it succeeds or the user
 // gives up.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
@@ -148,7 +149,7 @@ function unknownKind({ factory }: KubectlCall, objects: readonly Json[]): EditFa
     return undefined;
   } catch (error) {
     return {
-      head: `The edited file had a syntax error: unable to recognize "edited-file": ${(error as Error).message}`,
+      head: `The edited file had a syntax error: unable to recognize "edited-file": ${errorMessage(error)}`,
       details: [],
     };
   }
@@ -184,7 +185,7 @@ export function* runEditSession(call: KubectlCall, session: EditSession): Progra
     try {
       parsed = parseEditedObjects(text);
     } catch (error) {
-      reasons = [invalidFile(call, infos, error as Error)];
+      reasons = [invalidFile(call, infos, toError(error))];
       continue;
     }
     // Reverting an invalid edit also counts as no change.
@@ -201,7 +202,7 @@ export function* runEditSession(call: KubectlCall, session: EditSession): Progra
     try {
       failures = saveAll(call, session, parsed);
     } catch (error) {
-      throw keepCopy(call, path, error as Error);
+      throw keepCopy(call, path, toError(error));
     }
     exitOnFatalFailure(call, failures, path);
     reasons = failures.reasons;

@@ -1,4 +1,5 @@
 // Attaches to a container and streams its output from now until it exits.
+import { errorMessage } from '#lib/errors.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
@@ -18,7 +19,7 @@ export function resolveAttachTarget(call: KubectlCall, pod: KubeObject, name: st
   try {
     return { pod, container: findOrDefaultContainer(call, pod, name, call.flags.bool('quiet')) };
   } catch (error) {
-    throw new CommandError(`cannot attach to the container: ${(error as Error).message}`);
+    throw new CommandError(`cannot attach to the container: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 // Runs commands in containers. The server responds with the output and the exit code.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
@@ -35,7 +36,7 @@ export interface RemoteSessionInput {
  * upgrade, and only their Status message is reported.
  */
 export function toStreamError(error: unknown): unknown {
-  if (isReason(error, 'InternalError')) return new CommandError((error as Error).message);
+  if (isReason(error, 'InternalError')) return new CommandError(errorMessage(error));
   return error instanceof ApiError ? new CommandError(`unable to upgrade connection: ${error.message}`) : error;
 }
 

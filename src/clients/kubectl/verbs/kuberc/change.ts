@@ -1,4 +1,5 @@
 // The changes that `kuberc set` makes to the preferences: command defaults, aliases and the credential plugin policy.
+import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFlags } from '../../flagValues.ts';
@@ -131,7 +132,7 @@ function setPolicy(flags: KubectlFlags): Change {
       try {
         return [parseAllowlistEntry(pair)];
       } catch (error) {
-        errors.push(error as Error);
+        errors.push(toError(error));
         return [];
       }
     }),

@@ -1,4 +1,5 @@
 // kubectl kuberc view and set: show and modify the user's preferences.
+import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yamlPrint.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
@@ -19,7 +20,7 @@ function readKuberc(call: KubectlCall, path: string): string | undefined {
     return call.environment.files.readFile(path);
   } catch (error) {
     if ((error as { code?: string }).code === 'ENOENT') return undefined;
-    throw new CommandError(`error reading kuberc file: ${(error as Error).message}`);
+    throw new CommandError(`error reading kuberc file: ${errorMessage(error)}`);
   }
 }
 

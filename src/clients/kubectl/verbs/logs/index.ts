@@ -1,4 +1,5 @@
 // kubectl logs: prints container logs.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
@@ -34,7 +35,7 @@ function* findObject(call: KubectlCall): Program<ResourceInfo> {
   } catch (error) {
     if (!isNotFound(error)) throw error;
     throw new CommandError(
-      `error from server (NotFound): ${(error as Error).message} in namespace ${goQuote(call.factory.namespace().namespace)}`,
+      `error from server (NotFound): ${errorMessage(error)} in namespace ${goQuote(call.factory.namespace().namespace)}`,
     );
   }
 }

@@ -1,5 +1,6 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -82,7 +83,7 @@ function patchOne(call: KubectlCall, info: ResourceInfo, patch: Json, type: Patc
   try {
     return patchInfo(call, info, type, patch);
   } catch (error) {
-    throw new CommandError(`failed to patch: ${(error as Error).message}`);
+    throw new CommandError(`failed to patch: ${errorMessage(error)}`);
   }
 }
 
@@ -106,7 +107,7 @@ export function* patchEachTarget(
         throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${wanted.refusal}`);
       print(patchOne(call, info, wanted.patch));
     } catch (error) {
-      errors.push(error as Error);
+      errors.push(toError(error));
     }
   }
   if (errors.length > 0) throw new AggregateError(errors);

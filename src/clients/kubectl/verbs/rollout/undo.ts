@@ -1,4 +1,5 @@
 // kubectl rollout undo: restores the Pod template of an earlier revision of a workload.
+import { errorMessage } from '#lib/errors.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WorkloadRevision, RolloutHandler } from '#kubernetes/apis/rollouts.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
@@ -35,7 +36,7 @@ function rollBack(call: KubectlCall, info: ResourceInfo, rollout: RolloutHandler
   try {
     patchInfo(call, info, type, patch);
   } catch (error) {
-    throw new CommandError(`failed restoring revision ${number}: ${(error as Error).message}`);
+    throw new CommandError(`failed restoring revision ${number}: ${errorMessage(error)}`);
   }
   return 'rolled back';
 }

@@ -1,4 +1,5 @@
 // kubectl set env --list: prints a container's environment variables and, with --resolve, the values they reference.
+import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
@@ -82,7 +83,7 @@ export function listVariables(call: KubectlCall, info: ResourceInfo, container: 
       );
     } catch (error) {
       stdout(`# ${name} from ${formatValueFrom(valueFrom)}\n`);
-      const why = (error as Error).message;
+      const why = errorMessage(error);
       failures.set(why, [...(failures.get(why) ?? []), name]);
     }
   }

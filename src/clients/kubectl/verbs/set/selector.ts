@@ -1,4 +1,5 @@
 // kubectl set selector: sets the Pod selector of a Service.
+import { errorMessage, toError } from '#lib/errors.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -16,7 +17,7 @@ function selectorOf(text: string): Json {
   try {
     return toLabelSelector(parseSelector(text));
   } catch (error) {
-    throw new CommandError(`couldn't parse the selector string "${text}": ${(error as Error).message}`);
+    throw new CommandError(`couldn't parse the selector string "${text}": ${errorMessage(error)}`);
   }
 }
 
@@ -57,7 +58,7 @@ export const selector: KubectlVerb = {
       try {
         printer.print(changeOne(call, info, wanted), call.environment.stdout);
       } catch (error) {
-        errors.push(error as Error);
+        errors.push(toError(error));
       }
     }
     if (errors.length > 0) throw new AggregateError(errors);

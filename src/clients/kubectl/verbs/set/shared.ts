@@ -1,5 +1,6 @@
 // Helpers shared by the `kubectl set` subcommands: find the objects, modify a copy of each, then send the patch or
 // print the copy.
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { ensurePodSpec, podSpecPath } from '#kubernetes/apis/podSpecs.ts';
@@ -106,7 +107,7 @@ export function applySetOperation(
         recordChangeCause(call, draft);
       });
     } catch (error) {
-      return new CommandError(`error: ${nameOf(call, info)} ${(error as Error).message}\n`);
+      return new CommandError(`error: ${nameOf(call, info)} ${errorMessage(error)}\n`);
     }
   });
   const printer = typedPrinter(call, operation.done);
@@ -134,7 +135,7 @@ function sendPatch(
   try {
     patched = patchInfo(call, info, 'strategic', patch);
   } catch (error) {
-    errors.push(new CommandError(`${failure}${(error as Error).message}`));
+    errors.push(new CommandError(`${failure}${errorMessage(error)}`));
     return;
   }
   afterPatch?.();

@@ -1,4 +1,5 @@
 // kubectl wait: waits until objects are created, are deleted, or meet the --for condition.
+import { toError } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, isNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
@@ -148,7 +149,7 @@ function* run(call: KubectlCall): Program<number> {
         printer.print(yield* waitFor(waiting, condition, info), call.environment.stdout);
     });
   } catch (error) {
-    const left = withoutErrors(error as Error, (each) => forDelete && isNotFound(each));
+    const left = withoutErrors(toError(error), (each) => forDelete && isNotFound(each));
     if (left) throw left;
   }
   if (count === 0 && !forDelete) throw new CommandError('no matching resources found');

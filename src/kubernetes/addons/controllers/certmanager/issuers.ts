@@ -1,4 +1,5 @@
 // Checks Issuers and ClusterIssuers, and signs the CertificateRequests that refer to them.
+import { errorMessage } from '#lib/errors.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { readSubjectAttributes } from '#lib/pki/subject.ts';
 import { issueCertificate, parseCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
@@ -120,10 +121,7 @@ export function reconcileRequest(context: CertManagerContext, request: KubeObjec
   try {
     signed = signRequest(context, request, issuer);
   } catch (error) {
-    writeStatus(context, request, [
-      approved,
-      notReady('Failed', `Error signing certificate: ${(error as Error).message}`),
-    ]);
+    writeStatus(context, request, [approved, notReady('Failed', `Error signing certificate: ${errorMessage(error)}`)]);
     return;
   }
   const message = 'Certificate fetched from issuer successfully';

@@ -1,9 +1,9 @@
 // Validates embedded objects (x-kubernetes-embedded-resource) in custom resources.
 import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1035Label } from '../../../apimachinery/names.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { validateMetadata } from '../../validation/metadata.ts';
-import { fieldSchema, isObject, type StructuralSchema } from './structural.ts';
+import { fieldSchema, type StructuralSchema } from './structural.ts';
 
 function identityErrors(path: string, object: Record<string, Json>): FieldError[] {
   const at = FieldPath.root(path);

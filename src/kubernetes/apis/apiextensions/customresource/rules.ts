@@ -12,8 +12,8 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
-import { fieldSchema, isObject, findOldItem, type CelValidationRule, type StructuralSchema } from './structural.ts';
+import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { fieldSchema, findOldItem, type CelValidationRule, type StructuralSchema } from './structural.ts';
 
 export function hasRules(schema: StructuralSchema): boolean {
   if (schema['x-kubernetes-validations']?.length) return true;

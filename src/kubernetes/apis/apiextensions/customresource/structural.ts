@@ -1,5 +1,5 @@
 // The structural schema of a custom resource, with pruning of unknown fields and defaulting.
-import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
 import { decode } from '../../decode.ts';
 import { type OpenApiSchema, specialTypeNames } from '../../schema.ts';
 
@@ -40,9 +40,6 @@ export interface CelValidationRule {
   fieldPath?: string;
   optionalOldSelf?: boolean;
 }
-
-export const isObject = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** Returns the schema of a named property or a map value, or undefined for an unknown field. */
 export function fieldSchema(schema: StructuralSchema, name: string): StructuralSchema | undefined {

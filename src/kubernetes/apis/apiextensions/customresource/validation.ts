@@ -11,10 +11,10 @@ import {
   typeInvalid,
 } from '../../../apimachinery/fieldErrors.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
+import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import { hasFormat, inRange } from './formats.ts';
-import { fieldSchema, isObject, itemKey, findOldItem, type StructuralSchema } from './structural.ts';
+import { fieldSchema, itemKey, findOldItem, type StructuralSchema } from './structural.ts';
 
 /**
  * The errors and the number of passed checks. Among failing alternatives, the one with the most matches is reported.

@@ -1,9 +1,9 @@
 // Validates the defaults in a CRD schema against that schema.
 import { type FieldError, type FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, type Json, isObject } from '#lib/json.ts';
 import { embeddedErrors } from '../customresource/embedded.ts';
 import { evaluateSchemaRules } from '../customresource/rules.ts';
-import { isObject, pruneUnknownFields } from '../customresource/structural.ts';
+import { pruneUnknownFields } from '../customresource/structural.ts';
 import { schemaErrors } from '../customresource/validation.ts';
 
 /** Prefixes the field paths of errors with the path of the default value. */

@@ -9,8 +9,7 @@ import {
   invalidValue,
   notSupported,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
-import { isObject } from '../customresource/structural.ts';
+import { type Json, isObject } from '#lib/json.ts';
 import { topologyErrors } from './lists.ts';
 import {
   type RuleCostObserver,

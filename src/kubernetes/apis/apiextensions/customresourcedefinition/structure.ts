@@ -1,5 +1,6 @@
 // Checks that a schema is structural: every field has a type, and allOf, anyOf, oneOf and not only constrain fields
 // that are declared outside them.
+import { errorMessage } from '#lib/errors.ts';
 import {
   type FieldError,
   formatFieldError,
@@ -88,7 +89,7 @@ function patternErrors(at: FieldPath, pattern: string | undefined): FieldError[]
       invalidValue(
         at.child('pattern'),
         pattern,
-        `must be a valid regular expression, but isn't: ${(error as Error).message}`,
+        `must be a valid regular expression, but isn't: ${errorMessage(error)}`,
       ),
     ];
   }

@@ -1,4 +1,5 @@
 // The output of `kubectl describe job`.
+import { errorMessage } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { fromLabelSelector, formatSelector } from '../../../apimachinery/labels.ts';
 import { parseTime } from '#lib/json.ts';
@@ -49,7 +50,7 @@ export function formatJobSelector(selector: LabelSelector | undefined): string {
   try {
     return formatSelector(fromLabelSelector(selector));
   } catch (error) {
-    return `Failed to get selector: ${(error as Error).message}`;
+    return `Failed to get selector: ${errorMessage(error)}`;
   }
 }
 

@@ -1,4 +1,5 @@
 // The output of `kubectl describe certificatesigningrequest`.
+import { errorMessage } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { formatLabels } from '../../../apimachinery/labels.ts';
 import type { Describer } from '../../describe/contract.ts';
@@ -45,7 +46,7 @@ function namesIn(request: string): CsrNames {
   try {
     return parseCsrNames(Buffer.from(request, 'base64').toString('latin1'));
   } catch (error) {
-    throw new Error(`Error parsing CSR: ${(error as Error).message}`);
+    throw new Error(`Error parsing CSR: ${errorMessage(error)}`);
   }
 }
 

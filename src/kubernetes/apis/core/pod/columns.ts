@@ -1,4 +1,5 @@
 // The table row of a Pod. READY, STATUS and RESTARTS are derived from the status as in upstream's printer.
+import { isPodTerminal } from './phase.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { parseTime } from '#lib/json.ts';
 import type { TableRowCell, TableContext } from '../../kind.ts';
@@ -94,7 +95,7 @@ function summarize(pod: Pod): Summary {
     Object.assign(summary, sidecars);
     summarizeContainers(pod, summary);
   }
-  const ended = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+  const ended = isPodTerminal(pod);
   if (pod.metadata.deletionTimestamp && pod.status?.reason === 'NodeLost') summary.reason = 'Unknown';
   else if (pod.metadata.deletionTimestamp && !ended) summary.reason = 'Terminating';
   return summary;

@@ -8,8 +8,6 @@ export function daemonSetOwnerOf(pod: KubeObject): OwnerReference | undefined {
   return owner?.kind === 'DaemonSet' && owner.apiVersion === 'apps/v1' ? owner : undefined;
 }
 
-export const isFinished = ({ status }: Json): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
-
 /** Whether this is the mirror Pod of a static Pod, which cannot be stopped through the API. */
 export const isMirror = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;

@@ -1,4 +1,5 @@
 // Pod: containers that run together on one node.
+import { isPodTerminal } from './phase.ts';
 import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import type { Pod } from '../../types.ts';
@@ -14,7 +15,7 @@ const text = (value: Json): string => (value === undefined || value === null ? '
 
 /** A Pod that is unscheduled or has terminated is deleted immediately. */
 function graceSeconds(pod: Json): number {
-  const ended = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+  const ended = isPodTerminal(pod);
   if (!pod.spec.nodeName || ended) return 0;
   const seconds = pod.spec.terminationGracePeriodSeconds ?? 30;
   return seconds < 0 ? 1 : seconds;

@@ -1,4 +1,5 @@
 // The MutatingAdmissionPolicy admission plugin: applies the CEL mutations of bound policies to requests.
+import { errorMessage } from '#lib/errors.ts';
 import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
@@ -48,8 +49,8 @@ function applyPolicyJsonPatch(object: Json, operations: Json): Json {
   try {
     return applyJsonPatch(object, operations);
   } catch (error) {
-    if (/^testing value .* failed/.test((error as Error).message)) return object;
-    throw new PolicyEvaluationError(`JSON Patch: ${(error as Error).message}`);
+    if (/^testing value .* failed/.test(errorMessage(error))) return object;
+    throw new PolicyEvaluationError(`JSON Patch: ${errorMessage(error)}`);
   }
 }
 

@@ -1,5 +1,6 @@
 // The date functions of jq. A broken-down time is an array of numbers with a zero-based month.
-import { dateText, monthNames } from '../dates.ts';
+import { monthNames } from '#lib/formats/calendar.ts';
+import { dateText } from '../dates.ts';
 import { type JqNativeFunction, defineValueFunction } from './native.ts';
 import { isArray, isNumber, JqError, numberOf, type JqValue } from './values.ts';
 

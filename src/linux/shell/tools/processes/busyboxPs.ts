@@ -1,4 +1,5 @@
 // BusyBox `ps`, which always lists all processes and has different columns from procps.
+import { padTwoDigits } from '#lib/formats/calendar.ts';
 import { accountNameOf } from '../../accounts.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError } from '../options.ts';
@@ -12,16 +13,14 @@ interface Column {
   value(row: VisibleProcess, table: ProcessTable): string;
 }
 
-const two = (count: number): string => String(count).padStart(2, '0');
-
 /** Formats a duration as ` 0:07`, `12h34` or ` 3d04`. */
 function formatDuration(milliseconds: number): string {
   const minutes = Math.floor(milliseconds / 60_000);
   const hours = Math.floor(minutes / 60);
-  if (hours === 0) return `${String(minutes).padStart(2)}:${two(Math.floor(milliseconds / 1000) % 60)}`;
+  if (hours === 0) return `${String(minutes).padStart(2)}:${padTwoDigits(Math.floor(milliseconds / 1000) % 60)}`;
   return hours < 24
-    ? `${String(hours).padStart(2)}h${two(minutes % 60)}`
-    : `${String(Math.floor(hours / 24)).padStart(2)}d${two(hours % 24)}`;
+    ? `${String(hours).padStart(2)}h${padTwoDigits(minutes % 60)}`
+    : `${String(Math.floor(hours / 24)).padStart(2)}d${padTwoDigits(hours % 24)}`;
 }
 
 const column = (head: string, width: number, value: Column['value']): Column => ({ head, width, value });

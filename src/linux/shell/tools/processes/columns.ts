@@ -1,4 +1,5 @@
 // The columns of ps, with the names, headers and widths of procps.
+import { padTwoDigits, shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { exeOf } from '../../../host/index.ts';
 import { uidOf } from '../../accounts.ts';
@@ -13,15 +14,11 @@ export interface PsColumn {
   value(row: VisibleProcess, table: ProcessTable): string;
 }
 
-const two = (count: number): string => String(count).padStart(2, '0');
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-
 /** Formats a duration as `00:01:30`, prefixed with the days if there are any. */
 function formatDuration(span: number): string {
   const seconds = Math.floor(span / 1000);
   const count = Math.floor(seconds / 86_400);
-  return `${count > 0 ? `${count}-` : ''}${two(Math.floor(seconds / 3600) % 24)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+  return `${count > 0 ? `${count}-` : ''}${padTwoDigits(Math.floor(seconds / 3600) % 24)}:${padTwoDigits(Math.floor(seconds / 60) % 60)}:${padTwoDigits(seconds % 60)}`;
 }
 
 /** Formats a duration in the same way, but omits zero hours. */
@@ -29,20 +26,20 @@ const elapsed = (span: number): string => formatDuration(span).replace(/^00:/, '
 
 /** Formats a duration as `0:07` or `123:45`. */
 const formatMinutesAndSeconds = (span: number): string =>
-  `${Math.floor(span / 60_000)}:${two(Math.floor(span / 1000) % 60)}`;
+  `${Math.floor(span / 60_000)}:${padTwoDigits(Math.floor(span / 1000) % 60)}`;
 
 /** Formats a start time: the time of day if it is today, the date if it is this year, otherwise the year. */
 function formatStartTime(at: Instant, now: Instant): string {
   const [then, today] = [new Date(at), new Date(now)];
   if (then.getUTCFullYear() !== today.getUTCFullYear()) return String(then.getUTCFullYear());
   if (then.toISOString().slice(0, 10) !== today.toISOString().slice(0, 10))
-    return `${months[then.getUTCMonth()]}${two(then.getUTCDate())}`;
+    return `${shortMonthNames[then.getUTCMonth()]}${padTwoDigits(then.getUTCDate())}`;
   return then.toISOString().slice(11, 16);
 }
 
 function longDate(at: Instant): string {
   const date = new Date(at);
-  return `${days[date.getUTCDay()]} ${months[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${date.toISOString().slice(11, 19)} ${date.getUTCFullYear()}`;
+  return `${shortDayNames[date.getUTCDay()]} ${shortMonthNames[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${date.toISOString().slice(11, 19)} ${date.getUTCFullYear()}`;
 }
 
 const cpuTime = (row: VisibleProcess, table: ProcessTable): number => cpuTimeOf(table, row);

@@ -1,10 +1,10 @@
 // uptime and nproc: a host's uptime, load average and number of cores.
+import { padTwoDigits } from '#lib/formats/calendar.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import { systemOf } from '../../system.ts';
 import { gnuOrBusybox, defineSyncTool, printOutputLine } from '../tool.ts';
 
-const padTwoDigits = (count: number): string => String(count).padStart(2, '0');
 const minute = 60_000;
 const pluralize = (count: number, name: string): string => `${count} ${name}${count === 1 ? '' : 's'}`;
 

@@ -1,5 +1,6 @@
 // The functions that yq adds to jq's language: environment variables, documents and other formats.
 import { parseDocument } from 'yaml';
+import { errorMessage } from '#lib/errors.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { JqDefinition, JqNode } from '../jq/ast.ts';
 import { jqNativeFunctions } from '../jq/functions.ts';
@@ -94,7 +95,7 @@ function replaceMatches(text: string, pattern: string, by: string): string {
   try {
     return goRegexp(pattern).replaceAll(text, by);
   } catch (error) {
-    throw new JqError((error as Error).message);
+    throw new JqError(errorMessage(error));
   }
 }
 

@@ -1,4 +1,5 @@
 // Applies the user's patches to the objects that kubeadm generates. A patch's file name determines its target and type.
+import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
@@ -80,7 +81,7 @@ export function applyPatchFile(
       after = apply(before, patch);
     } catch (error) {
       throw new KubeadmPatchError(
-        `could not apply the following patch of type ${goQuote(mime)} to target ${goQuote(target)}:\n${JSON.stringify(patch)}\n: ${(error as Error).message}`,
+        `could not apply the following patch of type ${goQuote(mime)} to target ${goQuote(target)}:\n${JSON.stringify(patch)}\n: ${errorMessage(error)}`,
       );
     }
     onApplied(`Applied patch of type ${goQuote(mime)} to target ${goQuote(target)}`);

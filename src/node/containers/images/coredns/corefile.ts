@@ -1,5 +1,6 @@
 // Parses a Corefile into server blocks with each plugin's tokens, expanding imported snippets and files.
 import { createHash } from 'node:crypto';
+import { errorMessage } from '#lib/errors.ts';
 import { compileGlob } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { isPlugin } from './plugins/index.ts';
@@ -174,7 +175,7 @@ export function findCorefileSyntaxError(text: string, file: string, outside: Cor
     new Parser(text, file, outside, () => true).blocks();
     return undefined;
   } catch (error) {
-    return (error as Error).message;
+    return errorMessage(error);
   }
 }
 

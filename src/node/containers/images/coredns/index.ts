@@ -1,4 +1,5 @@
 // The CoreDNS image, used for cluster DNS and for DNS servers that users deploy.
+import { errorMessage } from '#lib/errors.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ProgramLogLine, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { resolveShellPath } from '#linux/shell/index.ts';
@@ -158,7 +159,7 @@ function run(start: ContainerStartContext): ContainerProgram {
   try {
     configuration = loadCoreDnsConfig(corefile.text, corefile.path, createCorefileEnvironment(start, start.file));
   } catch (error) {
-    return createFailingProgram(start, 1, [maxProcsLine, (error as Error).message]);
+    return createFailingProgram(start, 1, [maxProcsLine, errorMessage(error)]);
   }
   const fault = configuration.fault(start);
   if (fault === undefined) return serve(start, corefile, configuration);

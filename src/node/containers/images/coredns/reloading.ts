@@ -1,4 +1,5 @@
 // The runtime behavior of the reload plugin: detects and applies a changed Corefile.
+import { errorMessage } from '#lib/errors.ts';
 import { afterAwakeTime, awakeBetween, type Instant, seededInt } from '#lib/sim/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { type CoreDnsConfig, loadCoreDnsConfig } from './configuration.ts';
@@ -57,7 +58,7 @@ export function detectCorefileReload(
           ],
         };
   } catch (error) {
-    const why = (error as Error).message;
+    const why = errorMessage(error);
     return {
       at,
       says: [

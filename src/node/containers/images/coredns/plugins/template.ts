@@ -1,4 +1,5 @@
 // The template plugin: generates responses from the query with Go templates.
+import { errorMessage } from '#lib/errors.ts';
 import { parseGoTemplate, type GoTemplate } from '#lib/go/goTemplate.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
 import type { ResourceRecord, DnsResponseCode } from '#lib/wire/dns.ts';
@@ -32,7 +33,7 @@ function compileTemplates(reader: CorefileTokenReader, texts: readonly string[])
     try {
       return parseGoTemplate(text, { name: 'answer' });
     } catch (error) {
-      throw reader.error(`could not compile template: ${reader.word}, ${(error as Error).message}`);
+      throw reader.error(`could not compile template: ${reader.word}, ${errorMessage(error)}`);
     }
   });
 }
@@ -43,7 +44,7 @@ function compilePatterns(reader: CorefileTokenReader, texts: readonly string[]):
     try {
       return goRegexp(text);
     } catch (error) {
-      throw reader.error(`could not parse regex: ${text}, ${(error as Error).message}`);
+      throw reader.error(`could not parse regex: ${text}, ${errorMessage(error)}`);
     }
   });
 }
@@ -127,7 +128,7 @@ function renderResponse(
       authority: renderRecords(template.authority),
     };
   } catch (error) {
-    return { status: 'SERVFAIL', answers: [], error: (error as Error).message };
+    return { status: 'SERVFAIL', answers: [], error: errorMessage(error) };
   }
 }
 
