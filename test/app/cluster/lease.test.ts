@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { ClusterLease, withLease } from '#app/cluster/lease.ts';
 import { SaveFile } from '#app/store/saveFile.ts';
-import { FakeCluster, type FakeClusterState } from '../store/names.ts';
+import { FakeCluster, type FakeClusterState } from '../store/fakeCluster.ts';
 
 /** A fake cluster that records an entry every ten ticks. */
 class Busy extends FakeCluster {

@@ -2,7 +2,7 @@
 import { connect } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { TestApiServer } from './serving.ts';
+import { TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {

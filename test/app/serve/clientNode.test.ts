@@ -13,7 +13,7 @@ import {
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './serving.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 let config: KubeConfig;

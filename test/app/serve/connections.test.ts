@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { TestApiServer } from './serving.ts';
+import { TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '#clients/helm/index.ts';
 import { runToCompletion } from '#practice/session/scripts/runToCompletion.ts';
 import { createRealFileSystem } from '#app/run/files.ts';
-import { TestApiServer } from './serving.ts';
+import { TestApiServer } from './fixture.ts';
 
 const programs = new Map<string, string>();
 for (const path of ['helm', '/opt/helm3/bin/helm', '/opt/helm4/bin/helm']) {

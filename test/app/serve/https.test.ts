@@ -4,7 +4,7 @@ import { issueCertificate } from '#lib/pki/x509.ts';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './serving.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import { readProtobufFields } from '#app/serve/protobuf/wire.ts';
-import { type TestServerResponse, TestApiServer } from './serving.ts';
+import { type TestServerResponse, TestApiServer } from './fixture.ts';
 
 const acceptType = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
 const responseType = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';

@@ -6,7 +6,7 @@ import { connect, createServer, type AddressInfo } from 'node:net';
 import { KubeConfig, PortForward } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './serving.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 const kubectl = ['/usr/bin/kubectl', '/usr/local/bin/kubectl'].find(
   (path) => spawnSync(path, ['version', '--client']).status === 0,

@@ -11,7 +11,7 @@ import { withLease } from '#app/cluster/lease.ts';
 import { newTerminal } from '#practice/session/labs/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { waitUntil } from '../../until.ts';
-import { podOf } from './serving.ts';
+import { podOf } from './fixture.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'cka-lab-proxy-'));
 let lease: LabLease;

@@ -3,7 +3,7 @@
 // @module-tag long
 import { spawn, spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { TestApiServer } from './serving.ts';
+import { TestApiServer } from './fixture.ts';
 
 const python = ['python3', '/opt/python-kubernetes/bin/python3'].find(
   (path) => spawnSync(path, ['-c', 'import kubernetes']).status === 0,

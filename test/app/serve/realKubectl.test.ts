@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { createClusterHolder, TestApiServer } from './serving.ts';
+import { createClusterHolder, TestApiServer } from './fixture.ts';
 
 const program = ['/usr/bin/kubectl', '/usr/local/bin/kubectl'].find(
   (path) => spawnSync(path, ['version', '--client']).status === 0,

@@ -1,6 +1,6 @@
 // Tests that real clients' watches end when the served cluster is replaced.
 import { expect, it, onTestFinished } from 'vitest';
-import { TestApiServer } from './serving.ts';
+import { TestApiServer } from './fixture.ts';
 
 it('closes a watch, and returns 410 for its old resourceVersion until the client relists', async () => {
   const lab = await TestApiServer.start();

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { computeWebSocketAccept, WebSocketConnection } from '#app/serve/websocket/frames.ts';
 import { RemoteStdin } from '#app/serve/websocket/input.ts';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './serving.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {

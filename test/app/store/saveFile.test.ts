@@ -17,7 +17,7 @@ const program = join(folder, 'counter.mjs');
 
 beforeAll(() => {
   buildSync({
-    entryPoints: [join(import.meta.dirname, 'counter.ts')],
+    entryPoints: [join(import.meta.dirname, 'fakeClusterProgram.ts')],
     bundle: true,
     platform: 'node',
     format: 'esm',

@@ -9,7 +9,7 @@ import { renderComponentsScene } from '#app/ui/screens/components/drawing.ts';
 import { ComponentsViewState } from '#app/ui/screens/components/state.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import facts from '#clients/helm/helm.json' with { type: 'json' };
-import { HelmTestSession } from './typed.ts';
+import { HelmTestSession } from './clusterSession.ts';
 
 const helmSession = new HelmTestSession();
 afterAll(() => helmSession.leave());

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { packTarFiles } from '#lib/formats/tar.ts';
 import { unpackChartArchive } from '#clients/helm/chart/archive.ts';
-import { HelmTestSession } from './typed.ts';
+import { HelmTestSession } from './clusterSession.ts';
 
 const dependencies = 'dependencies: [{name: d, version: 1.0.0, repository: "file://../d"}]\n';
 

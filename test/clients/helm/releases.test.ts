@@ -1,7 +1,7 @@
 // Tests the release lifecycle from install to uninstall. Each test is a session of commands.
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { HelmTestSession } from './typed.ts';
+import { HelmTestSession } from './clusterSession.ts';
 
 const chart = {
   'kiosk/Chart.yaml': 'apiVersion: v2\nname: kiosk\nversion: 1.2.0\nappVersion: "7"\n',

@@ -1,7 +1,7 @@
 // Tests that `__complete` returns the same candidates as real kubectl. The descriptions are specific to this project
 // and are not compared.
 import { expect, test } from 'vitest';
-import { createKubectlHarness } from './typed.ts';
+import { createKubectlHarness } from './apiServerSession.ts';
 
 const lab = createKubectlHarness('2026-11-21T06:50:00Z');
 const pod = (name: string): unknown => ({

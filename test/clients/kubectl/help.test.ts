@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import recorded from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
-import { createOfflineKubectl } from './alone.ts';
+import { createOfflineKubectl } from './offline.ts';
 
 interface Flag {
   name: string;

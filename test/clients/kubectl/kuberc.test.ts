@@ -1,6 +1,6 @@
 // Tests kuberc preferences: aliases, defaults, and the commands that view and set them.
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from './alone.ts';
+import { createOfflineKubectl } from './offline.ts';
 
 const kuberc = `apiVersion: kubectl.config.k8s.io/v1beta1
 kind: Preference

@@ -1,6 +1,6 @@
 // Tests kubectl plugin list: plugins on the PATH, and warnings about those that cannot run.
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from './alone.ts';
+import { createOfflineKubectl } from './offline.ts';
 
 const rooted = { '/bin/a/kubectl-hi': '', '/bin/a/kubectl-version': '', '/bin/b/kubectl-hi': '', '/bin/b/other': '' };
 

@@ -1,7 +1,7 @@
 // Tests kubectl on Windows: drive letters, backslashes, semicolon-separated path lists, and executable extensions.
 import { expect, test } from 'vitest';
 import { clean, directoryOf, join, relative, toSlashes } from '#clients/kubectl/kubeconfig/paths.ts';
-import { createOfflineKubectl } from './alone.ts';
+import { createOfflineKubectl } from './offline.ts';
 
 const config = (name: string): string => `contexts: [{name: ${name}, context: {cluster: c, user: u}}]\n`;
 

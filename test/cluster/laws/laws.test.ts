@@ -16,7 +16,7 @@ import {
   type ScenarioProfile,
   scenarioSteps,
   runScenario,
-} from './story.ts';
+} from './scenario.ts';
 
 const profiles: ScenarioProfile[] = ['plain', 'standard'];
 

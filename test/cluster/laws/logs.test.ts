@@ -2,7 +2,7 @@
 // requests.
 import { describe, expect, test } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const manifest = `
 apiVersion: v1

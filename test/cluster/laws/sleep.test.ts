@@ -4,8 +4,8 @@ import { deepCopy } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { LoopError, Simulation } from '#lib/sim/index.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
-import { createAdminClient, scenarioStartTime, createInitialState } from './story.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
+import { createAdminClient, scenarioStartTime, createInitialState } from './scenario.ts';
 
 const minute = 60_000;
 const day = 1440 * minute;

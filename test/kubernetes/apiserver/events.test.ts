@@ -1,7 +1,7 @@
 // Tests Event aggregation: nine similar Events are recorded individually, and the rest are combined into one.
 import { expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { ApiServerFixture } from './fixture.ts';
 
 test("aggregates a ReplicaSet's Pod creation Events from the tenth onward", () => {

@@ -1,6 +1,6 @@
 // Tests a webhook implemented as an nginx configuration: the API server calls it and rejects invalid responses.
 import { expect, it } from 'vitest';
-import { openRootShell } from '../../node/commands/kubeadm/root.ts';
+import { openRootShell } from '../../node/commands/kubeadm/rootShell.ts';
 
 const serverConf = `server { listen 443 ssl; ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
   location / { return 404; }

@@ -1,6 +1,6 @@
 // Tests PersistentVolumeClaims and PersistentVolumes through kubectl.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const { cluster, type, pass, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests Jobs and PodDisruptionBudgets through kubectl.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const { type, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests that kube-proxy programs Service rules per node, and that the rules go stale without it.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const { type, pass, apply, cluster } = createKubectlTerminal();
 

@@ -9,7 +9,7 @@ import { formatSchedulingFailure } from '#kubernetes/scheduler/message.ts';
 import { defaultSchedulerPlugins } from '#kubernetes/scheduler/plugins/index.ts';
 import { findVictims } from '#kubernetes/scheduler/preemption.ts';
 import { takeSnapshot } from '#kubernetes/scheduler/snapshot.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 const node = (name: string, more: Json = {}): Node => ({

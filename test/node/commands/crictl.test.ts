@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { discoveryFailureLog } from '../../clients/kubectl/unanswered.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 
 const rootOn = async (machine: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('kubeadm'));

@@ -1,6 +1,6 @@
 // Tests package listings from dpkg-query and apt, and the line ending of an API server response.
 import { expect, it } from 'vitest';
-import { openRootShell } from './kubeadm/root.ts';
+import { openRootShell } from './kubeadm/rootShell.ts';
 
 it('shows packages in a custom format', async () => {
   const lines = [

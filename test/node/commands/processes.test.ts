@@ -4,7 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { type HostState, processesOf } from '#linux/host/index.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { discoveryFailureLog } from '../../clients/kubectl/unanswered.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('standard'));

@@ -1,7 +1,7 @@
 // Tests that host commands treat Object.prototype property names as ordinary words, and that an `items` field makes any
 // object a list.
 import { beforeAll, expect, it } from 'vitest';
-import { openRootShell } from './kubeadm/root.ts';
+import { openRootShell } from './kubeadm/rootShell.ts';
 import type { TerminalDriver } from '../../terminalUser.ts';
 
 let user: TerminalDriver;

@@ -5,7 +5,7 @@ import { Cluster } from '#cluster/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { discoveryFailureLog } from '../../clients/kubectl/unanswered.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 
 const typed = (user: TerminalDriver, ...lines: string[]): Promise<string> => user.session(lines);
 

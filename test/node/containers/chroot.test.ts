@@ -1,6 +1,6 @@
 // Tests a debug Pod's access to the node's files under /host, directly and through chroot.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type } = createKubectlTerminal();
 

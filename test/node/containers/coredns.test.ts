@@ -1,6 +1,6 @@
 // Tests that CoreDNS responds according to its loaded Corefile, both as the cluster DNS and in a user-deployed Pod.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply, cluster } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests the CoreDNS plugins that filter or alter responses: acl, autopath, dns64 and k8s_external.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

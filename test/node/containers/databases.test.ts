@@ -1,6 +1,6 @@
 // Tests database client output, both in the server's container and from other Pods.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests the responses and logs of applications used in tutorials.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests kubectl exec: a command's environment, its side effects and its failures.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

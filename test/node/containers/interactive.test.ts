@@ -1,6 +1,6 @@
 // Interactive sessions in containers: attach, entrypoint scripts, and processes that inherit the terminal.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, apply } = createKubectlTerminal();
 

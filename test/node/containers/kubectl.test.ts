@@ -1,6 +1,6 @@
 // Tests programs in Pods that call the API server with their Pod's ServiceAccount.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

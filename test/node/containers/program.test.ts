@@ -9,7 +9,7 @@ import {
   type ContainerProgram,
   startProgram,
 } from '#node/containers/index.ts';
-import { createFakeDnsServer } from './nameServer.ts';
+import { createFakeDnsServer } from './fakeDnsServer.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');
 function start(image: string, command?: string[], env: Record<string, string> = {}): ContainerProgram {

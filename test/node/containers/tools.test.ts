@@ -2,7 +2,7 @@
 // node's.
 import { expect, it } from 'vitest';
 import { getKernelInfo, readFile } from '#linux/host/index.ts';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, apply, pass, cluster } = createKubectlTerminal();
 

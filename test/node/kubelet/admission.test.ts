@@ -1,7 +1,7 @@
 // Tests kubelet admission of Pods that bypass the scheduler or request unavailable resources and features.
 import { expect, test } from 'vitest';
 import { startUnit, stopUnit, writeFile } from '#linux/host/index.ts';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const pod = (name: string, spec: string): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${spec}}}\n---\n`;

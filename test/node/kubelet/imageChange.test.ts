@@ -1,6 +1,6 @@
 // Tests changing the image of a container in an existing Pod.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, pass } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests port conflicts: containers in a Pod share its address, so the first to bind a port owns it.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 test('a second server on a port does not start until the first is gone', () => {
   const { type, pass, apply } = createKubectlTerminal();

@@ -1,7 +1,7 @@
 // Tests how a security context affects a container's user, its permissions, and whether it starts.
 import { expect, test } from 'vitest';
 import { writeFile } from '#linux/host/index.ts';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { cluster, type, apply, pass } = createKubectlTerminal();
 const busybox = (context = ''): string =>

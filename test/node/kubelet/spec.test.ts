@@ -1,6 +1,6 @@
 // Tests the user-visible effects of Pod spec fields that the kubelet implements.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests which mounted ConfigMap files are updated when the ConfigMap changes.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

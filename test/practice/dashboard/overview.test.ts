@@ -8,7 +8,7 @@ import {
 } from '#practice/dashboard/index.ts';
 import type { Transport } from '#kubernetes/client/index.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const administrator = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 

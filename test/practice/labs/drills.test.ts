@@ -16,7 +16,7 @@ import { scoreLab } from '#practice/session/labs/score.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { createTerminal } from '#app/proofs/script.ts';
 import { sampleEvery } from '../../sampling.ts';
-import { labVariants } from './drawn.ts';
+import { labVariants } from './variants.ts';
 import { prepareLabCached } from './learner.ts';
 import { runLineForOutput } from '../../terminalScreen.ts';
 

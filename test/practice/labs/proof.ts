@@ -8,7 +8,7 @@ import { scoreLab } from '#practice/session/labs/score.ts';
 import { readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
 import { runsAllVariants, runsAllCases, sampleAcrossLists } from '../../sampling.ts';
-import { labVariants } from './drawn.ts';
+import { labVariants } from './variants.ts';
 import { createLearner, prepareLabCached } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';
 

@@ -6,7 +6,7 @@ import { buildClusterDiagram } from '#practice/trace/diagram.ts';
 import { TraceStepCache } from '#practice/trace/steps.ts';
 import { describeStepAction, describeStepActor, describeStepReason } from '#practice/trace/describeStep.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const words = loadTranslations('en');
 

@@ -24,7 +24,7 @@ beforeAll(async () => {
   for (const name of readdirSync(here).filter((each) => /\.(?:yaml|sh)$/.test(each))) {
     await typist.type(`cat > ${name} <<'END'\n${readFileSync(join(here, name), 'utf8')}END`);
   }
-  const screen = await typist.type('bash -e begin.sh');
+  const screen = await typist.type('bash -e setup.sh');
   expect(await statusOf(typist), screen).toBe('0');
   initialState = typist.cluster.state;
 }, 120_000);

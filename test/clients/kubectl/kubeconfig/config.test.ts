@@ -1,6 +1,6 @@
 // Tests building kubeconfigs from scratch and handling broken ones.
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from '../alone.ts';
+import { createOfflineKubectl } from '../offline.ts';
 
 test('builds and uses a kubeconfig, then removes its entries', () => {
   const lab = createOfflineKubectl();

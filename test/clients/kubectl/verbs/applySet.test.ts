@@ -1,6 +1,6 @@
 // Tests apply --applyset: the parent object, its members, and pruning.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../typed.ts';
+import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 

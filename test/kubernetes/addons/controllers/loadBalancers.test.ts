@@ -1,6 +1,6 @@
 // Tests MetalLB in a cluster: address assignment, and reassignment when a Service requests another address.
 import { expect, it } from 'vitest';
-import { openRootShell } from '../../../node/commands/kubeadm/root.ts';
+import { openRootShell } from '../../../node/commands/kubeadm/rootShell.ts';
 
 it('a Service moves to the address or pool that it later requests', async () => {
   const typist = await openRootShell('controlplane');

@@ -1,7 +1,7 @@
 // Tests kubeadm init, join and reset.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { openRootShell } from './root.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a worker leaves and rejoins', async () => {
   const lines = [

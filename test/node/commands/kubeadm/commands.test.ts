@@ -1,6 +1,6 @@
 // Tests the kubeadm commands that inspect a cluster or make small changes to it.
 import { expect, it } from 'vitest';
-import { openRootShell } from './root.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a bootstrap token is valid for joining until it is deleted', async () => {
   const lines = [

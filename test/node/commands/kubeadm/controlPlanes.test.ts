@@ -1,7 +1,7 @@
 // Tests adding and removing a control plane node with an etcd member.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { openRootShell } from './root.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a worker rejoins as a control plane node', async () => {
   const lines = [

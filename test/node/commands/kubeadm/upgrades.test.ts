@@ -1,6 +1,6 @@
 // Tests host package management and the cluster upgrade that starts with it.
 import { expect, it } from 'vitest';
-import { openRootShell } from './root.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('holds, installs and removes packages', async () => {
   const lines = [

@@ -1,7 +1,7 @@
 // Tests that a kubelet without a client CA rejects requests from the API server.
 import { expect, test } from 'vitest';
 import { runScriptOnHost } from '#practice/session/scripts/hostScript.ts';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { cluster, type, pass, apply } = createKubectlTerminal();
 const file = '/var/lib/kubelet/config.yaml';

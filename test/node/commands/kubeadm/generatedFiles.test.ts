@@ -2,7 +2,7 @@
 // configurations.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { openRootShell } from './root.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a dry run writes files to a temporary directory and prints the API changes', async () => {
   const lines = [

@@ -1,7 +1,7 @@
 // Tests terminal sessions on the base host and on nodes, comparing the full output.
 import { describe, expect, it } from 'vitest';
-import { bornOnce } from '../labs/learner.ts';
-import { TerminalDriver } from '../../terminalUser.ts';
+import { bornOnce } from '../../labs/learner.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
 
 const typist = (edits?: (text: string) => string) => new TerminalDriver(bornOnce('standard'), undefined, edits);
 

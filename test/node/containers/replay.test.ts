@@ -10,7 +10,7 @@ import {
 } from '#node/containers/index.ts';
 import type { KernelInfo } from '#linux/host/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
-import { createFakeDnsServer } from './nameServer.ts';
+import { createFakeDnsServer } from './fakeDnsServer.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');
 const memory = {

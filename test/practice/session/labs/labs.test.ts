@@ -4,7 +4,7 @@ import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { Session, SessionError, splitCommandLine } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { bornOnce } from '../../labs/learner.ts';
 
 const lab: Lab = {
   id: 'demo',

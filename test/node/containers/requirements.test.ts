@@ -1,6 +1,6 @@
 // Tests that servers without enough memory or a writable directory exit with their real error messages.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './typed.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, apply } = createKubectlTerminal();
 const pod = (name: string, container: string): string =>

@@ -1,6 +1,6 @@
 // Tests connectivity from containers: DNS, Services and NetworkPolicies.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from '../../node/containers/typed.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

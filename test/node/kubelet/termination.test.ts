@@ -1,6 +1,6 @@
 // Tests graceful container termination: scripts that trap SIGTERM and those that ignore it.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 

@@ -1,6 +1,6 @@
 // Tests kubectl's error messages for command line mistakes.
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from '../alone.ts';
+import { createOfflineKubectl } from '../offline.ts';
 
 const see = (command: string): string => `2> See 'kubectl ${command} --help' for usage.\n`;
 

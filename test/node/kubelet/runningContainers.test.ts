@@ -1,6 +1,6 @@
 // Tests attaching, debug containers, lifecycle hooks, memory limits and API server proxies.
 import { describe, expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 const notice =

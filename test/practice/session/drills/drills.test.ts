@@ -6,7 +6,7 @@ import { type MemorySessionStore, createMemorySessionStore } from '#practice/ses
 import { createLabWorld } from '#practice/session/world.ts';
 import { searchDrills, Session, splitCommandLine } from '#practice/session/labs/index.ts';
 import { readDrills, readLabs } from '#app/content/labs.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { bornOnce } from '../../labs/learner.ts';
 
 let now = 0;
 let store: MemorySessionStore;

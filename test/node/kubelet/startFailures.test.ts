@@ -1,7 +1,7 @@
 // Pods whose containers never start: commands that cannot be executed, and Pods that are deleted while they are
 // Pending.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const { type, apply, pass } = createKubectlTerminal();
 

@@ -1,7 +1,7 @@
 // Tests file encodings and formats produced by editors and shells: each is parsed or rejected as by the real kubectl.
 import { describe, expect, it } from 'vitest';
 import { loadLab } from '#practice/labs/load.ts';
-import { createOfflineKubectl, encodeBinaryFile } from './alone.ts';
+import { createOfflineKubectl, encodeBinaryFile } from './offline.ts';
 
 const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
 const saved: Readonly<Record<string, (text: string) => string>> = {

@@ -1,6 +1,6 @@
 // A helper program for the store tests: its fake cluster is a list of names, and its commands append to the list.
 import { ClusterLease, withLease } from '#app/cluster/lease.ts';
-import { FakeCluster, type FakeClusterState } from './names.ts';
+import { FakeCluster, type FakeClusterState } from './fakeCluster.ts';
 
 const lease = new ClusterLease<FakeClusterState, FakeCluster>(process.argv[2] as string, {
   createState: (now) => ({ sim: { now }, names: [] }),

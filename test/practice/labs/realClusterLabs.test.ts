@@ -2,8 +2,8 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
-import { findModifiedObjects } from './anywhere.ts';
-import { labVariants } from './drawn.ts';
+import { findModifiedObjects } from './foreignChanges.ts';
+import { labVariants } from './variants.ts';
 
 const labs = readLabs().filter(({ anywhere }) => anywhere);
 

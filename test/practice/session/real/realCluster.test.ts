@@ -13,7 +13,7 @@ import {
   Session,
   splitCommandLine,
 } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { bornOnce } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1
 kind: Namespace

@@ -1,7 +1,7 @@
 // Tests volumes that cannot be mounted: the Pod waits and its Events give the reason.
 import { expect, test } from 'vitest';
 import { makeDirectory } from '#linux/host/index.ts';
-import { createKubectlTerminal } from '../containers/typed.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 const pod = (name: string, volume: string, mount = '{name: v, mountPath: /v}', more = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${more}containers: [{name: c, image: nginx, volumeMounts: [${mount}]}], volumes: [{name: v, ${volume}}]}}\n---\n`;
