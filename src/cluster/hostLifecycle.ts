@@ -1,6 +1,6 @@
 // Host-level behavior: booting after a reboot, failing systemd units that cannot run, and restarting them.
 import type { Component } from '#kubernetes/client/index.ts';
-import { complaintOf, runKubeletStartup } from '#node/kubelet/index.ts';
+import { findKubeletStartError, runKubeletStartup } from '#node/kubelet/index.ts';
 import { hostKey } from '#node/kubelet/key.ts';
 import {
   finishHostReboot,
@@ -130,7 +130,7 @@ export function kubeletStartupError(
   now: Instant,
 ): string | undefined {
   const host = hosts.find((each) => each.name === name);
-  return host && complaintOf(host, args, now);
+  return host && findKubeletStartError(host, args, now);
 }
 
 /** Caches a value derived from the hosts until any of their node names changes. */

@@ -36,15 +36,15 @@ const createRegistryLookup =
     if ('invalid' in image)
       return {
         error: `rpc error: code = Unknown desc = failed to parse image reference ${JSON.stringify(text)}: invalid reference format`,
-        takes: 0,
+        durationMs: 0,
       };
-    if ('error' in image) return { error: image.error, takes: pullFailureDelayMs };
+    if ('error' in image) return { error: image.error, durationMs: pullFailureDelayMs };
     const { repository, name, digest, bytes, pullTime } = image;
     const server = repository.split('/')[0] as string;
     const refused = getPullAuthError(image, auth ? [{ server, user: auth.username, password: auth.password }] : []);
     return refused
-      ? { error: refused, takes: pullFailureDelayMs }
-      : { repository, name, digest, bytes, takes: pullTime[0] };
+      ? { error: refused, durationMs: pullFailureDelayMs }
+      : { repository, name, digest, bytes, durationMs: pullTime[0] };
   };
 
 export function createHostRuntime(

@@ -12,17 +12,17 @@ const maxBufferSize = 2_000_000;
 const idleTimeoutMs = 600_000;
 const firstPort = 32_768;
 
-const sizeOf = (heard: CapturedExchange | undefined): number => (heard ? JSON.stringify(heard).length : 0);
+const sizeOf = (exchanges: CapturedExchange | undefined): number => (exchanges ? JSON.stringify(exchanges).length : 0);
 
 /** Whether a capture is running on any of the hosts. */
 export const isCapturing = (hosts: readonly HostState[]): boolean =>
   hosts.some(({ captures }) => captures !== undefined);
 
-function appendToCapture(capture: PacketCapture, heard: CapturedExchange): void {
+function appendToCapture(capture: PacketCapture, exchanges: CapturedExchange): void {
   // The previous exchange is counted only now, because its payload was not yet known when it was buffered.
   capture.size += sizeOf(capture.heard.at(-1));
   if (capture.size > maxBufferSize) capture.missed += 1;
-  else capture.heard.push(heard);
+  else capture.heard.push(exchanges);
 }
 
 /**
@@ -30,8 +30,8 @@ function appendToCapture(capture: PacketCapture, heard: CapturedExchange): void 
  * host's.
  */
 const toPodView = (host: HostState, pod: string, { there, back, ...heard }: CapturedExchange): CapturedExchange[] => {
-  const own = (passings: readonly InterfaceCrossing[]): InterfaceCrossing[] =>
-    passings.flatMap((passing) =>
+  const own = (crossings: readonly InterfaceCrossing[]): InterfaceCrossing[] =>
+    crossings.flatMap((passing) =>
       passing.link === vethOf(host, pod)
         ? [{ ...passing, link: primaryInterface, direction: passing.direction === 'Out' ? 'In' : 'Out' }]
         : [],

@@ -43,11 +43,11 @@ export function parseHaproxyPorts(text: string): ReadonlyMap<number, readonly st
   const ports = new Map<number, string[]>();
   for (const section of sections) {
     const backend = linesOf(section, 'default_backend')[0]?.words[1];
-    const behind = [
+    const backends = [
       section,
       ...sections.filter(({ kind, name }) => backend !== undefined && kind === 'backend' && name === backend),
     ].flatMap(servers);
-    for (const { words } of linesOf(section, 'bind')) ports.set(Number((words[1] ?? '').replace(/^.*:/, '')), behind);
+    for (const { words } of linesOf(section, 'bind')) ports.set(Number((words[1] ?? '').replace(/^.*:/, '')), backends);
   }
   return ports;
 }

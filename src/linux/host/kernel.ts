@@ -36,11 +36,11 @@ const configDirectories = (name: string): string[] =>
  * Lists the .conf files in the directories, sorted by name. A file in an earlier directory overrides one of the same
  * name in a later one.
  */
-function listConfigFiles(host: HostState, folders: readonly string[]): string[] {
+function listConfigFiles(host: HostState, directories: readonly string[]): string[] {
   const paths = new Map<string, string>();
-  for (const folder of [...folders].reverse())
-    for (const name of listDirectory(host, folder) ?? [])
-      if (name.endsWith('.conf')) paths.set(name, `${folder}/${name}`);
+  for (const directory of [...directories].reverse())
+    for (const name of listDirectory(host, directory) ?? [])
+      if (name.endsWith('.conf')) paths.set(name, `${directory}/${name}`);
   return [...paths.keys()].sort().map((name) => paths.get(name) as string);
 }
 
@@ -91,8 +91,8 @@ export function setParameter(kernel: KernelState, name: string, value: string): 
 export const listFstabSwaps = (host: HostState): string[] =>
   linesOf(readFile(host, '/etc/fstab'), /^#/).flatMap((line) => {
     const [device = '', , type, options = ''] = line.split(/\s+/);
-    const isThere = !device.startsWith('/') || device.startsWith('/dev/') || host.files[device] !== undefined;
-    return type === 'swap' && !options.split(',').includes('noauto') && isThere ? [device] : [];
+    const exists = !device.startsWith('/') || device.startsWith('/dev/') || host.files[device] !== undefined;
+    return type === 'swap' && !options.split(',').includes('noauto') && exists ? [device] : [];
   });
 
 /**

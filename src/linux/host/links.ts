@@ -49,9 +49,9 @@ export const subnetPrefixOf = (address: string): string => address.replace(/\.\d
 function podSubnetOf(host: HostState): { prefix: string; isFlannel: boolean } | undefined {
   const flannel = /^FLANNEL_SUBNET=(\d+\.\d+\.\d+)\./m.exec(readFile(host, '/run/flannel/subnet.env') ?? '')?.[1];
   if (flannel !== undefined) return { prefix: flannel, isFlannel: true };
-  const folder = '/etc/cni/net.d';
-  const bridges = (listDirectory(host, folder) ?? []).flatMap(
-    (name) => /"subnet": *"(\d+\.\d+\.\d+)\./.exec(readFile(host, `${folder}/${name}`) ?? '')?.[1] ?? [],
+  const directory = '/etc/cni/net.d';
+  const bridges = (listDirectory(host, directory) ?? []).flatMap(
+    (name) => /"subnet": *"(\d+\.\d+\.\d+)\./.exec(readFile(host, `${directory}/${name}`) ?? '')?.[1] ?? [],
   );
   return bridges[0] === undefined ? undefined : { prefix: bridges[0], isFlannel: false };
 }
@@ -217,7 +217,7 @@ export function podRoutesOf(host: HostState, ip: string): NetworkRoute[] {
     ];
   const gateway = `${subnetPrefixOf(ip)}.1`;
   const all = podNetworkOf(host);
-  const around: NetworkRoute[] = podSubnetOf(host)?.isFlannel
+  const flannelRoutes: NetworkRoute[] = podSubnetOf(host)?.isFlannel
     ? [
         {
           to: all,
@@ -228,5 +228,9 @@ export function podRoutesOf(host: HostState, ip: string): NetworkRoute[] {
         },
       ]
     : [];
-  return [defaultRoute(gateway, ip), ...around, connectedRoute(`${subnetPrefixOf(ip)}.0/24`, primaryInterface, ip)];
+  return [
+    defaultRoute(gateway, ip),
+    ...flannelRoutes,
+    connectedRoute(`${subnetPrefixOf(ip)}.0/24`, primaryInterface, ip),
+  ];
 }

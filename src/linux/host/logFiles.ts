@@ -21,16 +21,16 @@ const maxFileSize = 1_048_576;
 /** Longer lines are split into partial (`P`) entries. */
 const maxLineLength = 16_384;
 
-const folders = { pods: '/var/log/pods', containers: '/var/log/containers' };
+const directories = { pods: '/var/log/pods', containers: '/var/log/containers' };
 export const podLogDirectoryOf = ({ namespace, name, uid }: HostPod): string =>
-  `${folders.pods}/${namespace}_${name}_${uid}`;
+  `${directories.pods}/${namespace}_${name}_${uid}`;
 
 /** `attempt` is the number of earlier runs of the container. */
 export const logPathOf = (pod: HostPod, container: string, attempt: number): string =>
   `${podLogDirectoryOf(pod)}/${container}/${attempt}.log`;
 
 const logSymlinkPath = ({ namespace, name }: HostPod, container: string, id: string): string =>
-  `${folders.containers}/${name}_${namespace}_${container}-${id}.log`;
+  `${directories.containers}/${name}_${namespace}_${container}-${id}.log`;
 
 /**
  * Creates the log file when the container is created, along with the /var/log/containers symlink that log collectors
@@ -42,11 +42,11 @@ export function openLog(
   container: string,
   { id, path }: { id: string; path: string },
 ): void {
-  for (const [folder, mode] of [
-    [folders.pods, 0o750],
-    [folders.containers, 0o755],
+  for (const [directory, mode] of [
+    [directories.pods, 0o750],
+    [directories.containers, 0o755],
   ] as const)
-    host.files[folder] ??= { text: '', mode, owner: 'root', directory: true };
+    host.files[directory] ??= { text: '', mode, owner: 'root', directory: true };
   host.files[path] ??= { text: '', mode: 0o640, owner: 'root' };
   host.files[logSymlinkPath(pod, container, id)] ??= { text: '', mode: 0o777, owner: 'root', link: path };
 }
@@ -126,7 +126,7 @@ export function removeContainerLog(
 }
 
 export function removePodLogs(host: HostState, pod: HostPod): void {
-  const folder = podLogDirectoryOf(pod);
-  for (const name in host.files) if (host.files[name]?.link?.startsWith(`${folder}/`)) delete host.files[name];
-  removeFile(host, folder);
+  const directory = podLogDirectoryOf(pod);
+  for (const name in host.files) if (host.files[name]?.link?.startsWith(`${directory}/`)) delete host.files[name];
+  removeFile(host, directory);
 }

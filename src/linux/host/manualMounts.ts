@@ -4,8 +4,8 @@ import { mountAt, mountsOf } from './mounts.ts';
 import type { HostFile, HostState, MountEntry } from './state.ts';
 
 /** Removes the files below a directory and returns them. */
-function takeFilesBelow({ files }: HostState, folder: string): Record<string, HostFile> {
-  const taken = Object.entries(files).filter(([path]) => path.startsWith(`${folder}/`));
+function takeFilesBelow({ files }: HostState, directory: string): Record<string, HostFile> {
+  const taken = Object.entries(files).filter(([path]) => path.startsWith(`${directory}/`));
   for (const [path] of taken) delete files[path];
   return Object.fromEntries(taken);
 }

@@ -146,10 +146,10 @@ function podMounts(host: HostState, pod: HostPod, now: Instant): MountEntry[] {
 }
 
 /** The memory used by the files in a directory, in KiB, with each file rounded up to whole pages. */
-const tmpfsUsage = ({ files }: HostState, folder: string): number =>
+const tmpfsUsage = ({ files }: HostState, directory: string): number =>
   Object.entries(files).reduce(
     (sum, [path, { text, size }]) =>
-      path.startsWith(`${folder}/`) ? sum + 4 * Math.ceil((size ?? text.length) / 4096) : sum,
+      path.startsWith(`${directory}/`) ? sum + 4 * Math.ceil((size ?? text.length) / 4096) : sum,
     0,
   );
 

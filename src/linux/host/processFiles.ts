@@ -32,10 +32,10 @@ export interface ProcessDetails extends Pick<HostProcess, 'pid' | 'ppid' | 'user
   says: 'pipe' | 'socket';
   /** The oom_score_adj value. */
   oomScore: number;
-  rights: ProcessPrivileges;
+  privileges: ProcessPrivileges;
   /** The PID inside the process's PID namespace, if it has a separate one. */
   inside?: number;
-  figures: ProcessUsage;
+  usage: ProcessUsage;
 }
 
 /** The data behind /proc on a host or in a container. */
@@ -87,11 +87,11 @@ export function cgroupOf(
 
 const mask = (bits: bigint): string => bits.toString(16).padStart(16, '0');
 
-function status({ comm, pid, ppid, uid, gid, figures, rights, inside }: ProcessDetails, cores: number): string {
-  const { threads, resident, virtual } = figures;
+function status({ comm, pid, ppid, uid, gid, usage, privileges, inside }: ProcessDetails, cores: number): string {
+  const { threads, resident, virtual } = usage;
   const spaces = inside === undefined ? String(pid) : `${pid}\t${inside}`;
   const kib = (count: number): string => `${String(count).padStart(8)} kB`;
-  const used = mask(uid === 0 ? rights.capabilities : 0n);
+  const used = mask(uid === 0 ? privileges.capabilities : 0n);
   const rows: [string, string | number][] = [
     ['Name', comm],
     ['Umask', '0022'],
@@ -117,11 +117,11 @@ function status({ comm, pid, ppid, uid, gid, figures, rights, inside }: ProcessD
     ['CapInh', mask(0n)],
     ['CapPrm', used],
     ['CapEff', used],
-    ['CapBnd', mask(rights.capabilities)],
+    ['CapBnd', mask(privileges.capabilities)],
     ['CapAmb', mask(0n)],
-    ['NoNewPrivs', Number(rights.noNewPrivileges)],
-    ['Seccomp', rights.isFiltered ? 2 : 0],
-    ['Seccomp_filters', Number(rights.isFiltered)],
+    ['NoNewPrivs', Number(privileges.noNewPrivileges)],
+    ['Seccomp', privileges.isFiltered ? 2 : 0],
+    ['Seccomp_filters', Number(privileges.isFiltered)],
     ['Cpus_allowed_list', cores > 1 ? `0-${cores - 1}` : '0'],
   ];
   return rows.map(([name, value]) => `${name}:\t${value}\n`).join('');
@@ -129,10 +129,10 @@ function status({ comm, pid, ppid, uid, gid, figures, rights, inside }: ProcessD
 
 /** Formats /proc/<pid>/stat. */
 function stat(
-  { comm, pid, ppid, since, figures }: ProcessDetails,
+  { comm, pid, ppid, since, usage }: ProcessDetails,
   { kernel: { bootedAt }, now }: ProcFilesystem,
 ): string {
-  const { threads, resident, virtual, share } = figures;
+  const { threads, resident, virtual, share } = usage;
   const busy = Math.round(((now - since) / 1000) * ticks * share);
   const began = Math.round(((since - bootedAt) / 1000) * ticks);
   return `${[pid, `(${comm})`, 'S', ppid, pid, pid, 0, -1, 4194560, 0, 0, 0, 0, Math.round(busy * 0.66), Math.round(busy * 0.34), 0, 0, 20, 0, threads, 0, began, virtual * 1024, Math.round(resident / 4)].join(' ')}\n`;
@@ -234,9 +234,8 @@ const systemProcFiles: Readonly<Record<string, (proc: ProcFilesystem) => string>
 /** Returns the dynamic /proc file at a path; undefined if the process or file does not exist. */
 export function processFileAt(proc: ProcFilesystem, path: string): HostFile | undefined {
   if (path === '/proc/self') return { text: '', mode: 0o777, owner: 'root', at: proc.now, link: String(proc.self) };
-  const figures = systemProcFiles[path.slice(root.length)];
-  if (figures && path.startsWith(root))
-    return { text: figures(proc), mode: 0o444, owner: 'root', at: proc.now, size: 0 };
+  const render = systemProcFiles[path.slice(root.length)];
+  if (render && path.startsWith(root)) return { text: render(proc), mode: 0o444, owner: 'root', at: proc.now, size: 0 };
   const at = path.startsWith(root) ? found(proc, path) : undefined;
   if (!at) return undefined;
   const { process, rest } = at;
@@ -252,9 +251,9 @@ export function processFileAt(proc: ProcFilesystem, path: string): HostFile | un
 }
 
 /** Lists the dynamic entries of /proc or of a process's directory. */
-export function listProcDirectory(proc: ProcFilesystem, folder: string): string[] {
-  if (folder === '/proc') return ['self', ...Object.keys(systemProcFiles), ...proc.pids().map(String)];
-  const at = folder.startsWith(root) ? found(proc, folder) : undefined;
+export function listProcDirectory(proc: ProcFilesystem, directory: string): string[] {
+  if (directory === '/proc') return ['self', ...Object.keys(systemProcFiles), ...proc.pids().map(String)];
+  const at = directory.startsWith(root) ? found(proc, directory) : undefined;
   if (!at) return [];
   const names = Object.keys(filesOf(at.process, proc));
   return at.rest === 'fd'
@@ -287,13 +286,13 @@ function getProcessDetails(host: HostState, process: HostProcess): ProcessDetail
     cgroup: cgroupOf(host, process),
     says: run ? 'pipe' : 'socket',
     oomScore: run?.config?.resources.oomScoreAdj ?? (comm === 'kubelet' || comm === 'containerd' ? -999 : 0),
-    rights: {
+    privileges: {
       capabilities: isContained ? defaultContainerCapabilities : allCapabilities,
       noNewPrivileges: false,
       isFiltered: false,
     },
     ...(isContained ? { inside: 1 } : {}),
-    figures: defaultProcessUsage(comm),
+    usage: defaultProcessUsage(comm),
   };
 }
 

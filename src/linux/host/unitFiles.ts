@@ -35,13 +35,12 @@ export const listDropInDirectories = (host: HostState): string[] =>
 /**
  * The unit's drop-in files, in the order in which they apply. `folders` restricts the directories that are searched.
  */
-export function dropInsOf(host: HostState, unit: string, folders?: readonly string[]): string[] {
+export function dropInsOf(host: HostState, unit: string, directories?: readonly string[]): string[] {
   const found = new Map<string, string>();
   for (const directory of [...unitSearchPath].reverse()) {
-    const folder = `${directory}/${unitFileNameOf(unit)}.d`;
-    if (folders && !folders.includes(folder)) continue;
-    for (const name of listDirectory(host, folder) ?? [])
-      if (name.endsWith('.conf')) found.set(name, `${folder}/${name}`);
+    const dir = `${directory}/${unitFileNameOf(unit)}.d`;
+    if (directories && !directories.includes(dir)) continue;
+    for (const name of listDirectory(host, dir) ?? []) if (name.endsWith('.conf')) found.set(name, `${dir}/${name}`);
   }
   return [...found.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
 }
@@ -68,15 +67,15 @@ function parseUnitFile(text: string): [section: string, key: string, value: stri
     });
 }
 
-const readUnitFiles = (host: HostState, unit: string, folders?: readonly string[]): string[] =>
-  [fragmentPathOf(host, unit), ...dropInsOf(host, unit, folders)].flatMap((path) =>
+const readUnitFiles = (host: HostState, unit: string, directories?: readonly string[]): string[] =>
+  [fragmentPathOf(host, unit), ...dropInsOf(host, unit, directories)].flatMap((path) =>
     path === undefined ? [] : [textAt(host, path)],
   );
 
 export const defaultStartLimit = { within: 10_000, burst: 5 } as const;
 
 /** Reads the unit's definition from the files currently on disk. An empty value resets a setting. */
-export function readUnitDefinition(host: HostState, unit: string, folders?: readonly string[]): UnitDefinition {
+export function readUnitDefinition(host: HostState, unit: string, directories?: readonly string[]): UnitDefinition {
   const definition: UnitDefinition = {
     description: unitFileNameOf(unit),
     documentation: [],
@@ -86,7 +85,7 @@ export function readUnitDefinition(host: HostState, unit: string, folders?: read
     environmentFiles: [],
   };
   const lists = { Environment: definition.environment, EnvironmentFile: definition.environmentFiles } as const;
-  for (const [section, key, value] of readUnitFiles(host, unit, folders).flatMap(parseUnitFile)) {
+  for (const [section, key, value] of readUnitFiles(host, unit, directories).flatMap(parseUnitFile)) {
     if (section === 'Unit' && key === 'Description') definition.description = value;
     if (/^StartLimitInterval(Sec)?$/.test(key))
       definition.startLimit = { ...defaultStartLimit, ...definition.startLimit, within: parseTimespan(value) };

@@ -90,15 +90,15 @@ export function stopUnit(host: HostState, unit: string, at: Instant): void {
   const key = unitKeyOf(unit);
   const known = host.units[key];
   if (!known || known.active === 'inactive') return;
-  const ran = known.active === 'active';
+  const result = known.active === 'active';
   delete host.processes[key];
   delete known.restarts;
   Object.assign(known, {
     active: 'inactive',
     since: at,
-    ...(ran ? { last: { from: known.since, until: at, ...pidField(known) } } : {}),
+    ...(result ? { last: { from: known.since, until: at, ...pidField(known) } } : {}),
   });
-  if (!ran) return;
+  if (!result) return;
   for (const text of [
     `Stopping ${titleOf(host, key)}...`,
     `${unitFileNameOf(key)}: Deactivated successfully.`,

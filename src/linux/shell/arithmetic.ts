@@ -31,7 +31,7 @@ const maxDepth = 64;
 class ArithmeticParser {
   private readonly tokens: string[] = [];
   /** The start offset of each token. */
-  private readonly places: number[] = [];
+  private readonly offsets: number[] = [];
   private at = 0;
   /** Inside an operand that `&&`, `||` or `?:` does not evaluate. */
   private isSkipping = false;
@@ -53,22 +53,22 @@ class ArithmeticParser {
         );
       }
       this.tokens.push(found[1] as string);
-      this.places.push(token.lastIndex - (found[1] as string).length);
+      this.offsets.push(token.lastIndex - (found[1] as string).length);
     }
   }
 
-  whole(): bigint {
+  parseAll(): bigint {
     if (this.tokens.length === 0) return 0n;
     const value = this.comma();
-    if (this.at < this.tokens.length) throw this.mistake('syntax error in expression');
+    if (this.at < this.tokens.length) throw this.createError('syntax error in expression');
     return value;
   }
 
-  private mistake(what: string): ArithmeticError {
+  private createError(what: string): ArithmeticError {
     // If an operand is missing, bash reports the operator as the error token.
     const at = what.includes('operand') && this.at >= this.tokens.length ? this.tokens.length - 1 : this.at;
     return new ArithmeticError(
-      `${this.text.trimStart()}: ${what} (error token is "${this.text.slice(this.places[at] ?? this.text.length)}")`,
+      `${this.text.trimStart()}: ${what} (error token is "${this.text.slice(this.offsets[at] ?? this.text.length)}")`,
     );
   }
 
@@ -106,9 +106,9 @@ class ArithmeticParser {
     if (!this.take('[')) return { name };
     const from = this.at;
     const value = this.comma();
-    const spelt = this.tokens.slice(from, this.at).join('');
-    if (!this.take(']')) throw this.mistake('bad array subscript');
-    return { name, index: /^[A-Za-z_]\w*$/.test(spelt) ? spelt : String(value) };
+    const text = this.tokens.slice(from, this.at).join('');
+    if (!this.take(']')) throw this.createError('bad array subscript');
+    return { name, index: /^[A-Za-z_]\w*$/.test(text) ? text : String(value) };
   }
 
   private write({ name, index }: { name: string; index?: string }, value: string): void {
@@ -132,14 +132,14 @@ class ArithmeticParser {
       throw new ArithmeticError(`${this.text}: expression recursion level exceeded (error token is "${name}")`);
     return /^\s*-?(?:0|[1-9]\d*)\s*$/.test(text)
       ? BigInt(text.trim())
-      : new ArithmeticParser(text, this.names, this.depth + 1).whole();
+      : new ArithmeticParser(text, this.names, this.depth + 1).parseAll();
   }
 
   private choice(): bigint {
     const test = this.level(0);
     if (!this.take('?')) return test;
     const yes = this.operand(test !== 0n, () => this.assignment());
-    if (!this.take(':')) throw this.mistake("`:' expected for conditional expression");
+    if (!this.take(':')) throw this.createError("`:' expected for conditional expression");
     const no = this.operand(test === 0n, () => this.assignment());
     return test !== 0n ? yes : no;
   }
@@ -161,7 +161,7 @@ class ArithmeticParser {
     if (!operator) return this.postfix();
     if (operator.length === 2) {
       const place = this.place();
-      if (!place) throw this.mistake('syntax error: operand expected');
+      if (!place) throw this.createError('syntax error: operand expected');
       const value = this.read(place) + (operator === '++' ? 1n : -1n);
       this.write(place, String(value));
       return value;
@@ -173,7 +173,7 @@ class ArithmeticParser {
   private postfix(): bigint {
     if (this.take('(')) {
       const value = this.comma();
-      if (!this.take(')')) throw this.mistake("missing `)'");
+      if (!this.take(')')) throw this.createError("missing `)'");
       return value;
     }
     const place = this.place();
@@ -184,7 +184,7 @@ class ArithmeticParser {
       return value;
     }
     const number = this.tokens[this.at];
-    if (number === undefined || !/^\d/.test(number)) throw this.mistake('syntax error: operand expected');
+    if (number === undefined || !/^\d/.test(number)) throw this.createError('syntax error: operand expected');
     this.at += 1;
     return this.number(number);
   }
@@ -234,4 +234,4 @@ const operations: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
 
 /** Evaluates an expression whose parameters have already been expanded. Throws ArithmeticError. */
 export const evaluateArithmetic = (text: string, names: ArithmeticVariables): bigint =>
-  new ArithmeticParser(text, names).whole();
+  new ArithmeticParser(text, names).parseAll();

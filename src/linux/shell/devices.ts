@@ -39,6 +39,6 @@ export function openDevice(shell: Shell, path: string): InputSource | undefined 
   if (path === '/dev/null') return new TextSource();
   if (path === '/dev/zero') return infiniteSource(() => zeros);
   if (path !== '/dev/urandom' && path !== '/dev/random') return undefined;
-  const more = createRandomBytes(seededInt(2 ** 32, path, shell.chance()));
+  const more = createRandomBytes(seededInt(2 ** 32, path, shell.nextRandom()));
   return infiniteSource(() => fromBytes(more()));
 }

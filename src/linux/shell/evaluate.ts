@@ -247,7 +247,7 @@ export class ShellEvaluator implements LoopEvaluator {
   }
 
   private command(node: PipelineNode, io: ShellIo): ShellProgram<number> {
-    return this.shell.substitutions.during(this.shell, this.runStages(node, io));
+    return this.shell.substitutions.runAndRelease(this.shell, this.runStages(node, io));
   }
 
   private *runStages(node: PipelineNode, io: ShellIo): ShellProgram<number> {

@@ -172,9 +172,9 @@ function* scalarPieces(
   }
   if (operation.type === 'Transform') {
     const marks = declareFlagsOf(shell.variables.find(parameter) ?? { value });
-    const how = yield* expandToString(shell, operation.operand);
-    if (how === 'a') return [piece(marks)];
-    if (how === 'A')
+    const operator = yield* expandToString(shell, operation.operand);
+    if (operator === 'a') return [piece(marks)];
+    if (operator === 'A')
       return [
         piece(value === undefined ? '' : `${marks ? `declare -${marks} ` : ''}${parameter}=${singleQuoted(value)}`),
       ];
@@ -222,15 +222,15 @@ function* applyParameterOperation(shell: Shell, value: string, operation: Parame
       return operation.operator.length === 2 ? change(value) : change(value.slice(0, 1)) + value.slice(1);
     }
     case 'Transform': {
-      const how = yield* expandToString(shell, operation.operand);
-      if (how === 'Q') return /[\x00-\x1f\x7f]/.test(value) ? quote(value) : singleQuoted(value);
-      if (how === 'u') return value.slice(0, 1).toUpperCase() + value.slice(1);
-      if (how === 'P') return yield* expandText(shell, value);
-      return how === 'U'
+      const operator = yield* expandToString(shell, operation.operand);
+      if (operator === 'Q') return /[\x00-\x1f\x7f]/.test(value) ? quote(value) : singleQuoted(value);
+      if (operator === 'u') return value.slice(0, 1).toUpperCase() + value.slice(1);
+      if (operator === 'P') return yield* expandText(shell, value);
+      return operator === 'U'
         ? value.toUpperCase()
-        : how === 'L'
+        : operator === 'L'
           ? value.toLowerCase()
-          : how === 'E'
+          : operator === 'E'
             ? expandEscapes(value).text
             : value;
     }

@@ -31,7 +31,7 @@ export interface ShellFileSystem {
    * Sets a file's size without storing contents, and returns how many bytes fit on the disk. `whole` allocates
    * everything or fails; `sparse` needs no space.
    */
-  fill(path: string, size: number, how?: 'whole' | 'sparse'): number;
+  fill(path: string, size: number, mode?: 'whole' | 'sparse'): number;
   makeDirectory(path: string): void;
   /** Removes a file, a symlink or an empty directory. */
   remove(path: string): void;
@@ -41,7 +41,7 @@ export interface ShellFileSystem {
   link(target: string, path: string): void;
   touch(path: string, at?: Instant): void;
   /** Whether the user may read, write or execute the file. */
-  allows(path: string, what: 'r' | 'w' | 'x'): boolean;
+  allows(path: string, access: 'r' | 'w' | 'x'): boolean;
   /** Returns how a file differs from what a follower has seen, if that is cheaper than reading it. */
   readSince?(path: string, seen: string): FileGrowth;
 }

@@ -51,7 +51,7 @@ const bits = { r: 4, w: 2, x: 1 } as const;
 export class HostFiles implements ShellFileSystem {
   constructor(
     private readonly host: HostState,
-    private readonly person: FileSystemUser,
+    private readonly programUser: FileSystemUser,
     private readonly now: () => Instant,
     private readonly options: HostFilesOptions = {},
   ) {}
@@ -112,7 +112,7 @@ export class HostFiles implements ShellFileSystem {
   }
 
   write(path: string, text: string): void {
-    const real = this.real(path) ?? this.landing(path);
+    const real = this.real(path) ?? this.resolveNewPath(path);
     const file = this.entry(real);
     if (file?.special) return;
     if (file?.directory) throw new FileError('EISDIR');
@@ -129,35 +129,40 @@ export class HostFiles implements ShellFileSystem {
       size: _,
       taken: __,
       ...kept
-    } = file ?? { mode: 0o644, owner: this.person.name, group: this.person.groups[0] ?? this.person.name, size: 0 };
+    } = file ?? {
+      mode: 0o644,
+      owner: this.programUser.name,
+      group: this.programUser.groups[0] ?? this.programUser.name,
+      size: 0,
+    };
     this.host.files[real] = { ...kept, text, at: this.now() };
   }
 
-  fill(path: string, size: number, how?: 'whole' | 'sparse'): number {
+  fill(path: string, size: number, mode?: 'whole' | 'sparse'): number {
     if (this.stat(path)?.special) return size;
     const before = this.stat(path)?.taken ?? 0;
     const free = rootDiskOf(this.host).available * 1024 + before;
-    if (how === 'whole' && size > free) return free;
-    const written = how === 'sparse' ? size : Math.min(size, free);
+    if (mode === 'whole' && size > free) return free;
+    const written = mode === 'sparse' ? size : Math.min(size, free);
     this.write(path, '');
     const real = this.real(path) as string;
     this.host.files[real] = {
       ...(this.entry(real) as HostFile),
       size: written,
-      taken: how === 'sparse' ? Math.min(before, size) : written,
+      taken: mode === 'sparse' ? Math.min(before, size) : written,
     };
     return written;
   }
 
   makeDirectory(path: string): void {
-    const real = this.landing(path);
+    const real = this.resolveNewPath(path);
     if (this.entry(real)) throw new FileError('EEXIST');
     if (!this.mayChange(real)) throw new FileError('EACCES');
     this.host.files[real] = {
       text: '',
       mode: 0o755,
-      owner: this.person.name,
-      group: this.person.groups[0] ?? this.person.name,
+      owner: this.programUser.name,
+      group: this.programUser.groups[0] ?? this.programUser.name,
       directory: true,
       at: this.now(),
     };
@@ -167,7 +172,7 @@ export class HostFiles implements ShellFileSystem {
     this.isFree(path);
     const { file, real } = this.found(path, false);
     if (!this.mayChange(real)) throw new FileError('EACCES');
-    if (file.directory && this.hasSomethingIn(real)) throw new FileError('ENOTEMPTY');
+    if (file.directory && this.hasEntries(real)) throw new FileError('ENOTEMPTY');
     this.drop(real);
     this.keep(parentOf(real));
   }
@@ -175,10 +180,10 @@ export class HostFiles implements ShellFileSystem {
   rename(from: string, to: string): void {
     this.isFree(from);
     const { real: source } = this.found(from, false);
-    const target = this.landing(to);
+    const target = this.resolveNewPath(to);
     if (!this.mayChange(source) || !this.mayChange(target)) throw new FileError('EACCES');
     const there = this.entry(target);
-    if (there?.directory && this.hasSomethingIn(target)) throw new FileError('ENOTEMPTY');
+    if (there?.directory && this.hasEntries(target)) throw new FileError('ENOTEMPTY');
     const own = Object.keys(this.host.files).filter((path) => path.startsWith(`${source}/`));
     const moved = [...new Set([source, ...own, ...listBasePathsBelow(this.host, source)])].map(
       (path) => [path, this.entry(path) as HostFile] as const,
@@ -196,15 +201,15 @@ export class HostFiles implements ShellFileSystem {
 
   chown(path: string, owner: string | undefined, group: string | undefined): void {
     const { file, real } = this.found(path);
-    if (this.person.name !== 'root') throw new FileError('EPERM');
+    if (this.programUser.name !== 'root') throw new FileError('EPERM');
     this.host.files[real] = { ...file, owner: owner ?? file.owner, group: group ?? file.group ?? file.owner };
   }
 
   link(target: string, path: string): void {
-    const real = this.landing(path);
+    const real = this.resolveNewPath(path);
     if (this.entry(real)) throw new FileError('EEXIST');
     if (!this.mayChange(real)) throw new FileError('EACCES');
-    this.host.files[real] = { text: '', mode: 0o777, owner: this.person.name, link: target, at: this.now() };
+    this.host.files[real] = { text: '', mode: 0o777, owner: this.programUser.name, link: target, at: this.now() };
   }
 
   touch(path: string, at = this.now()): void {
@@ -213,9 +218,9 @@ export class HostFiles implements ShellFileSystem {
     else this.host.files[real] = { ...(this.entry(real) as HostFile), at };
   }
 
-  allows(path: string, what: 'r' | 'w' | 'x'): boolean {
+  allows(path: string, access: 'r' | 'w' | 'x'): boolean {
     const real = this.real(path);
-    return real !== undefined && this.entry(real) !== undefined && this.may(real, what);
+    return real !== undefined && this.entry(real) !== undefined && this.may(real, access);
   }
 
   /** Resolves the symlinks in a path. Returns undefined if a parent directory does not exist. */
@@ -242,13 +247,13 @@ export class HostFiles implements ShellFileSystem {
   }
 
   /** Resolves the path for a new file. Its parent directory must exist. */
-  private landing(path: string): string {
+  private resolveNewPath(path: string): string {
     const whole = resolveShellPath('/', path);
-    const folder = this.real(parentOf(whole));
-    const file = folder === undefined ? undefined : this.entry(folder);
-    if (folder === undefined || !file) throw new FileError('ENOENT');
+    const directory = this.real(parentOf(whole));
+    const file = directory === undefined ? undefined : this.entry(directory);
+    if (directory === undefined || !file) throw new FileError('ENOENT');
     if (!file.directory) throw new FileError('ENOTDIR');
-    return resolveShellPath(folder, whole.slice(whole.lastIndexOf('/') + 1));
+    return resolveShellPath(directory, whole.slice(whole.lastIndexOf('/') + 1));
   }
 
   private found(path: string, follow = true): { file: HostFile; real: string } {
@@ -280,12 +285,12 @@ export class HostFiles implements ShellFileSystem {
       : programFile(path, (name) => programs.has(name));
   }
 
-  private installedIn(folder: string): readonly string[] {
+  private installedIn(directory: string): readonly string[] {
     const { programs } = this.options;
     if (!programs) return [];
-    if (folder === '/') return Object.keys(binSymlinks).map((path) => path.slice(1));
-    if (folder === '/usr') return binDirectories.map((path) => path.slice(5));
-    return binDirectories.includes(folder as '/usr/bin') ? listProgramsIn(folder, [...programs.keys()]) : [];
+    if (directory === '/') return Object.keys(binSymlinks).map((path) => path.slice(1));
+    if (directory === '/usr') return binDirectories.map((path) => path.slice(5));
+    return binDirectories.includes(directory as '/usr/bin') ? listProgramsIn(directory, [...programs.keys()]) : [];
   }
 
   private implied(path: string): HostFile {
@@ -298,7 +303,7 @@ export class HostFiles implements ShellFileSystem {
     };
   }
 
-  private hasSomethingIn(path: string): boolean {
+  private hasEntries(path: string): boolean {
     return (this.names(path) ?? []).length > 0;
   }
 
@@ -314,11 +319,12 @@ export class HostFiles implements ShellFileSystem {
     if (!this.entry(path)) this.host.files[path] = this.implied(path);
   }
 
-  private may(path: string, what: 'r' | 'w' | 'x'): boolean {
+  private may(path: string, access: 'r' | 'w' | 'x'): boolean {
     const file = this.entry(path) as HostFile;
-    if (this.person.name === 'root') return what !== 'x' || file.directory === true || (file.mode & 0o111) !== 0;
-    const shift = file.owner === this.person.name ? 6 : this.person.groups.includes(file.group ?? file.owner) ? 3 : 0;
-    return ((file.mode >> shift) & bits[what]) !== 0;
+    if (this.programUser.name === 'root') return access !== 'x' || file.directory === true || (file.mode & 0o111) !== 0;
+    const shift =
+      file.owner === this.programUser.name ? 6 : this.programUser.groups.includes(file.group ?? file.owner) ? 3 : 0;
+    return ((file.mode >> shift) & bits[access]) !== 0;
   }
 
   /**
@@ -326,11 +332,11 @@ export class HostFiles implements ShellFileSystem {
    * remove only files that they own.
    */
   private mayChange(path: string): boolean {
-    const folder = parentOf(path);
-    if (!this.may(folder, 'w')) return false;
-    const sticky = ((this.entry(folder) as HostFile).mode & 0o1000) !== 0;
+    const directory = parentOf(path);
+    if (!this.may(directory, 'w')) return false;
+    const sticky = ((this.entry(directory) as HostFile).mode & 0o1000) !== 0;
     const file = this.entry(path);
-    return !sticky || !file || file.owner === this.person.name || this.person.name === 'root';
+    return !sticky || !file || file.owner === this.programUser.name || this.programUser.name === 'root';
   }
 
   /** Throws EBUSY if the path is a mount point. */
@@ -339,6 +345,6 @@ export class HostFiles implements ShellFileSystem {
   }
 
   private own(file: HostFile): void {
-    if (this.person.name !== 'root' && file.owner !== this.person.name) throw new FileError('EPERM');
+    if (this.programUser.name !== 'root' && file.owner !== this.programUser.name) throw new FileError('EPERM');
   }
 }

@@ -49,9 +49,9 @@ export const allocationError = (length: number): ExpansionError =>
 export class DeferredControlFlow {
   private pending: unknown;
 
-  *run(work: ShellProgram<number>): ShellProgram<number> {
+  *run(program: ShellProgram<number>): ShellProgram<number> {
     try {
-      return yield* work;
+      return yield* program;
     } catch (error) {
       this.pending = error;
       return 1;

@@ -60,11 +60,13 @@ export const uninheritedTraps = ({ options }: Shell): string[] => [
  */
 export function reportKilledProgram(shell: Shell, err: OutputSink, { signal }: KilledBySignal): number {
   const status = 128 + signalNumber(signal);
-  const how = describeSignalExit(status) as string;
+  const description = describeSignalExit(status) as string;
   err.push(
     shell.interactive
-      ? `${how}\n`
-      : shell.formatError(`${String(shell.pids.next++).padStart(5)} ${how.padEnd(24)}${shell.command?.() ?? ''}`),
+      ? `${description}\n`
+      : shell.formatError(
+          `${String(shell.pids.next++).padStart(5)} ${description.padEnd(24)}${shell.command?.() ?? ''}`,
+        ),
   );
   return status;
 }
@@ -94,7 +96,7 @@ export function abandonLine(shell: Shell, err: OutputSink, error: unknown): numb
     error instanceof ArithmeticError ||
     error instanceof AssignmentError ||
     (error instanceof ExpansionError && error.message.endsWith('bad substitution'));
-  if (!isRecoverable || shell.voice !== formatBashError) throw error;
+  if (!isRecoverable || shell.errorFormatter !== formatBashError) throw error;
   return handleScriptAbort(shell, err, error);
 }
 
@@ -104,11 +106,11 @@ export function abandonLine(shell: Shell, err: OutputSink, error: unknown): numb
 export function* reportArithmetic<Result>(
   shell: Shell,
   keyword: string,
-  work: ShellProgram<Result>,
+  program: ShellProgram<Result>,
   err = shell.standard.err,
 ): ShellProgram<Result | undefined> {
   try {
-    return yield* work;
+    return yield* program;
   } catch (error) {
     if (!(error instanceof ArithmeticError)) throw error;
     err.push(shell.formatError(`${keyword}: ${error.message}`));
@@ -126,7 +128,7 @@ export function* runInFrame(
   shell: Shell,
   frame: ShellCallFrame,
   io: ShellIo,
-  work: () => ShellProgram<number>,
+  program: () => ShellProgram<number>,
 ): ShellProgram<number> {
   const { calls, traps } = shell;
   if (calls.length >= maxCallDepth) throw new KilledBySignal('SEGV');
@@ -137,8 +139,8 @@ export function* runInFrame(
   shell.calls = [frame, ...calls];
   try {
     const status = yield* calls.length % framesPerTask === framesPerTask - 1
-      ? shell.tasks.runInNewTask(work())
-      : work();
+      ? shell.tasks.runInNewTask(program())
+      : program();
     shell.status = status;
     yield* runTrap(shell, 'RETURN', io);
     return status;

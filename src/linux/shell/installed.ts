@@ -30,16 +30,16 @@ export const binDirectories = ['/usr/bin', '/usr/sbin'] as const;
 /** The legacy directories, which are symlinks into /usr. */
 export const binSymlinks: Readonly<Record<string, string>> = { '/bin': 'usr/bin', '/sbin': 'usr/sbin' };
 
-const folderOf = (name: string): string => (sbinCommands.has(name) ? '/usr/sbin' : '/usr/bin');
+const directoryOf = (name: string): string => (sbinCommands.has(name) ? '/usr/sbin' : '/usr/bin');
 
 /** The executable of the installed command at that path, or undefined if there is none. */
 export function programFile(path: string, isInstalled: (name: string) => boolean): HostFile | undefined {
   const cut = path.lastIndexOf('/');
   const name = path.slice(cut + 1);
-  return folderOf(name) === path.slice(0, cut) && isName.test(name) && isInstalled(name)
+  return directoryOf(name) === path.slice(0, cut) && isName.test(name) && isInstalled(name)
     ? executableFile(name, sizeOf(name))
     : undefined;
 }
 
-export const listProgramsIn = (folder: string, programs: readonly string[]): string[] =>
-  programs.filter((name) => isName.test(name) && folderOf(name) === folder);
+export const listProgramsIn = (directory: string, programs: readonly string[]): string[] =>
+  programs.filter((name) => isName.test(name) && directoryOf(name) === directory);

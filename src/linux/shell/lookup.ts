@@ -6,7 +6,7 @@ import type { Shell } from './types.ts';
 import { withHelpAndVersion } from './tools/help/index.ts';
 
 /** The assumed location of programs on a machine that does not expose them as files. */
-const programFolder = '/usr/bin';
+const programDirectory = '/usr/bin';
 
 /** Returns the path of a program, or undefined if it is not found. */
 export function findProgramPath(shell: Shell, name: string): string | undefined {
@@ -18,26 +18,26 @@ export function findProgramPath(shell: Shell, name: string): string | undefined 
         ? name
         : undefined;
   const { found } = shell;
-  const folders = shell.variables.get('PATH') ?? '';
-  if (found.path !== folders) found.programs.clear();
-  found.path = folders;
+  const directories = shell.variables.get('PATH') ?? '';
+  if (found.path !== directories) found.programs.clear();
+  found.path = directories;
   const known = found.programs.get(name);
   if (known !== undefined && programAt(shell, known)) return known;
-  const path = searchPath(shell, folders, name);
+  const path = searchPath(shell, directories, name);
   if (path !== undefined) found.programs.set(name, path);
   return path;
 }
 
-function searchPath(shell: Shell, folders: string, name: string): string | undefined {
+function searchPath(shell: Shell, directories: string, name: string): string | undefined {
   const { machine } = shell;
   const { files } = machine;
-  for (const folder of folders.split(':')) {
+  for (const directory of directories.split(':')) {
     // An empty PATH entry means the current directory.
-    const path = `${(folder || '.').replace(/\/$/, '')}/${name}`;
+    const path = `${(directory || '.').replace(/\/$/, '')}/${name}`;
     const whole = shell.resolve(path);
     const found = files.stat(whole);
     if (found && !found.directory && files.allows(whole, 'x')) return path;
-    if (folder === programFolder && machine.program(name)) return path;
+    if (directory === programDirectory && machine.program(name)) return path;
   }
   return undefined;
 }
@@ -75,7 +75,7 @@ const commandForFile =
     const other = interpreter === undefined || interpreter.endsWith('sh') ? undefined : interpreter;
     if (other !== undefined) return runInterpreter(call, other, [...flags.split(/\s+/).filter(Boolean), path]);
     // A script without an interpreter line is run by the calling shell.
-    const caller = call.shell.machine.voice || call.shell.options.has('dash') ? 'sh' : 'bash';
+    const caller = call.shell.machine.errorFormatter || call.shell.options.has('dash') ? 'sh' : 'bash';
     return runScript(call, text, path, call.args, { program: interpreter ?? caller, file: path });
   };
 
@@ -116,7 +116,7 @@ export function runScript(
       args,
       options: [...options, ...shellDialectOptions(shell.machine, program)],
       file,
-      voice: shell.machine.voice?.(program),
+      errorFormatter: shell.machine.errorFormatter?.(program),
     },
     { input, out, err, more: shell.standard.more },
   );
@@ -124,7 +124,9 @@ export function runScript(
 
 function commandNotFound({ machine }: Shell, name: string): CommandLookupFailure {
   // An installed program is not found only if the PATH is wrong. Only containers have their own error formatter.
-  const notice = machine.program(name) ? undefined : explainMissingProgram(name, machine.voice ? 'container' : 'host');
+  const notice = machine.program(name)
+    ? undefined
+    : explainMissingProgram(name, machine.errorFormatter ? 'container' : 'host');
   return { problem: `${name}: command not found`, status: 127, notice };
 }
 
@@ -146,7 +148,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
   const interpreter = /^#!\s*(\S+)/.exec(text)?.[1];
   if (interpreter !== undefined && !files.stat(shell.resolve(interpreter)) && !programAt(shell, interpreter))
     return {
-      problem: `${name}: ${shell.machine.voice ? 'No such file or directory' : 'cannot execute: required file not found'}`,
+      problem: `${name}: ${shell.machine.errorFormatter ? 'No such file or directory' : 'cannot execute: required file not found'}`,
       status: 127,
     };
   const program = parseExecutableName(text);

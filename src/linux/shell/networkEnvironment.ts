@@ -15,11 +15,11 @@ export const toConnectResult = (found: Connection): ConnectResult =>
     : found;
 
 export const networkEnvironmentOf = ({ shell }: Pick<CommandCall, 'shell'>): NetworkEnvironment => {
-  const { station } = shell.machine;
-  if (!station) throw new Error('a machine without a network');
-  return station;
+  const { networkEnvironment: network } = shell.machine;
+  if (!network) throw new Error('a machine without a network');
+  return network;
 };
 
 /** The IP addresses of the interfaces, as printed by `hostname -I`. */
-export const interfaceAddressesOf = (station: NetworkEnvironment): string[] =>
-  station.links().flatMap(({ inet }) => (inet === undefined ? [] : [inet.split('/')[0] as string]));
+export const interfaceAddressesOf = (network: NetworkEnvironment): string[] =>
+  network.links().flatMap(({ inet }) => (inet === undefined ? [] : [inet.split('/')[0] as string]));

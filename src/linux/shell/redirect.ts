@@ -122,11 +122,11 @@ function duplicate(descriptors: Map<number, InputSource | OutputSink>, number: n
   if (target.endsWith('-')) descriptors.delete(from);
 }
 
-function withRedirectionErrors<T>(path: string, doing: 'open' | 'create', work: () => T): T {
+function withRedirectionErrors<T>(path: string, operation: 'open' | 'create', run: () => T): T {
   try {
-    return work();
+    return run();
   } catch (error) {
-    if (error instanceof FileError) throw new RedirectionError(`${path}: ${error.message}`, doing);
+    if (error instanceof FileError) throw new RedirectionError(`${path}: ${error.message}`, operation);
     throw error;
   }
 }
@@ -205,30 +205,30 @@ function openForWriting(
   return withRedirectionErrors(path, 'create', () => {
     if (honorsNoclobber && !append && shell.options.has('noclobber') && files.stat(whole))
       throw new RedirectionError(`${path}: cannot overwrite existing file`);
-    const isThere = files.stat(whole) !== undefined;
-    files.write(whole, append && isThere ? files.read(whole) : '');
-    if (!isThere && shell.umask !== 0o022) files.chmod(whole, 0o666 & ~shell.umask);
+    const exists = files.stat(whole) !== undefined;
+    files.write(whole, append && exists ? files.read(whole) : '');
+    if (!exists && shell.umask !== 0o022) files.chmod(whole, 0o666 & ~shell.umask);
     return new CallbackSink((text) => files.write(whole, files.read(whole) + text), false, whole);
   });
 }
 
 /**
- * Runs `work` with the redirections applied, or prints the error and returns 1. With `isPermanent`, they stay in effect
+ * Runs `run` with the redirections applied, or prints the error and returns 1. With `isPermanent`, they stay in effect
  * afterward.
  */
 export function* withRedirections(
   shell: Shell,
   redirects: readonly Redirection[],
   io: ShellIo,
-  work: (io: ShellIo) => ShellProgram<number>,
+  program: (io: ShellIo) => ShellProgram<number>,
   isPermanent = false,
 ): ShellProgram<number> {
   let inner: Redirected;
-  const places = shell.places.length;
+  const places = shell.substitutionPaths.length;
   try {
     inner = yield* redirect(shell, redirects, io);
     // The files are open now, so their process substitution paths can be reused.
-    shell.substitutions.release(shell.places.splice(places));
+    shell.substitutions.release(shell.substitutionPaths.splice(places));
   } catch (error) {
     if (!(error instanceof RedirectionError)) throw error;
     io.err.push(shell.formatError(error.message, error.doing));
@@ -240,7 +240,7 @@ export function* withRedirections(
     Object.assign(io, inner.io);
   }
   try {
-    return yield* work(inner.io);
+    return yield* program(inner.io);
   } finally {
     inner.close();
   }

@@ -75,12 +75,12 @@ export class ShellInterpreter implements Shell {
   began: number;
   match: readonly string[] = [];
   readonly found: { path: string | undefined; programs: Map<string, string> };
-  readonly voice: ErrorFormatter;
+  readonly errorFormatter: ErrorFormatter;
   readonly pids: { next: number };
   readonly initialEnvironment: Readonly<Record<string, string>>;
   scripts = 0;
   substitutions: SubstitutionFiles = new ProcessSubstitutions();
-  places: string[] = [];
+  substitutionPaths: string[] = [];
 
   constructor(options: ShellOptions, parent?: Shell, tasks?: TaskScheduler<CommandCall>) {
     this.machine = options.machine;
@@ -110,7 +110,7 @@ export class ShellInterpreter implements Shell {
     this.tasks = parent?.tasks ?? tasks ?? new TaskScheduler(() => this.machine.now());
     this.pids = parent?.pids ?? { next: firstShellPid };
     this.found = parent?.found ?? { path: undefined, programs: new Map() };
-    this.voice = options.voice ?? parent?.voice ?? formatBashError;
+    this.errorFormatter = options.errorFormatter ?? parent?.errorFormatter ?? formatBashError;
     if (!parent) initializeShell(this, options.environment);
   }
 
@@ -124,8 +124,8 @@ export class ShellInterpreter implements Shell {
     return child;
   }
 
-  formatError(problem: string, doing?: 'open' | 'create'): string {
-    return `${this.voice(this, problem, doing)}\n`;
+  formatError(problem: string, operation?: 'open' | 'create'): string {
+    return `${this.errorFormatter(this, problem, operation)}\n`;
   }
 
   get file(): string {
@@ -152,7 +152,7 @@ export class ShellInterpreter implements Shell {
     return this.machine.pid ?? firstShellPid - 1;
   }
 
-  chance(): number {
+  nextRandom(): number {
     return fnv32(`${this.machine.hostname} ${this.machine.now()} ${this.pids.next++}`);
   }
 
@@ -179,7 +179,7 @@ export class ShellInterpreter implements Shell {
     return text;
   }
 
-  apart(script: ParsedScript, io: ShellIo): ShellProgram<number> {
+  runInSubshell(script: ParsedScript, io: ShellIo): ShellProgram<number> {
     return new ShellEvaluator(this.subshell()).subshell(script, io, script.source ?? this.source);
   }
 
@@ -193,7 +193,7 @@ export class ShellInterpreter implements Shell {
 
   *runScript(
     text: string,
-    options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'voice' | 'options' | 'file'>,
+    options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'errorFormatter' | 'options' | 'file'>,
     io: ShellIo,
   ): ShellProgram<number> {
     const child = new ShellInterpreter({ machine: this.machine, cwd: this.cwd, ...options }, undefined, this.tasks);

@@ -38,8 +38,8 @@ const values: Readonly<Record<string, (shell: Shell) => string | undefined>> = {
   UID: userId,
   EUID: userId,
   LINENO: ({ line }) => String(line),
-  RANDOM: (shell) => String(shell.chance() % 32_768),
-  SRANDOM: (shell) => String(shell.chance()),
+  RANDOM: (shell) => String(shell.nextRandom() % 32_768),
+  SRANDOM: (shell) => String(shell.nextRandom()),
   SECONDS: ({ machine, began, variables }) =>
     String(Math.floor((machine.now() - Number(variables.get('SECONDS') ?? began)) / 1000)),
   EPOCHSECONDS: ({ machine }) => String(Math.floor(machine.now() / 1000)),

@@ -26,7 +26,7 @@ export function initializeShell(shell: Shell, environment: Readonly<Record<strin
   for (const [variable, text] of Object.entries(environment)) importFunction(shell, variable, text);
   variables.set('PWD', shell.cwd);
   // SHLVL counts nested shells. Shells in containers do not maintain it.
-  if (!shell.machine.voice) {
+  if (!shell.machine.errorFormatter) {
     for (const [variable, marks] of Object.entries(readonlySpecialVariables))
       variables.put(variable, { value: undefined, readonly: true, ...marks });
     variables.set('SHLVL', String(Number(environment.SHLVL ?? 0) + 1));

@@ -171,7 +171,7 @@ export class LineReader {
   private ready: string[] = [];
   private at = 0;
   private rest = '';
-  private isOver = false;
+  private isDone = false;
 
   constructor(
     private readonly source: InputSource,
@@ -186,9 +186,9 @@ export class LineReader {
   *more(): ShellProgram<string | undefined> {
     for (;;) {
       const line = this.take();
-      if (line !== undefined || this.isOver) return line;
+      if (line !== undefined || this.isDone) return line;
       const text = yield* this.source.read();
-      this.isOver = text === undefined;
+      this.isDone = text === undefined;
       const parts =
         text === undefined ? (this.rest === '' ? [] : [this.rest]) : (this.rest + text).split(this.delimiter);
       this.rest = text === undefined ? this.rest : (parts.pop() as string);
@@ -199,7 +199,7 @@ export class LineReader {
 
   /** Whether the line just taken was the final one and had no delimiter. */
   get isOpen(): boolean {
-    return this.isOver && this.rest !== '' && this.at === this.ready.length;
+    return this.isDone && this.rest !== '' && this.at === this.ready.length;
   }
 
   *hasMore(): ShellProgram<boolean> {
@@ -209,9 +209,9 @@ export class LineReader {
   }
 
   /** Pushes the unconsumed lines back to the stream. */
-  giveBack(): void {
+  pushBack(): void {
     const left = this.ready.slice(this.at).map((line) => line + this.delimiter);
-    const text = this.isOver ? left.join('').slice(0, -this.delimiter.length) : left.join('') + this.rest;
+    const text = this.isDone ? left.join('').slice(0, -this.delimiter.length) : left.join('') + this.rest;
     if (text !== '') this.source.unread(text);
     this.ready = [];
   }

@@ -7,7 +7,7 @@ import type { ShellProgram } from './tasks.ts';
 export class ProcessSubstitutions implements SubstitutionFiles {
   private readonly printed = new Map<string, string>();
   /** The files of `>(...)`, each with the script that reads it after the writing command ends. */
-  private readonly fed: { path: string; script: ParsedScript | undefined }[] = [];
+  private readonly outputSubstitutions: { path: string; script: ParsedScript | undefined }[] = [];
   private count = 0;
 
   read(path: string): string | undefined {
@@ -18,25 +18,25 @@ export class ProcessSubstitutions implements SubstitutionFiles {
     if (operator === '>') {
       const path = `/tmp/sh-np.${++this.count}`;
       shell.machine.files.write(path, '');
-      this.fed.push({ path, script });
+      this.outputSubstitutions.push({ path, script });
       return path;
     }
     const text = script ? yield* shell.capture(script, shell.source) : '';
     let number = 63;
     while (this.printed.has(`/dev/fd/${number}`)) number -= 1;
     this.printed.set(`/dev/fd/${number}`, text);
-    shell.places.push(`/dev/fd/${number}`);
+    shell.substitutionPaths.push(`/dev/fd/${number}`);
     return `/dev/fd/${number}`;
   }
 
-  *during(shell: Shell, work: ShellProgram<number>): ShellProgram<number> {
-    const around = shell.places;
-    shell.places = [];
+  *runAndRelease(shell: Shell, program: ShellProgram<number>): ShellProgram<number> {
+    const outerPaths = shell.substitutionPaths;
+    shell.substitutionPaths = [];
     try {
-      return yield* work;
+      return yield* program;
     } finally {
-      this.release(shell.places);
-      shell.places = around;
+      this.release(shell.substitutionPaths);
+      shell.substitutionPaths = outerPaths;
     }
   }
 
@@ -45,10 +45,10 @@ export class ProcessSubstitutions implements SubstitutionFiles {
   }
 
   *feed(shell: Shell, io: ShellIo): ShellProgram<void> {
-    for (const { path, script } of this.fed.splice(0)) {
+    for (const { path, script } of this.outputSubstitutions.splice(0)) {
       const input = new TextSource(shell.machine.files.read(path));
       shell.machine.files.remove(path);
-      if (script) yield* shell.apart(script, { ...io, input });
+      if (script) yield* shell.runInSubshell(script, { ...io, input });
     }
   }
 }

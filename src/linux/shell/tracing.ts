@@ -12,11 +12,11 @@ export function* printXtrace(shell: Shell, io: ShellIo, getLines: () => readonly
   for (const line of getLines()) io.err.push(`${prefix}${line}\n`);
 }
 
-/** Disables tracing while `work` runs, so that commands in PS4 are not traced. */
-function* withoutTracing<T>(shell: Shell, work: ShellProgram<T>): ShellProgram<T> {
+/** Disables tracing while `program` runs, so that commands in PS4 are not traced. */
+function* withoutTracing<T>(shell: Shell, program: ShellProgram<T>): ShellProgram<T> {
   shell.options.delete('xtrace');
   try {
-    return yield* work;
+    return yield* program;
   } finally {
     shell.options.add('xtrace');
   }

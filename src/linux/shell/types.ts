@@ -74,7 +74,7 @@ export interface Shell {
   match: readonly string[];
   /** A cache of command paths, valid as long as PATH is unchanged. */
   readonly found: { path: string | undefined; programs: Map<string, string> };
-  readonly voice: ErrorFormatter;
+  readonly errorFormatter: ErrorFormatter;
   readonly pids: { next: number };
   /** The environment that the shell was started with. */
   readonly initialEnvironment: Readonly<Record<string, string>>;
@@ -82,11 +82,11 @@ export interface Shell {
   scripts: number;
   substitutions: SubstitutionFiles;
   /** The process substitution paths used by the current command. */
-  places: string[];
+  substitutionPaths: string[];
   /** Creates a copy of the shell whose changes do not affect the parent. */
   subshell(): Shell;
   /** Formats an error message in this shell's style, with a trailing newline. */
-  formatError(problem: string, doing?: 'open' | 'create'): string;
+  formatError(problem: string, operation?: 'open' | 'create'): string;
   /** The file that contains the code being run. */
   readonly file: string;
   /** The current line number. */
@@ -99,12 +99,12 @@ export interface Shell {
   list(name: string): readonly string[] | undefined;
   readonly pid: number;
   /** A pseudorandom number. It is deterministic: the same input at the same instant produces the same value. */
-  chance(): number;
+  nextRandom(): number;
   resolve(path: string): string;
   /** Runs a command substitution and returns its output. */
   capture(script: ParsedScript, source: string): ShellProgram<string>;
   /** Runs a script in a new subshell. */
-  apart(script: ParsedScript, io: ShellIo): ShellProgram<number>;
+  runInSubshell(script: ParsedScript, io: ShellIo): ShellProgram<number>;
   /** Looks up a builtin by name. */
   builtin(name: string): ShellCommand | undefined;
   /** Runs an argv as a command. */
@@ -112,7 +112,7 @@ export interface Shell {
   /** Runs a script in a new shell that inherits only the environment. */
   runScript(
     text: string,
-    options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'voice' | 'options' | 'file'>,
+    options: Pick<ShellOptions, 'environment' | 'name' | 'args' | 'errorFormatter' | 'options' | 'file'>,
     io: ShellIo,
   ): ShellProgram<number>;
   /** Delivers a signal to the innermost running script. Returns false if it has no trap for the signal. */
@@ -149,7 +149,7 @@ export interface SubstitutionFiles {
   /** Sets up a process substitution and returns the path that replaces it. */
   place(shell: Shell, part: ProcessSubstitutionPart): ShellProgram<string>;
   /** Runs a command, then releases the process substitutions that its words created. */
-  during(shell: Shell, work: ShellProgram<number>): ShellProgram<number>;
+  runAndRelease(shell: Shell, program: ShellProgram<number>): ShellProgram<number>;
   release(paths: readonly string[]): void;
   feed(shell: Shell, io: ShellIo): ShellProgram<void>;
 }
@@ -186,7 +186,7 @@ export interface ShellOptions {
   /** The command history, oldest first. */
   history?: string[];
   /** Formats the shell's error messages. */
-  voice?: ErrorFormatter | undefined;
+  errorFormatter?: ErrorFormatter | undefined;
   /** The options that are initially on, such as `errexit`. */
   options?: readonly string[];
   /** The path of the script. */
@@ -262,13 +262,13 @@ export interface ShellMachine extends ShellWindowSize {
   /** The kernel, process and mount information for system tools. */
   readonly system?: SystemView | undefined;
   /** The network, if the machine has one. */
-  readonly station?: NetworkEnvironment | undefined;
+  readonly networkEnvironment?: NetworkEnvironment | undefined;
   /** The flavor of the installed utilities, which affects file listings. Defaults to GNU. */
   readonly tools?: 'busybox' | 'gnu';
   /** The PID of the shell. */
   readonly pid?: number;
   /** Returns the error formatter for a shell invoked under this name. Defaults to bash's. */
-  voice?(name: string): ErrorFormatter | undefined;
+  errorFormatter?(name: string): ErrorFormatter | undefined;
   /** Called before each command. Returns a wait that must complete before the command runs. */
   beforeCommand?(argv: readonly string[]): Wait | undefined;
   /**
@@ -288,7 +288,7 @@ export interface ShellMachine extends ShellWindowSize {
 }
 
 /** Formats a shell error as one line without a newline. `doing` is the file operation that failed, if any. */
-export type ErrorFormatter = (shell: Shell, problem: string, doing?: 'open' | 'create') => string;
+export type ErrorFormatter = (shell: Shell, problem: string, operation?: 'open' | 'create') => string;
 
 export interface SystemView {
   /** For a container, the kernel of its node. */
@@ -311,7 +311,7 @@ export interface NetworkEnvironment {
   /** The local IP address. */
   readonly address: string;
   /** The milliseconds that a client needs to start and resolve its peer, where that delay matters. */
-  readonly wayThere?: number | undefined;
+  readonly startupDelayMs?: number | undefined;
   /** The flavor of the network tools, if it differs from that of the other utilities. */
   readonly tools?: 'busybox' | 'gnu' | undefined;
   /** The installed curl version. */
@@ -323,7 +323,7 @@ export interface NetworkEnvironment {
   links(): readonly NetworkLink[];
   routes(): readonly NetworkRoute[];
   /** The neighbor (ARP) table. Not available in containers. */
-  neighbours?(): readonly NeighborEntry[];
+  neighbors?(): readonly NeighborEntry[];
   /** Resolves a name to an address; undefined if the name is unknown or the lookup times out. */
   lookUp(call: CommandCall, name: string, longest?: number): ShellProgram<string | undefined>;
   connect(
@@ -334,7 +334,7 @@ export interface NetworkEnvironment {
    * Records a retransmission by a client that received no response. A client that is simulated ahead of time has
    * already reported it up front.
    */
-  again?(talk: NetworkFlow): void;
+  again?(flow: NetworkFlow): void;
   ping(address: string, echo?: IcmpEcho): PingResult;
   /** Starts a packet capture. */
   capture?(): CaptureHandle;

@@ -25,7 +25,7 @@ function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<
     version: kubectlVersionOf(machine.host),
     width: machine.columns,
     connect: (server) => machine.connect(server),
-    fetch: (address) => machine.land.download(address) ?? own.fetch?.(address),
+    fetch: (address) => machine.environment.download(address) ?? own.fetch?.(address),
     now: () => machine.now(),
     keepsDiscovery: 'list',
   };

@@ -91,7 +91,7 @@ export const hasLoginShell = (host: HostState, name: string): boolean =>
 
 /** A host as one user's shell sees it. Implemented by SimulatedHostMachine. */
 export interface HostMachine extends ShellMachine {
-  readonly land: CommandEnvironment;
+  readonly environment: CommandEnvironment;
   readonly user: string;
   /** Whether the host has shut down or rebooted since this session started. */
   readonly isGone: boolean;
@@ -107,7 +107,7 @@ export interface HostMachine extends ShellMachine {
   connect(server: string): Transport | undefined;
   readonly system: SystemView;
   readonly files: ShellFileSystem;
-  readonly station: NetworkEnvironment;
+  readonly networkEnvironment: NetworkEnvironment;
   /** Records the running command, which /proc shows as the current process. */
   beforeCommand(argv: readonly string[]): undefined;
   /** Whether a host belongs to the cluster, even if it has not joined yet. */

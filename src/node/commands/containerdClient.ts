@@ -33,16 +33,18 @@ const unitsBySocket: Readonly<Record<string, readonly string[]>> = {
 export function dialRuntimeSocket(
   machine: HostMachine,
   path: string,
-): { runtime: HostContainerRuntime; speaksCri: boolean } | { trouble: string } {
-  const { host, land, hostname } = machine;
+): { runtime: HostContainerRuntime; supportsCri: boolean } | { error: string } {
+  const { host, environment, hostname } = machine;
   const units = unitsBySocket[path.replace(/^\/var\/run\//, '/run/')];
   const runtime =
-    host.runtime !== 'hollow' && units?.every((unit) => isActive(host, unit)) ? land.runtime(hostname) : undefined;
+    host.runtime !== 'hollow' && units?.every((unit) => isActive(host, unit))
+      ? environment.runtime(hostname)
+      : undefined;
   if (runtime)
     return machine.user === 'root'
-      ? { runtime, speaksCri: isCriAvailable(host) || units?.[0] === 'cri-docker' }
-      : { trouble: 'permission denied' };
-  return { trouble: machine.files.stat(path) ? 'connection refused' : 'no such file or directory' };
+      ? { runtime, supportsCri: isCriAvailable(host) || units?.[0] === 'cri-docker' }
+      : { error: 'permission denied' };
+  return { error: machine.files.stat(path) ? 'connection refused' : 'no such file or directory' };
 }
 
 /** A containerd container. A Pod sandbox counts as one too. */
@@ -154,8 +156,8 @@ export const withRpcErrorHandling = (actions: Readonly<Record<string, UrfaveActi
 
 function* runWithRpcErrorHandling(action: UrfaveAction, context: UrfaveContext): ShellProgram<void> {
   try {
-    const going = action(context);
-    if (going) yield* going;
+    const program = action(context);
+    if (program) yield* program;
   } catch (error) {
     throw error instanceof CriError ? new UrfaveCommandError(error.message) : error;
   }

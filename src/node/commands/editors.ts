@@ -38,7 +38,7 @@ export const editor: ShellCommand = function* (call) {
     machine: shell.machine,
     ...input,
   };
-  for (const complaint of done.complaints) printError(call, complaint);
+  for (const message of done.complaints) printError(call, message);
   return done.status;
 };
 

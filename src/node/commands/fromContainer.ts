@@ -24,6 +24,6 @@ export function runForContainer(machine: HostMachine, { argv, env, cwd }: HostPr
     program.return(1);
     result.stderr += `cka-lab: ${argv[0]} cannot wait inside a container. Run it with "ssh ${machine.hostname}" instead.\n`;
   }
-  machine.land.touch(machine.hostname);
+  machine.environment.touch(machine.hostname);
   return result;
 }

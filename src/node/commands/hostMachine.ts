@@ -52,11 +52,11 @@ const packagesByProgram = new Map<string, readonly string[]>([
 export class SimulatedHostMachine implements HostMachine {
   readonly hostname: string;
   private readonly bootID: string;
-  private asking: readonly string[] = ['-bash'];
+  private parentArgv: readonly string[] = ['-bash'];
   private seen: { host: HostState; proc: ProcFilesystem } | undefined;
 
   constructor(
-    readonly land: CommandEnvironment,
+    readonly environment: CommandEnvironment,
     host: HostState,
     readonly user: string,
     private readonly installed: Readonly<Record<string, ShellCommand>>,
@@ -76,7 +76,7 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   get host(): HostState {
-    const hosts = this.land.hosts();
+    const hosts = this.environment.hosts();
     return hosts.find(({ name }) => name === this.hostname) ?? (hosts[0] as HostState);
   }
 
@@ -87,12 +87,12 @@ export class SimulatedHostMachine implements HostMachine {
       parseHostsFile(readFile(this.host, '/etc/hosts') ?? '').find(({ names }) => names.includes(hostname))?.address ??
       hostname;
     const at = (address: string): string => `${protocol}//${address}${port && `:${port}`}`;
-    const isNodeLoopback = found.startsWith('127.') && this.host !== this.land.workstation();
-    const transport = this.land.connect(at(isNodeLoopback ? this.host.facts.address : found));
+    const isNodeLoopback = found.startsWith('127.') && this.host !== this.environment.workstation();
+    const transport = this.environment.connect(at(isNodeLoopback ? this.host.facts.address : found));
     return (
       transport &&
       withTrafficCapture(
-        this.land.network().wires(),
+        this.environment.network().wires(),
         { at: this.now(), client: this.host.facts.address },
         at(found),
         transport,
@@ -107,11 +107,11 @@ export class SimulatedHostMachine implements HostMachine {
   get files(): ShellFileSystem {
     return (
       this.localFiles ??
-      new HostFiles(this.host, getUserAccount(this.user, this.host), () => this.land.now(), {
+      new HostFiles(this.host, getUserAccount(this.user, this.host), () => this.environment.now(), {
         programs: { has: (name) => this.program(name) !== undefined, keys: () => this.programs() },
-        flushPath: (path) => this.land.flushPath(this.hostname, path),
+        flushPath: (path) => this.environment.flushPath(this.hostname, path),
         proc: () => this.proc(),
-        hosts: () => this.land.hosts(),
+        hosts: () => this.environment.hosts(),
       })
     );
   }
@@ -124,13 +124,13 @@ export class SimulatedHostMachine implements HostMachine {
       const environment = Object.entries(buildLoginEnvironment(this)).map(([name, value]) => `${name}=${value}`);
       this.seen = {
         host,
-        proc: createHostProcFilesystem(host, now, { pid: firstShellPid, user, argv: this.asking, environment }),
+        proc: createHostProcFilesystem(host, now, { pid: firstShellPid, user, argv: this.parentArgv, environment }),
       };
     }
     return this.seen.proc;
   }
 
-  get station(): NetworkEnvironment {
+  get networkEnvironment(): NetworkEnvironment {
     return createHostNetworkEnvironment(this);
   }
 
@@ -143,11 +143,11 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   now(): Instant {
-    return this.land.now();
+    return this.environment.now();
   }
 
   beforeCommand(argv: readonly string[]): undefined {
-    this.asking = argv;
+    this.parentArgv = argv;
     this.seen = undefined;
   }
 
@@ -156,8 +156,8 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   isNode(host = this.host): boolean {
-    const hosts = this.land.hosts();
-    return hosts.indexOf(host) > 0 && host !== this.land.workstation();
+    const hosts = this.environment.hosts();
+    return hosts.indexOf(host) > 0 && host !== this.environment.workstation();
   }
 
   /**
@@ -169,7 +169,7 @@ export class SimulatedHostMachine implements HostMachine {
     if (!providingPackages) return this.lacksPackageFor(name);
     const { host } = this;
     const { packages } = host;
-    if (host === this.land.workstation()) return false;
+    if (host === this.environment.workstation()) return false;
     return providingPackages.length === 0
       ? !this.isNode() && !host.files[`/usr/local/bin/${name}`]
       : packages !== undefined && !providingPackages.some((each) => packages[each]);
@@ -205,11 +205,11 @@ export class SimulatedHostMachine implements HostMachine {
     if (signal === '0') return true;
     sendSignal(host, process, signal, this.now());
     this.seen = undefined;
-    this.land.touch(this.hostname);
+    this.environment.touch(this.hostname);
     return true;
   }
 
   as(user: string, host = this.host): HostMachine {
-    return new SimulatedHostMachine(this.land, host, user, this.installed, this.window);
+    return new SimulatedHostMachine(this.environment, host, user, this.installed, this.window);
   }
 }

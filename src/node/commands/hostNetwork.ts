@@ -108,7 +108,9 @@ function findKubectlListener(
 
 /** Returns the host's client for the cluster network. */
 const networkClientOf = (machine: HostMachine): NetworkClient =>
-  machine.land.network().from(undefined, machine.host.facts.address, machine.isNode() ? machine.host.name : undefined);
+  machine.environment
+    .network()
+    .from(undefined, machine.host.facts.address, machine.isNode() ? machine.host.name : undefined);
 
 /** Whether the destination is the host's systemd-resolved stub, which serves only local clients. */
 const isStubResolver = ({ host }: HostMachine, { address, port }: { address: string; port: number }): boolean =>
@@ -127,7 +129,7 @@ const respondToHealthz = ({ path }: WebRequest): WebResponse =>
 function connectToHostProcess(machine: HostMachine, address: string, port: number): Connection | undefined {
   const targetHost = isLocalAddress(address, machine)
     ? machine.host
-    : machine.land.hosts().find(({ facts }) => facts.address === address);
+    : machine.environment.hosts().find(({ facts }) => facts.address === address);
   if (!targetHost) return undefined;
   const isHere = targetHost === machine.host && address.startsWith('127.');
   const listens = ({ address: own, port: at, protocol }: ListeningSocket): boolean =>
@@ -149,9 +151,11 @@ function connectToHostProcess(machine: HostMachine, address: string, port: numbe
 /**
  * The TTL of a ping reply: each host on the route to a Pod decrements it, and external addresses are many hops away.
  */
-function replyTtlFor({ land, host }: HostMachine, address: string): number {
+function replyTtlFor({ environment, host }: HostMachine, address: string): number {
   if (address.startsWith('127.')) return 64;
-  const home = land.hosts().find(({ pods }) => Object.values(pods).some(({ sandbox }) => sandbox?.ip === address));
+  const home = environment
+    .hosts()
+    .find(({ pods }) => Object.values(pods).some(({ sandbox }) => sandbox?.ip === address));
   return home === host ? 64 : home ? 63 : 52;
 }
 
@@ -172,7 +176,7 @@ function connectDirectly(
 /** Pings an address. A host that is down is reported as unreachable. */
 function ping(machine: HostMachine, address: string, echo: IcmpEcho | undefined): PingResult {
   const isOwnLink = linksOf(machine.host).some(({ inet }) => inet?.startsWith(`${address}/`));
-  const targetHost = machine.land.hosts().find(({ facts }) => facts.address === address);
+  const targetHost = machine.environment.hosts().find(({ facts }) => facts.address === address);
   if (!isOwnLink && !targetHost)
     return networkClientOf(machine).respondsToPing(address, machine.now(), echo)
       ? { outcome: 'answer', ttl: replyTtlFor(machine, address) }
@@ -180,7 +184,7 @@ function ping(machine: HostMachine, address: string, echo: IcmpEcho | undefined)
   const isUp = isOwnLink || targetHost?.awayUntil === undefined;
   const found: Connection = isUp ? { outcome: 'open', ip: address, port: 0, listener: {} } : { outcome: 'unreachable' };
   const { outcome } = transmitConnection(
-    machine.land.network().wires(),
+    machine.environment.network().wires(),
     { ...describeConnection(machine, address, 0), protocol: 'ICMP', ...(echo ? { echo } : {}) },
     found,
   );
@@ -190,11 +194,11 @@ function ping(machine: HostMachine, address: string, echo: IcmpEcho | undefined)
 }
 
 const describeConnection = (
-  { host, land }: HostMachine,
+  { host, environment }: HostMachine,
   ip: string,
   port: number,
 ): Pick<NetworkFlow, 'at' | 'client' | 'asked'> => ({
-  at: land.now(),
+  at: environment.now(),
   client: host.facts.address,
   asked: { ip, port },
 });
@@ -202,25 +206,25 @@ const describeConnection = (
 const latestConnections = new WeakMap<HostMachine['host'], { at: number; sequence: number }>();
 
 /** Numbers a host's connections within one instant, because a loop of commands on a host takes no simulated time. */
-function nextConnectionSequence({ host, land }: HostMachine): number {
-  const [at, latest] = [land.now(), latestConnections.get(host)];
+function nextConnectionSequence({ host, environment }: HostMachine): number {
+  const [at, latest] = [environment.now(), latestConnections.get(host)];
   const sequence = latest?.at === at ? latest.sequence + 1 : 0;
   latestConnections.set(host, { at, sequence });
   return sequence;
 }
 
 export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvironment {
-  const { land, host } = machine;
+  const { environment, host } = machine;
   const { address } = host.facts;
   return {
     address,
     curl: '8.5.0',
     bind: '9.18.39-0ubuntu0.24.04.2-Ubuntu',
     links: () => linksOf(host),
-    routes: () => routesOf(host, land.hosts()),
-    neighbours: () => listNeighbors(host, land.hosts()),
+    routes: () => routesOf(host, environment.hosts()),
+    neighbors: () => listNeighbors(host, environment.hosts()),
     ping: (to, echo) => ping(machine, to, echo),
-    again: (talk) => land.network().wires()?.record(talk),
+    again: (flow) => environment.network().wires()?.record(flow),
     capture: () => startPacketCapture(machine),
     listen: listenUntilKilled,
     *lookUp(call, name, longest) {
@@ -233,8 +237,12 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
       const found = connectDirectly(call, machine, to);
       return toConnectResult(
         found
-          ? transmitConnection(land.network().wires(), { ...describeConnection(machine, ip, port), protocol }, found)
-          : networkClientOf(machine).connect(ip, port, land.now(), protocol, nextConnectionSequence(machine)),
+          ? transmitConnection(
+              environment.network().wires(),
+              { ...describeConnection(machine, ip, port), protocol },
+              found,
+            )
+          : networkClientOf(machine).connect(ip, port, environment.now(), protocol, nextConnectionSequence(machine)),
       );
     },
   };

@@ -14,8 +14,8 @@ const headers = {
 };
 
 function virtualServers(machine: HostMachine): string {
-  const { host, land } = machine;
-  const portals = proxyModeOn(machine) === 'ipvs' ? land.network().portals(host.name, machine.now()) : [];
+  const { host, environment } = machine;
+  const portals = proxyModeOn(machine) === 'ipvs' ? environment.network().portals(host.name, machine.now()) : [];
   const rows = portals.flatMap(({ protocol, clusterIP, port, nodePort, endpoints }) => {
     const servers = endpoints
       .map(({ ip, port: target }) => `  -> ${`${ip}:${target}`.padEnd(28)} Masq    1      0          0         \n`)

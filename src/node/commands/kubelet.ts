@@ -18,7 +18,7 @@ export const kubelet: ShellCommand = function* (call) {
   const { args, out, err, shell } = call;
   const machine = shell.machine as HostMachine;
   // The kubelet is not installed on the user's workstation, which is not a node, or where its package was removed.
-  if (machine.host === machine.land.workstation() || (machine.host.packages && !machine.host.packages.kubelet)) {
+  if (machine.host === machine.environment.workstation() || (machine.host.packages && !machine.host.packages.kubelet)) {
     err.push(shell.formatError('kubelet: command not found'));
     return 127;
   }
@@ -30,7 +30,7 @@ export const kubelet: ShellCommand = function* (call) {
     out.push(help);
     return 0;
   }
-  const startupError = machine.land.kubeletFault(machine.hostname, args);
+  const startupError = machine.environment.kubeletFault(machine.hostname, args);
   if (startupError === undefined)
     return printToolError(
       call,

@@ -72,8 +72,8 @@ function isKeyAuthorized({ host, user }: HostMachine, target: HostState, as: str
 }
 
 /** Returns the exam task that owns a hostname. Only the starting host knows the hosts of all tasks. */
-const taskOf = ({ host, land }: HostMachine, name: string): number | undefined =>
-  host === land.hosts()[0] ? land.taskOf?.(name) : undefined;
+const taskOf = ({ host, environment }: HostMachine, name: string): number | undefined =>
+  host === environment.hosts()[0] ? environment.taskOf?.(name) : undefined;
 
 /** Connects to a host as the given user. On failure, prints ssh's error and returns undefined. */
 export function* connectOverSsh(
@@ -83,18 +83,18 @@ export function* connectOverSsh(
   port = '22',
 ): ShellProgram<HostMachine | undefined> {
   const machine = shell.machine as HostMachine;
-  const [start] = machine.land.hosts();
+  const [start] = machine.environment.hosts();
   const address = lookUpInHostsFile(machine, name) ?? name;
   const host = isLocalAddress(address, machine)
     ? machine.host
-    : machine.land.hosts().find(({ name: one, facts }) => one === name || facts.address === address);
+    : machine.environment.hosts().find(({ name: one, facts }) => one === name || facts.address === address);
   if (!host && !parseIpAddress(address)) {
     const task = taskOf(machine, name);
-    const why =
+    const reason =
       task === undefined
         ? `Could not resolve hostname ${name}: Name or service not known`
         : `${name} is the host for task ${task}. Open that task first: run \`ssh ${name}\` in the app, or \`cka-lab exam task ${task}\``;
-    err.push(`ssh: ${why}\n`);
+    err.push(`ssh: ${reason}\n`);
     return undefined;
   }
   if (!host || host.awayUntil !== undefined) {

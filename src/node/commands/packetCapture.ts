@@ -8,18 +8,18 @@ const pollIntervalMs = 500;
 
 export function startPacketCapture(machine: HostMachine): CaptureHandle {
   // Flush pending traffic first, so that the capture excludes packets sent before it started.
-  machine.land.gather();
+  machine.environment.gather();
   const id = startCapture(machine.host, machine.now());
   let seen = machine.now();
   return {
     take() {
-      const { host, land } = machine;
-      land.gather();
-      const [from, now] = [seen, land.now()];
+      const { host, environment } = machine;
+      environment.gather();
+      const [from, now] = [seen, environment.now()];
       seen = now;
       const { heard, missed } = drainCapture(host, id, now);
       return {
-        heard: [...heard, ...traceExchangesOnHost(land.hosts(), host, land.probes(host.name, from, now))],
+        heard: [...heard, ...traceExchangesOnHost(environment.hosts(), host, environment.probes(host.name, from, now))],
         missed,
       };
     },

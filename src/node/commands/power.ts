@@ -10,7 +10,7 @@ export function* rebootHost({ shell, err }: CommandCall): ShellProgram<number> {
     err.push('Call to Reboot failed: Interactive authentication required.\n');
     return 1;
   }
-  machine.land.reboot(machine.hostname);
+  machine.environment.reboot(machine.hostname);
   return 0;
 }
 

@@ -85,7 +85,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
     !tryFileOperation(
       call,
       () => (text = from.machine.files.read(from.path)),
-      (why) => `${from.remote ? 'remote open' : 'open local'} "${from.shown}": ${why}`,
+      (reason) => `${from.remote ? 'remote open' : 'open local'} "${from.shown}": ${reason}`,
     )
   )
     return false;
@@ -94,7 +94,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
     !tryFileOperation(
       call,
       () => machine.files.write(path, text),
-      (why) => `${to.remote ? 'dest open' : 'open local'} "${to.shown}": ${why}`,
+      (reason) => `${to.remote ? 'dest open' : 'open local'} "${to.shown}": ${reason}`,
     )
   )
     return false;
@@ -128,7 +128,11 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
     if (isNew || copyOptions.keep) files.chmod(to.path, info.mode & (copyOptions.keep ? 0o7777 : ~0o022));
   };
   if (
-    !tryFileOperation(copyOptions.call, make, (why) => `${to.remote ? 'remote mkdir' : 'mkdir'} "${to.shown}": ${why}`)
+    !tryFileOperation(
+      copyOptions.call,
+      make,
+      (reason) => `${to.remote ? 'remote mkdir' : 'mkdir'} "${to.shown}": ${reason}`,
+    )
   )
     return false;
   const copyEntry = (name: string): boolean =>

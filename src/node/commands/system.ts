@@ -24,11 +24,11 @@ import {
 import type { HostMachine } from './commandEnvironment.ts';
 
 /** Returns a lookup of container resource usage. The container runtime is queried once, on first use. */
-function createUsageLookup({ land, hostname }: HostMachine): ContainerUsageLookup {
+function createUsageLookup({ environment, hostname }: HostMachine): ContainerUsageLookup {
   let uses: Map<string, ReturnType<ContainerUsageLookup>> | undefined;
   return (run) => {
     uses ??= new Map(
-      (land.runtime(hostname)?.runtime.listContainerStats() ?? []).map(({ attributes, cpu, memory }) => [
+      (environment.runtime(hostname)?.runtime.listContainerStats() ?? []).map(({ attributes, cpu, memory }) => [
         attributes.id,
         { cpu: Number(cpu?.usageNanoCores?.value ?? 0), memory: Number(memory?.workingSetBytes?.value ?? 0) },
       ]),
@@ -40,9 +40,9 @@ function createUsageLookup({ land, hostname }: HostMachine): ContainerUsageLooku
 const terminal = 'pts/0';
 
 /** The processes of the login session: the sshd process, if the user connected over SSH, and the shell. */
-function listSessionProcesses({ host, user, land }: HostMachine, shell: Shell): VisibleProcess[] {
+function listSessionProcesses({ host, user, environment }: HostMachine, shell: Shell): VisibleProcess[] {
   const isAtTerminal = shell.options.has('monitor');
-  const server = host === land.hosts()[0] ? undefined : mainPid(host, 'ssh');
+  const server = host === environment.hosts()[0] ? undefined : mainPid(host, 'ssh');
   const common = { since: shell.began, cgroup: '/user.slice/user-0.slice/session-1.scope' };
   const sshd = {
     ...common,
@@ -68,8 +68,8 @@ function listSessionProcesses({ host, user, land }: HostMachine, shell: Shell): 
 }
 
 /** The socket of the user's SSH connection. The base host has none. */
-function listSshSockets({ host, land }: HostMachine, shell: Shell): OpenSocket[] {
-  const [base] = land.hosts();
+function listSshSockets({ host, environment }: HostMachine, shell: Shell): OpenSocket[] {
+  const [base] = environment.hosts();
   if (!base || host === base) return [];
   return [
     {
@@ -107,7 +107,7 @@ export function createHostSystem(machine: HostMachine): SystemView {
     sockets: (shell) => [
       ...processesOf(host, now).flatMap(({ pid, sockets }) => sockets.map((socket) => ({ ...socket, pid }))),
       ...listSshSockets(machine, shell),
-      ...listConnections(host, machine.land.hosts(), now),
+      ...listConnections(host, machine.environment.hosts(), now),
     ],
     mounts: () => mountsOf(host, now),
     mounting: {

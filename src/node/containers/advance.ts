@@ -26,7 +26,7 @@ export interface ProgramAdvanceRequest {
   /** The program exits at `until`, whether voluntarily or not. */
   isLast: boolean;
   /** When the program was signaled to stop, if it was. */
-  askedToEnd?: Instant | undefined;
+  stopRequestedAt?: Instant | undefined;
   /** Called for each file as it is written, so that other programs can read it afterward. */
   wrote(change: FileChange): void;
 }
@@ -42,7 +42,7 @@ interface ProgramRunner {
   /** When the program next needs to run. */
   readonly due: Instant;
   advance(): void;
-  happened(): ProgramAdvanceResult;
+  result(): ProgramAdvanceResult;
 }
 
 const never = Number.POSITIVE_INFINITY;
@@ -66,11 +66,12 @@ class ServerRunner implements ProgramRunner {
 
   advance(): void {}
 
-  happened(): ProgramAdvanceResult {
+  result(): ProgramAdvanceResult {
     const { live, program, memory } = this;
     const { readAgain = never } = program;
     if (readAgain <= live.until) memory.renew((path) => readFileAt(this.start, path, readAgain));
-    const last = live.isLast && live.askedToEnd !== undefined ? (program.lastWords?.(live.askedToEnd) ?? []) : [];
+    const last =
+      live.isLast && live.stopRequestedAt !== undefined ? (program.shutdownLog?.(live.stopRequestedAt) ?? []) : [];
     return {
       past: memory.toSavedState(live.until, undefined),
       lines: [...program.logs(live.until).filter((line) => isNew(live, line)), ...last],
@@ -113,12 +114,12 @@ class ScriptRunner implements ProgramRunner {
     if (this.wait && !this.world.pass(this.wait)) this.next();
   }
 
-  happened(): ProgramAdvanceResult {
+  result(): ProgramAdvanceResult {
     const { live, world, wait } = this;
     const isOver = live.isLast || !wait;
     const lines = chunksToLines(world.chunks, live.start.past?.from?.open, isOver ? live.until : 'goes on');
     return {
-      past: (world.told as ReplayLog).toSavedState(live.until, world.from),
+      past: (world.replayLog as ReplayLog).toSavedState(live.until, world.from),
       lines: lines.filter((line) => isNew(live, line)),
     };
   }
@@ -140,7 +141,7 @@ export function advancePrograms(requests: readonly ProgramAdvanceRequest[]): Pro
   const all = requests.map(createRunner);
   for (;;) {
     const next = all.reduce((first, each) => (each.due < first.due ? each : first));
-    if (next.due === never) return all.map((each) => each.happened());
+    if (next.due === never) return all.map((each) => each.result());
     next.advance();
   }
 }

@@ -105,7 +105,7 @@ export function execInContainer(
     signals: world.signals,
     ending,
     until: world.clock,
-    goesOn: halted === 'forever',
+    isStillRunning: halted === 'forever',
   };
 }
 

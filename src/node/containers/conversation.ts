@@ -25,9 +25,9 @@ export interface ContainerExecResult {
   signals: readonly SentSignal[];
   /** The exit time and code. Undefined if the command runs past `until` or is waiting for input. */
   ending?: { at: Instant; code: number } | undefined;
-  /** The time up to which the command was simulated. `goesOn` is set if it is still running. */
+  /** The time up to which the command was simulated. `isStillRunning` is set if it is still running. */
   until?: Instant;
-  goesOn?: boolean;
+  isStillRunning?: boolean;
   /** Set if the command needs standard input: all of it, or the next line after a prompt. */
   wants?: 'input' | 'line';
   prompt?: string;
@@ -89,7 +89,7 @@ export class Conversation {
     const program = shell
       ? shell.run(command as string, world.io(undefined))
       : startCommandLine(world, command as readonly string[], undefined);
-    const played = runContainerProgram(world, program, this.options.interruptedAt);
+    const result = runContainerProgram(world, program, this.options.interruptedAt);
     this.collect(world, terminal.replayed);
     const { pending } = terminal;
     if (pending) {
@@ -99,11 +99,11 @@ export class Conversation {
       const inner = [...frames, { ...pending, caller }];
       return pending.client ? this.sendToClient(inner, undefined) : this.showPrompt(inner);
     }
-    if (!shell) return this.finish(world, played, invocation);
-    if (played.ending && shell.ended) return this.exit(frames, played.ending.code);
+    if (!shell) return this.finish(world, result, invocation);
+    if (result.ending && shell.ended) return this.exit(frames, result.ending.code);
     return {
       ...this.showPrompt(withLast(frames, saveShellSession(shell))),
-      ...(played.halted === 'forever' ? { goesOn: true, until: world.clock } : {}),
+      ...(result.halted === 'forever' ? { isStillRunning: true, until: world.clock } : {}),
     };
   }
 
@@ -112,16 +112,16 @@ export class Conversation {
     const frame = frames.at(-1);
     if (line === interruptKey)
       return frame
-        ? this.showPrompt(withLast(frames, { begun: undefined, status: interrupted }))
+        ? this.showPrompt(withLast(frames, { pendingInput: undefined, status: interrupted }))
         : { ...this.effects, ending: { at: this.now, code: interrupted } };
     if (reader) return this.reply(frames, reader, line === endOfInputKey ? null : `${line}\n`);
     if (line === endOfInputKey && !frame?.client)
       return this.run(frames, { command: 'exit', at: this.now, replies: [] });
-    const text = line === endOfInputKey ? line : `${frame?.begun ?? ''}${line}`;
-    const current = withLast(frames, { begun: undefined });
+    const text = line === endOfInputKey ? line : `${frame?.pendingInput ?? ''}${line}`;
+    const current = withLast(frames, { pendingInput: undefined });
     if (frame?.client) return this.sendToClient(current, text);
     return isIncompleteCommand(text)
-      ? this.showPrompt(withLast(frames, { begun: `${text}\n` }))
+      ? this.showPrompt(withLast(frames, { pendingInput: `${text}\n` }))
       : this.run(current, { command: text, at: this.now, replies: [] });
   }
 
@@ -131,15 +131,15 @@ export class Conversation {
     { ending, halted }: ShellRunResult,
     { replies }: Invocation,
   ): ContainerExecResult {
-    const goesOn = halted === 'forever';
+    const isStillRunning = halted === 'forever';
     // Once the user has typed something, the client must repeat that request to see more output. It does so only while
     // a line is wanted.
     return {
       ...this.effects,
       ending,
       until: world.clock,
-      goesOn,
-      ...(goesOn && replies.length > 0 ? { wants: 'line' as const } : {}),
+      isStillRunning,
+      ...(isStillRunning && replies.length > 0 ? { wants: 'line' as const } : {}),
     };
   }
 
@@ -158,21 +158,21 @@ export class Conversation {
   private sendToClient(frames: readonly Frame[], text: string | undefined): ContainerExecResult {
     const world = this.worldFor(frames);
     const [name = '', ...args] = frames.at(-1)?.client ?? [];
-    const dialogue = world.inside.dialogue?.(name) as ClientRepl;
-    if (text !== undefined && (text === endOfInputKey || dialogue.isEndedBy(text.trim()))) {
-      world.recordOutput('stdout', dialogue.farewell ?? '');
+    const repl = world.inside.repl?.(name) as ClientRepl;
+    if (text !== undefined && (text === endOfInputKey || repl.isEndedBy(text.trim()))) {
+      world.recordOutput('stdout', repl.exitMessage ?? '');
       this.collect(world);
       return this.exit(frames, 0);
     }
-    if (text !== undefined && dialogue.wantsMore?.(text))
-      return this.showPrompt(withLast(frames, { begun: `${text}\n` }));
+    if (text !== undefined && repl.isIncomplete?.(text))
+      return this.showPrompt(withLast(frames, { pendingInput: `${text}\n` }));
     const { ending } = runContainerArgv(world, [name, ...args], text ?? '');
     const failure = text === undefined ? ending?.code : 0;
-    if (text === undefined && !failure) world.recordOutput('stdout', dialogue.greeting?.(world) ?? '');
+    if (text === undefined && !failure) world.recordOutput('stdout', repl.greeting?.(world) ?? '');
     this.collect(world);
     if (failure) return this.exit(frames, failure);
     return this.showPrompt(
-      withLast(frames, { client: [name, ...((text !== undefined && dialogue.after?.(args, text)) || args)] }),
+      withLast(frames, { client: [name, ...((text !== undefined && repl.after?.(args, text)) || args)] }),
     );
   }
 

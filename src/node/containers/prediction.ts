@@ -45,7 +45,7 @@ function simulateUntil(start: ContainerStartContext, image: Image, until: Instan
     new ReplayLog(start.past),
   );
   const result = runContainerArgv(world, start.argv, start.stdin ? undefined : '');
-  world.told?.close();
+  world.replayLog?.close();
   return { world, result };
 }
 

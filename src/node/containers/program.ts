@@ -57,7 +57,7 @@ export interface ContainerStartContext {
   /** Returns the container's mount table, as the kernel lists it. */
   mounted?(): readonly MountEntry[];
   /** The capabilities and other privileges of its processes. */
-  rights?: ProcessPrivileges;
+  privileges?: ProcessPrivileges;
   /** The OOM score adjustment: how strongly the kernel prefers to kill it when memory is low. */
   oomScore?: number;
   /** Returns the visible network interfaces. `routes` returns the routing table. */
@@ -165,7 +165,7 @@ export interface ContainerProgramMount {
   /** The mount is the host's root file system. */
   isHost?: boolean;
   /** The name of the directory that the mount's files are symlinked into, which is replaced atomically. */
-  folder?: string;
+  dataDirectory?: string;
   /** The container's user cannot write to it because of its ownership on the host. */
   isClosed?: true;
   /** The size limit in bytes, if any. */
@@ -257,7 +257,7 @@ export interface ContainerProgram {
   stopCode: number;
   logs(until: Instant): ProgramLogLine[];
   /** Returns the lines that the program logs when it is signaled to stop. */
-  lastWords?(at: Instant): ProgramLogLine[];
+  shutdownLog?(at: Instant): ProgramLogLine[];
   /**
    * The listening ports and when each opened. `mute` marks a protocol other than HTTP. `tls` marks a port on which
    * `converse` returns a certificate for the method `tls`.

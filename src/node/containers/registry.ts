@@ -130,7 +130,9 @@ function resolveTaggedImage(text: string): Image {
   const { repository, tag = '' } = parseImageReference(text) ?? { repository: text };
   const image = findRepository(repository)?.image ?? unknownImage;
   const small: Partial<Image> =
-    image.system === 'debian' && tag.includes('alpine') ? { system: 'alpine', bash: undefined, lacks: undefined } : {};
+    image.system === 'debian' && tag.includes('alpine')
+      ? { system: 'alpine', bash: undefined, missingTools: undefined }
+      : {};
   return { ...image, ...small, ...image.variant?.(tag) };
 }
 

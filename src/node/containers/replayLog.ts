@@ -31,11 +31,11 @@ function unpackInputs({ answers, order }: PackedInputs): unknown[] {
   return order.flatMap((place) => (place < 0 ? Array<null>(-place).fill(null) : [known[place]]));
 }
 
-function packInputs(heard: readonly unknown[]): PackedInputs | undefined {
+function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
   const places = new Map<string, number>();
   const answers: unknown[] = [];
   const order: number[] = [];
-  for (const answer of heard) {
+  for (const answer of inputs) {
     const last = order.length - 1;
     if (answer === null && (order[last] ?? 0) < 0) order[last] = (order[last] as number) - 1;
     else if (answer === null) order.push(-1);
@@ -62,7 +62,7 @@ export class ReplayLog {
    * started.
    */
   private isOpen: boolean;
-  private hasActed = false;
+  private hasSideEffects = false;
   private isRenewed = false;
   private readonly known = new Set<string>();
   private read: Record<string, string | null>;
@@ -74,21 +74,21 @@ export class ReplayLog {
   }
 
   /** Whether the replay has caught up, so the next call is a new one. */
-  get isThere(): boolean {
+  get isCaughtUp(): boolean {
     return this.next >= this.heard.length;
   }
 
   /** Returns the recorded result while replaying; otherwise makes the call and records its result. */
-  recall<Told>(ask: () => Told): Told {
+  recall<Result>(ask: () => Result): Result {
     if (!this.isOpen) return ask();
     if (this.unrecordedWakeUp !== undefined) this.next = this.heard.push({ wokeAt: this.unrecordedWakeUp });
     this.unrecordedWakeUp = undefined;
     const place = this.next;
     // Nested calls made to compute the result are folded into this entry.
-    if (this.isThere) this.heard.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
+    if (this.isCaughtUp) this.heard.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
     this.next = place + 1;
-    const told = this.heard[place];
-    return (told === null ? undefined : told) as Told;
+    const recorded = this.heard[place];
+    return (recorded === null ? undefined : recorded) as Result;
   }
 
   /** While replaying, the time at which a write ended the wait that the program is in. */
@@ -100,7 +100,7 @@ export class ReplayLog {
   /** Call when a write ends a wait. */
   wakeUp(at: Instant): void {
     if (this.recordedWakeUp !== undefined) this.next += 1;
-    else if (this.isOpen && this.isThere) this.unrecordedWakeUp = at;
+    else if (this.isOpen && this.isCaughtUp) this.unrecordedWakeUp = at;
   }
 
   /** Ends the replay early, because the rest of the log was recorded by a version that made other calls. */
@@ -112,22 +112,22 @@ export class ReplayLog {
    * Registers the inputs since the last loop head. Returns whether all were seen before and the program had no external
    * side effects.
    */
-  wasNothingNew(): boolean {
+  hadNoNewInputs(): boolean {
     const before = this.known.size;
     for (const answer of this.heard) if (answer !== null && !isWakeUp(answer)) this.known.add(JSON.stringify(answer));
-    return !this.hasActed && this.known.size === before;
+    return !this.hasSideEffects && this.known.size === before;
   }
 
   /** Records that a call had an external side effect. */
-  acts(): void {
-    this.hasActed = true;
+  recordSideEffect(): void {
+    this.hasSideEffects = true;
   }
 
   /** Discards the inputs consumed so far, which no longer matter. */
   forget(): void {
     this.heard = this.heard.slice(this.next);
     this.next = 0;
-    this.hasActed = false;
+    this.hasSideEffects = false;
   }
 
   open(): void {
@@ -164,12 +164,12 @@ export class ReplayLog {
 
   /** Returns the state to save for the next replay, omitting empty fields. */
   toSavedState(until: Instant, from: ProgramReplayState['from']): ProgramReplayState {
-    const heard = packInputs(this.heard.slice(0, this.next));
+    const inputs = packInputs(this.heard.slice(0, this.next));
     const { readAt, renewedAt } = this.past ?? {};
     const read = Object.keys(this.read).length > 0 ? { read: this.read } : {};
     return {
       until,
-      ...(heard ? { heard } : {}),
+      ...(inputs ? { heard: inputs } : {}),
       ...(from ? { from } : {}),
       ...read,
       ...(readAt === undefined ? {} : { readAt }),
@@ -183,11 +183,11 @@ type RecordedConnection =
   | { outcome: 'open'; ip: string; port: number; isWeb: boolean; speaks?: true };
 
 /** Wraps a program's network client so that its results are recorded and replayed. */
-export function withNetworkReplay(reach: NetworkClient, memory: ReplayLog): NetworkClient {
+export function withNetworkReplay(reach: NetworkClient, replayLog: ReplayLog): NetworkClient {
   function connect(ip: string, port: number, at: Instant, protocol?: 'TCP' | 'UDP'): Connection {
-    let made: Connection | undefined;
-    const make = (): Connection => (made ??= reach.connect(ip, port, at, protocol));
-    const told = memory.recall((): RecordedConnection => {
+    let created: Connection | undefined;
+    const make = (): Connection => (created ??= reach.connect(ip, port, at, protocol));
+    const recorded = replayLog.recall((): RecordedConnection => {
       const found = make();
       return found.outcome === 'open'
         ? {
@@ -199,12 +199,12 @@ export function withNetworkReplay(reach: NetworkClient, memory: ReplayLog): Netw
           }
         : { outcome: found.outcome };
     });
-    if (told.outcome !== 'open') return made ?? told;
+    if (recorded.outcome !== 'open') return created ?? recorded;
     const ask =
       (way: keyof PortListener) =>
       (request: ContainerRequest): ContainerResponse =>
-        memory.recall(() => {
-          if (!['GET', 'HEAD', 'dns'].includes(request.method)) memory.acts();
+        replayLog.recall(() => {
+          if (!['GET', 'HEAD', 'dns'].includes(request.method)) replayLog.recordSideEffect();
           const found = make();
           const { status, body, headers, took, notice } = (found.outcome === 'open'
             ? found.listener[way]?.(request)
@@ -219,17 +219,17 @@ export function withNetworkReplay(reach: NetworkClient, memory: ReplayLog): Netw
         });
     return {
       outcome: 'open',
-      ip: told.ip,
-      port: told.port,
+      ip: recorded.ip,
+      port: recorded.port,
       listener: {
-        ...(told.isWeb ? { respond: ask('respond') } : {}),
-        ...(told.speaks ? { converse: ask('converse') } : {}),
+        ...(recorded.isWeb ? { respond: ask('respond') } : {}),
+        ...(recorded.speaks ? { converse: ask('converse') } : {}),
       },
     };
   }
   return {
     connect,
-    respondsToPing: (ip, at, echo) => memory.recall(() => reach.respondsToPing(ip, at, echo)),
+    respondsToPing: (ip, at, echo) => replayLog.recall(() => reach.respondsToPing(ip, at, echo)),
     catalogue: (isWatching) => reach.catalogue(isWatching),
   };
 }

@@ -20,8 +20,8 @@ export function getWriteError(
 }
 
 /** Whether the program runs as root and has this Linux capability. */
-export const hasRootCapability = ({ user, rights }: ContainerStartContext, capability: string): boolean =>
-  (user?.uid ?? 0) === 0 && (rights === undefined || hasCapability(rights.capabilities, capability));
+export const hasRootCapability = ({ user, privileges }: ContainerStartContext, capability: string): boolean =>
+  (user?.uid ?? 0) === 0 && (privileges === undefined || hasCapability(privileges.capabilities, capability));
 
 /** Returns the errno and message if the program cannot listen on the port, or undefined if it can. */
 export function getListenError(
@@ -68,17 +68,17 @@ export function applyRuntimeRequirements(
       `error: failed switching to ${JSON.stringify(becomes)}: operation not permitted`,
     ]);
   for (const [path, formatError] of Object.entries(writes)) {
-    const [number, why] = getWriteError(start, path)?.split(': ') ?? [];
-    const lines = why === undefined ? undefined : formatError(why, start.at + 60, Number(number));
+    const [number, reason] = getWriteError(start, path)?.split(': ') ?? [];
+    const lines = reason === undefined ? undefined : formatError(reason, start.at + 60, Number(number));
     if (lines) return createFailingProgram(start, 1, lines);
   }
   for (const { port } of program.ports) {
-    const [, why] = getListenError(start, port)?.split(': ') ?? [];
-    if (why)
+    const [, reason] = getListenError(start, port)?.split(': ') ?? [];
+    if (reason)
       return createFailingProgram(
         start,
         1,
-        cannotListen?.(port, why, start.at + 60) ?? [`listen tcp :${port}: bind: ${why.toLowerCase()}`],
+        cannotListen?.(port, reason, start.at + 60) ?? [`listen tcp :${port}: bind: ${reason.toLowerCase()}`],
       );
   }
   return start.memoryLimit !== undefined && start.memoryLimit < memory * unreclaimableFraction * mebi

@@ -109,7 +109,7 @@ const hostContents: ImageContents = {
   system: 'debian',
   bash: true,
   has: ['curl', 'findmnt', 'fuser', 'jq', 'lsof', 'netcat', 'ss', 'vmstat'],
-  lacks: ['httpd'],
+  missingTools: ['httpd'],
 };
 
 const hostToolset: ImageToolset = {
@@ -139,8 +139,8 @@ export function createContainerWorld(
     if (isEntrypointScript(image, name)) return entrypointCommand(image, world);
     const own = findImageProgram(image, name);
     if (own) return nativeCommand(own);
-    const isThere = !name.includes('/') && isTool(name) && hasProgram(image, name, (path) => world.textOf(path));
-    return findImageCommand(image, name) ?? (isThere ? toolOf(name, family) : undefined);
+    const exists = !name.includes('/') && isTool(name) && hasProgram(image, name, (path) => world.textOf(path));
+    return findImageCommand(image, name) ?? (exists ? toolOf(name, family) : undefined);
   };
   const world = new SimulatedContainerWorld(
     start,
@@ -149,7 +149,7 @@ export function createContainerWorld(
       hasBind: image.has?.includes('dig') === true,
       ...(image.oldNslookup ? { oldNslookup: true } : {}),
       program,
-      dialogue: (name) => image.dialogues?.[stripBinDirectory(name)],
+      repl: (name) => image.repls?.[stripBinDirectory(name)],
       host: hostToolset,
     },
     until,
@@ -167,7 +167,7 @@ export const runcFailurePrefix =
 export function execProblem(image: Image, name: string, files: ContainerFiles, directory = '/'): string | undefined {
   const path = resolveShellPath(directory, name);
   const found = name.includes('/') ? files.peek(path) : undefined;
-  const problem = (why: string): string => `exec: "${name}": ${why}`;
+  const problem = (reason: string): string => `exec: "${name}": ${reason}`;
   if (found?.directory) return problem('is a directory');
   if (found) return files.allows(path, 'x') ? undefined : problem('permission denied');
   if (hasProgram(image, name, (other) => files.peek(other)?.text)) return undefined;

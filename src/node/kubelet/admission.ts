@@ -66,15 +66,15 @@ const isCritical = ({ pod: { spec }, isStatic }: PodAdmitAttributes): boolean =>
 const predicates: AdmitHandler = (attributes) => {
   const { host, pod, isStatic, context } = attributes;
   const others = activePods(host, context);
-  const objections = findAdmissionFailures(pod, getNodeAnyWay(host, context), others, isStatic);
-  const refusal = objections
+  const failures = findAdmissionFailures(pod, getNodeAnyWay(host, context), others, isStatic);
+  const refusal = failures
     .map((each) =>
       'plugin' in each
         ? { reason: each.plugin, message: `Predicate ${each.plugin} failed: ${each.reason}` }
         : undefined,
     )
     .find(Boolean);
-  const shortages = objections.flatMap((each) => ('plugin' in each ? [] : [each]));
+  const shortages = failures.flatMap((each) => ('plugin' in each ? [] : [each]));
   const [short] = shortages;
   if (!short) return refusal;
   if (isCritical(attributes)) return refusal ?? preemptForCriticalPod(attributes, others, shortages);
@@ -165,13 +165,13 @@ const rejectionDelayMs = 1_000;
 export function rejectIfInadmissible(
   attributes: PodAdmitAttributes,
   shown: Pod | undefined,
-): { look: RequeueAt } | undefined {
+): { requeueAt: RequeueAt } | undefined {
   const { host, pod, isStatic, context } = attributes;
-  if (isStatic && shown && remainsRejected(host, shown)) return { look: undefined };
+  if (isStatic && shown && remainsRejected(host, shown)) return { requeueAt: undefined };
   const refusal = pressure(attributes) ?? findRejection(attributes);
   if (!refusal) return undefined;
   const at = parseTime(shown?.metadata.creationTimestamp) + rejectionDelayMs;
-  if (at > context.now) return { look: at };
+  if (at > context.now) return { requeueAt: at };
   logRejection(attributes, refusal);
   if (host.runtime !== 'hollow')
     ifReachable(() =>
@@ -181,7 +181,7 @@ export function rejectIfInadmissible(
     context.client.updateStatus('pods', shown, (draft) =>
       Object.assign(draft, { status: rejectedStatus(shown, refusal, context.now) }),
     );
-  return { look: shown ? undefined : context.now + 10 * rejectionDelayMs };
+  return { requeueAt: shown ? undefined : context.now + 10 * rejectionDelayMs };
 }
 
 /** Whether a running Pod may keep running. A restarted kubelet runs admission on it as if it were new. */

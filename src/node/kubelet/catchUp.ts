@@ -28,16 +28,16 @@ const sigkillExitCode = 137;
 
 /** A container run that has not been simulated up to the current time or its exit. */
 interface LaggingRun {
-  work: PodSyncContext;
+  sync: PodSyncContext;
   container: Container;
   run: ContainerRun;
   until: Instant;
   isLast: boolean;
 }
 
-function findLaggingRuns(work: PodSyncContext): LaggingRun[] {
-  const { record, now } = work;
-  return allContainers(work.spec).flatMap((container) => {
+function findLaggingRuns(sync: PodSyncContext): LaggingRun[] {
+  const { record, now } = sync;
+  return allContainers(sync.spec).flatMap((container) => {
     const run = getOwn(record.containers, container.name)?.run;
     if (!run || run.startedAt === 0) return [];
     const isLast = run.exit !== undefined && run.exit.at <= now;
@@ -45,7 +45,7 @@ function findLaggingRuns(work: PodSyncContext): LaggingRun[] {
     const { readAt, read } = (run.past ?? {}) as Partial<ProgramReplayState>;
     const isUpToDate =
       run.past?.until === until && run.log !== undefined && !run.asked && (readAt === undefined || read !== undefined);
-    return isUpToDate ? [] : [{ work, container, run, until, isLast }];
+    return isUpToDate ? [] : [{ sync, container, run, until, isLast }];
   });
 }
 
@@ -56,28 +56,28 @@ let isCatchingUp = false;
  * Advances a Pod's containers to the current time, along with the containers on the node that share host directories
  * with them.
  */
-export function catchUpPod(work: PodSyncContext): void {
-  if (isCatchingUp || work.host.runtime === 'hollow') return;
-  const own = findLaggingRuns(work);
+export function catchUpPod(sync: PodSyncContext): void {
+  if (isCatchingUp || sync.host.runtime === 'hollow') return;
+  const own = findLaggingRuns(sync);
   if (own.length === 0) return;
   isCatchingUp = true;
   try {
-    simulateRuns([...own, ...podsSharingHostDirectories(work).flatMap(findLaggingRuns)]);
+    simulateRuns([...own, ...podsSharingHostDirectories(sync).flatMap(findLaggingRuns)]);
   } finally {
     isCatchingUp = false;
   }
 }
 
 function simulateRuns(all: readonly LaggingRun[]): void {
-  const starts = all.map(({ work, container, run }) => buildProgramStart(work, container, run));
+  const starts = all.map(({ sync, container, run }) => buildProgramStart(sync, container, run));
   const lives = all.map(
     (each, i): ProgramAdvanceRequest => ({
       start: starts[i] as ProgramAdvanceRequest['start'],
       until: each.until,
       isLast: each.isLast,
-      askedToEnd: each.run.stopping && each.run.exit?.code !== sigkillExitCode ? each.until : undefined,
+      stopRequestedAt: each.run.stopping && each.run.exit?.code !== sigkillExitCode ? each.until : undefined,
       wrote(change) {
-        persistFileChanges(each.work, each.container, each.run, [change]);
+        persistFileChanges(each.sync, each.container, each.run, [change]);
         all.forEach((other, j) => {
           if (j !== i) propagateWrite(each, change, other, starts[j]?.changes?.() as FileChange[]);
         });
@@ -88,7 +88,7 @@ function simulateRuns(all: readonly LaggingRun[]): void {
 }
 
 function commitRunProgress(
-  { work: { host, record }, container, run }: LaggingRun,
+  { sync: { host, record }, container, run }: LaggingRun,
   past: ProgramReplayState,
   lines: readonly ProgramLogLine[],
 ): void {
@@ -97,7 +97,7 @@ function commitRunProgress(
     logPathOf(record, container.name, run.config?.attempt ?? getOwn(record.containers, container.name)?.restarts ?? 0);
   openLog(host, record, container.name, { id: run.id, path });
   // Older versions stored the output of attached sessions separately, in `run.said`.
-  const said = [
+  const logLines = [
     ...lines,
     ...(run.asked ?? []),
     ...(run.said ?? []).flatMap(({ text, ...rest }) =>
@@ -111,7 +111,7 @@ function commitRunProgress(
   appendLog(
     host,
     path,
-    said.sort((a, b) => a.at - b.at),
+    logLines.sort((a, b) => a.at - b.at),
   );
 }
 

@@ -33,16 +33,16 @@ interface ConfigFile {
 }
 
 function filesOfObject(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   resource: 'configmaps' | 'secrets',
   name: string,
   items: KeyToPath[] | undefined,
 ): ConfigFile[] {
   const source = `${resource}/${name}`;
   const object: Pick<ConfigMap, 'data' | 'binaryData'> | undefined =
-    work.record.immutable?.[source] ??
-    work.record.outdated?.objects[source] ??
-    ifReachable(() => work.context.client.find(resource, name, work.pod.metadata.namespace));
+    sync.record.immutable?.[source] ??
+    sync.record.outdated?.objects[source] ??
+    ifReachable(() => sync.context.client.find(resource, name, sync.pod.metadata.namespace));
   const texts: Record<string, () => string> = {};
   for (const [key, value] of Object.entries(object?.data ?? {}))
     texts[key] = () => (resource === 'secrets' ? decode(value) : value);
@@ -56,20 +56,20 @@ function filesOfObject(
   });
 }
 
-function downward(work: PodSyncContext, items: DownwardAPIVolumeFile[] | undefined): ConfigFile[] {
+function downward(sync: PodSyncContext, items: DownwardAPIVolumeFile[] | undefined): ConfigFile[] {
   return (items ?? []).map(({ path, fieldRef, resourceFieldRef }) => ({
     path,
     text: () =>
-      fieldRef ? resolveFieldRef(work, fieldRef.fieldPath) : resolveResourceFieldRef(work, {}, resourceFieldRef!),
+      fieldRef ? resolveFieldRef(sync, fieldRef.fieldPath) : resolveResourceFieldRef(sync, {}, resourceFieldRef!),
   }));
 }
 
 function token(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   { audience, expirationSeconds = 3607 }: ServiceAccountTokenProjection,
 ): string | undefined {
-  const { name, namespace, uid } = work.pod.metadata;
-  const account = work.spec.serviceAccountName ?? 'default';
+  const { name, namespace, uid } = sync.pod.metadata;
+  const account = sync.spec.serviceAccountName ?? 'default';
   const spec = {
     ...(audience ? { audiences: [audience] } : {}),
     expirationSeconds,
@@ -82,7 +82,7 @@ function token(
     spec,
   };
   return (
-    ifReachable(() => (work.context.client.create('serviceaccounts', request, 'token') as Json).status.token) ??
+    ifReachable(() => (sync.context.client.create('serviceaccounts', request, 'token') as Json).status.token) ??
     staleToken(account, namespace)
   );
 }
@@ -100,27 +100,27 @@ function staleToken(account: string, namespace: string | undefined): string {
   ].join('.');
 }
 
-function filesOf(work: PodSyncContext, source: FileSource): ConfigFile[] {
-  if (source.configMap) return filesOfObject(work, 'configmaps', source.configMap.name!, source.configMap.items);
+function filesOf(sync: PodSyncContext, source: FileSource): ConfigFile[] {
+  if (source.configMap) return filesOfObject(sync, 'configmaps', source.configMap.name!, source.configMap.items);
   if (source.secret)
-    return filesOfObject(work, 'secrets', source.secret.secretName ?? source.secret.name!, source.secret.items);
-  if (source.downwardAPI) return downward(work, source.downwardAPI.items);
+    return filesOfObject(sync, 'secrets', source.secret.secretName ?? source.secret.name!, source.secret.items);
+  if (source.downwardAPI) return downward(sync, source.downwardAPI.items);
   if (source.serviceAccountToken)
-    return [{ path: source.serviceAccountToken.path, text: () => token(work, source.serviceAccountToken!) }];
+    return [{ path: source.serviceAccountToken.path, text: () => token(sync, source.serviceAccountToken!) }];
   if (source.clusterTrustBundle)
-    return [{ path: source.clusterTrustBundle.path, text: () => readTrustAnchors(work, source.clusterTrustBundle!) }];
+    return [{ path: source.clusterTrustBundle.path, text: () => readTrustAnchors(sync, source.clusterTrustBundle!) }];
   if (source.image)
     return Object.entries(imageFiles(source.image.reference!)).map(([path, text]) => ({
       path: path.slice(1),
       text: () => text,
     }));
-  return (source.projected?.sources ?? []).flatMap((each) => filesOf(work, each));
+  return (source.projected?.sources ?? []).flatMap((each) => filesOf(sync, each));
 }
 
-export const readConfigVolumeFile = (work: PodSyncContext, volume: Volume, inside: string): string | undefined =>
-  filesOf(work, volume)
+export const readConfigVolumeFile = (sync: PodSyncContext, volume: Volume, inside: string): string | undefined =>
+  filesOf(sync, volume)
     .find(({ path }) => path === inside)
     ?.text();
 
-export const listConfigVolumePaths = (work: PodSyncContext, volume: Volume): string[] =>
-  filesOf(work, volume).map(({ path }) => path);
+export const listConfigVolumePaths = (sync: PodSyncContext, volume: Volume): string[] =>
+  filesOf(sync, volume).map(({ path }) => path);

@@ -34,38 +34,38 @@ const exitDetectionMs = 1_000;
 /** A container with a configuration error is retried at the Pod's next sync, after this many milliseconds. */
 const configRetryMs = 12_000;
 
-export function advanceContainer(work: PodSyncContext, container: Container): void {
-  const slot = getOwn(work.record.containers, container.name) as ContainerSlot | undefined;
+export function advanceContainer(sync: PodSyncContext, container: Container): void {
+  const slot = getOwn(sync.record.containers, container.name) as ContainerSlot | undefined;
   if (!slot) {
-    tryStartContainer(work, container, newSlot(work, container));
+    tryStartContainer(sync, container, newSlot(sync, container));
     return;
   }
-  applyImageChange(work, container, slot);
+  applyImageChange(sync, container, slot);
   if (slot.run) {
-    updateExitPrediction(work, container, slot);
-    flushProvidedFiles(work, slot.run);
-    if (isRunning(slot, work.now)) {
-      probeContainer(work, container, slot);
+    updateExitPrediction(sync, container, slot);
+    flushProvidedFiles(sync, slot.run);
+    if (isRunning(slot, sync.now)) {
+      probeContainer(sync, container, slot);
       return;
     }
-    if (!shouldRestart(work, container, slot)) return;
-    if (slot.retryAt === undefined) planRestart(work, container, slot);
+    if (!shouldRestart(sync, container, slot)) return;
+    if (slot.retryAt === undefined) planRestart(sync, container, slot);
   }
-  if (slot.retryAt !== undefined && slot.retryAt > work.now) {
-    work.looks.push(slot.retryAt);
+  if (slot.retryAt !== undefined && slot.retryAt > sync.now) {
+    sync.requeueTimes.push(slot.retryAt);
     return;
   }
-  tryStartContainer(work, container, slot);
+  tryStartContainer(sync, container, slot);
 }
 
-function newSlot(work: PodSyncContext, container: Container): ContainerSlot {
+function newSlot(sync: PodSyncContext, container: Container): ContainerSlot {
   const slot: ContainerSlot = {
     restarts: 0,
     waiting: { reason: 'ContainerCreating' },
     probes: {},
     image: container.image!,
   };
-  work.record.containers[container.name] = slot;
+  sync.record.containers[container.name] = slot;
   return slot;
 }
 
@@ -73,28 +73,28 @@ function newSlot(work: PodSyncContext, container: Container): ContainerSlot {
  * A new image replaces a running container whatever its restart policy, except a regular init container. Back-offs are
  * per image, so they end.
  */
-function applyImageChange(work: PodSyncContext, container: Container, slot: ContainerSlot): void {
+function applyImageChange(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
   slot.image ??= container.image!;
   if (slot.image === container.image) return;
   slot.image = container.image!;
   for (const key of ['pull', 'pulled', 'retryAt', 'backoff', 'pullBackoff'] as const) delete slot[key];
   slot.waiting = { reason: 'ContainerCreating' };
-  if (slot.again || !isRunning(slot, work.now) || containerKindOf(work.spec, container) === 'init') return;
+  if (slot.again || !isRunning(slot, sync.now) || containerKindOf(sync.spec, container) === 'init') return;
   const message = `Container ${container.name} definition changed, will be restarted`;
-  recordPodEvent(work, { reason: 'Killing', message, container });
-  stopContainerRun(work, container, slot, work.spec.terminationGracePeriodSeconds ?? 30);
+  recordPodEvent(sync, { reason: 'Killing', message, container });
+  stopContainerRun(sync, container, slot, sync.spec.terminationGracePeriodSeconds ?? 30);
   slot.again = true;
 }
 
 /** Persists the effects of a run: when the kubelet first sees that it has exited, the run is simulated to its end. */
-export function finalizeExitedRun(work: PodSyncContext, container: Container): void {
-  const run = getOwn(work.record.containers, container.name)?.run;
-  if (!run?.exit || run.exit.at > work.now || run.kept) return;
+export function finalizeExitedRun(sync: PodSyncContext, container: Container): void {
+  const run = getOwn(sync.record.containers, container.name)?.run;
+  if (!run?.exit || run.exit.at > sync.now || run.kept) return;
   updateTask(run, { kept: true });
-  if (run.startedAt === 0 || work.host.runtime === 'hollow') return;
-  if (run.exit.reason === 'OOMKilled') logOomKill(work.host, run, run.exit.at);
-  catchUpPod(work);
-  const message = readTerminationMessage(work, container, run);
+  if (run.startedAt === 0 || sync.host.runtime === 'hollow') return;
+  if (run.exit.reason === 'OOMKilled') logOomKill(sync.host, run, run.exit.at);
+  catchUpPod(sync);
+  const message = readTerminationMessage(sync, container, run);
   if (message) recordTaskExit(run, { message, ...run.exit });
 }
 
@@ -105,12 +105,12 @@ const terminationLimits = { message: 4096, log: 2048, lines: 80 };
  * The contents of the termination message file. With FallbackToLogsOnError, a failed container that wrote none gets the
  * tail of its log.
  */
-function readTerminationMessage(work: PodSyncContext, container: Container, run: ContainerRun): string {
+function readTerminationMessage(sync: PodSyncContext, container: Container, run: ContainerRun): string {
   const { terminationMessagePath: path = '/dev/termination-log', terminationMessagePolicy: policy } = container;
-  const written = fileChangesFor(work, container, run).findLast((change) => change.path === path)?.text;
+  const written = fileChangesFor(sync, container, run).findLast((change) => change.path === path)?.text;
   if (written || policy !== 'FallbackToLogsOnError' || run.exit?.code === 0)
     return (written ?? '').slice(0, terminationLimits.message);
-  return parseContainerLog(readFile(work.host, run.log ?? '') ?? '')
+  return parseContainerLog(readFile(sync.host, run.log ?? '') ?? '')
     .slice(-terminationLimits.lines)
     .map((line) => `${line.text}\n`)
     .join('')
@@ -118,45 +118,45 @@ function readTerminationMessage(work: PodSyncContext, container: Container, run:
 }
 
 /** Catches up the program once it is due to have written files that other programs on the node read. */
-function flushProvidedFiles(work: PodSyncContext, run: ContainerRun): void {
+function flushProvidedFiles(sync: PodSyncContext, run: ContainerRun): void {
   if (run.provides === undefined) return;
-  if (run.provides > work.now) work.looks.push(run.provides);
+  if (run.provides > sync.now) sync.requeueTimes.push(run.provides);
   else {
     updateTask(run, { provides: undefined });
-    catchUpPod(work);
+    catchUpPod(sync);
   }
 }
 
 /** The exit of a long-running program may only become known as the simulation advances. */
-function updateExitPrediction(work: PodSyncContext, container: Container, slot: ContainerSlot): void {
+function updateExitPrediction(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
   const run = slot.run as ContainerRun;
   if (run.exit || (run.knownUntil === undefined && !run.asksNetwork)) return;
-  if (run.knownUntil !== undefined && run.knownUntil > work.now && !run.asksNetwork) {
-    work.looks.push(run.knownUntil);
+  if (run.knownUntil !== undefined && run.knownUntil > sync.now && !run.asksNetwork) {
+    sync.requeueTimes.push(run.knownUntil);
     return;
   }
-  const program = predictProgram(work, container, run, run.knownUntil && work.now);
-  if (program) recordProgramOutcome(work, run, program);
+  const program = predictProgram(sync, container, run, run.knownUntil && sync.now);
+  if (program) recordProgramOutcome(sync, run, program);
 }
 
 /** Stores the program's predicted exit, if there is one, in `run`, and schedules the next sync. */
-export function recordProgramOutcome(work: PodSyncContext, run: ContainerRun, program: ContainerProgram): void {
+export function recordProgramOutcome(sync: PodSyncContext, run: ContainerRun, program: ContainerProgram): void {
   updateTask(run, { knownUntil: undefined });
   if (program.asksNetwork) updateTask(run, { asksNetwork: true });
-  if (program.provides !== undefined && program.provides > work.now) {
+  if (program.provides !== undefined && program.provides > sync.now) {
     updateTask(run, { provides: program.provides });
-    work.looks.push(program.provides);
+    sync.requeueTimes.push(program.provides);
   }
   if (program.ending)
     recordTaskExit(run, {
-      at: Math.max(program.ending.at, work.now),
+      at: Math.max(program.ending.at, sync.now),
       code: program.ending.code,
       reason: program.outOfMemory ? 'OOMKilled' : program.ending.code === 0 ? 'Completed' : 'Error',
     });
   else if (program.knownUntil !== undefined) {
-    const knownUntil = Math.max(program.knownUntil, work.now + 1000);
+    const knownUntil = Math.max(program.knownUntil, sync.now + 1000);
     updateTask(run, { knownUntil });
-    work.looks.push(knownUntil);
+    sync.requeueTimes.push(knownUntil);
   }
 }
 
@@ -170,22 +170,22 @@ function shouldRestart({ spec, now }: PodSyncContext, container: Container, slot
   return (kind !== 'init' || code !== 0) && shouldRestartContainer(spec, container, code);
 }
 
-function planRestart(work: PodSyncContext, container: Container, slot: ContainerSlot): void {
+function planRestart(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
   const run = slot.run as ContainerRun;
-  const end = run.exit?.at ?? work.now;
-  const lasted = run.startedAt === 0 ? 0 : awakeBetween(work.context, run.startedAt, end); // a run that failed to start has no start time
+  const end = run.exit?.at ?? sync.now;
+  const lasted = run.startedAt === 0 ? 0 : awakeBetween(sync.context, run.startedAt, end); // a run that failed to start has no start time
   const before = lasted > backoff.resetAfter || run.removed ? undefined : slot.backoff;
   const delay = before === undefined ? 0 : before === 0 ? backoff.first : Math.min(before * 2, backoff.longest);
   slot.backoff = delay;
   slot.retryAt = end + Math.max(delay, exitDetectionMs);
   if (delay === 0) return;
-  const { name, namespace } = work.pod.metadata;
-  const subject = `failed container ${container.name} in pod ${name}_${namespace}(${work.record.uid})`;
+  const { name, namespace } = sync.pod.metadata;
+  const subject = `failed container ${container.name} in pod ${name}_${namespace}(${sync.record.uid})`;
   slot.waiting = {
     reason: 'CrashLoopBackOff',
-    message: `back-off ${formatBackoff(delay)} restarting failed container=${container.name} pod=${name}_${namespace}(${work.record.uid})`,
+    message: `back-off ${formatBackoff(delay)} restarting failed container=${container.name} pod=${name}_${namespace}(${sync.record.uid})`,
   };
-  recordPodEvent(work, { type: 'Warning', reason: 'BackOff', message: `Back-off restarting ${subject}`, container });
+  recordPodEvent(sync, { type: 'Warning', reason: 'BackOff', message: `Back-off restarting ${subject}`, container });
 }
 
 /** Formats a duration as Go does: 10s, 1m20s, 5m0s. */
@@ -194,65 +194,65 @@ function formatBackoff(ms: number): string {
   return s < 60 ? `${s}s` : `${Math.floor(s / 60)}m${s % 60}s`;
 }
 
-function tryStartContainer(work: PodSyncContext, container: Container, slot: ContainerSlot): void {
-  if (!ensureImage(work, container, slot) || !ensureImageVolumes(work, container, slot)) return;
+function tryStartContainer(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
+  if (!ensureImage(sync, container, slot) || !ensureImageVolumes(sync, container, slot)) return;
   try {
-    verifyRunAsNonRoot(work, container);
-    const env = buildContainerEnv(work, container);
-    verifySecurityProfiles(work, container);
-    createAndStartContainer(work, container, slot, env);
+    verifyRunAsNonRoot(sync, container);
+    const env = buildContainerEnv(sync, container);
+    verifySecurityProfiles(sync, container);
+    createAndStartContainer(sync, container, slot, env);
   } catch (error) {
     if (!(error instanceof ContainerConfigError)) throw error;
     slot.waiting = { reason: error.reason, message: error.message };
-    slot.retryAt = work.now + configRetryMs;
-    work.looks.push(slot.retryAt);
-    recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: `Error: ${error.message}`, container });
+    slot.retryAt = sync.now + configRetryMs;
+    sync.requeueTimes.push(slot.retryAt);
+    recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: `Error: ${error.message}`, container });
   }
 }
 
 function createAndStartContainer(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   slot: ContainerSlot,
   env: Record<string, string>,
 ): void {
-  syncVolumes(work);
-  const { runtime, record } = work;
-  const { run: prepared, started } = prepareRun(work, container, slot, env);
+  syncVolumes(sync);
+  const { runtime, record } = sync;
+  const { run: prepared, started } = prepareRun(sync, container, slot, env);
   const config =
-    work.host.runtime === 'hollow'
+    sync.host.runtime === 'hollow'
       ? undefined
-      : buildContainerConfig(work, container, nextAttempt(work, container, slot));
+      : buildContainerConfig(sync, container, nextAttempt(sync, container, slot));
   if (slot.run) {
     // A container that was removed while running has no known exit state, so the previous run remains the last state.
     if (slot.run.removed !== 'running') runtime.removeContainer(record, container.name);
     slot.restarts++;
   }
   const run = runtime.createContainer(slot, config ? { ...prepared, config } : prepared);
-  if (work.host.runtime !== 'hollow' && !record.manifest)
+  if (sync.host.runtime !== 'hollow' && !record.manifest)
     record.sizes = { ...record.sizes, [container.name]: container.resources ?? {} };
   delete slot.retryAt;
   slot.waiting = { reason: 'ContainerCreating' };
   slot.probes = {};
   delete slot.again;
   delete slot.pulled;
-  recordPodEvent(work, { reason: 'Created', message: 'Container created', container });
+  recordPodEvent(sync, { reason: 'Created', message: 'Container created', container });
   const failure =
-    work.host.runtime === 'hollow'
+    sync.host.runtime === 'hollow'
       ? undefined
-      : (mountFailure(work, container, run) ?? (started && isStartFailure(started) ? started.startError : undefined));
+      : (mountFailure(sync, container, run) ?? (started && isStartFailure(started) ? started.startError : undefined));
   runtime.startContainer(record, container.name, failure === undefined ? {} : { error: failure });
   if (failure !== undefined) {
-    recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: `Error: ${failure}`, container });
-    advanceContainer(work, container);
+    recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: `Error: ${failure}`, container });
+    advanceContainer(sync, container);
     return;
   }
-  recordPodEvent(work, { reason: 'Started', message: 'Container started', container });
-  if (started && !isStartFailure(started)) recordProgramOutcome(work, run, started);
-  if (!run.exit && !runPostStartHook(work, container, run)) {
-    stopContainerRun(work, { ...container, lifecycle: undefined }, slot, work.spec.terminationGracePeriodSeconds ?? 30);
+  recordPodEvent(sync, { reason: 'Started', message: 'Container started', container });
+  if (started && !isStartFailure(started)) recordProgramOutcome(sync, run, started);
+  if (!run.exit && !runPostStartHook(sync, container, run)) {
+    stopContainerRun(sync, { ...container, lifecycle: undefined }, slot, sync.spec.terminationGracePeriodSeconds ?? 30);
     slot.waiting = { reason: 'PostStartHookError', message: 'PostStartHook failed' };
   }
-  if (run.exit && run.exit.at > work.now) work.looks.push(run.exit.at);
-  probeContainer(work, container, slot);
+  if (run.exit && run.exit.at > sync.now) sync.requeueTimes.push(run.exit.at);
+  probeContainer(sync, container, slot);
 }

@@ -33,15 +33,15 @@ function configOf(
 const decode = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
 
 function keyOf(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   resource: 'configmaps' | 'secrets',
   ref: ConfigMapKeySelector | SecretKeySelector,
 ): string | undefined {
-  const object = configOf(work, resource, ref.name!, ref.optional);
+  const object = configOf(sync, resource, ref.name!, ref.optional);
   const value = getOwn<string>(object?.data, ref.key);
   if (value === undefined && !ref.optional)
     throw new ContainerConfigError(
-      `couldn't find key ${ref.key} in ${resource === 'secrets' ? 'Secret' : 'ConfigMap'} ${work.pod.metadata.namespace}/${ref.name}`,
+      `couldn't find key ${ref.key} in ${resource === 'secrets' ? 'Secret' : 'ConfigMap'} ${sync.pod.metadata.namespace}/${ref.name}`,
     );
   return value === undefined ? undefined : resource === 'secrets' ? decode(value) : value;
 }
@@ -99,12 +99,12 @@ export function resolveResourceFieldRef(
   return String(Math.ceil((given === undefined ? 0 : numberIn(String(given))) / (units[divisor] ?? 1) - 1e-9));
 }
 
-function resolveValueFrom(work: PodSyncContext, container: Container, from: EnvVarSource): string | undefined {
-  if (from.configMapKeyRef) return keyOf(work, 'configmaps', from.configMapKeyRef);
-  if (from.secretKeyRef) return keyOf(work, 'secrets', from.secretKeyRef);
-  if (from.fieldRef) return resolveFieldRef(work, from.fieldRef.fieldPath);
-  if (from.resourceFieldRef) return resolveResourceFieldRef(work, container, from.resourceFieldRef);
-  if (from.fileKeyRef) return resolveFileKeyRef(work, from.fileKeyRef);
+function resolveValueFrom(sync: PodSyncContext, container: Container, from: EnvVarSource): string | undefined {
+  if (from.configMapKeyRef) return keyOf(sync, 'configmaps', from.configMapKeyRef);
+  if (from.secretKeyRef) return keyOf(sync, 'secrets', from.secretKeyRef);
+  if (from.fieldRef) return resolveFieldRef(sync, from.fieldRef.fieldPath);
+  if (from.resourceFieldRef) return resolveResourceFieldRef(sync, container, from.resourceFieldRef);
+  if (from.fileKeyRef) return resolveFileKeyRef(sync, from.fileKeyRef);
   return '';
 }
 
@@ -118,22 +118,22 @@ export const expandEnvReferences = (text: string, env: Readonly<Record<string, s
  * The environment variables that Kubernetes sets in a container. Throws ConfigError if a required object or key is
  * missing.
  */
-export function buildContainerEnv(work: PodSyncContext, container: Container): Record<string, string> {
+export function buildContainerEnv(sync: PodSyncContext, container: Container): Record<string, string> {
   const env: Record<string, string> = {};
   for (const from of container.envFrom ?? []) {
     const resource = from.configMapRef ? 'configmaps' : 'secrets';
     const ref = from.configMapRef ?? from.secretRef!;
-    const object = configOf(work, resource, ref.name!, ref.optional);
+    const object = configOf(sync, resource, ref.name!, ref.optional);
     for (const key in object?.data ?? {})
       env[`${from.prefix ?? ''}${key}`] = resource === 'secrets' ? decode(object!.data![key]!) : object!.data![key]!;
   }
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom
-      ? resolveValueFrom(work, container, variable.valueFrom)
-      : expandEnvReferences(variable.value ?? '', { ...serviceEnvVars(work), ...env });
+      ? resolveValueFrom(sync, container, variable.valueFrom)
+      : expandEnvReferences(variable.value ?? '', { ...serviceEnvVars(sync), ...env });
     if (value !== undefined) env[variable.name] = value;
   }
-  return { ...serviceEnvVars(work), ...env };
+  return { ...serviceEnvVars(sync), ...env };
 }
 
 /** The Docker link-style variables for the Services in the Pod's namespace. */

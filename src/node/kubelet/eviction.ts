@@ -28,11 +28,11 @@ const sizeOf = (writes: readonly FileWrite[] = [], now: number): number => {
 };
 
 /** The disk usage of each of a Pod's containers, by name, including a small runtime overhead for each. */
-export const diskUsageByContainer = (work: PodSyncContext): Map<string, number> =>
+export const diskUsageByContainer = (sync: PodSyncContext): Map<string, number> =>
   new Map(
-    (work.spec.containers ?? []).map(({ name }) => [
+    (sync.spec.containers ?? []).map(({ name }) => [
       name,
-      emptyLayerBytes + Math.ceil(layerOf(work, getOwn(work.record.containers, name)?.run) / 4096) * 4096,
+      emptyLayerBytes + Math.ceil(layerOf(sync, getOwn(sync.record.containers, name)?.run) / 4096) * 4096,
     ]),
   );
 
@@ -60,17 +60,17 @@ const limitedVolumes = ({ spec, record, now }: PodSyncContext): LimitedUsage[] =
 const layerOf = ({ host, now }: PodSyncContext, run: ContainerRun | undefined): number =>
   run ? sizeOf(run.writes, now) + Buffer.byteLength(readFile(host, run.log ?? '') ?? '') : 0;
 
-const limitedContainers = (work: PodSyncContext): LimitedUsage[] =>
-  (work.spec.containers ?? []).flatMap((container) => {
+const limitedContainers = (sync: PodSyncContext): LimitedUsage[] =>
+  (sync.spec.containers ?? []).flatMap((container) => {
     const limit = limitOf(container);
     return limit === undefined
       ? []
-      : [{ name: container.name, limit, used: layerOf(work, getOwn(work.record.containers, container.name)?.run) }];
+      : [{ name: container.name, limit, used: layerOf(sync, getOwn(sync.record.containers, container.name)?.run) }];
   });
 
 /** The Pod's total usage and limit, or undefined unless every container has a limit. */
-function wholePod(work: PodSyncContext, containers: readonly LimitedUsage[]): LimitedUsage | undefined {
-  const { spec, record, now } = work;
+function wholePod(sync: PodSyncContext, containers: readonly LimitedUsage[]): LimitedUsage | undefined {
+  const { spec, record, now } = sync;
   if (containers.length === 0 || containers.length < spec.containers.length) return undefined;
   const limit = containers.map((each) => parseQuantity(each.limit)).reduce((sum, each) => sum.add(each));
   const scratch = (spec.volumes ?? [])
@@ -82,11 +82,11 @@ function wholePod(work: PodSyncContext, containers: readonly LimitedUsage[]): Li
 
 const isOver = ({ limit, used }: LimitedUsage): boolean => used > bytesIn(limit);
 
-function exceededLimitMessage(work: PodSyncContext, containers: readonly LimitedUsage[]): string | undefined {
-  const volume = limitedVolumes(work).find(isOver);
+function exceededLimitMessage(sync: PodSyncContext, containers: readonly LimitedUsage[]): string | undefined {
+  const volume = limitedVolumes(sync).find(isOver);
   if (volume)
     return `Usage of EmptyDir volume ${JSON.stringify(volume.name)} exceeds the limit ${JSON.stringify(volume.limit)}. `;
-  const pod = wholePod(work, containers);
+  const pod = wholePod(sync, containers);
   if (pod && isOver(pod))
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${pod.limit}. `;
   const container = containers.find(isOver);
@@ -97,25 +97,25 @@ function exceededLimitMessage(work: PodSyncContext, containers: readonly Limited
 }
 
 /** Evicts a Pod that uses too much of a resource. */
-export function evictPod(work: PodSyncContext, message: string): void {
-  work.record.failed = { reason: 'Evicted', message };
-  recordPodEvent(work, { type: 'Warning', reason: 'Evicted', message });
-  startPodTermination(work, grace);
+export function evictPod(sync: PodSyncContext, message: string): void {
+  sync.record.failed = { reason: 'Evicted', message };
+  recordPodEvent(sync, { type: 'Warning', reason: 'Evicted', message });
+  startPodTermination(sync, grace);
 }
 
 /** Evicts the Pod if it exceeds a storage limit, or schedules a check for when it might. */
-export function enforceStorageLimits(work: PodSyncContext): void {
-  const { record, host, now, looks, context, spec } = work;
+export function enforceStorageLimits(sync: PodSyncContext): void {
+  const { record, host, now, requeueTimes, context, spec } = sync;
   if (host.runtime === 'hollow' || !hasLimits(spec)) return;
-  catchUpPod(work);
-  const message = exceededLimitMessage(work, limitedContainers(work));
+  catchUpPod(sync);
+  const message = exceededLimitMessage(sync, limitedContainers(sync));
   if (message !== undefined) {
-    evictPod(work, message);
+    evictPod(sync, message);
     return;
   }
   for (const container of spec.containers) {
     const slot = getOwn(record.containers, container.name);
-    const next = slot?.run && isRunning(slot, now) ? predictProgram(work, container, slot.run)?.next?.(now) : undefined;
-    if (next !== undefined) looks.push(Math.max(next, afterAwakeTime(context, now, period)));
+    const next = slot?.run && isRunning(slot, now) ? predictProgram(sync, container, slot.run)?.next?.(now) : undefined;
+    if (next !== undefined) requeueTimes.push(Math.max(next, afterAwakeTime(context, now, period)));
   }
 }

@@ -65,13 +65,13 @@ const hex = (...key: readonly (string | number)[]): string =>
   Array.from(seededBytes(32, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
 
 function runningContainer(
-  work: PodSyncContext | undefined,
+  sync: PodSyncContext | undefined,
   name: string,
   notFound: string,
 ): { container: Container; slot: ContainerSlot; run: ContainerRun } {
-  const slot = getOwn(work?.record.containers, name);
-  const container = work && allContainers(work.spec).find((c) => c.name === name);
-  if (!work || !container || !slot?.run || !isRunning(slot, work.now))
+  const slot = getOwn(sync?.record.containers, name);
+  const container = sync && allContainers(sync.spec).find((c) => c.name === name);
+  if (!sync || !container || !slot?.run || !isRunning(slot, sync.now))
     throw createApiError(500, 'InternalError', `unable to upgrade connection: ${notFound}`);
   return { container, slot, run: slot.run };
 }
@@ -87,20 +87,20 @@ const hostRunnerOf = (
 
 /** Runs a command and returns when and how it exits. Its file changes persist. */
 export function execIn(
-  work: PodSyncContext | undefined,
+  sync: PodSyncContext | undefined,
   name: string,
   { command, input, terminal, byLines = false, session, since }: ExecRequest,
 ): KubeletExecResult {
-  const { container, slot, run } = runningContainer(work, name, `container not found (${JSON.stringify(name)})`);
-  const { now, record, host } = work as PodSyncContext;
-  catchUpPod(work as PodSyncContext);
-  const program = predictProgram(work as PodSyncContext, container, run);
-  const kernel = getKernelInfo(host, now, createUsageLookup(work as PodSyncContext));
-  const start = buildProgramStart(work as PodSyncContext, container, run);
+  const { container, slot, run } = runningContainer(sync, name, `container not found (${JSON.stringify(name)})`);
+  const { now, record, host } = sync as PodSyncContext;
+  catchUpPod(sync as PodSyncContext);
+  const program = predictProgram(sync as PodSyncContext, container, run);
+  const kernel = getKernelInfo(host, now, createUsageLookup(sync as PodSyncContext));
+  const start = buildProgramStart(sync as PodSyncContext, container, run);
   const network =
     start.network && since?.until !== undefined ? { network: replayNetwork(start.network, since.until) } : {};
-  const runOnHost = hostRunnerOf(work as PodSyncContext, since?.until);
-  const ran = execInContainer({ ...start, ...network, kernel, runOnHost }, program, {
+  const runOnHost = hostRunnerOf(sync as PodSyncContext, since?.until);
+  const result = execInContainer({ ...start, ...network, kernel, runOnHost }, program, {
     argv: command,
     at: since?.at ?? now,
     until: now + horizon,
@@ -111,26 +111,26 @@ export function execIn(
     ...(input === undefined ? {} : { input }),
     ...(session ? { session } : {}),
   });
-  if ('startError' in ran)
+  if ('startError' in result)
     throw internalError(
-      `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${hex('exec', record.uid, now, ...command)}": ${ran.startError}`,
+      `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${hex('exec', record.uid, now, ...command)}": ${result.startError}`,
     );
   const isNew = ({ at }: { at: number }): boolean => since === undefined || at > since.shown;
-  const changes = ran.changes.filter(isNew);
-  const output = ran.chunks.filter(isNew);
-  persistFileChanges(work as PodSyncContext, container, run, changes);
+  const changes = result.changes.filter(isNew);
+  const output = result.chunks.filter(isNew);
+  persistFileChanges(sync as PodSyncContext, container, run, changes);
   const reloadSignal = program?.reloads
-    ? ran.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
+    ? result.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
     : undefined;
-  if (reloadSignal) reloadProgram(work as PodSyncContext, container, run, reloadSignal.at);
-  if (changes.length > 0) expireExitPredictions(work as PodSyncContext);
-  if (changes.length || reloadSignal) resumeProbes(work as PodSyncContext);
-  for (const { pid, signal, isOutside, at } of ran.signals) {
+  if (reloadSignal) reloadProgram(sync as PodSyncContext, container, run, reloadSignal.at);
+  if (changes.length > 0) expireExitPredictions(sync as PodSyncContext);
+  if (changes.length || reloadSignal) resumeProbes(sync as PodSyncContext);
+  for (const { pid, signal, isOutside, at } of result.signals) {
     const other = isOutside && processesOf(host, now).find((each) => each.pid === pid);
-    if (other) signalCompanion(work as PodSyncContext, other, signal, at);
-    else if (pid === 1) signalMainProcess(work as PodSyncContext, container, slot, signal);
+    if (other) signalCompanion(sync as PodSyncContext, other, signal, at);
+    else if (pid === 1) signalMainProcess(sync as PodSyncContext, container, slot, signal);
   }
-  return buildExecResult(ran, output, now, since);
+  return buildExecResult(result, output, now, since);
 }
 
 /** A script in the Pod may be waiting for a file, so its exit must be predicted again after a write. */
@@ -144,7 +144,7 @@ type StartedCommand = Exclude<ReturnType<typeof execInContainer>, { startError: 
 
 /** Builds the response to an exec request. `output` holds the chunks that the client has not received yet. */
 function buildExecResult(
-  ran: StartedCommand,
+  result: StartedCommand,
   output: StartedCommand['chunks'],
   now: number,
   since: StreamProgress | undefined,
@@ -159,43 +159,43 @@ function buildExecResult(
     stderr: text('stderr'),
     output,
     endsAt:
-      ran.ending?.at ??
-      (ran.wants && !ran.goesOn
+      result.ending?.at ??
+      (result.wants && !result.isStillRunning
         ? now
-        : ran.goesOn
+        : result.isStillRunning
           ? Math.max(now, output.at(-1)?.at ?? now) + pollIntervalAfter(now - (since?.at ?? now))
-          : (ran.until ?? now)),
-    ...(ran.goesOn
+          : (result.until ?? now)),
+    ...(result.isStillRunning
       ? {
           since: {
             at: since?.at ?? now,
             shown: Math.max(since?.shown ?? 0, output.at(-1)?.at ?? now),
-            until: ran.until ?? now,
+            until: result.until ?? now,
           },
         }
       : {}),
-    ...(ran.ending ? { exitCode: ran.ending.code } : {}),
-    ...(ran.wants ? { wants: ran.wants } : {}),
-    ...(ran.prompt === undefined ? {} : { prompt: ran.prompt }),
-    ...(ran.session ? { session: ran.session } : {}),
+    ...(result.ending ? { exitCode: result.ending.code } : {}),
+    ...(result.wants ? { wants: result.wants } : {}),
+    ...(result.prompt === undefined ? {} : { prompt: result.prompt }),
+    ...(result.session ? { session: result.session } : {}),
   };
 }
 
 /** Delivers a signal to a process in another container of the Pod. */
-function signalCompanion(work: PodSyncContext, process: HostProcess, signal: string, at: number): void {
+function signalCompanion(sync: PodSyncContext, process: HostProcess, signal: string, at: number): void {
   const { run } = process;
-  const container = allContainers(work.spec).find(({ name }) => name === process.container);
-  if (signal === 'HUP' && run && container && predictProgram(work, container, run)?.reloads)
-    reloadProgram(work, container, run, at);
-  else sendSignal(work.host, process, signal, at);
+  const container = allContainers(sync.spec).find(({ name }) => name === process.container);
+  if (signal === 'HUP' && run && container && predictProgram(sync, container, run)?.reloads)
+    reloadProgram(sync, container, run, at);
+  else sendSignal(sync.host, process, signal, at);
 }
 
 /** Makes a server reload its files as they are at time `at`. It may replace its worker processes. */
-function reloadProgram(work: PodSyncContext, container: Container, run: ContainerRun, at: number): void {
+function reloadProgram(sync: PodSyncContext, container: Container, run: ContainerRun, at: number): void {
   const { read: _, ...past } = (run.past ?? { until: run.startedAt - 1 }) as ProgramReplayState;
   updateTask(run, { past: { ...past, readAt: at } as ProgramReplayState });
-  catchUpPod(work);
-  const program = predictProgram(work, container, run);
+  catchUpPod(sync);
+  const program = predictProgram(sync, container, run);
   const { children } = program && run.pid !== undefined ? processFactsOf(program, run.pid, false) : {};
   if (children) updateTask(run, { children });
 }
@@ -212,24 +212,24 @@ export interface ContainerAttachResult extends Partial<KubeletExecResult> {
  * Sends input to PID 1 if it is waiting for input. Its output goes to the log, and the container exits when it does.
  */
 export function attachToContainer(
-  work: PodSyncContext | undefined,
+  sync: PodSyncContext | undefined,
   name: string,
   { input, terminal, session }: Omit<ExecRequest, 'command'>,
 ): ContainerAttachResult {
   const { container, run } = runningContainer(
-    work,
+    sync,
     name,
-    work
-      ? `container ${name} not found in pod ${work.pod.metadata.name}_${work.pod.metadata.namespace}`
+    sync
+      ? `container ${name} not found in pod ${sync.pod.metadata.name}_${sync.pod.metadata.namespace}`
       : 'pod does not exist',
   );
-  const at = work as PodSyncContext;
+  const at = sync as PodSyncContext;
   catchUpPod(at);
   const program = predictProgram(at, container, run);
   if (!program?.waits) return { follow: true };
   const typesAtTerminal = terminal && container.tty === true;
   if (input === undefined && !typesAtTerminal) return { wants: 'input', output: [], endsAt: at.now };
-  const ran = attachToMain(
+  const result = attachToMain(
     { ...buildProgramStart(at, container, run), runOnHost: hostRunnerOf(at) },
     {
       argv: run.argv,
@@ -240,20 +240,20 @@ export function attachToContainer(
       ...(session ? { session } : {}),
     },
   );
-  if ('startError' in ran) throw internalError(ran.startError);
-  persistFileChanges(at, container, run, ran.changes);
-  updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(ran.chunks)] });
-  if (ran.ending) {
-    const { code } = ran.ending;
-    recordTaskExit(run, { at: ran.ending.at, code, reason: code === 0 ? 'Completed' : 'Error' });
+  if ('startError' in result) throw internalError(result.startError);
+  persistFileChanges(at, container, run, result.changes);
+  updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(result.chunks)] });
+  if (result.ending) {
+    const { code } = result.ending;
+    recordTaskExit(run, { at: result.ending.at, code, reason: code === 0 ? 'Completed' : 'Error' });
   }
   return {
-    output: [...ran.chunks],
-    endsAt: ran.ending?.at ?? (ran.session ? at.now : at.now + horizon),
-    ...(ran.ending ? { exitCode: ran.ending.code } : {}),
-    ...(ran.wants && ran.session ? { wants: ran.wants } : {}),
-    ...(ran.prompt === undefined ? {} : { prompt: ran.prompt }),
-    ...(ran.session ? { session: ran.session } : {}),
+    output: [...result.chunks],
+    endsAt: result.ending?.at ?? (result.session ? at.now : at.now + horizon),
+    ...(result.ending ? { exitCode: result.ending.code } : {}),
+    ...(result.wants && result.session ? { wants: result.wants } : {}),
+    ...(result.prompt === undefined ? {} : { prompt: result.prompt }),
+    ...(result.session ? { session: result.session } : {}),
   };
 }
 
@@ -261,8 +261,8 @@ export function attachToContainer(
  * Delivers a signal to PID 1, which receives only signals that it has a handler for and cannot be killed from inside
  * its container.
  */
-function signalMainProcess(work: PodSyncContext, container: Container, slot: ContainerSlot, signal: string): void {
-  const program = slot.run && predictProgram(work, container, slot.run);
+function signalMainProcess(sync: PodSyncContext, container: Container, slot: ContainerSlot, signal: string): void {
+  const program = slot.run && predictProgram(sync, container, slot.run);
   if (!program || program.stopsIn === 'never' || !['TERM', 'QUIT', 'INT'].includes(signal)) return;
-  stopContainerRun(work, { ...container, lifecycle: undefined }, slot, 3600);
+  stopContainerRun(sync, { ...container, lifecycle: undefined }, slot, 3600);
 }

@@ -27,18 +27,18 @@ export function storeImage({ host }: PodSyncContext, { repository, digest, name,
 /**
  * Returns true if the container can be created. Otherwise sets the slot's waiting reason and schedules the next sync.
  */
-export function ensureImage(work: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
-  if (work.host.runtime === 'hollow' || slot.pulled) return true;
-  const { now, looks, context, record } = work;
-  if (slot.waiting.reason === 'ErrImagePull') return backOff(work, container, slot);
+export function ensureImage(sync: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
+  if (sync.host.runtime === 'hollow' || slot.pulled) return true;
+  const { now, requeueTimes, context, record } = sync;
+  if (slot.waiting.reason === 'ErrImagePull') return backOff(sync, container, slot);
   const image = lookUpImage(container.image!);
-  if ('invalid' in image) return reportInvalidImageName(work, container, slot, image.invalid);
-  const refusal = 'error' in image ? undefined : getPullAuthError(image, registryCredentialsFor(work));
+  if ('invalid' in image) return reportInvalidImageName(sync, container, slot, image.invalid);
+  const refusal = 'error' in image ? undefined : getPullAuthError(image, registryCredentialsFor(sync));
   if (!slot.pull) {
     // An image that was pulled with credentials is not available to Pods that lack them.
-    const isPresent = hasImage(work, image.name) && refusal === undefined;
+    const isPresent = hasImage(sync, image.name) && refusal === undefined;
     if (isPresent && container.imagePullPolicy !== 'Always') {
-      recordPodEvent(work, {
+      recordPodEvent(sync, {
         reason: 'Pulled',
         message: `Container image "${container.image}" already present on machine and can be accessed by the pod`,
         container,
@@ -46,9 +46,9 @@ export function ensureImage(work: PodSyncContext, container: Container, slot: Co
       slot.pulled = true;
       return true;
     }
-    if (container.imagePullPolicy === 'Never') return reportNeverPull(work, container, slot);
-    if (!kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
-    recordPodEvent(work, { reason: 'Pulling', message: `Pulling image "${container.image}"`, container });
+    if (container.imagePullPolicy === 'Never') return reportNeverPull(sync, container, slot);
+    if (!kubeletReleaseOf(sync.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(sync);
+    recordPodEvent(sync, { reason: 'Pulling', message: `Pulling image "${container.image}"`, container });
     const range =
       'error' in image || refusal ? ([600, 1800] as const) : isPresent ? ([400, 900] as const) : image.pullTime;
     slot.pull = {
@@ -57,19 +57,19 @@ export function ensureImage(work: PodSyncContext, container: Container, slot: Co
     };
   }
   if (slot.pull.until > now) {
-    looks.push(slot.pull.until);
+    requeueTimes.push(slot.pull.until);
     return false;
   }
   const took = durationText(slot.pull.until - slot.pull.from);
   delete slot.pull;
-  const fetched = resolveImageFromHost(work.host, container.image!, context);
-  if ('error' in fetched) return reportPullFailure(work, container, slot, fetched.error);
+  const fetched = resolveImageFromHost(sync.host, container.image!, context);
+  if ('error' in fetched) return reportPullFailure(sync, container, slot, fetched.error);
   if ('error' in image || refusal)
-    return reportPullFailure(work, container, slot, 'error' in image ? image.error : (refusal as string));
-  if (!hasImage(work, image.name)) storeImage(work, image);
+    return reportPullFailure(sync, container, slot, 'error' in image ? image.error : (refusal as string));
+  if (!hasImage(sync, image.name)) storeImage(sync, image);
   slot.pulled = true;
   delete slot.pullBackoff;
-  recordPodEvent(work, {
+  recordPodEvent(sync, {
     reason: 'Pulled',
     message: `Successfully pulled image "${container.image}" in ${took} (${took} including waiting). Image size: ${image.bytes} bytes.`,
     container,
@@ -78,9 +78,9 @@ export function ensureImage(work: PodSyncContext, container: Container, slot: Co
 }
 
 /** Like `ensureImage`, for the image volumes that a container mounts. */
-export function ensureImageVolumes(work: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
-  const { record, now, looks } = work;
-  const mounted = (work.spec.volumes ?? []).filter(
+export function ensureImageVolumes(sync: PodSyncContext, container: Container, slot: ContainerSlot): boolean {
+  const { record, now, requeueTimes } = sync;
+  const mounted = (sync.spec.volumes ?? []).filter(
     (volume) => volume.image && (container.volumeMounts ?? []).some(({ name }) => name === volume.name),
   );
   return mounted.every(({ name, image }) => {
@@ -90,60 +90,65 @@ export function ensureImageVolumes(work: PodSyncContext, container: Container, s
       probes: {},
     };
     record.imageVolumes = { ...record.imageVolumes, [name]: own };
-    if (own.retryAt !== undefined && own.retryAt > now) looks.push(own.retryAt);
-    else if (ensureImage(work, { name, image: image!.reference, imagePullPolicy: image!.pullPolicy }, own)) return true;
+    if (own.retryAt !== undefined && own.retryAt > now) requeueTimes.push(own.retryAt);
+    else if (ensureImage(sync, { name, image: image!.reference, imagePullPolicy: image!.pullPolicy }, own)) return true;
     slot.waiting = { ...own.waiting };
     return false;
   });
 }
 
-function reportPullFailure(work: PodSyncContext, container: Container, slot: ContainerSlot, error: string): false {
+function reportPullFailure(sync: PodSyncContext, container: Container, slot: ContainerSlot, error: string): false {
   slot.waiting = { reason: 'ErrImagePull', message: error };
   slot.pullBackoff = slot.pullBackoff ? Math.min(slot.pullBackoff * 2, backoff.longest) : backoff.first;
-  slot.retryAt = work.now + Math.min(errImagePullShownMs, slot.pullBackoff);
-  work.looks.push(slot.retryAt);
-  recordPodEvent(work, {
+  slot.retryAt = sync.now + Math.min(errImagePullShownMs, slot.pullBackoff);
+  sync.requeueTimes.push(slot.retryAt);
+  recordPodEvent(sync, {
     type: 'Warning',
     reason: 'Failed',
     message: `Failed to pull image "${container.image}": ${error}`,
     container,
   });
-  recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
+  recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
   const notice = 'error' in lookUpImage(container.image!) && explainMissingImage(container.image!);
-  if (notice) recordPodEvent(work, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
-  if (kubeletReleaseOf(work.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(work);
+  if (notice) recordPodEvent(sync, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
+  if (kubeletReleaseOf(sync.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(sync);
   return false;
 }
 
-function backOff(work: PodSyncContext, container: Container, slot: ContainerSlot): false {
+function backOff(sync: PodSyncContext, container: Container, slot: ContainerSlot): false {
   const error = slot.waiting.message ?? '';
   slot.waiting = {
     reason: 'ImagePullBackOff',
     message: `Back-off pulling image "${container.image}": ErrImagePull: ${error}`,
   };
-  slot.retryAt = work.now + Math.max((slot.pullBackoff ?? 0) - errImagePullShownMs, 0) + 4_000;
-  work.looks.push(slot.retryAt);
-  recordPodEvent(work, { reason: 'BackOff', message: `Back-off pulling image "${container.image}"`, container });
-  recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ImagePullBackOff', container });
+  slot.retryAt = sync.now + Math.max((slot.pullBackoff ?? 0) - errImagePullShownMs, 0) + 4_000;
+  sync.requeueTimes.push(slot.retryAt);
+  recordPodEvent(sync, { reason: 'BackOff', message: `Back-off pulling image "${container.image}"`, container });
+  recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ImagePullBackOff', container });
   return false;
 }
 
-function reportNeverPull(work: PodSyncContext, container: Container, slot: ContainerSlot): false {
+function reportNeverPull(sync: PodSyncContext, container: Container, slot: ContainerSlot): false {
   const message = `Container image "${container.image}" is not present with pull policy of Never`;
   slot.waiting = { reason: 'ErrImageNeverPull', message };
-  slot.retryAt = work.now + 12_000;
-  work.looks.push(slot.retryAt);
-  recordPodEvent(work, { type: 'Warning', reason: 'ErrImageNeverPull', message, container });
-  recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImageNeverPull', container });
+  slot.retryAt = sync.now + 12_000;
+  sync.requeueTimes.push(slot.retryAt);
+  recordPodEvent(sync, { type: 'Warning', reason: 'ErrImageNeverPull', message, container });
+  recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImageNeverPull', container });
   return false;
 }
 
-function reportInvalidImageName(work: PodSyncContext, container: Container, slot: ContainerSlot, why: string): false {
-  const message = `Failed to apply default image tag "${container.image}": ${why}`;
+function reportInvalidImageName(
+  sync: PodSyncContext,
+  container: Container,
+  slot: ContainerSlot,
+  reason: string,
+): false {
+  const message = `Failed to apply default image tag "${container.image}": ${reason}`;
   slot.waiting = { reason: 'InvalidImageName', message };
-  slot.retryAt = work.now + 12_000;
-  work.looks.push(slot.retryAt);
-  recordPodEvent(work, { type: 'Warning', reason: 'InspectFailed', message, container });
-  recordPodEvent(work, { type: 'Warning', reason: 'Failed', message: 'Error: InvalidImageName', container });
+  slot.retryAt = sync.now + 12_000;
+  sync.requeueTimes.push(slot.retryAt);
+  recordPodEvent(sync, { type: 'Warning', reason: 'InspectFailed', message, container });
+  recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: InvalidImageName', container });
   return false;
 }

@@ -12,7 +12,7 @@ import { syncKubeletKey } from './sync.ts';
 import { isMemoryIntensive, tryApiRequest, type PodNetworkFactory } from './podSyncContext.ts';
 
 export { findPodListener, findHostListener, listOutgoingTraffic } from './listeners.ts';
-export { complaintOf, runKubeletStartup } from './startup.ts';
+export { findKubeletStartError, runKubeletStartup } from './startup.ts';
 export type { PodNetworkFactory } from './podSyncContext.ts';
 
 export { createKubeletApi, type KubeletApiDeps } from './api.ts';

@@ -99,9 +99,9 @@ function hostsFile({ spec, pod, host, record }: PodSyncContext): string {
   ].join('\n');
 }
 
-export const kubeletFiles = (work: PodSyncContext): Readonly<Record<string, () => string>> => ({
+export const kubeletFiles = (sync: PodSyncContext): Readonly<Record<string, () => string>> => ({
   // The contents at the time the sandbox was created. Sandboxes saved by older versions do not record them.
-  '/etc/resolv.conf': () => work.record.sandbox?.resolvConf ?? resolvConf(work),
-  '/etc/hosts': () => hostsFile(work),
-  '/etc/hostname': () => `${hostnameOf(work.spec, work.pod, work.host)}\n`,
+  '/etc/resolv.conf': () => sync.record.sandbox?.resolvConf ?? resolvConf(sync),
+  '/etc/hosts': () => hostsFile(sync),
+  '/etc/hostname': () => `${hostnameOf(sync.spec, sync.pod, sync.host)}\n`,
 });

@@ -22,21 +22,21 @@ import { updateTask } from '../runtime/task.ts';
 const runsInProgress = new Set<string>();
 
 function runningPrograms(
-  work: PodSyncContext,
-  asking?: RequestMode,
+  sync: PodSyncContext,
+  mode?: RequestMode,
 ): { container: Container; run: ContainerRun; program: ContainerProgram }[] {
   // Containers in the same Pod may be waiting for each other's files.
   if (
-    work.spec.containers.length > 1 ||
-    work.spec.initContainers?.some(({ restartPolicy }) => restartPolicy === 'Always')
+    sync.spec.containers.length > 1 ||
+    sync.spec.initContainers?.some(({ restartPolicy }) => restartPolicy === 'Always')
   )
-    catchUpPod(work);
-  return allContainers(work.spec).flatMap((container) => {
-    const slot = getOwn(work.record.containers, container.name);
-    if (!slot?.run || !isRunning(slot, work.now) || runsInProgress.has(slot.run.id)) return [];
+    catchUpPod(sync);
+  return allContainers(sync.spec).flatMap((container) => {
+    const slot = getOwn(sync.record.containers, container.name);
+    if (!slot?.run || !isRunning(slot, sync.now) || runsInProgress.has(slot.run.id)) return [];
     runsInProgress.add(slot.run.id);
     try {
-      const program = predictProgram(work, container, slot.run, undefined, asking);
+      const program = predictProgram(sync, container, slot.run, undefined, mode);
       return program ? [{ container, run: slot.run, program }] : [];
     } finally {
       runsInProgress.delete(slot.run.id);
@@ -44,23 +44,23 @@ function runningPrograms(
   });
 }
 
-function listenerOf(work: PodSyncContext, port: number, at: number): PortListener | undefined {
-  const asking: RequestMode = { isReal: false };
-  for (const { container, run, program } of runningPrograms(work, asking)) {
+function listenerOf(sync: PodSyncContext, port: number, at: number): PortListener | undefined {
+  const mode: RequestMode = { isReal: false };
+  for (const { container, run, program } of runningPrograms(sync, mode)) {
     const found = program.ports.find((each) => each.port === port && each.since <= at);
     if (!found) continue;
     const { respond, converse } = program;
     // Handles a request and, unless it is only a prediction, records its effects on the server's run.
     const handleRequest = (request: ContainerRequest, getResponse: () => ContainerResponse): ContainerResponse => {
       const { isImagined } = request;
-      asking.isReal = !isImagined;
+      mode.isReal = !isImagined;
       const response = getResponse();
-      asking.isReal = false;
+      mode.isReal = false;
       if ((run.memory !== undefined || program.counts) && !isImagined)
         updateTask(run, { served: (run.served ?? 0) + 1 });
       if (response.logs && !isImagined)
         updateTask(run, { asked: [...(run.asked ?? []), ...response.logs.map((line) => ({ at, ...line }))] });
-      if (response.changes && !isImagined) persistFileChanges(work, container, run, response.changes);
+      if (response.changes && !isImagined) persistFileChanges(sync, container, run, response.changes);
       return response;
     };
     return {
@@ -84,13 +84,13 @@ export function findPodListener(
 ): PortListener | undefined {
   const record = host.pods[pod.metadata.uid as string];
   if (!record) return undefined;
-  const work = createPodSyncContext(host, pod, record, context);
+  const sync = createPodSyncContext(host, pod, record, context);
   // Hollow nodes run no programs, so every declared container port counts as listening.
   if (host.runtime === 'hollow')
     return allContainers(pod.spec).some(({ ports = [] }) => ports.some((each) => each.containerPort === port))
       ? {}
       : undefined;
-  return listenerOf(work, port, at);
+  return listenerOf(sync, port, at);
 }
 
 /** The kubelet's API port, for clients without credentials. */

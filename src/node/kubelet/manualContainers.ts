@@ -44,12 +44,12 @@ export function createManualSandbox(host: HostState, context: KubeletContext, co
   };
   const network = setUpPodNetwork(host, context);
   const id = hexId(seed, 'sandbox', uid, now);
-  const work = syncContextFor(host, context, record, config, []);
-  work.runtime.runPodSandbox(record, {
+  const sync = syncContextFor(host, context, record, config, []);
+  sync.runtime.runPodSandbox(record, {
     id,
     readyAt: now,
     ip: 'ip' in network ? network.ip : '',
-    config: buildSandboxConfig(work),
+    config: buildSandboxConfig(sync),
   });
   host.pods[uid] = record;
   return uid;
@@ -66,18 +66,18 @@ export function createManualContainer(
 ): void {
   const record = host.pods[uid] as HostPod;
   const container = { name: metadata.name, image: image.image, command, args, workingDir, ...rest };
-  const work = syncContextFor(host, context, record, {}, [container]);
+  const sync = syncContextFor(host, context, record, {}, [container]);
   const slot = createSlot();
   const { run } = prepareRun(
-    work,
+    sync,
     container,
     slot,
     Object.fromEntries(envs.map(({ key, value }: { key: string; value: string }) => [key, value])),
   );
-  work.runtime.createContainer(slot, {
+  sync.runtime.createContainer(slot, {
     ...run,
     log: log && record.made?.logs ? `${record.made.logs}/${log}` : '',
-    config: buildContainerConfig(work, container, metadata.attempt ?? 0),
+    config: buildContainerConfig(sync, container, metadata.attempt ?? 0),
   });
   record.containers[container.name] = slot;
 }
@@ -93,13 +93,13 @@ export function startManualContainer(
   const run = getOwn(record.containers, name)?.run;
   if (!run) return undefined;
   const container = { name, image: run.image, command: run.argv };
-  const work = syncContextFor(host, context, record, {}, [container]);
-  const { run: prepared, started } = prepareRun(work, container, createSlot(), run.env);
+  const sync = syncContextFor(host, context, record, {}, [container]);
+  const { run: prepared, started } = prepareRun(sync, container, createSlot(), run.env);
   if (started && isStartFailure(started)) {
-    work.runtime.startContainer(record, name, { error: started.startError });
+    sync.runtime.startContainer(record, name, { error: started.startError });
     return started.startError;
   }
-  work.runtime.startContainer(record, name, { process: prepared });
-  if (started) recordProgramOutcome(work, run, started);
+  sync.runtime.startContainer(record, name, { process: prepared });
+  if (started) recordProgramOutcome(sync, run, started);
   return undefined;
 }

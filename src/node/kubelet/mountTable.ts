@@ -68,8 +68,8 @@ function memoryVolume(
   };
 }
 
-export function buildContainerMountTable(work: PodSyncContext, container: Container, run: ContainerRun): MountEntry[] {
-  const { host, now } = work;
+export function buildContainerMountTable(sync: PodSyncContext, container: Container, run: ContainerRun): MountEntry[] {
+  const { host, now } = sync;
   const outside = mountsOf(host, now);
   const memory = parseKibibytes(host.facts.memory);
   const disk = mountAt(outside, '/var/lib/kubelet');
@@ -79,15 +79,15 @@ export function buildContainerMountTable(work: PodSyncContext, container: Contai
     type: 'overlay',
   };
   const isReadOnly = container.securityContext?.readOnlyRootFilesystem === true;
-  const points = mountPoints(work, container, run);
+  const points = mountPoints(sync, container, run);
   const as = (found: MountEntry, path: string, readOnly: boolean): MountEntry => ({
     ...found,
     path,
     options: readOnly ? found.options.replace(/^rw/, 'ro') : found.options,
   });
-  const volumes = (run.config ?? buildContainerConfig(work, container, 0)).mounts.flatMap(
+  const volumes = (run.config ?? buildContainerConfig(sync, container, 0)).mounts.flatMap(
     ({ containerPath: path, hostPath, readonly = false }) => {
-      const inside = memoryVolume(work, container, path);
+      const inside = memoryVolume(sync, container, path);
       const size = inside?.limit ?? memory;
       const isReadOnly = readonly || points.some((point) => point.path === path && point.readOnly);
       // Mounts below a host directory are included (a recursive bind mount).

@@ -38,36 +38,36 @@ const pathOn = (directory: string, inside: string): string =>
 
 /** The contents of a mounted file that was not written by a container, or undefined if it does not exist. */
 export function readMountedFile(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   { fixed }: ContainerRun,
   path: string,
 ): string | undefined {
-  const place = resolveVolumeLocation(work, container, path);
+  const place = resolveVolumeLocation(sync, container, path);
   if (!place) return undefined;
   if (isConfigVolume(place.volume))
-    return fixed && isSubPathMount(place) ? fixed[path] : readConfigVolumeFile(work, place.volume, place.inside);
-  const directory = hostDirectory(work, place.volume);
-  return directory === undefined ? undefined : readFile(work.host, pathOn(directory, place.inside));
+    return fixed && isSubPathMount(place) ? fixed[path] : readConfigVolumeFile(sync, place.volume, place.inside);
+  const directory = hostDirectory(sync, place.volume);
+  return directory === undefined ? undefined : readFile(sync.host, pathOn(directory, place.inside));
 }
 
 /** A subPath mount is a snapshot taken when the container starts; a mount of the whole volume follows its source. */
 const isSubPathMount = ({ mount }: { mount: VolumeMount }): boolean => Boolean(mount.subPath || mount.subPathExpr);
 
 /** Snapshots the files of subPath mounts, which stay unchanged for the run. */
-export function snapshotSubPathFiles(work: PodSyncContext, container: Container): Record<string, string> | undefined {
-  const mounts = mountsIn(work, container).filter(
+export function snapshotSubPathFiles(sync: PodSyncContext, container: Container): Record<string, string> | undefined {
+  const mounts = mountsIn(sync, container).filter(
     (mounted) => isSubPathMount(mounted) && isConfigVolume(mounted.volume),
   );
   if (mounts.length === 0) return undefined;
   return Object.fromEntries(
     mounts.flatMap(({ mount, volume, root }) =>
-      listConfigVolumePaths(work, volume).flatMap((inside) => {
+      listConfigVolumePaths(sync, volume).flatMap((inside) => {
         if (inside !== root && !inside.startsWith(`${root}/`)) return [];
         return [
           [
             trimTrailingSlash(mount.mountPath) + inside.slice(root.length),
-            readConfigVolumeFile(work, volume, inside) ?? '',
+            readConfigVolumeFile(sync, volume, inside) ?? '',
           ],
         ];
       }),
@@ -76,16 +76,16 @@ export function snapshotSubPathFiles(work: PodSyncContext, container: Container)
 }
 
 /** The paths of the files that `readMountedFile` can read. */
-export function mountedPaths(work: PodSyncContext, container: Container, { fixed }: ContainerRun): string[] {
-  const paths = mountsIn(work, container).flatMap(({ volume }) => {
+export function mountedPaths(sync: PodSyncContext, container: Container, { fixed }: ContainerRun): string[] {
+  const paths = mountsIn(sync, container).flatMap(({ volume }) => {
     if (isConfigVolume(volume))
-      return listConfigVolumePaths(work, volume).flatMap((inside) =>
-        containerPathsOf(work, container, volume.name, inside),
+      return listConfigVolumePaths(sync, volume).flatMap((inside) =>
+        containerPathsOf(sync, container, volume.name, inside),
       );
-    const directory = hostDirectory(work, volume);
+    const directory = hostDirectory(sync, volume);
     if (directory === undefined) return [];
-    return pathsBelow(work.host, directory || '/').flatMap((path) =>
-      containerPathsOf(work, container, volume.name, path.slice(directory.length + 1)),
+    return pathsBelow(sync.host, directory || '/').flatMap((path) =>
+      containerPathsOf(sync, container, volume.name, path.slice(directory.length + 1)),
     );
   });
   return fixed ? [...new Set([...paths, ...Object.keys(fixed)])] : paths;
@@ -96,10 +96,10 @@ const timestampedDirName = (at: Instant): string =>
   `..${new Date(at).toISOString().slice(0, 19).replaceAll(/[-:T]/g, '_')}.${1_000_000 + (at % 8_999_999)}`;
 
 /** The permission bits of a file in a read-only (ConfigMap, Secret, downward API or projected) volume. */
-export function configFileModeAt(work: PodSyncContext, container: Container, path: string): number | undefined {
-  const place = resolveVolumeLocation(work, container, path);
-  const directory = place && hostDirectory(work, place.volume);
-  const onHost = place && directory !== undefined ? fileAt(work.host, pathOn(directory, place.inside)) : undefined;
+export function configFileModeAt(sync: PodSyncContext, container: Container, path: string): number | undefined {
+  const place = resolveVolumeLocation(sync, container, path);
+  const directory = place && hostDirectory(sync, place.volume);
+  const onHost = place && directory !== undefined ? fileAt(sync.host, pathOn(directory, place.inside)) : undefined;
   if (onHost) return executableMode(onHost).mode ?? 0o644;
   if (!place || !isConfigVolume(place.volume) || place.volume.image) return undefined;
   const { configMap, secret, downwardAPI, projected } = place.volume;
@@ -110,7 +110,7 @@ export function configFileModeAt(work: PodSyncContext, container: Container, pat
   ].flatMap((each) => each?.items ?? []);
   const mode = items.find((item) => item.path === place.inside)?.mode ?? source.defaultMode ?? 0o644;
   // With fsGroup, all files are group-readable.
-  return work.spec.securityContext?.fsGroup === undefined ? mode : mode | 0o440;
+  return sync.spec.securityContext?.fsGroup === undefined ? mode : mode | 0o440;
 }
 
 /** The permission bits of a host directory. The provisioner creates its volume directories world-writable. */
@@ -123,44 +123,44 @@ function modeOn({ host }: PodSyncContext, volume: Volume, directory: string): nu
  * Whether the container's user cannot write to a host directory. It keeps its ownership on the host; fsGroup does not
  * apply.
  */
-function isWriteDenied(work: PodSyncContext, container: Container, volume: Volume, directory: string): boolean {
-  const { uid } = containerUserOf(work.spec, container);
-  const { owner = 'root' } = fileAt(work.host, directory) ?? {};
-  return uid !== 0 && (modeOn(work, volume, directory) & 0o002) === 0 && uidOf(work.host, owner) !== String(uid);
+function isWriteDenied(sync: PodSyncContext, container: Container, volume: Volume, directory: string): boolean {
+  const { uid } = containerUserOf(sync.spec, container);
+  const { owner = 'root' } = fileAt(sync.host, directory) ?? {};
+  return uid !== 0 && (modeOn(sync, volume, directory) & 0o002) === 0 && uidOf(sync.host, owner) !== String(uid);
 }
 
 /** The ownership and permissions of a volume's directory. */
 function ownership(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   volume: Volume,
 ): Pick<ContainerProgramMount, 'mode' | 'group' | 'inMemory' | 'isClosed'> {
-  const directory = hostDirectory(work, volume);
+  const directory = hostDirectory(sync, volume);
   if (directory !== undefined)
     return {
-      mode: modeOn(work, volume, directory),
-      ...(isWriteDenied(work, container, volume, directory) ? { isClosed: true } : {}),
+      mode: modeOn(sync, volume, directory),
+      ...(isWriteDenied(sync, container, volume, directory) ? { isClosed: true } : {}),
     };
-  const group = work.spec.securityContext?.fsGroup;
+  const group = sync.spec.securityContext?.fsGroup;
   const inMemory =
     Boolean(volume.secret ?? volume.projected ?? volume.downwardAPI) || volume.emptyDir?.medium === 'Memory';
   return { ...(inMemory ? { mode: 0o1777, inMemory } : {}), ...(group === undefined ? {} : { group }) };
 }
 
-export const mountPoints = (work: PodSyncContext, container: Container, run: ContainerRun): ContainerProgramMount[] => [
+export const mountPoints = (sync: PodSyncContext, container: Container, run: ContainerRun): ContainerProgramMount[] => [
   { path: container.terminationMessagePath ?? '/dev/termination-log', readOnly: false, isFile: true },
-  ...mountsIn(work, container).map(({ mount, volume, root }) => ({
+  ...mountsIn(sync, container).map(({ mount, volume, root }) => ({
     path: trimTrailingSlash(mount.mountPath) || '/',
     readOnly: mount.readOnly === true || isConfigVolume(volume),
-    ...ownership(work, container, volume),
+    ...ownership(sync, container, volume),
     ...(isConfigVolume(volume) && !volume.image && root === ''
-      ? { folder: timestampedDirName(work.record.seenAt) }
+      ? { dataDirectory: timestampedDirName(sync.record.seenAt) }
       : {}),
-    ...(root === '' && hostDirectory(work, volume) === '' ? { isHost: true } : {}),
+    ...(root === '' && hostDirectory(sync, volume) === '' ? { isHost: true } : {}),
     ...(volume.emptyDir?.medium === 'Memory' && volume.emptyDir.sizeLimit
       ? { limit: parseQuantity(volume.emptyDir.sizeLimit).value() }
       : {}),
-    ...((root !== '' || volume.hostPath) && readMountedFile(work, container, run, mount.mountPath) !== undefined
+    ...((root !== '' || volume.hostPath) && readMountedFile(sync, container, run, mount.mountPath) !== undefined
       ? { isFile: true }
       : {}),
   })),
@@ -170,8 +170,8 @@ export const mountPoints = (work: PodSyncContext, container: Container, run: Con
  * The runtime's error if a file is mounted on a directory of the image, or a directory on a file. The container then
  * fails to start.
  */
-export function mountFailure(work: PodSyncContext, container: Container, run: ContainerRun): string | undefined {
-  const clash = mountPoints(work, container, run).find(({ path, isFile }) => {
+export function mountFailure(sync: PodSyncContext, container: Container, run: ContainerRun): string | undefined {
+  const clash = mountPoints(sync, container, run).find(({ path, isFile }) => {
     const there = getImagePathKind(run.image, path);
     return there !== undefined && (there === 'file') !== (isFile === true);
   });
@@ -182,16 +182,16 @@ export function mountFailure(work: PodSyncContext, container: Container, run: Co
 }
 
 /** The other Pods on the node that may share host directories with this one. */
-export function podsSharingHostDirectories(work: PodSyncContext): PodSyncContext[] {
-  const directories = (work.spec.volumes ?? [])
-    .map((volume) => hostDirectory(work, volume))
+export function podsSharingHostDirectories(sync: PodSyncContext): PodSyncContext[] {
+  const directories = (sync.spec.volumes ?? [])
+    .map((volume) => hostDirectory(sync, volume))
     .filter((each: string | undefined) => each !== undefined);
   if (directories.length === 0) return [];
-  return Object.values(work.host.pods).flatMap((record: HostPod) => {
-    if (record.uid === work.record.uid || record.manifest) return [];
-    const pod = ifReachable(() => work.context.client.find('pods', record.name, record.namespace));
+  return Object.values(sync.host.pods).flatMap((record: HostPod) => {
+    if (record.uid === sync.record.uid || record.manifest) return [];
+    const pod = ifReachable(() => sync.context.client.find('pods', record.name, record.namespace));
     return pod?.spec.volumes?.some((volume) => volume.hostPath || volume.persistentVolumeClaim)
-      ? [{ ...work, pod, spec: pod.spec, record }]
+      ? [{ ...sync, pod, spec: pod.spec, record }]
       : [];
   });
 }
@@ -199,21 +199,21 @@ export function podsSharingHostDirectories(work: PodSyncContext): PodSyncContext
 /**
  * The recorded writes to a container's files, including those of other writers, by container path and in time order.
  */
-export function fileChangesFor(work: PodSyncContext, container: Container, run: ContainerRun): FileChange[] {
+export function fileChangesFor(sync: PodSyncContext, container: Container, run: ContainerRun): FileChange[] {
   const changes: FileChange[] = [...(run.writes ?? [])];
   let hostPaths: string[] | undefined;
   const add = (volume: Volume, inside: string, change: FileChange): void => {
-    for (const path of containerPathsOf(work, container, volume.name, inside)) changes.push({ ...change, path });
+    for (const path of containerPathsOf(sync, container, volume.name, inside)) changes.push({ ...change, path });
   };
-  for (const volume of new Set(mountsIn(work, container).map((m) => m.volume))) {
+  for (const volume of new Set(mountsIn(sync, container).map((m) => m.volume))) {
     if (isConfigVolume(volume)) continue;
-    for (const write of getOwn(work.record.volumes, volume.name) ?? []) add(volume, write.path, write);
-    const directory = hostDirectory(work, volume);
+    for (const write of getOwn(sync.record.volumes, volume.name) ?? []) add(volume, write.path, write);
+    const directory = hostDirectory(sync, volume);
     if (directory === undefined) continue;
     const prefix = `${directory}/`;
-    hostPaths ??= Object.keys(work.host.files);
+    hostPaths ??= Object.keys(sync.host.files);
     for (const path of hostPaths.filter((each) => each.startsWith(prefix))) {
-      const file = work.host.files[path];
+      const file = sync.host.files[path];
       if (file?.at !== undefined)
         add(volume, path.slice(directory.length + 1), {
           at: file.at,
@@ -231,15 +231,15 @@ const executableMode = ({ mode = 0o644 }: { mode?: number }): { mode?: number } 
   mode & 0o111 ? { mode: 0o755 } : {};
 
 interface ContainerRef {
-  work: PodSyncContext;
+  sync: PodSyncContext;
   container: Container;
 }
 
 /** Propagates one container's write to another container that mounts the same file. */
 export function propagateWrite(
-  { work: theirs, container }: ContainerRef,
+  { sync: theirs, container }: ContainerRef,
   change: FileChange,
-  { work: ours, container: own }: ContainerRef,
+  { sync: ours, container: own }: ContainerRef,
   changes: FileChange[],
 ): void {
   const place = resolveVolumeLocation(theirs, container, change.path);
@@ -276,21 +276,21 @@ function withWrite(writes: readonly FileWrite[] = [], write: FileWrite, now: Ins
 
 /** Persists a container's writes to its volumes, the host, or its writable layer. */
 export function persistFileChanges(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
   changes: readonly FileChange[],
 ): void {
   for (const change of changes) {
-    const place = resolveVolumeLocation(work, container, change.path);
-    const directory = place && hostDirectory(work, place.volume);
-    if (!place) updateTask(run, { writes: withWrite(run.writes, change, work.now) });
-    else if (directory !== undefined) persistOnHost(work, pathOn(directory, place.inside), change);
-    else if (isScratch(work, place.volume)) {
+    const place = resolveVolumeLocation(sync, container, change.path);
+    const directory = place && hostDirectory(sync, place.volume);
+    if (!place) updateTask(run, { writes: withWrite(run.writes, change, sync.now) });
+    else if (directory !== undefined) persistOnHost(sync, pathOn(directory, place.inside), change);
+    else if (isScratch(sync, place.volume)) {
       const { name } = place.volume;
-      work.record.volumes = {
-        ...work.record.volumes,
-        [name]: withWrite(getOwn(work.record.volumes, name), { ...change, path: place.inside }, work.now),
+      sync.record.volumes = {
+        ...sync.record.volumes,
+        [name]: withWrite(getOwn(sync.record.volumes, name), { ...change, path: place.inside }, sync.now),
       };
     }
   }

@@ -55,7 +55,7 @@ function visibleProcesses(
 }
 
 export function sharedNamespacesOf(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
   inspectContainer: (name: string) => ContainerStartContext | undefined,
@@ -63,9 +63,9 @@ export function sharedNamespacesOf(
   ContainerStartContext,
   'companions' | 'containerOfProcess' | 'before' | 'links' | 'routes' | 'sockets' | 'wire'
 > {
-  const { host } = work;
-  const shared = visibleProcesses(work, container);
-  if (!shared) return networkOf(work, run, 0);
+  const { host } = sync;
+  const shared = visibleProcesses(sync, container);
+  if (!shared) return networkOf(sync, run, 0);
   const { others, base } = shared;
   const before = Math.max(0, (run.pid ?? base + 1) - base - 1);
   const companions = (): SharedProcess[] =>
@@ -76,11 +76,11 @@ export function sharedNamespacesOf(
       user: Number(uidOf(host, user)),
       since,
       // Signals can reach the other containers of the same Pod.
-      ...(name !== undefined && !work.spec.hostPID ? { outside: pid } : {}),
+      ...(name !== undefined && !sync.spec.hostPID ? { outside: pid } : {}),
     }));
   const containerOfProcess = (pid: number): ContainerStartContext | undefined => {
-    const name = others.find((each) => each.pid === pid + base && each.pod === work.record.uid)?.container;
+    const name = others.find((each) => each.pid === pid + base && each.pod === sync.record.uid)?.container;
     return name === undefined ? undefined : inspectContainer(name);
   };
-  return { before, companions, containerOfProcess, ...networkOf(work, run, before) };
+  return { before, companions, containerOfProcess, ...networkOf(sync, run, before) };
 }

@@ -89,7 +89,7 @@ const conditionsOf = (host: HostState, now: Instant): Condition[] => [
 ];
 
 function datedConditions(host: HostState, known: NodeCondition[], now: Instant): NodeCondition[] {
-  const mine = conditionsOf(host, now).map((condition) => {
+  const owned = conditionsOf(host, now).map((condition) => {
     const before = known.find((c) => c.type === condition.type);
     const same =
       before &&
@@ -106,7 +106,7 @@ function datedConditions(host: HostState, known: NodeCondition[], now: Instant):
       type,
     };
   });
-  return [...known.filter((c) => !mine.some((m) => m.type === c.type)), ...mine];
+  return [...known.filter((c) => !owned.some((m) => m.type === c.type)), ...owned];
 }
 
 /** The configured maxPods, or the host's default. */

@@ -95,7 +95,7 @@ function weave({ host }: CniRequest): string {
   return allocateFromRange(host, `10.${32 + (rack % 16)}.${machine}.0/24`);
 }
 
-const plugins: Readonly<Record<string, (asked: CniRequest) => string>> = {
+const plugins: Readonly<Record<string, (request: CniRequest) => string>> = {
   bridge,
   flannel,
   calico,
@@ -128,7 +128,7 @@ function allocateAddress(request: CniRequest): string {
 }
 
 /** Runs the configured CNI plugins. Returns the Pod's IP address, or the runtime's error message. */
-export function setUpPodNetwork(host: HostState, context: KubeletContext): { ip: string } | { trouble: string } {
+export function setUpPodNetwork(host: HostState, context: KubeletContext): { ip: string } | { error: string } {
   // Hollow nodes have no CNI plugins.
   if (host.runtime === 'hollow')
     return {
@@ -143,7 +143,7 @@ export function setUpPodNetwork(host: HostState, context: KubeletContext): { ip:
       if (config === main) ip = allocateAddress({ host, context, config });
     } catch (error) {
       if (!(error instanceof PluginError)) throw error;
-      return { trouble: `plugin type=${JSON.stringify(config.type)} failed (add): ${error.message}` };
+      return { error: `plugin type=${JSON.stringify(config.type)} failed (add): ${error.message}` };
     }
   }
   return { ip };

@@ -31,7 +31,7 @@ export interface PodSyncContext {
   spec: PodSpec;
   record: HostPod;
   /** The times at which the Pod must be synced again, even without a watch event. */
-  looks: Instant[];
+  requeueTimes: Instant[];
 }
 
 export const createPodSyncContext = (
@@ -47,7 +47,7 @@ export const createPodSyncContext = (
   pod,
   spec: pod.spec,
   record,
-  looks: [],
+  requeueTimes: [],
 });
 
 /** A container configuration error, reported as CreateContainerConfigError. */
@@ -109,18 +109,18 @@ const lists = ['containers', 'initContainers', 'ephemeralContainers'] as const;
  * Records a Pod Event; warnings also go to the journal. Skipped on hollow nodes, dropped while the API server is
  * unreachable.
  */
-export function recordPodEvent(work: PodSyncContext, { type = 'Normal', reason, message, container }: PodEvent): void {
-  if (work.host.runtime === 'hollow') return;
-  if (type === 'Warning') logPodWarning(work, reason, message, container);
-  const list = container && lists.find((each) => (work.spec[each] ?? []).includes(container));
+export function recordPodEvent(sync: PodSyncContext, { type = 'Normal', reason, message, container }: PodEvent): void {
+  if (sync.host.runtime === 'hollow') return;
+  if (type === 'Warning') logPodWarning(sync, reason, message, container);
+  const list = container && lists.find((each) => (sync.spec[each] ?? []).includes(container));
   const fieldPath = container && list ? { fieldPath: `spec.${list}{${container.name}}` } : {};
   ifReachable(() =>
-    recordEvent(work.context, 'kubelet', {
-      about: work.pod,
+    recordEvent(sync.context, 'kubelet', {
+      about: sync.pod,
       type,
       reason,
       message,
-      host: nodeNameOf(work.host),
+      host: nodeNameOf(sync.host),
       ...fieldPath,
     }),
   );
@@ -152,10 +152,10 @@ function logPodWarning(
 
 /** The sync error to log. For a container that cannot start, it includes the waiting reason and message. */
 function syncError({ containers }: HostPod, container: Container | undefined, message: string): string {
-  const { reason, message: why } = (container && getOwn(containers, container.name))?.waiting ?? {};
-  return reason === undefined || why === undefined
+  const { reason, message: cause } = (container && getOwn(containers, container.name))?.waiting ?? {};
+  return reason === undefined || cause === undefined
     ? message
-    : `failed to "StartContainer" for ${JSON.stringify(container?.name)} with ${reason}: ${JSON.stringify(why)}`;
+    : `failed to "StartContainer" for ${JSON.stringify(container?.name)} with ${reason}: ${JSON.stringify(cause)}`;
 }
 
 /**

@@ -29,56 +29,56 @@ import { pickDuration } from './timing.ts';
 export const hexId = (...key: readonly (string | number)[]): string =>
   Array.from(seededBytes(32, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
 
-/** Brings the Pod to its desired state at the current time. Requeue times are added to `work.looks`. */
-export function advancePod(work: PodSyncContext): void {
-  const { pod, record, now } = work;
+/** Brings the Pod to its desired state at the current time. Requeue times are added to `sync.requeueTimes`. */
+export function advancePod(sync: PodSyncContext): void {
+  const { pod, record, now } = sync;
   if (pod.metadata.deletionTimestamp && !record.stopping)
-    startPodTermination(work, pod.metadata.deletionGracePeriodSeconds ?? 30);
-  if (!record.failed && pastDeadline(work)) {
+    startPodTermination(sync, pod.metadata.deletionGracePeriodSeconds ?? 30);
+  if (!record.failed && pastDeadline(sync)) {
     record.failed = {
       reason: 'DeadlineExceeded',
       message: 'Pod was active on the node longer than the specified deadline',
     };
-    recordPodEvent(work, {
+    recordPodEvent(sync, {
       reason: 'DeadlineExceeded',
       message: 'Pod was active on the node longer than the specified deadline',
     });
-    startPodTermination(work, work.spec.terminationGracePeriodSeconds ?? 30);
+    startPodTermination(sync, sync.spec.terminationGracePeriodSeconds ?? 30);
   }
-  syncVolumesIfDue(work);
-  backfillRuntimeConfigs(work);
-  for (const container of allContainers(work.spec)) finalizeExitedRun(work, container);
-  if (record.stopping) schedulePendingExits(work);
-  else if (isPodFinished(work)) stopSidecars(work);
-  else if (networkReady(work) && mountVolumes(work) && ensureSandbox(work)) {
-    resizePod(work);
-    applyRestartAllRule(work);
-    advanceContainers(work);
-    advanceEphemeral(work);
-    enforceStorageLimits(work);
+  syncVolumesIfDue(sync);
+  backfillRuntimeConfigs(sync);
+  for (const container of allContainers(sync.spec)) finalizeExitedRun(sync, container);
+  if (record.stopping) schedulePendingExits(sync);
+  else if (isPodFinished(sync)) stopSidecars(sync);
+  else if (networkReady(sync) && mountVolumes(sync) && ensureSandbox(sync)) {
+    resizePod(sync);
+    applyRestartAllRule(sync);
+    advanceContainers(sync);
+    advanceEphemeral(sync);
+    enforceStorageLimits(sync);
   }
   for (const slot of Object.values(record.containers))
-    if (slot.run?.exit && slot.run.exit.at > now) work.looks.push(slot.run.exit.at);
+    if (slot.run?.exit && slot.run.exit.at > now) sync.requeueTimes.push(slot.run.exit.at);
 }
 
-function pastDeadline({ spec, record, now, looks, context }: PodSyncContext): boolean {
+function pastDeadline({ spec, record, now, requeueTimes, context }: PodSyncContext): boolean {
   if (spec.activeDeadlineSeconds === undefined) return false;
   const at = afterAwakeTime(context, record.seenAt, spec.activeDeadlineSeconds * 1000);
-  if (at > now) looks.push(at);
+  if (at > now) requeueTimes.push(at);
   return at <= now;
 }
 
 /** While the Pod network is not ready, only hostNetwork Pods can start. */
-function networkReady(work: PodSyncContext): boolean {
-  const { record, spec, host, now } = work;
+function networkReady(sync: PodSyncContext): boolean {
+  const { record, spec, host, now } = sync;
   const errorMessage = record.sandbox || spec.hostNetwork ? undefined : networkNotReadyMessage(host, now);
   if (!errorMessage) return true;
-  recordPodEvent(work, {
+  recordPodEvent(sync, {
     type: 'Warning',
     reason: 'NetworkNotReady',
     message: `network is not ready: ${errorMessage}`,
   });
-  work.looks.push(now + 2_000);
+  sync.requeueTimes.push(now + 2_000);
   return false;
 }
 
@@ -86,45 +86,45 @@ function networkReady(work: PodSyncContext): boolean {
  * Creates the sandbox with its IP address and returns whether it is ready, which happens shortly after the volumes are
  * mounted.
  */
-function ensureSandbox(work: PodSyncContext): boolean {
-  const { record, host, now, context, spec } = work;
+function ensureSandbox(sync: PodSyncContext): boolean {
+  const { record, host, now, context, spec } = sync;
   if (!record.sandbox) {
     const network = spec.hostNetwork ? { ip: host.facts.address } : setUpPodNetwork(host, context);
     const id = hexId(context.seed, 'sandbox', record.uid, now);
     const errorMessage =
-      findSandboxError(work, id) ??
+      findSandboxError(sync, id) ??
       ('ip' in network
         ? undefined
-        : `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": ${network.trouble}`);
+        : `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": ${network.error}`);
     if (errorMessage !== undefined || !('ip' in network)) {
-      recordPodEvent(work, {
+      recordPodEvent(sync, {
         type: 'Warning',
         reason: 'FailedCreatePodSandBox',
         message: `Failed to create pod sandbox: ${errorMessage}`,
       });
-      work.looks.push(now + 12_000);
+      sync.requeueTimes.push(now + 12_000);
       return false;
     }
-    if (Object.keys(record.containers).length > 0) resetForNewSandbox(work);
-    work.runtime.runPodSandbox(record, {
+    if (Object.keys(record.containers).length > 0) resetForNewSandbox(sync);
+    sync.runtime.runPodSandbox(record, {
       id: hexId(context.seed, 'sandbox', record.uid, ...(record.sandboxes ? [record.sandboxes] : [])),
       readyAt:
         now + pickDuration(host.runtime === 'hollow' ? [900, 1400] : [500, 900], context.seed, 'sandbox', record.uid),
       ip: network.ip,
-      ...(host.runtime === 'hollow' ? {} : { config: buildSandboxConfig(work), resolvConf: resolvConf(work) }),
+      ...(host.runtime === 'hollow' ? {} : { config: buildSandboxConfig(sync), resolvConf: resolvConf(sync) }),
     });
   }
   const { readyAt } = record.sandbox as Sandbox;
-  if (readyAt > now) work.looks.push(readyAt);
+  if (readyAt > now) sync.requeueTimes.push(readyAt);
   return readyAt <= now;
 }
 
 /** The sandbox was lost, for example in a reboot, so the init containers must run again. */
-function resetForNewSandbox(work: PodSyncContext): void {
-  const { spec, record } = work;
+function resetForNewSandbox(sync: PodSyncContext): void {
+  const { spec, record } = sync;
   record.sandboxes = (record.sandboxes ?? 0) + 1;
   if (record.stopped)
-    recordPodEvent(work, {
+    recordPodEvent(sync, {
       reason: 'SandboxChanged',
       message: 'Pod sandbox changed, it will be killed and re-created.',
     });
@@ -141,8 +141,8 @@ function resetForNewSandbox(work: PodSyncContext): void {
  * If an exited container matches a RestartAllContainers rule, restarts all of the Pod's containers immediately, init
  * containers first.
  */
-function applyRestartAllRule(work: PodSyncContext): void {
-  const { spec, record, now } = work;
+function applyRestartAllRule(sync: PodSyncContext): void {
+  const { spec, record, now } = sync;
   const containers: Container[] = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
   const triggersRestartAll = (container: Container): boolean => {
     const slot = getOwn(record.containers, container.name);
@@ -157,45 +157,45 @@ function applyRestartAllRule(work: PodSyncContext): void {
     const slot = getOwn(record.containers, container.name);
     if (!slot?.run) continue;
     if (isRunning(slot, now))
-      recordPodEvent(work, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
-    stopContainerRun(work, container, slot, 0);
+      recordPodEvent(sync, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
+    stopContainerRun(sync, container, slot, 0);
     slot.again = true;
     delete slot.backoff;
   }
 }
 
 /** Runs the init containers in order, leaving sidecars running, and then the app containers. */
-function advanceContainers(work: PodSyncContext): void {
-  const { spec, now } = work;
+function advanceContainers(sync: PodSyncContext): void {
+  const { spec, now } = sync;
   for (const container of spec.initContainers ?? []) {
     const sidecar = containerKindOf(spec, container) === 'sidecar';
-    const slot = slotOf(work, container);
+    const slot = slotOf(sync, container);
     const isDone = (): boolean => !slot.again && hasExited(slot, now) && slot.run?.exit?.code === 0;
     if (!sidecar && isDone()) continue;
-    advanceContainer(work, container);
-    if (sidecar ? !hasStarted(work, container) : !isDone()) return;
+    advanceContainer(sync, container);
+    if (sidecar ? !hasStarted(sync, container) : !isDone()) return;
   }
   for (const container of spec.containers ?? []) {
-    advanceContainer(work, container);
-    const slot = slotOf(work, container);
+    advanceContainer(sync, container);
+    const slot = slotOf(sync, container);
     if (slot.pull && slot.pull.until > now) return; // image pulls are serialized
   }
 }
 
 /** Ephemeral (debug) containers do not depend on the other containers. */
-function advanceEphemeral(work: PodSyncContext): void {
-  for (const container of work.spec.ephemeralContainers ?? []) advanceContainer(work, container);
+function advanceEphemeral(sync: PodSyncContext): void {
+  for (const container of sync.spec.ephemeralContainers ?? []) advanceContainer(sync, container);
 }
 
 /** Whether the container is running and has passed its startup probe. */
-export function hasStarted(work: PodSyncContext, container: Container): boolean {
-  const slot = slotOf(work, container);
-  return isRunning(slot, work.now) && (!container.startupProbe || Boolean(slot.probes.startup?.passed));
+export function hasStarted(sync: PodSyncContext, container: Container): boolean {
+  const slot = slotOf(sync, container);
+  return isRunning(slot, sync.now) && (!container.startupProbe || Boolean(slot.probes.startup?.passed));
 }
 
 /** Whether the Pod has finished, so that no container will start again. */
-export function isPodFinished(work: PodSyncContext): boolean {
-  const { spec, now, record } = work;
+export function isPodFinished(sync: PodSyncContext): boolean {
+  const { spec, now, record } = sync;
   if (record.failed) return true;
   const endedForGood = (container: Container): boolean => {
     const slot = getOwn(record.containers, container.name);

@@ -67,11 +67,11 @@ const preemptionMessage = 'Preempted in order to admit critical pod';
 function preemptPod({ host, context }: PodAdmitAttributes, victim: Pod): void {
   const record = host.pods[victim.metadata.uid as string];
   if (!record) return;
-  const work = createPodSyncContext(host, victim, record, context);
-  recordPodEvent(work, { type: 'Warning', reason: 'Preempting', message: preemptionMessage });
+  const sync = createPodSyncContext(host, victim, record, context);
+  recordPodEvent(sync, { type: 'Warning', reason: 'Preempting', message: preemptionMessage });
   record.failed = { reason: 'Preempting', message: preemptionMessage };
-  startPodTermination(work, victim.spec.terminationGracePeriodSeconds ?? 30);
-  markDisrupted(work, 'Pod was preempted by Kubelet to accommodate a critical pod.');
+  startPodTermination(sync, victim.spec.terminationGracePeriodSeconds ?? 30);
+  markDisrupted(sync, 'Pod was preempted by Kubelet to accommodate a critical pod.');
 }
 
 /**
@@ -96,11 +96,11 @@ export function markDisrupted({ pod, context }: PodSyncContext, message: string)
 
 /** Preempts other Pods to make room for this one. Returns a rejection if that would not free enough resources. */
 export function preemptForCriticalPod(
-  applicant: PodAdmitAttributes,
+  candidate: PodAdmitAttributes,
   others: readonly Pod[],
   shortages: readonly InsufficientResource[],
 ): PodRejection | undefined {
-  const { pod, host } = applicant;
+  const { pod, host } = candidate;
   const isLess = (spec: PodSpec): boolean =>
     !isSystemCritical(spec) && (spec.priority ?? 0) < (pod.spec.priority ?? Number.POSITIVE_INFINITY);
   const preemptable = others.filter(
@@ -124,6 +124,6 @@ export function preemptForCriticalPod(
   const last = pickVictimsByDistance(guaranteed, subtractPods(needs, [...bestEffort, ...burstable]));
   const middle = pickVictimsByDistance(burstable, subtractPods(needs, [...bestEffort, ...last]));
   const first = pickVictimsByDistance(bestEffort, subtractPods(needs, [...middle, ...last]));
-  for (const victim of [...first, ...middle, ...last]) preemptPod(applicant, victim);
+  for (const victim of [...first, ...middle, ...last]) preemptPod(candidate, victim);
   return undefined;
 }

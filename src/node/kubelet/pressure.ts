@@ -83,7 +83,7 @@ function measureMemoryByContainer(host: HostState, context: KubeletContext): Usa
 }
 
 /** Returns the usage of each of a Pod's containers, in bytes. */
-type UsageByContainer = (work: PodSyncContext) => Map<string, number>;
+type UsageByContainer = (sync: PodSyncContext) => Map<string, number>;
 
 interface EvictionResource {
   name: 'memory' | 'ephemeral-storage';
@@ -115,7 +115,7 @@ const evictionResources: readonly EvictionResource[] = [
 ];
 
 interface Candidate {
-  work: PodSyncContext;
+  sync: PodSyncContext;
   use: Map<string, number>;
   /** Whether the Pod's usage exceeds its requests. */
   exceeds: boolean;
@@ -129,25 +129,25 @@ function candidates(host: HostState, context: KubeletContext, resource: Eviction
   return Object.values(host.pods).flatMap((record) => {
     const pod = record.manifest || record.stopping || record.failed ? undefined : podForRecord(host, record, context);
     if (!pod || isSystemCritical(pod.spec)) return [];
-    const work = createPodSyncContext(host, pod, record, context);
-    const use = usageOf(work);
+    const sync = createPodSyncContext(host, pod, record, context);
+    const use = usageOf(sync);
     const total = [...use.values()].reduce((sum, bytes) => sum + bytes, 0);
     const requested = pod.spec.containers.reduce(
       (sum: number, container: Container) => sum + parseQuantity(requestOf(container, resource.name)).asNumber(),
       0,
     );
-    return [{ work, use, total, exceeds: total > requested }];
+    return [{ sync, use, total, exceeds: total > requested }];
   });
 }
 
 /** Eviction order: Pods that exceed their requests first, then lowest priority, then highest usage. */
 const compareForEviction = (a: Candidate, b: Candidate): number =>
   Number(b.exceeds) - Number(a.exceeds) ||
-  (a.work.spec.priority ?? 0) - (b.work.spec.priority ?? 0) ||
+  (a.sync.spec.priority ?? 0) - (b.sync.spec.priority ?? 0) ||
   b.total - a.total;
 
-function reasonFor({ work, use }: Candidate, { wanted, available }: Shortage, resource: string): string {
-  const containers = work.spec.containers.flatMap((container) => {
+function reasonFor({ sync, use }: Candidate, { wanted, available }: Shortage, resource: string): string {
+  const containers = sync.spec.containers.flatMap((container) => {
     const [used, request] = [
       Quantity.of(use.get(container.name) ?? 0, 'BinarySI'),
       parseQuantity(requestOf(container, resource)),
@@ -201,8 +201,8 @@ function syncPressure(host: HostState, context: KubeletContext, resource: Evicti
     return recheckMs === undefined ? undefined : now + recheckMs;
   }
   const reason = reasonFor(first, shortage, name);
-  evictPod(first.work, reason);
-  markDisrupted(first.work, reason);
+  evictPod(first.sync, reason);
+  markDisrupted(first.sync, reason);
   pressure.next = now + podCleanupMs;
   return pressure.next;
 }

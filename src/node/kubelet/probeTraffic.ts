@@ -23,18 +23,18 @@ function probesOf({ startupProbe, readinessProbe, livenessProbe }: Container, { 
 }
 
 function buildProbeConnection(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   { httpGet, tcpSocket, grpc }: Probe,
   at: Instant,
 ): NetworkFlow {
-  const { host, context, record } = work;
+  const { host, context, record } = sync;
   const { host: named, port }: TCPSocketAction = httpGet ?? tcpSocket ?? grpc!;
   const asked = { ip: named || (record.sandbox?.ip ?? ''), port: resolveContainerPort(container, port) };
   const client = host.facts.address;
   const reach = context.network?.(undefined, client, nodeNameOf(host));
   const found = (reach?.unseen ?? reach)?.connect(asked.ip, asked.port, at) ?? { outcome: 'refused' };
-  const request = httpGet && buildHttpGetRequest(work, container, httpGet, 'probe');
+  const request = httpGet && buildHttpGetRequest(sync, container, httpGet, 'probe');
   const answer =
     request && found.outcome === 'open' ? found.listener.respond?.({ ...request, isImagined: true }) : undefined;
   const headers = { ...request?.headers, Connection: 'close' };
@@ -58,10 +58,10 @@ export function probeTrafficBetween(
   if (host.units.kubelet?.active !== 'active' || host.runtime === 'hollow') return [];
   return Object.values(host.pods).flatMap((record) => {
     const pod = podForRecord(host, record, context);
-    const work = pod && createPodSyncContext(host, pod, record, context);
-    return (work ? allContainers(work.spec) : []).flatMap((container) => {
+    const sync = pod && createPodSyncContext(host, pod, record, context);
+    return (sync ? allContainers(sync.spec) : []).flatMap((container) => {
       const slot = getOwn(record.containers, container.name);
-      if (!work || !slot?.run || !isRunning(slot, context.now)) return [];
+      if (!sync || !slot?.run || !isRunning(slot, context.now)) return [];
       const { startedAt } = slot.run;
       return probesOf(container, slot).flatMap((probe) => {
         const [first, period] = [
@@ -70,7 +70,7 @@ export function probeTrafficBetween(
         ];
         const connections: NetworkFlow[] = [];
         for (let at = first + Math.max(0, Math.floor((from - first) / period) + 1) * period; at <= until; at += period)
-          connections.push(buildProbeConnection(work, container, probe, at));
+          connections.push(buildProbeConnection(sync, container, probe, at));
         return connections;
       });
     });

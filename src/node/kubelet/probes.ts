@@ -22,24 +22,24 @@ const fields: Record<ProbeType, `${ProbeType}Probe`> = {
 const never = Number.MAX_SAFE_INTEGER;
 const titles: Record<ProbeType, string> = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' };
 
-export function probeContainer(work: PodSyncContext, container: Container, slot: ContainerSlot): void {
+export function probeContainer(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
   const probeTypes: ProbeType[] = ['startup', 'readiness', 'liveness'];
   for (const probeType of probeTypes) {
     const probe = container[fields[probeType]];
     if (!probe || (probeType !== 'startup' && container.startupProbe && !slot.probes.startup?.passed)) continue;
     if (probeType === 'startup' && slot.probes.startup?.passed) continue;
-    if (probeOnce(work, container, slot, probeType, probe) === 'killed') return;
+    if (probeOnce(sync, container, slot, probeType, probe) === 'killed') return;
   }
 }
 
 function probeOnce(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   slot: ContainerSlot,
   probeType: ProbeType,
   probe: Probe,
 ): 'killed' | undefined {
-  const { now, looks } = work;
+  const { now, requeueTimes } = sync;
   const first = (slot.run?.startedAt ?? now) + (probe.initialDelaySeconds ?? 0) * 1000;
   slot.probes[probeType] ??= {
     successes: 0,
@@ -49,21 +49,21 @@ function probeOnce(
   };
   const record = slot.probes[probeType] as ProbeRecord;
   if (record.next > now) {
-    if (record.next !== never) looks.push(record.next);
+    if (record.next !== never) requeueTimes.push(record.next);
     return undefined;
   }
-  const program = work.host.runtime === 'hollow' ? undefined : slot.run && predictProgram(work, container, slot.run);
+  const program = sync.host.runtime === 'hollow' ? undefined : slot.run && predictProgram(sync, container, slot.run);
   const { problem, isRemote }: ProbeResult =
-    work.host.runtime === 'hollow' ? {} : runProbe(work, container, probe, program);
+    sync.host.runtime === 'hollow' ? {} : runProbe(sync, container, probe, program);
   const period = (probe.periodSeconds ?? 10) * 1000;
   record.next += Math.max(1, Math.ceil((now - record.next + 1) / period)) * period;
-  if (problem !== undefined) return recordProbeFailure(work, container, slot, probeType, probe, record, problem);
+  if (problem !== undefined) return recordProbeFailure(sync, container, slot, probeType, probe, record, problem);
   const change = (): Instant | undefined => (isRemote ? now : program?.next?.(now));
-  return recordProbeSuccess(work, slot, probeType, probe, record, change, period);
+  return recordProbeSuccess(sync, slot, probeType, probe, record, change, period);
 }
 
 function recordProbeSuccess(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   slot: ContainerSlot,
   probeType: ProbeType,
   probe: Probe,
@@ -74,15 +74,15 @@ function recordProbeSuccess(
   record.successes++;
   record.failures = 0;
   if (record.successes >= (probe.successThreshold ?? 1)) record.passed = true;
-  if (!record.passed) work.looks.push(record.next);
-  else if (probeType === 'startup') work.looks.push(work.now + 1);
+  if (!record.passed) sync.requeueTimes.push(record.next);
+  else if (probeType === 'startup') sync.requeueTimes.push(sync.now + 1);
   else {
     // Skip to the first probe whose result can be different.
     const change = nextPossibleChange();
     if (change === undefined || !slot.run) record.next = never;
     else {
       while (record.next < change) record.next += period;
-      work.looks.push(record.next);
+      sync.requeueTimes.push(record.next);
     }
   }
   return undefined;
@@ -92,7 +92,7 @@ const isApiReachable = ({ context, host }: PodSyncContext): boolean =>
   tryApiRequest(() => context.client.find('nodes', nodeNameOf(host))) !== 'away';
 
 function recordProbeFailure(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   slot: ContainerSlot,
   probeType: ProbeType,
@@ -102,33 +102,33 @@ function recordProbeFailure(
 ): 'killed' | undefined {
   record.failures++;
   record.successes = 0;
-  recordPodEvent(work, {
+  recordPodEvent(sync, {
     type: 'Warning',
     reason: 'Unhealthy',
     message: `${titles[probeType]} probe failed: ${problem}`,
     container,
   });
   if (record.failures < (probe.failureThreshold ?? 3)) {
-    work.looks.push(record.next);
+    sync.requeueTimes.push(record.next);
     return undefined;
   }
   if (probeType === 'readiness') {
     record.passed = false;
     // Without an API server the result cannot be reported, so the probe waits for the Pod's next periodic sync.
-    if (isApiReachable(work)) work.looks.push(record.next);
+    if (isApiReachable(sync)) sync.requeueTimes.push(record.next);
     return undefined;
   }
-  const willRestart = shouldRestartContainer(work.spec, container, 137);
-  recordPodEvent(work, {
+  const willRestart = shouldRestartContainer(sync.spec, container, 137);
+  recordPodEvent(sync, {
     reason: 'Killing',
     message: `Container ${container.name} failed ${probeType} probe${willRestart ? ', will be restarted' : ''}`,
     container,
   });
   stopContainerRun(
-    work,
+    sync,
     container,
     slot,
-    probe.terminationGracePeriodSeconds ?? work.spec.terminationGracePeriodSeconds ?? 30,
+    probe.terminationGracePeriodSeconds ?? sync.spec.terminationGracePeriodSeconds ?? 30,
   );
   slot.probes = {};
   return 'killed';
@@ -174,16 +174,16 @@ interface ProbeResult {
 }
 
 function runProbe(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   probe: Probe,
   program: ContainerProgram | undefined,
 ): ProbeResult {
-  const run = getOwn(work.record.containers, container.name)?.run;
-  if (!probe.exec) return { problem: runNetworkProbe(work, container, probe, program) };
+  const run = getOwn(sync.record.containers, container.name)?.run;
+  if (!probe.exec) return { problem: runNetworkProbe(sync, container, probe, program) };
   if (!program || !run) return {};
-  catchUpPod(work);
-  const start = buildProgramStart(work, container, run);
+  catchUpPod(sync);
+  const start = buildProgramStart(sync, container, run);
   let isRemote = false;
   const { network } = start;
   const observed: NetworkClient | undefined = network && {
@@ -201,7 +201,7 @@ function runProbe(
     observed ? { ...start, network: observed } : start,
     program,
     probe.exec.command ?? [],
-    work.now,
+    sync.now,
     (probe.timeoutSeconds ?? 1) * 1000,
   );
   return { problem: code === 0 ? undefined : output, isRemote };
@@ -209,12 +209,12 @@ function runProbe(
 
 /** Runs an HTTP, TCP or gRPC probe. Returns its failure message, or undefined if it succeeds. */
 function runNetworkProbe(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   probe: Probe,
   program: ContainerProgram | undefined,
 ): string | undefined {
-  const { now, record } = work;
+  const { now, record } = sync;
   const listening = (port: number): boolean => Boolean(program?.ports.some((p) => p.port === port && p.since <= now));
   const refused = (ip: string, port: number): string => `dial tcp ${ip}:${port}: connect: connection refused`;
   if (probe.httpGet) {
@@ -224,11 +224,11 @@ function runNetworkProbe(
     const errorPrefix = `Get "${scheme.toLowerCase()}://${ip}:${port}${path}"`;
     if (!listening(port)) return `${errorPrefix}: ${refused(ip, port)}`;
     const status = httpProbeStatus(
-      work,
+      sync,
       program,
       ip,
       port,
-      buildHttpGetRequest(work, container, probe.httpGet, 'probe'),
+      buildHttpGetRequest(sync, container, probe.httpGet, 'probe'),
     );
     if (status === 'silent')
       return `${errorPrefix}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;

@@ -53,15 +53,15 @@ const hex = (...key: readonly (string | number)[]): string =>
 
 /** The start parameters for a container's program, or for a command that is exec'd in the container. */
 export function buildProgramStart(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
 ): ContainerStartContext {
-  const { record, pod, spec, host, context } = work;
+  const { record, pod, spec, host, context } = sync;
   let changes: readonly FileChange[] | undefined;
   let paths: readonly string[] | undefined;
-  const mounts = mountPoints(work, container, run);
-  const own = kubeletFiles(work);
+  const mounts = mountPoints(sync, container, run);
+  const own = kubeletFiles(sync);
   return {
     image: run.image,
     argv: run.argv,
@@ -70,18 +70,18 @@ export function buildProgramStart(
     ...(context.sleeps ? { sleeps: context.sleeps } : {}),
     hostname: hostnameOf(spec, pod, host),
     ip: record.sandbox?.ip ?? '',
-    kernel: getKernelInfo(host, work.now),
-    mounted: () => buildContainerMountTable(work, container, run),
-    rights: containerPrivilegesOf(spec, container),
+    kernel: getKernelInfo(host, sync.now),
+    mounted: () => buildContainerMountTable(sync, container, run),
+    privileges: containerPrivilegesOf(spec, container),
     ...(run.config ? { oomScore: run.config.resources.oomScoreAdj } : {}),
     file: (path) =>
-      readMountedFile(work, container, run, path) ??
+      readMountedFile(sync, container, run, path) ??
       own[path]?.() ??
-      kernelFile(work, run, path) ??
+      kernelFile(sync, run, path) ??
       (isDevice(container, path) ? '' : undefined),
-    changes: () => (changes ??= fileChangesFor(work, container, run)),
-    mode: (path) => configFileModeAt(work, container, path),
-    paths: () => (paths ??= [...mountedPaths(work, container, run), ...listBasePathsBelow(host, '/proc')]),
+    changes: () => (changes ??= fileChangesFor(sync, container, run)),
+    mode: (path) => configFileModeAt(sync, container, path),
+    paths: () => (paths ??= [...mountedPaths(sync, container, run), ...listBasePathsBelow(host, '/proc')]),
     mounts,
     user: containerUserOf(spec, container),
     lowestPort: lowestBindablePort(spec, container),
@@ -90,24 +90,24 @@ export function buildProgramStart(
     ...(container.workingDir ? { directory: container.workingDir } : {}),
     ...(container.stdin ? { stdin: true } : {}),
     ...(container.tty ? { tty: true } : {}),
-    ...memoryLimit(work, container),
-    portsInUse: () => [...(run.taken ?? []), ...portsBefore(work, container, run)],
+    ...memoryLimit(sync, container),
+    portsInUse: () => [...(run.taken ?? []), ...portsBefore(sync, container, run)],
     past: pastOf(run),
     ...(run.standings ? { standings: run.standings } : {}),
     ...(run.watchesApi ? { watchesApi: true as const } : {}),
     ...(run.memory === undefined ? {} : { memory: run.memory }),
     served: run.served ?? 0,
     ...(run.signal ? { signal: run.signal } : {}),
-    ...sharedNamespacesOf(work, container, run, (name) => inspectContainer(work, name)),
+    ...sharedNamespacesOf(sync, container, run, (name) => inspectContainer(sync, name)),
     key: [record.uid, container.name, run.id],
   };
 }
 
 /** A container's environment and files, including those of its image, as /proc shows them to the Pod's other containers. */
-function inspectContainer(work: PodSyncContext, name: string): ContainerStartContext | undefined {
-  const container = allContainers(work.spec).find((each) => each.name === name);
-  const run = getOwn(work.record.containers, name)?.run;
-  return container && run && withImageContents(buildProgramStart(work, container, run));
+function inspectContainer(sync: PodSyncContext, name: string): ContainerStartContext | undefined {
+  const container = allContainers(sync.spec).find((each) => each.name === name);
+  const run = getOwn(sync.record.containers, name)?.run;
+  return container && run && withImageContents(buildProgramStart(sync, container, run));
 }
 
 /** The ports that a program wants on the host network and that are already in use. */
@@ -119,17 +119,17 @@ function takenOnHost({ host, now }: PodSyncContext, { ports }: ContainerProgram)
 /**
  * The ports on which the Pod's other containers were listening when this one started. All of them share one IP address.
  */
-function portsBefore(work: PodSyncContext, container: Container, run: ContainerRun): number[] {
-  const all = allContainers(work.spec);
+function portsBefore(sync: PodSyncContext, container: Container, run: ContainerRun): number[] {
+  const all = allContainers(sync.spec);
   const place = (name: string): number => all.findIndex((each) => each.name === name);
   return all.flatMap((other) => {
-    const earlier = getOwn(work.record.containers, other.name)?.run;
+    const earlier = getOwn(sync.record.containers, other.name)?.run;
     if (other.name === container.name || !earlier || (earlier.exit && earlier.exit.at <= run.startedAt)) return [];
     const isBefore =
       earlier.startedAt === run.startedAt
         ? place(other.name) < place(container.name)
         : earlier.startedAt < run.startedAt;
-    return isBefore ? (predictProgram(work, other, earlier)?.ports ?? []).map(({ port }) => port) : [];
+    return isBefore ? (predictProgram(sync, other, earlier)?.ports ?? []).map(({ port }) => port) : [];
   });
 }
 
@@ -201,8 +201,8 @@ function kernelFile({ host, spec }: PodSyncContext, { config }: ContainerRun, pa
 const isDevice = ({ volumeDevices = [] }: Container, path: string): boolean =>
   volumeDevices.some(({ devicePath }) => devicePath === path);
 
-function memoryLimit(work: PodSyncContext, container: Container): { memoryLimit?: number } {
-  const limit = effectiveLimits(work, container).memory;
+function memoryLimit(sync: PodSyncContext, container: Container): { memoryLimit?: number } {
+  const limit = effectiveLimits(sync, container).memory;
   return limit === undefined ? {} : { memoryLimit: Number(parseQuantity(limit).nanos / 1_000_000_000n) };
 }
 
@@ -222,14 +222,14 @@ const predictFromStart = (
  * nodes and for runs that failed to start.
  */
 export function predictProgram(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
   seen?: Instant,
   mode?: RequestMode,
 ): ContainerProgram | undefined {
-  if (work.host.runtime === 'hollow') return undefined;
-  const program = predictFromStart(buildProgramStart(work, container, run), seen, mode);
+  if (sync.host.runtime === 'hollow') return undefined;
+  const program = predictFromStart(buildProgramStart(sync, container, run), seen, mode);
   return isStartFailure(program) ? undefined : program;
 }
 
@@ -273,12 +273,12 @@ const intensiveMemoryBytes = 256 * 1024 ** 2;
 
 /** Describes the next run of the container for the runtime and, except on hollow nodes, predicts its program. */
 export function prepareRun(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   slot: ContainerSlot,
   env: Record<string, string>,
 ): { run: ContainerRun; started: ContainerProgram | StartFailure | undefined } {
-  const { context, record, host, now, spec } = work;
+  const { context, record, host, now, spec } = sync;
   const key = [context.seed, 'container', record.uid, container.name, slot.restarts + (slot.run ? 1 : 0)];
   const expanded = (args: string[] | undefined): string[] | undefined =>
     args?.map((text) => expandEnvReferences(text, env));
@@ -287,17 +287,17 @@ export function prepareRun(
     expanded(container.command),
     expanded(container.args),
   );
-  let run: ContainerRun = { id: hex(...key), image, imageID, argv, env: withRuntimeEnv(work, env), startedAt: now };
+  let run: ContainerRun = { id: hex(...key), image, imageID, argv, env: withRuntimeEnv(sync, env), startedAt: now };
   if (host.runtime === 'hollow') return { run, started: undefined };
-  const fixed = snapshotSubPathFiles(work, container);
+  const fixed = snapshotSubPathFiles(sync, container);
   const pid = nextPid(host, reservedPids.container);
   const user = containerUserOf(spec, container).uid;
   run = { ...run, pid, ...(user ? { user } : {}), ...(fixed ? { fixed } : {}) };
-  let started = predictFromStart(buildProgramStart(work, container, run));
-  const taken = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(work, started) : [];
+  let started = predictFromStart(buildProgramStart(sync, container, run));
+  const taken = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(sync, started) : [];
   if (taken.length > 0) {
     run = { ...run, taken };
-    started = predictFromStart(buildProgramStart(work, container, run));
+    started = predictFromStart(buildProgramStart(sync, container, run));
   }
   if (isStartFailure(started)) return { run, started };
   const past = started.loadedFiles ? { past: { until: now - 1, read: started.loadedFiles } } : {};

@@ -29,20 +29,20 @@ function loginsIn({ type, data }: Secret): RegistryCredentials[] {
 /** The names of the imagePullSecrets. Entries without a name are skipped. */
 const namesOf = ({ spec }: PodSyncContext): string[] => (spec.imagePullSecrets ?? []).flatMap(({ name }) => name || []);
 
-export function registryCredentialsFor(work: PodSyncContext): RegistryCredentials[] {
-  const found = namesOf(work).map((name) =>
-    ifReachable(() => work.context.client.find('secrets', name, work.pod.metadata.namespace)),
+export function registryCredentialsFor(sync: PodSyncContext): RegistryCredentials[] {
+  const found = namesOf(sync).map((name) =>
+    ifReachable(() => sync.context.client.find('secrets', name, sync.pod.metadata.namespace)),
   );
   return found.flatMap((secret) => (secret ? loginsIn(secret) : []));
 }
 
 /** Records a warning Event that lists the pull Secrets that do not exist. */
-export function reportMissingPullSecrets(work: PodSyncContext): void {
-  const missing = namesOf(work).filter(
-    (name) => !ifReachable(() => work.context.client.find('secrets', name, work.pod.metadata.namespace)),
+export function reportMissingPullSecrets(sync: PodSyncContext): void {
+  const missing = namesOf(sync).filter(
+    (name) => !ifReachable(() => sync.context.client.find('secrets', name, sync.pod.metadata.namespace)),
   );
   if (missing.length > 0)
-    recordPodEvent(work, {
+    recordPodEvent(sync, {
       type: 'Warning',
       reason: 'FailedToRetrieveImagePullSecret',
       message: `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`,

@@ -64,21 +64,21 @@ const requiresRestart = (container: Container, before: ResourceRequirements | un
   );
 
 function recordResizeEvent(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   event: { type?: 'Warning'; reason: string },
   what: string,
   error?: string,
 ): void {
-  const containers = allContainers(work.spec).map(({ name, resources = {} }) => ({ name, resources }));
-  recordPodEvent(work, {
+  const containers = allContainers(sync.spec).map(({ name, resources = {} }) => ({ name, resources }));
+  recordPodEvent(sync, {
     ...event,
-    message: `Pod resize ${what}: ${JSON.stringify({ containers, generation: work.pod.metadata.generation ?? 0, ...(error ? { error } : {}) })}`,
+    message: `Pod resize ${what}: ${JSON.stringify({ containers, generation: sync.pod.metadata.generation ?? 0, ...(error ? { error } : {}) })}`,
   });
 }
 
 /** Applies the resources in the Pod spec to the running containers. */
-export function resizePod(work: PodSyncContext): void {
-  const { record, spec, now, host } = work;
+export function resizePod(sync: PodSyncContext): void {
+  const { record, spec, now, host } = sync;
   if (host.runtime === 'hollow' || record.manifest) return;
   const changed = allContainers(spec).filter(
     (c) =>
@@ -86,10 +86,10 @@ export function resizePod(work: PodSyncContext): void {
       isRunning(getOwn(record.containers, c.name), now) &&
       !deepEqual(getOwn(record.sizes, c.name), c.resources ?? {}),
   );
-  const problem = changed.length ? findResizeBlocker(work) : undefined;
+  const problem = changed.length ? findResizeBlocker(sync) : undefined;
   if (problem && !deepEqual(record.resize, problem))
     recordResizeEvent(
-      work,
+      sync,
       { type: 'Warning', reason: `Resize${problem.reason}` },
       `${problem.reason}`,
       problem.message,
@@ -97,16 +97,16 @@ export function resizePod(work: PodSyncContext): void {
   if (problem) record.resize = problem;
   else delete record.resize;
   if (changed.length > 0 && !problem) {
-    recordResizeEvent(work, { reason: 'ResizeStarted' }, 'started');
-    recordResizeEvent(work, { reason: 'ResizeCompleted' }, 'completed');
+    recordResizeEvent(sync, { reason: 'ResizeStarted' }, 'started');
+    recordResizeEvent(sync, { reason: 'ResizeCompleted' }, 'completed');
   }
   for (const container of problem ? [] : changed) {
     const slot = getOwn(record.containers, container.name);
     const before = getOwn(record.sizes, container.name);
     record.sizes = { ...record.sizes, [container.name]: container.resources ?? {} };
     if (slot && requiresRestart(container, before))
-      stopContainerRun(work, container, slot, spec.terminationGracePeriodSeconds ?? 30);
-    else if (slot?.run) work.runtime.updateContainerResources(slot.run, resourcesOf(work, container));
+      stopContainerRun(sync, container, slot, spec.terminationGracePeriodSeconds ?? 30);
+    else if (slot?.run) sync.runtime.updateContainerResources(slot.run, resourcesOf(sync, container));
   }
 }
 

@@ -7,7 +7,7 @@ import { type Instant, seededInt } from '#lib/sim/index.ts';
 
 export const kubeletRootDir = '/var/lib/kubelet';
 
-const folder = (mode: number): HostFile => ({ text: '', mode, owner: 'root', directory: true });
+const directory = (mode: number): HostFile => ({ text: '', mode, owner: 'root', directory: true });
 const secret = (text: string): HostFile => ({ text, mode: 0o600, owner: 'root' });
 
 const claims = JSON.stringify({
@@ -17,15 +17,15 @@ const claims = JSON.stringify({
 });
 
 const initialFiles: Readonly<Record<string, () => HostFile>> = {
-  checkpoints: () => folder(0o700),
-  'device-plugins': () => folder(0o755),
-  image_manager: () => folder(0o700),
-  'image_manager/pulled': () => folder(0o700),
-  'image_manager/pulling': () => folder(0o700),
-  plugins: () => folder(0o750),
-  plugins_registry: () => folder(0o750),
-  'pod-resources': () => folder(0o750),
-  pods: () => folder(0o750),
+  checkpoints: () => directory(0o700),
+  'device-plugins': () => directory(0o755),
+  image_manager: () => directory(0o700),
+  'image_manager/pulled': () => directory(0o700),
+  'image_manager/pulling': () => directory(0o700),
+  plugins: () => directory(0o750),
+  plugins_registry: () => directory(0o750),
+  'pod-resources': () => directory(0o750),
+  pods: () => directory(0o750),
   allocated_pods_state: () => secret('{"data":"{}","checksum":1119985641}'),
   cpu_manager_state: () => secret('{"policyName":"none","defaultCpuSet":"","checksum":1353318690}'),
   dra_manager_state: () => secret(JSON.stringify({ Data: claims, Checksum: 2361995144 })),
@@ -33,7 +33,7 @@ const initialFiles: Readonly<Record<string, () => HostFile>> = {
 };
 
 export const filesOfKubelet = (): HostState['files'] => ({
-  [kubeletRootDir]: folder(0o700),
+  [kubeletRootDir]: directory(0o700),
   ...Object.fromEntries(Object.entries(initialFiles).map(([name, make]) => [`${kubeletRootDir}/${name}`, make()])),
 });
 
@@ -86,13 +86,13 @@ export function generateServingCertificate(
 /** Recreates any missing files when the kubelet starts. */
 export function ensureKubeletFiles(host: HostState, now: Instant): void {
   for (const [path, made] of Object.entries(filesOfKubelet())) if (!exists(host, path)) host.files[path] = made;
-  const folder = `${kubeletRootDir}/pki`;
-  if (exists(host, `${folder}/kubelet.crt`) && exists(host, `${folder}/kubelet.key`)) return;
+  const directory = `${kubeletRootDir}/pki`;
+  if (exists(host, `${directory}/kubelet.crt`) && exists(host, `${directory}/kubelet.key`)) return;
   const choice = seededInt(keyCount, host.facts.machineID, 'kubelet serving', now);
   const { authority, own } = generateServingCertificate(nodeNameOf(host), now, {
     keys: rsaKeyPairAt(choice),
     serial: BigInt(choice + 2),
   });
-  writeFile(host, `${folder}/kubelet.crt`, own.certificate + authority.certificate, { at: now });
-  writeFile(host, `${folder}/kubelet.key`, own.key, { mode: 0o600, at: now });
+  writeFile(host, `${directory}/kubelet.crt`, own.certificate + authority.certificate, { at: now });
+  writeFile(host, `${directory}/kubelet.key`, own.key, { mode: 0o600, at: now });
 }

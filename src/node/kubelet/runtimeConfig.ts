@@ -23,8 +23,8 @@ function cgroupParent({ spec, record }: PodSyncContext): string {
   return `/kubepods.slice/${quality === 'guaranteed' ? '' : `${outer}.slice/`}${outer}-pod${record.uid.replaceAll('-', '_')}.slice`;
 }
 
-export function buildSandboxConfig(work: PodSyncContext): SandboxConfig {
-  const { pod, spec, record } = work;
+export function buildSandboxConfig(sync: PodSyncContext): SandboxConfig {
+  const { pod, spec, record } = sync;
   const { labels, annotations } = pod.metadata;
   const host = [
     ...(spec.hostNetwork ? (['network'] as const) : []),
@@ -35,7 +35,7 @@ export function buildSandboxConfig(work: PodSyncContext): SandboxConfig {
     attempt: record.stopped ? (record.stopped.config?.attempt ?? 0) + 1 : 0,
     ...(labels ? { labels } : {}),
     ...(annotations ? { annotations } : {}),
-    cgroupParent: cgroupParent(work),
+    cgroupParent: cgroupParent(sync),
     ...(host.length ? { host } : {}),
   };
 }
@@ -70,17 +70,17 @@ const plugins: Readonly<Record<string, string>> = {
   secret: 'secret',
 };
 
-function mountsOf(work: PodSyncContext, container: Container): ContainerConfig['mounts'] {
-  const folder = `/var/lib/kubelet/pods/${work.record.uid}`;
-  const volumes: Volume[] = work.spec.volumes ?? [];
+function mountsOf(sync: PodSyncContext, container: Container): ContainerConfig['mounts'] {
+  const directory = `/var/lib/kubelet/pods/${sync.record.uid}`;
+  const volumes: Volume[] = sync.spec.volumes ?? [];
   const own = (container.volumeMounts ?? []).flatMap((mount, index) => {
     const volume = volumes.find(({ name }) => name === mount.name);
     if (!volume || volume.image) return [];
     const plugin = Object.keys(plugins).find((field) => volume[field as keyof Volume] !== undefined);
     const whole =
-      hostDirectory(work, volume) ?? `${folder}/volumes/kubernetes.io~${plugins[plugin ?? 'csi']}/${volume.name}`;
+      hostDirectory(sync, volume) ?? `${directory}/volumes/kubernetes.io~${plugins[plugin ?? 'csi']}/${volume.name}`;
     const isPart = Boolean(mount.subPath || mount.subPathExpr);
-    const hostPath = isPart ? `${folder}/volume-subpaths/${volume.name}/${container.name}/${index}` : whole || '/';
+    const hostPath = isPart ? `${directory}/volume-subpaths/${volume.name}/${container.name}/${index}` : whole || '/';
     return [
       {
         containerPath: trimTrailingSlash(mount.mountPath) || '/',
@@ -91,14 +91,14 @@ function mountsOf(work: PodSyncContext, container: Container): ContainerConfig['
   });
   const hosts = own.some(({ containerPath }) => containerPath === '/etc/hosts')
     ? []
-    : [{ containerPath: '/etc/hosts', hostPath: `${folder}/etc-hosts` }];
-  const mark = createHash('md5').update(`${folder}${container.name}`).digest('hex').slice(0, 8);
+    : [{ containerPath: '/etc/hosts', hostPath: `${directory}/etc-hosts` }];
+  const mark = createHash('md5').update(`${directory}${container.name}`).digest('hex').slice(0, 8);
   return [
     ...own,
     ...hosts,
     {
       containerPath: container.terminationMessagePath ?? '/dev/termination-log',
-      hostPath: `${folder}/containers/${container.name}/${mark}`,
+      hostPath: `${directory}/containers/${container.name}/${mark}`,
     },
   ];
 }
@@ -123,15 +123,15 @@ export const effectiveLimits = ({ spec }: PodSyncContext, { resources }: Contain
   ...resources?.limits,
 });
 
-export function resourcesOf(work: PodSyncContext, container: Container): ContainerConfig['resources'] {
+export function resourcesOf(sync: PodSyncContext, container: Container): ContainerConfig['resources'] {
   const requests = container.resources?.requests ?? {};
-  const limits = effectiveLimits(work, container);
+  const limits = effectiveLimits(sync, container);
   const cpu = millicores(requests.cpu ?? limits.cpu);
   return {
     cpuShares: Math.min(Math.max(Math.floor((cpu * 1024) / 1000), 2), 262_144),
     cpuQuota: limits.cpu === undefined ? 0 : Math.max(millicores(limits.cpu) * 100, 1000),
     memory: bytesIn(limits.memory),
-    oomScoreAdj: oomScore(work, container),
+    oomScoreAdj: oomScore(sync, container),
   };
 }
 
@@ -146,20 +146,20 @@ export function nextAttempt({ host, record }: PodSyncContext, container: Contain
   return Math.max(-1, ...logs.flatMap((name) => (/^\d+\.log/.test(name) ? [Number.parseInt(name, 10)] : []))) + 1;
 }
 
-export const buildContainerConfig = (work: PodSyncContext, container: Container, attempt: number): ContainerConfig => ({
+export const buildContainerConfig = (sync: PodSyncContext, container: Container, attempt: number): ContainerConfig => ({
   attempt,
-  annotations: annotationsOf(work, container, attempt),
-  mounts: mountsOf(work, container),
-  resources: resourcesOf(work, container),
+  annotations: annotationsOf(sync, container, attempt),
+  mounts: mountsOf(sync, container),
+  resources: resourcesOf(sync, container),
 });
 
 /** Fills in the CRI configs that are missing from clusters saved by older versions. */
-export function backfillRuntimeConfigs(work: PodSyncContext): void {
-  const { record, spec, host } = work;
+export function backfillRuntimeConfigs(sync: PodSyncContext): void {
+  const { record, spec, host } = sync;
   if (host.runtime === 'hollow') return;
-  backfillConfig(record.sandbox, () => buildSandboxConfig(work));
+  backfillConfig(record.sandbox, () => buildSandboxConfig(sync));
   for (const container of allContainers(spec)) {
     const slot = getOwn(record.containers, container.name);
-    if (slot) backfillConfig(slot.run, () => buildContainerConfig(work, container, slot.restarts));
+    if (slot) backfillConfig(slot.run, () => buildContainerConfig(sync, container, slot.restarts));
   }
 }

@@ -21,13 +21,13 @@ function runtimeClassError({ spec, host, context }: PodSyncContext, sandbox: str
 }
 
 /** A sandbox also needs an image, which the runtime pulls if it is not present. */
-function sandboxImageError(work: PodSyncContext, sandbox: string): string | undefined {
-  const name = getContainerdConfig(work.host).sandboxImage;
+function sandboxImageError(sync: PodSyncContext, sandbox: string): string | undefined {
+  const name = getContainerdConfig(sync.host).sandboxImage;
   const known = lookUpImage(name);
-  if ('name' in known && hasImage(work, known.name)) return undefined;
-  const image = resolveImageFromHost(work.host, name, work.context);
+  if ('name' in known && hasImage(sync, known.name)) return undefined;
+  const image = resolveImageFromHost(sync.host, name, sync.context);
   if ('digest' in image) {
-    storeImage(work, image);
+    storeImage(sync, image);
     return undefined;
   }
   const [, code = 'Unknown', error] =
@@ -36,8 +36,8 @@ function sandboxImageError(work: PodSyncContext, sandbox: string): string | unde
 }
 
 /** The error for creating the Pod's sandbox with the ID `sandbox`, or undefined if it can be created. */
-export const findSandboxError = (work: PodSyncContext, sandbox: string): string | undefined =>
-  validatePodHostname(work) ??
-  (work.host.runtime === 'hollow'
+export const findSandboxError = (sync: PodSyncContext, sandbox: string): string | undefined =>
+  validatePodHostname(sync) ??
+  (sync.host.runtime === 'hollow'
     ? undefined
-    : (userNamespaceError(work) ?? runtimeClassError(work, sandbox) ?? sandboxImageError(work, sandbox)));
+    : (userNamespaceError(sync) ?? runtimeClassError(sync, sandbox) ?? sandboxImageError(sync, sandbox)));

@@ -47,10 +47,10 @@ export function verifySecurityProfiles({ spec, host }: PodSyncContext, container
     return profile?.type === 'Localhost' ? profile.localhostProfile : undefined;
   };
   const appArmor = own('appArmorProfile');
-  const folder = '/etc/apparmor.d';
+  const directory = '/etc/apparmor.d';
   const isLoaded = (name: string): boolean =>
-    (listDirectory(host, folder) ?? []).some((file) =>
-      `${readFile(host, `${folder}/${file}`)}`.includes(`profile ${name} `),
+    (listDirectory(host, directory) ?? []).some((file) =>
+      `${readFile(host, `${directory}/${file}`)}`.includes(`profile ${name} `),
     );
   if (appArmor !== undefined && !isLoaded(appArmor))
     throw new ContainerCreateError(

@@ -81,7 +81,7 @@ export const logKubeletVersion = (host: HostState, at: Instant): void =>
 export function logKubeletStarted(
   host: HostState,
   at: Instant,
-  manifests: { path: string; isThere: boolean } | undefined,
+  manifests: { path: string; exists: boolean } | undefined,
 ): void {
   write(host, at, managerLines);
   if (manifests)
@@ -92,7 +92,7 @@ export function logKubeletStarted(
       'kubelet.go:397',
       `"Adding static pod path" path=${JSON.stringify(manifests.path)}`,
     );
-  if (manifests && !manifests.isThere)
+  if (manifests && !manifests.exists)
     writeKubeletLogLine(
       host,
       at,

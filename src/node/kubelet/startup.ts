@@ -127,9 +127,9 @@ function validateKubeconfigCa(host: HostState, path: string): string | undefined
 
 function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupError | undefined {
   const socket = endpoint.replace(/^unix:\/\//, '');
-  const isThere = isActive(host, 'containerd') && /^\/(var\/)?run\/containerd\/containerd\.sock$/.test(socket);
-  if (isThere && isCriAvailable(host)) return undefined;
-  const error = isThere
+  const exists = isActive(host, 'containerd') && /^\/(var\/)?run\/containerd\/containerd\.sock$/.test(socket);
+  if (exists && isCriAvailable(host)) return undefined;
+  const error = exists
     ? formatUnknownServiceError()
     : `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
   return failed(
@@ -237,7 +237,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
   else delete host.nodeName;
   if (host.runtime !== 'hollow') ensureKubeletFiles(host, now);
   const path = manifestDirectory(host);
-  logKubeletStarted(host, now, path === undefined ? undefined : { path, isThere: isDirectory(host, path) });
+  logKubeletStarted(host, now, path === undefined ? undefined : { path, exists: isDirectory(host, path) });
   const taken = portTaken(host, now);
   if (taken !== undefined) {
     logKubeletMessage(host, now, 'E', 'server.go:260', 'Failed to listen and serve', {
@@ -250,7 +250,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
 }
 
 /** The error that a kubelet started from a shell prints, or undefined if it would run. */
-export function complaintOf(host: HostState, args: readonly string[], now: Instant): string | undefined {
+export function findKubeletStartError(host: HostState, args: readonly string[], now: Instant): string | undefined {
   const startupError = findStartupError(host, [program, ...args], now);
   return startupError && 'says' in startupError ? startupError.says : undefined;
 }

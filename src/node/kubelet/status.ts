@@ -36,8 +36,8 @@ function terminated(run: ContainerRun): ContainerState {
 }
 
 /** The Pod was deleted and none of its containers is running: it gets a terminal phase even if it never started. */
-const isTerminated = (work: PodSyncContext): boolean =>
-  Boolean(work.pod.metadata.deletionTimestamp && work.record.stopping) && allContainersExited(work);
+const isTerminated = (sync: PodSyncContext): boolean =>
+  Boolean(sync.pod.metadata.deletionTimestamp && sync.record.stopping) && allContainersExited(sync);
 
 /**
  * As in upstream's TerminatePod, containers that never ran count as failed, unless they were still waiting for an init
@@ -55,11 +55,11 @@ function withUnknownState(status: ContainerStatus): ContainerStatus {
 }
 
 function stateOf(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   slot: ContainerSlot | undefined,
   idle: string,
 ): { state: ContainerState; lastState: ContainerState } {
-  const { now } = work;
+  const { now } = sync;
   const last = slot?.last ? terminated(slot.last) : {};
   if (!slot) return { state: { waiting: { reason: idle } }, lastState: {} };
   const { run } = slot;
@@ -71,9 +71,9 @@ function stateOf(
     };
   }
   if (isRunning(slot, now)) return { state: { running: { startedAt: formatTime(run.startedAt) } }, lastState: last };
-  const waits = slot.waiting.reason !== 'ContainerCreating' && slot.retryAt !== undefined && !work.record.stopping;
+  const waits = slot.waiting.reason !== 'ContainerCreating' && slot.retryAt !== undefined && !sync.record.stopping;
   // Unless the restart policy is Always, the API server treats a terminated state as final.
-  const isReplaced = slot.again && run.stopping && work.spec.restartPolicy !== 'Always' && !work.record.stopping;
+  const isReplaced = slot.again && run.stopping && sync.spec.restartPolicy !== 'Always' && !sync.record.stopping;
   if (waits || isReplaced)
     return {
       state: { waiting: { message: slot.waiting.message, reason: slot.waiting.reason } },
@@ -82,10 +82,10 @@ function stateOf(
   return { state: terminated(run), lastState: last };
 }
 
-function isReady(work: PodSyncContext, container: Container): boolean {
-  const slot = getOwn(work.record.containers, container.name);
-  if (containerKindOf(work.spec, container) === 'init') return hasExited(slot, work.now) && slot?.run?.exit?.code === 0;
-  return hasStarted(work, container) && (!container.readinessProbe || Boolean(slot?.probes.readiness?.passed));
+function isReady(sync: PodSyncContext, container: Container): boolean {
+  const slot = getOwn(sync.record.containers, container.name);
+  if (containerKindOf(sync.spec, container) === 'init') return hasExited(slot, sync.now) && slot?.run?.exit?.code === 0;
+  return hasStarted(sync, container) && (!container.readinessProbe || Boolean(slot?.probes.readiness?.passed));
 }
 
 function mountsOf(container: Container): VolumeMountStatus[] {
@@ -96,47 +96,47 @@ function mountsOf(container: Container): VolumeMountStatus[] {
   }));
 }
 
-function containerStatus(work: PodSyncContext, container: Container, idle: string): ContainerStatus {
-  const slot = getOwn(work.record.containers, container.name);
+function containerStatus(sync: PodSyncContext, container: Container, idle: string): ContainerStatus {
+  const slot = getOwn(sync.record.containers, container.name);
   const shown = slot?.run;
-  const running = isRunning(slot, work.now);
-  const size = allocatedResourcesOf(work, container);
+  const running = isRunning(slot, sync.now);
+  const size = allocatedResourcesOf(sync, container);
   const requests = size?.requests;
   const mounts = mountsOf(container);
-  const { uid, gid, groups } = containerUserOf(work.spec, container);
+  const { uid, gid, groups } = containerUserOf(sync.spec, container);
   return {
     ...(requests ? { allocatedResources: requests } : {}),
     ...(shown ? { containerID: `${runtime}${shown.id}` } : {}),
     // Hollow nodes have no runtime to resolve the image to its fully qualified name.
-    image: shown && work.host.runtime !== 'hollow' ? shown.image : container.image!,
+    image: shown && sync.host.runtime !== 'hollow' ? shown.image : container.image!,
     imageID: shown ? shown.imageID : '',
-    ...stateOf(work, slot, idle),
+    ...stateOf(sync, slot, idle),
     name: container.name,
-    ready: isReady(work, container),
+    ready: isReady(sync, container),
     resources: running && size ? size : {},
     restartCount: slot?.restarts ?? 0,
-    started: containerKindOf(work.spec, container) === 'init' ? false : hasStarted(work, container),
+    started: containerKindOf(sync.spec, container) === 'init' ? false : hasStarted(sync, container),
     ...(running && mounts.length ? { volumeMounts: mounts } : {}),
     ...(running ? { user: { linux: { gid, supplementalGroups: [...groups], uid } } } : {}),
   };
 }
 
 /** Ephemeral containers are neither probed nor restarted, so their status has fewer fields. */
-function ephemeralStatus(work: PodSyncContext, container: Container): ContainerStatus {
-  const { allocatedResources: _, started: __, ...status } = containerStatus(work, container, 'ContainerCreating');
+function ephemeralStatus(sync: PodSyncContext, container: Container): ContainerStatus {
+  const { allocatedResources: _, started: __, ...status } = containerStatus(sync, container, 'ContainerCreating');
   return { ...status, ready: false };
 }
 
-function phaseOf(work: PodSyncContext): PodPhase {
-  const { record, spec, now } = work;
-  if (record.failed) return allContainersExited(work) ? 'Failed' : (work.pod.status?.phase ?? 'Running');
-  if (isPodFinished(work) && allContainersExited(work)) {
+function phaseOf(sync: PodSyncContext): PodPhase {
+  const { record, spec, now } = sync;
+  if (record.failed) return allContainersExited(sync) ? 'Failed' : (sync.pod.status?.phase ?? 'Running');
+  if (isPodFinished(sync) && allContainersExited(sync)) {
     const all = [...(spec.initContainers ?? []).filter((c) => containerKindOf(spec, c) === 'init'), ...spec.containers];
     return all.every((c) => getOwn(record.containers, c.name)?.run?.exit?.code === 0) ? 'Succeeded' : 'Failed';
   }
   const mains: Container[] = spec.containers ?? [];
   const slots = mains.map((c) => getOwn(record.containers, c.name));
-  if (record.stopping && allContainersExited(work) && (isTerminated(work) || slots.some((slot) => slot?.run)))
+  if (record.stopping && allContainersExited(sync) && (isTerminated(sync) || slots.some((slot) => slot?.run)))
     return slots.every((slot) => slot?.run?.exit?.code === 0) ? 'Succeeded' : 'Failed';
   return slots.every((slot) => slot?.run) && slots.length > 0
     ? slots.some((slot) => isRunning(slot, now) || slot?.run)
@@ -154,12 +154,12 @@ interface Condition {
 
 const list = (names: string[]): string => `[${names.join(' ')}]`;
 
-function conditionsOf(work: PodSyncContext, phase: PodPhase): Condition[] {
-  const { spec, record, now } = work;
+function conditionsOf(sync: PodSyncContext, phase: PodPhase): Condition[] {
+  const { spec, record, now } = sync;
   const over = phase === 'Succeeded';
   const inits: Container[] = spec.initContainers ?? [];
   const incomplete = inits
-    .filter((c) => (containerKindOf(spec, c) === 'init' ? !isReady(work, c) : !hasStarted(work, c)))
+    .filter((c) => (containerKindOf(spec, c) === 'init' ? !isReady(sync, c) : !hasStarted(sync, c)))
     .map((c) => c.name);
   const initialized: Condition =
     over || !incomplete.length || (!record.sandbox && !inits.length)
@@ -172,19 +172,19 @@ function conditionsOf(work: PodSyncContext, phase: PodPhase): Condition[] {
         };
   if (over) initialized.reason = 'PodCompleted';
   const counted = [...inits.filter((c) => containerKindOf(spec, c) === 'sidecar'), ...(spec.containers ?? [])];
-  const unready: string[] = counted.filter((c) => !isReady(work, c)).map((c) => c.name);
+  const unready: string[] = counted.filter((c) => !isReady(sync, c)).map((c) => c.name);
   const message = `containers with unready status: ${list(unready)}`;
-  const why = over
+  const reason = over
     ? { reason: 'PodCompleted' }
     : phase === 'Failed'
       ? { reason: 'PodFailed' }
       : { reason: 'ContainersNotReady', message };
   const containers: Condition =
     unready.length || over || phase === 'Failed'
-      ? { type: 'ContainersReady', status: 'False', ...why }
+      ? { type: 'ContainersReady', status: 'False', ...reason }
       : { type: 'ContainersReady', status: 'True' };
   const gates: PodReadinessGate[] = (spec.readinessGates ?? []).filter(
-    (g) => !(work.pod.status?.conditions ?? []).some((c) => c.type === g.conditionType && c.status === 'True'),
+    (g) => !(sync.pod.status?.conditions ?? []).some((c) => c.type === g.conditionType && c.status === 'True'),
   );
   const gated: Condition = {
     type: 'Ready',
@@ -199,11 +199,11 @@ function conditionsOf(work: PodSyncContext, phase: PodPhase): Condition[] {
     Boolean(record.sandbox && record.sandbox.readyAt <= now) &&
     !over &&
     phase !== 'Failed' &&
-    !(record.stopping && allContainersExited(work));
+    !(record.stopping && allContainersExited(sync));
   const pending: Condition[] = record.resize ? [{ type: 'PodResizePending', status: 'True', ...record.resize }] : [];
   return [
     ...pending,
-    { type: 'PodReadyToStartContainers', status: up ? 'True' : 'False', ...(up ? {} : explainSandbox(work)) },
+    { type: 'PodReadyToStartContainers', status: up ? 'True' : 'False', ...(up ? {} : explainSandbox(sync)) },
     initialized,
     ready,
     containers,
@@ -211,27 +211,27 @@ function conditionsOf(work: PodSyncContext, phase: PodPhase): Condition[] {
   ];
 }
 
-function datedConditions(work: PodSyncContext, phase: PodPhase): PodCondition[] {
-  const known: PodCondition[] = work.pod.status?.conditions ?? [];
-  const generation = work.pod.metadata.generation;
-  const mine = conditionsOf(work, phase).map((condition) => {
+function datedConditions(sync: PodSyncContext, phase: PodPhase): PodCondition[] {
+  const known: PodCondition[] = sync.pod.status?.conditions ?? [];
+  const generation = sync.pod.metadata.generation;
+  const owned = conditionsOf(sync, phase).map((condition) => {
     const before = known.find((c) => c.type === condition.type);
-    const since = work.record.since[condition.type];
-    const at = since?.status === condition.status ? since.at : work.now;
-    work.record.since[condition.type] = { status: condition.status, at };
+    const since = sync.record.since[condition.type];
+    const at = since?.status === condition.status ? since.at : sync.now;
+    sync.record.since[condition.type] = { status: condition.status, at };
     const kept =
       condition.type === 'PodScheduled' && before?.status === 'True' ? before.lastTransitionTime : formatTime(at);
-    const { type, status, ...why } = condition;
+    const { type, status, ...reason } = condition;
     return {
       lastProbeTime: null,
       lastTransitionTime: kept,
-      ...why,
+      ...reason,
       ...(generation ? { observedGeneration: generation } : {}),
       status,
       type,
     };
   });
-  return [...mine, ...known.filter((c) => c.type !== 'PodResizePending' && !mine.some((m) => m.type === c.type))];
+  return [...owned, ...known.filter((c) => c.type !== 'PodResizePending' && !owned.some((m) => m.type === c.type))];
 }
 
 /** Returns the reason and message of a PodReadyToStartContainers condition that is False. */
@@ -242,30 +242,30 @@ function explainSandbox({ host, record, now }: PodSyncContext): Pick<Condition, 
 }
 
 /** The status that the Pod should have now. */
-export function generatePodStatus(work: PodSyncContext): PodStatus {
-  const { pod, spec, record, host, now } = work;
-  const phase = phaseOf(work);
+export function generatePodStatus(sync: PodSyncContext): PodStatus {
+  const { pod, spec, record, host, now } = sync;
+  const phase = phaseOf(sync);
   const old = pod.status ?? {};
   const blocked = (spec.initContainers ?? []).some((c) =>
-    containerKindOf(spec, c) === 'init' ? !isReady(work, c) : !hasStarted(work, c),
+    containerKindOf(spec, c) === 'init' ? !isReady(sync, c) : !hasStarted(sync, c),
   );
   const idle = blocked ? 'PodInitializing' : 'ContainerCreating';
   const ip = record.sandbox && record.sandbox.readyAt <= now ? record.sandbox.ip : undefined;
-  const isLost = isTerminated(work) && !blocked;
+  const isLost = isTerminated(sync) && !blocked;
   const byName = (containers: Container[]) => [...containers].sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
     ...old,
-    conditions: datedConditions(work, phase),
+    conditions: datedConditions(sync, phase),
     containerStatuses: byName(spec.containers ?? []).map((c) =>
-      isLost ? withUnknownState(containerStatus(work, c, idle)) : containerStatus(work, c, idle),
+      isLost ? withUnknownState(containerStatus(sync, c, idle)) : containerStatus(sync, c, idle),
     ),
     hostIP: host.facts.address,
     hostIPs: [{ ip: host.facts.address }],
     ...(spec.initContainers?.length
-      ? { initContainerStatuses: spec.initContainers.map((c) => containerStatus(work, c, 'PodInitializing')) }
+      ? { initContainerStatuses: spec.initContainers.map((c) => containerStatus(sync, c, 'PodInitializing')) }
       : {}),
     ...(spec.ephemeralContainers?.length
-      ? { ephemeralContainerStatuses: spec.ephemeralContainers.map((c) => ephemeralStatus(work, c)) }
+      ? { ephemeralContainerStatuses: spec.ephemeralContainers.map((c) => ephemeralStatus(sync, c)) }
       : {}),
     ...(record.failed ? { message: record.failed.message, reason: record.failed.reason } : {}),
     ...(pod.metadata.generation ? { observedGeneration: pod.metadata.generation } : {}),

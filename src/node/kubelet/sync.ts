@@ -44,13 +44,13 @@ export function syncKubeletKey(host: HostState, key: string, context: KubeletCon
   if (!hasRuntime(host)) return context.now + retryIntervalMs;
   const { cni, images } = host;
   const count = images.length;
-  const look = syncPod(host, key, context);
+  const requeueAt = syncPod(host, key, context);
   if (host.runtime !== 'hollow') getActiveCniConfigPath(host, context.now);
   const drivers = driversOn(host, context.now).map(({ name }) => name);
   // A new image or a network set up by a Pod changes the Node status, and a new CSI driver changes the CSINode.
   if (host.images.length !== count || host.cni !== cni || !deepEqual(drivers, host.csiDrivers ?? []))
     tryApiRequest(() => syncNode(host, context));
-  return look;
+  return requeueAt;
 }
 
 /** Resumes the probes of a static Pod after one of its dependencies has changed. */
@@ -75,17 +75,18 @@ function syncHost(host: HostState, context: KubeletContext): RequeueAt {
     (record) =>
       hasRuntime(host) && record.manifest && !pods.some((pod) => pod.key === `${record.namespace}/${record.name}`),
   );
-  const looks = [...pods.map((pod) => pod.key), ...gone.map((record) => `${record.namespace}/${record.name}`)].map(
-    (key) => syncPodOrRetry(host, key, context),
-  );
-  looks.push(relist, syncNodePressure(host, context));
+  const requeueTimes = [
+    ...pods.map((pod) => pod.key),
+    ...gone.map((record) => `${record.namespace}/${record.name}`),
+  ].map((key) => syncPodOrRetry(host, key, context));
+  requeueTimes.push(relist, syncNodePressure(host, context));
   const nodeSyncResult = tryApiRequest(() => ensureClientCertificate(host, context) && syncNode(host, context));
-  if (typeof nodeSyncResult === 'number') looks.push(nodeSyncResult);
+  if (typeof nodeSyncResult === 'number') requeueTimes.push(nodeSyncResult);
   if (nodeSyncResult === 'away') {
     logApiFailure(host, context.now);
-    looks.push(context.now + retryIntervalMs);
+    requeueTimes.push(context.now + retryIntervalMs);
   } else if (nodeSyncResult !== false) tryApiRequest(() => ensureServingCertificate(host, context));
-  return earliest(looks);
+  return earliest(requeueTimes);
 }
 
 /** An API error for one static Pod must not keep the kubelet from the other Pods or from its Node. */
@@ -129,22 +130,22 @@ function syncPod(host: HostState, key: string, context: KubeletContext): Requeue
     manifest?.pod.metadata.uid ??
     (pod && !isMirror(pod) && pod.spec.nodeName === nodeNameOf(host) ? pod.metadata.uid : undefined);
   const hasKey = (record: HostPod): boolean => record.name === name && record.namespace === namespace;
-  const looks = Object.values(host.pods)
+  const requeueTimes = Object.values(host.pods)
     .filter((record) => hasKey(record) && record.uid !== wanted && (record.manifest || found !== 'away'))
     .map((record) => cleanUpOrphanedPod(host, record, context));
   if (manifest) {
     // The previous Pod with the same name must terminate first.
-    if (looks.some((look) => look !== undefined)) return earliest(looks);
-    return earliest([...looks, syncStatic(host, manifest, context)]);
+    if (requeueTimes.some((requeueAt) => requeueAt !== undefined)) return earliest(requeueTimes);
+    return earliest([...requeueTimes, syncStatic(host, manifest, context)]);
   }
   if (!wanted || !pod) {
     // Retry, so that syncing a known Pod resumes when the API server is reachable again.
-    if (found === 'away' && Object.values(host.pods).some(hasKey)) looks.push(context.now + retryIntervalMs);
+    if (found === 'away' && Object.values(host.pods).some(hasKey)) requeueTimes.push(context.now + retryIntervalMs);
     if (pod && isMirror(pod) && pod.spec.nodeName === nodeNameOf(host))
       context.client.delete('pods', name, namespace, { gracePeriodSeconds: 0 });
-    return earliest(looks);
+    return earliest(requeueTimes);
   }
-  return earliest([...looks, syncApiPod(host, pod, context)]);
+  return earliest([...requeueTimes, syncApiPod(host, pod, context)]);
 }
 
 /** Stops the containers of a Pod that is no longer wanted, then removes its record. */
@@ -156,10 +157,10 @@ function cleanUpOrphanedPod(host: HostState, record: HostPod, context: KubeletCo
     metadata: { name: record.name, namespace: record.namespace, uid: record.uid },
     spec: { containers },
   };
-  const work = createPodSyncContext(host, pod, record, context);
-  if (!record.stopping) startPodTermination(work, record.manifest ? 30 : 0);
-  if (allContainersExited(work)) {
-    removePodRecord(work);
+  const sync = createPodSyncContext(host, pod, record, context);
+  if (!record.stopping) startPodTermination(sync, record.manifest ? 30 : 0);
+  if (allContainersExited(sync)) {
+    removePodRecord(sync);
     return undefined;
   }
   return earliest(
@@ -175,25 +176,28 @@ function removePodRecord({ host, runtime, record }: PodSyncContext): void {
 }
 
 /** Returns undefined if the Pod is or was already admitted; otherwise when to requeue it. */
-function checkAdmission(applicant: PodAdmitAttributes, shown: () => Pod | undefined): { look: RequeueAt } | undefined {
-  const { host, pod, context } = applicant;
+function checkAdmission(
+  candidate: PodAdmitAttributes,
+  shown: () => Pod | undefined,
+): { requeueAt: RequeueAt } | undefined {
+  const { host, pod, context } = candidate;
   const known = host.pods[pod.metadata.uid as string];
-  if (known && readmitPod(applicant, known)) return undefined;
-  const look = known && cleanUpOrphanedPod(host, known, context);
-  return host.pods[pod.metadata.uid as string] ? { look } : rejectIfInadmissible(applicant, shown());
+  if (known && readmitPod(candidate, known)) return undefined;
+  const requeueAt = known && cleanUpOrphanedPod(host, known, context);
+  return host.pods[pod.metadata.uid as string] ? { requeueAt } : rejectIfInadmissible(candidate, shown());
 }
 
 function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContext): RequeueAt {
   const rejection = checkAdmission({ host, pod: manifest.pod, isStatic: true, context }, () =>
     ensureMirrorPod(host, manifest, context),
   );
-  if (rejection) return rejection.look;
+  if (rejection) return rejection.requeueAt;
   const record = ensurePodRecord(host, manifest.pod, context.now, manifest.path);
-  const work = createPodSyncContext(host, manifest.pod, record, context);
-  advancePod(work);
+  const sync = createPodSyncContext(host, manifest.pod, record, context);
+  advancePod(sync);
   const mirror = ensureMirrorPod(host, manifest, context);
-  if (mirror) writeStatus({ ...work, pod: mirror }, context);
-  return earliest([...work.looks, mirror ? undefined : context.now + retryIntervalMs]);
+  if (mirror) writeStatus({ ...sync, pod: mirror }, context);
+  return earliest([...sync.requeueTimes, mirror ? undefined : context.now + retryIntervalMs]);
 }
 
 function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): RequeueAt {
@@ -207,25 +211,25 @@ function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): Requeue
     done || pod.metadata.deletionTimestamp
       ? undefined
       : checkAdmission({ host, pod, isStatic: false, context }, () => pod);
-  if (rejection) return rejection.look;
+  if (rejection) return rejection.requeueAt;
   const record = ensurePodRecord(host, pod, context.now);
-  const work = createPodSyncContext(host, pod, record, context);
-  advancePod(work);
-  const current = writeStatus(work, context);
-  if (pod.metadata.deletionTimestamp && allContainersExited(work)) {
-    removePodRecord(work);
+  const sync = createPodSyncContext(host, pod, record, context);
+  advancePod(sync);
+  const current = writeStatus(sync, context);
+  if (pod.metadata.deletionTimestamp && allContainersExited(sync)) {
+    removePodRecord(sync);
     if (current) deletePodObject(current, context);
     return undefined;
   }
-  if (isPodFinished(work) && allContainersExited(work)) work.runtime.stopPodSandbox(record);
-  return earliest(work.looks);
+  if (isPodFinished(sync) && allContainersExited(sync)) sync.runtime.stopPodSandbox(record);
+  return earliest(sync.requeueTimes);
 }
 
-function writeStatus(work: PodSyncContext, { client }: ComponentContext): Pod | undefined {
-  const status = generatePodStatus(work);
-  if (deepEqual(status, work.pod.status)) return work.pod;
+function writeStatus(sync: PodSyncContext, { client }: ComponentContext): Pod | undefined {
+  const status = generatePodStatus(sync);
+  if (deepEqual(status, sync.pod.status)) return sync.pod;
   try {
-    return client.replace('pods', { ...work.pod, status }, 'status');
+    return client.replace('pods', { ...sync.pod, status }, 'status');
   } catch (error) {
     if (isReason(error, 'NotFound')) return undefined;
     throw error;

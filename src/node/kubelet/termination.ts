@@ -24,82 +24,82 @@ const reapDelayMs = 300;
  * When and with which code a program exits if it receives SIGTERM at `at`. Undefined if it does not exit on SIGTERM.
  */
 function endAfterSignal(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
   at: Instant,
 ): { at: Instant; code: number } | undefined {
-  if (work.host.runtime === 'hollow') return { at, code: 0 };
+  if (sync.host.runtime === 'hollow') return { at, code: 0 };
   // If the Pod's spec is no longer available, use the stop behavior recorded on the host.
   if (container.image === undefined && run.stops)
     return run.stops === 'never' ? undefined : { at: at + run.stops.after, code: run.stops.code };
-  const program = predictProgram(work, container, run);
+  const program = predictProgram(sync, container, run);
   if (!program?.handles)
     return program?.stopsIn === 'never'
       ? undefined
       : { at: at + (program?.stopsIn ?? 0), code: program?.stopCode ?? 0 };
-  catchUpPod(work);
+  catchUpPod(sync);
   updateTask(run, { signal: { at, name: 'TERM' } });
-  return predictProgram(work, container, run)?.ending;
+  return predictProgram(sync, container, run)?.ending;
 }
 
 /** Schedules the exit of a running container: after SIGTERM, or by SIGKILL when the grace period expires. */
 export function stopContainerRun(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   slot: ContainerSlot,
   graceSeconds: number,
-  notBefore = work.now,
+  notBefore = sync.now,
 ): void {
   const { run } = slot;
-  if (!run || !isRunning(slot, work.now)) return;
+  if (!run || !isRunning(slot, sync.now)) return;
   const previousExit = run.exit;
-  work.runtime.stopContainer(run, () => {
-    if (graceSeconds === 0) return { at: work.now, code: sigkillExitCode };
-    const limit = work.now + Math.max(graceSeconds * 1000, 0);
-    const sigtermAt = Math.max(work.now + runPreStopHook(work, container, run, limit - work.now), notBefore);
-    const ending = endAfterSignal(work, container, run, sigtermAt);
+  sync.runtime.stopContainer(run, () => {
+    if (graceSeconds === 0) return { at: sync.now, code: sigkillExitCode };
+    const limit = sync.now + Math.max(graceSeconds * 1000, 0);
+    const sigtermAt = Math.max(sync.now + runPreStopHook(sync, container, run, limit - sync.now), notBefore);
+    const ending = endAfterSignal(sync, container, run, sigtermAt);
     return !ending || ending.at > limit
       ? { at: limit, code: sigkillExitCode }
       : { at: ending.at + reapDelayMs, code: ending.code };
   });
-  if (run.exit && run.exit !== previousExit && run.exit.at > work.now) work.looks.push(run.exit.at);
+  if (run.exit && run.exit !== previousExit && run.exit.at > sync.now) sync.requeueTimes.push(run.exit.at);
 }
 
 /** Starts terminating the Pod: all regular containers at once, and the sidecars after them. */
-export function startPodTermination(work: PodSyncContext, graceSeconds: number): void {
-  const { record, now, spec } = work;
+export function startPodTermination(sync: PodSyncContext, graceSeconds: number): void {
+  const { record, now, spec } = sync;
   record.stopping = { from: now, until: now + graceSeconds * 1000 };
   let last = now;
   for (const container of allContainers(spec).filter((c) => containerKindOf(spec, c) !== 'sidecar')) {
     const slot = getOwn(record.containers, container.name);
     if (!slot || !isRunning(slot, now)) continue;
-    recordPodEvent(work, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
-    stopContainerRun(work, container, slot, graceSeconds);
+    recordPodEvent(sync, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
+    stopContainerRun(sync, container, slot, graceSeconds);
     last = Math.max(last, slot.run?.exit?.at ?? now);
   }
-  endSidecars(work, graceSeconds, last);
+  endSidecars(sync, graceSeconds, last);
 }
 
-function endSidecars(work: PodSyncContext, graceSeconds: number, notBefore: number): void {
-  const { record, spec, now } = work;
+function endSidecars(sync: PodSyncContext, graceSeconds: number, notBefore: number): void {
+  const { record, spec, now } = sync;
   for (const container of allContainers(spec).filter((c) => containerKindOf(spec, c) === 'sidecar')) {
     const slot = getOwn(record.containers, container.name);
     if (!slot || !isRunning(slot, now) || slot.run?.stopping) continue;
-    recordPodEvent(work, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
-    stopContainerRun(work, container, slot, graceSeconds, notBefore);
+    recordPodEvent(sync, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
+    stopContainerRun(sync, container, slot, graceSeconds, notBefore);
   }
 }
 
 /** Stops the sidecars of a Pod that has finished. */
-export function stopSidecars(work: PodSyncContext): void {
-  endSidecars(work, work.spec.terminationGracePeriodSeconds ?? 30, work.now);
-  schedulePendingExits(work);
+export function stopSidecars(sync: PodSyncContext): void {
+  endSidecars(sync, sync.spec.terminationGracePeriodSeconds ?? 30, sync.now);
+  schedulePendingExits(sync);
 }
 
 /** Schedules syncs for the pending exits. If the grace period was shortened, the containers are killed sooner. */
-export function schedulePendingExits(work: PodSyncContext): void {
-  const { record, now, pod, context } = work;
+export function schedulePendingExits(sync: PodSyncContext): void {
+  const { record, now, pod, context } = sync;
   const grace = pod.metadata.deletionTimestamp ? pod.metadata.deletionGracePeriodSeconds : undefined;
   const limit =
     grace === undefined
@@ -108,8 +108,8 @@ export function schedulePendingExits(work: PodSyncContext): void {
   for (const { run } of Object.values(record.containers)) {
     if (!run?.exit || run.exit.at <= now) continue;
     if (limit !== undefined && limit + 1000 < run.exit.at)
-      work.runtime.stopContainer(run, () => ({ at: Math.max(limit, now), code: sigkillExitCode }));
-    work.looks.push(run.exit.at);
+      sync.runtime.stopContainer(run, () => ({ at: Math.max(limit, now), code: sigkillExitCode }));
+    sync.requeueTimes.push(run.exit.at);
   }
 }
 

@@ -15,18 +15,18 @@ function findBundles(
 }
 
 /** Returns the distinct certificates of the selected bundles, without the text between them. */
-export function readTrustAnchors(work: PodSyncContext, source: ClusterTrustBundleProjection): string {
-  const blocks = findBundles(work, source).flatMap(
+export function readTrustAnchors(sync: PodSyncContext, source: ClusterTrustBundleProjection): string {
+  const blocks = findBundles(sync, source).flatMap(
     ({ spec }) => spec.trustBundle.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [],
   );
   return [...new Set(blocks)].map((block) => `${block}\n`).join('');
 }
 
 /** Returns why a projected volume cannot be set up yet. No signer for Pod certificates is simulated or built in. */
-export function findCertificateSourceError(work: PodSyncContext, volume: Volume): string | undefined {
+export function findCertificateSourceError(sync: PodSyncContext, volume: Volume): string | undefined {
   for (const { clusterTrustBundle: source, podCertificate } of volume.projected?.sources ?? []) {
     if (podCertificate) return 'credential bundle is not issued yet';
-    if (!source || source.optional || findBundles(work, source).length > 0) continue;
+    if (!source || source.optional || findBundles(sync, source).length > 0) continue;
     return source.name
       ? `while getting ClusterTrustBundle: clustertrustbundle.certificates.k8s.io "${source.name}" not found`
       : 'combination of signerName and labelSelector matched zero ClusterTrustBundles';

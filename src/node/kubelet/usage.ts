@@ -34,19 +34,19 @@ const coresIn = (quantity: string | undefined): number | undefined =>
   quantity === undefined ? undefined : Number(parseQuantity(quantity).nanos) / 1e9;
 
 function containerUsage(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   load: RequestRateLookup,
 ): (ProgramUsage & { name: string })[] {
-  const slot = getOwn(work.record.containers, container.name);
-  if (!slot?.run || !isRunning(slot, work.now)) return [];
+  const slot = getOwn(sync.record.containers, container.name);
+  if (!slot?.run || !isRunning(slot, sync.now)) return [];
   const { run } = slot;
-  const cpuLimit = coresIn(effectiveLimits(work, container).cpu);
-  const ip = work.spec.hostNetwork ? undefined : work.record.sandbox?.ip;
+  const cpuLimit = coresIn(effectiveLimits(sync, container).cpu);
+  const ip = sync.spec.hostNetwork ? undefined : sync.record.sandbox?.ip;
   const usage = computeProgramUsage(
-    buildProgramStart(work, container, run),
-    predictProgram(work, container, run),
-    work.now,
+    buildProgramStart(sync, container, run),
+    predictProgram(sync, container, run),
+    sync.now,
     {
       requests: ip === undefined ? 0 : load(ip),
       ...(cpuLimit === undefined ? {} : { cpuLimit }),

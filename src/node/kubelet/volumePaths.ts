@@ -22,22 +22,22 @@ const runOf = ({ record }: PodSyncContext, container: Container): { env?: Readon
 
 /** A container's mounts with their volumes. */
 export function mountsIn(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
 ): { mount: VolumeMount; volume: Volume; root: string }[] {
-  const volumes: Volume[] = work.spec.volumes ?? [];
+  const volumes: Volume[] = sync.spec.volumes ?? [];
   return (container.volumeMounts ?? []).flatMap((mount) => {
     const volume = volumes.find((v) => v.name === mount.name);
-    return volume ? [{ mount, volume, root: trimTrailingSlash(subPathOf(runOf(work, container), mount)) }] : [];
+    return volume ? [{ mount, volume, root: trimTrailingSlash(subPathOf(runOf(sync, container), mount)) }] : [];
   });
 }
 
 export function resolveVolumeLocation(
-  work: PodSyncContext,
+  sync: PodSyncContext,
   container: Container,
   path: string,
 ): VolumeLocation | undefined {
-  const mounts = mountsIn(work, container).sort((a, b) => b.mount.mountPath.length - a.mount.mountPath.length);
+  const mounts = mountsIn(sync, container).sort((a, b) => b.mount.mountPath.length - a.mount.mountPath.length);
   const found = mounts.find(
     ({ mount }) =>
       path === trimTrailingSlash(mount.mountPath) || path.startsWith(`${trimTrailingSlash(mount.mountPath)}/`),
@@ -53,14 +53,14 @@ export function hostDirectory({ record }: PodSyncContext, volume: Volume): strin
 }
 
 /** Whether the volume stores writes only for the lifetime of the Pod. */
-export const isScratch = (work: PodSyncContext, volume: Volume): boolean =>
+export const isScratch = (sync: PodSyncContext, volume: Volume): boolean =>
   volume.emptyDir !== undefined ||
   ((volume.persistentVolumeClaim !== undefined || volume.ephemeral !== undefined) &&
-    hostDirectory(work, volume) === undefined);
+    hostDirectory(sync, volume) === undefined);
 
 /** The paths at which a file of a volume appears in a container. Empty if it is not mounted there. */
-export function containerPathsOf(work: PodSyncContext, container: Container, volume: string, inside: string): string[] {
-  return mountsIn(work, container).flatMap(({ mount, root }) => {
+export function containerPathsOf(sync: PodSyncContext, container: Container, volume: string, inside: string): string[] {
+  return mountsIn(sync, container).flatMap(({ mount, root }) => {
     if (mount.name !== volume) return [];
     const below =
       root === ''

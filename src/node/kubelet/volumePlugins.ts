@@ -30,10 +30,10 @@ export interface MountBlocker {
   says?: string;
 }
 
-type Plugin<Source = unknown> = (spec: VolumeSpec<Source>, work: PodSyncContext) => MountBlocker | undefined;
+type Plugin<Source = unknown> = (spec: VolumeSpec<Source>, sync: PodSyncContext) => MountBlocker | undefined;
 
-const failed = (step: string, { name }: VolumeSpec, why: string): MountBlocker => ({
-  says: `MountVolume.${step} failed for volume "${name}" : ${why}`,
+const failed = (step: string, { name }: VolumeSpec, reason: string): MountBlocker => ({
+  says: `MountVolume.${step} failed for volume "${name}" : ${reason}`,
 });
 
 /** The file type that each hostPath type requires, with its name in the kubelet's error message. */
@@ -108,8 +108,8 @@ const gitRepo: Plugin = (spec) =>
   );
 
 const iscsi: Plugin<ISCSIVolumeSource | ISCSIPersistentVolumeSource> = (spec) => {
-  const why = `iscsi: failed to sendtargets to portal ${spec.source.targetPortal.replace(/^([^:]+)$/, '$1:3260')} output: , err executable file not found in $PATH`;
-  return failed('WaitForAttach', spec, `failed to get any path for iscsi disk, last err seen:\n${why}`);
+  const reason = `iscsi: failed to sendtargets to portal ${spec.source.targetPortal.replace(/^([^:]+)$/, '$1:3260')} output: , err executable file not found in $PATH`;
+  return failed('WaitForAttach', spec, `failed to get any path for iscsi disk, last err seen:\n${reason}`);
 };
 
 const fc: Plugin = (spec) => failed('WaitForAttach', spec, 'no fc disk found');
@@ -140,8 +140,8 @@ const migratedVolumeTypes = [
 ];
 
 /** The error for a Pod volume that the kubelet cannot process. */
-export const unprocessedVolumeError = (volume: string, why: string): MountBlocker => ({
-  says: `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]: ${why}`,
+export const unprocessedVolumeError = (volume: string, reason: string): MountBlocker => ({
+  says: `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]: ${reason}`,
 });
 
 /** Finds the volume source among the fields of a volume or a PersistentVolume spec. */
@@ -157,12 +157,12 @@ export const volumeSourceOf = (volume: Volume | PersistentVolumeSpec): Pick<Volu
 export function findPluginMountBlocker(
   spec: VolumeSpec,
   volume: string,
-  work: PodSyncContext,
+  sync: PodSyncContext,
 ): MountBlocker | undefined {
   if (unsupportedVolumeTypes.includes(spec.field))
     return unprocessedVolumeError(
       volume,
       `failed to get Plugin from volumeSpec for volume ${JSON.stringify(spec.name)} err=no volume plugin matched`,
     );
-  return migratedVolumeTypes.includes(spec.field) ? {} : plugins[spec.field]?.(spec, work);
+  return migratedVolumeTypes.includes(spec.field) ? {} : plugins[spec.field]?.(spec, sync);
 }

@@ -7,13 +7,13 @@ import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
 import { updateTask } from '../runtime/task.ts';
 
 /** Updates the volumes to the current contents of their sources. The files of a deleted source remain. */
-export function syncVolumes(work: PodSyncContext): void {
-  const { record, pod, context } = work;
+export function syncVolumes(sync: PodSyncContext): void {
+  const { record, pod, context } = sync;
   if (!record.outdated) return;
   // Up to now, the Pod's programs have read the old contents.
-  catchUpPod(work);
+  catchUpPod(sync);
   for (const { run } of Object.values(record.containers))
-    if (run?.past) updateTask(run, { past: { ...run.past, renewedAt: work.now } as ProgramReplayState });
+    if (run?.past) updateTask(run, { past: { ...run.past, renewedAt: sync.now } as ProgramReplayState });
   const gone = Object.entries(record.outdated.objects).filter(([source]) => {
     const [resource, name] = source.split('/') as [string, string];
     return !ifReachable(() => context.client.find(resource, name, pod.metadata.namespace));
@@ -23,10 +23,10 @@ export function syncVolumes(work: PodSyncContext): void {
 }
 
 /** Syncs the volumes if the sync is due or the Pod itself has changed. */
-export function syncVolumesIfDue(work: PodSyncContext): void {
-  const { record, pod, now, looks } = work;
+export function syncVolumesIfDue(sync: PodSyncContext): void {
+  const { record, pod, now, requeueTimes } = sync;
   if (!record.outdated) return;
   if ((record.outdated.until ?? now + 1) <= now || !deepEqual(podSyncFingerprint(pod), record.outdated.pod))
-    syncVolumes(work);
-  if (record.outdated?.until) looks.push(record.outdated.until);
+    syncVolumes(sync);
+  if (record.outdated?.until) requeueTimes.push(record.outdated.until);
 }

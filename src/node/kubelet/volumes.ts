@@ -27,26 +27,26 @@ const firstRetry = 500;
 const longestRetry = 122_000;
 
 /** Returns true when all volumes are mounted. Otherwise records a FailedMount Event and schedules a retry. */
-export function mountVolumes(work: PodSyncContext): boolean {
-  const { record, now } = work;
+export function mountVolumes(sync: PodSyncContext): boolean {
+  const { record, now } = sync;
   if (record.mounted) return true;
   if (record.mount && record.mount.at > now) {
-    work.looks.push(record.mount.at);
+    sync.requeueTimes.push(record.mount.at);
     return false;
   }
-  const blocker = (work.spec.volumes ?? []).map((volume) => findMountBlocker(work, volume)).find(Boolean);
+  const blocker = (sync.spec.volumes ?? []).map((volume) => findMountBlocker(sync, volume)).find(Boolean);
   if (!blocker) {
     record.mounted = true;
-    recordClaimDirectories(work);
-    cacheImmutableSources(work);
+    recordClaimDirectories(sync);
+    cacheImmutableSources(sync);
     delete record.mount;
     return true;
   }
   const failures = (record.mount?.failures ?? 0) + 1;
   record.mount = { failures, at: now + Math.min(firstRetry * 2 ** (failures - 1), longestRetry) };
-  work.looks.push(record.mount.at);
+  sync.requeueTimes.push(record.mount.at);
   if (blocker.says !== undefined)
-    recordPodEvent(work, { type: 'Warning', reason: 'FailedMount', message: blocker.says });
+    recordPodEvent(sync, { type: 'Warning', reason: 'FailedMount', message: blocker.says });
   return false;
 }
 
@@ -57,8 +57,8 @@ function resolveClaim(
   name: string,
 ): { claim: PersistentVolumeClaim; persistent: PersistentVolume } | { missing: string } {
   const { namespace } = pod.metadata;
-  const because = (why: string): { missing: string } => ({
-    missing: `error processing PVC ${namespace}/${name}: ${why}`,
+  const because = (reason: string): { missing: string } => ({
+    missing: `error processing PVC ${namespace}/${name}: ${reason}`,
   });
   const claim = tryApiRequest(() => context.client.find('persistentvolumeclaims', name, namespace));
   if (claim === 'away') return because('failed to fetch PVC from API server: connection refused');
@@ -77,17 +77,17 @@ function resolveClaim(
 }
 
 /** Records and creates the host directories of the Pod's PVC volumes that are backed by one. */
-function recordClaimDirectories(work: PodSyncContext): void {
-  if (work.host.runtime === 'hollow') return;
-  for (const volume of work.spec.volumes ?? []) {
-    const name = claimNameOf(work.pod, volume);
-    const found = name === undefined ? undefined : resolveClaim(work, volume, name);
+function recordClaimDirectories(sync: PodSyncContext): void {
+  if (sync.host.runtime === 'hollow') return;
+  for (const volume of sync.spec.volumes ?? []) {
+    const name = claimNameOf(sync.pod, volume);
+    const found = name === undefined ? undefined : resolveClaim(sync, volume, name);
     if (!found || !('persistent' in found)) continue;
     const { hostPath, local, csi } = found.persistent.spec;
     const path = hostPath?.path ?? local?.path ?? (csi && csiVolumeDirectory(csi.volumeHandle));
     if (path === undefined) continue;
-    work.record.claims = { ...work.record.claims, [volume.name]: path.replace(/\/$/, '') };
-    makeDirectory(work.host, path);
+    sync.record.claims = { ...sync.record.claims, [volume.name]: path.replace(/\/$/, '') };
+    makeDirectory(sync.host, path);
   }
 }
 
@@ -105,29 +105,29 @@ function cacheImmutableSources({ context, pod, spec, record, host }: PodSyncCont
   }
 }
 
-function findMountBlocker(work: PodSyncContext, volume: Volume): MountBlocker | undefined {
-  const why =
+function findMountBlocker(sync: PodSyncContext, volume: Volume): MountBlocker | undefined {
+  const reason =
     configSourcesOf(volume)
-      .map((source) => missingSourceError(work, source))
-      .find(Boolean) ?? findCertificateSourceError(work, volume);
-  if (why) return { says: `MountVolume.SetUp failed for volume "${volume.name}" : ${why}` };
-  if (work.host.runtime === 'hollow') return undefined;
-  const claim = claimNameOf(work.pod, volume);
-  if (claim !== undefined) return findClaimMountBlocker(work, volume, claim);
+      .map((source) => missingSourceError(sync, source))
+      .find(Boolean) ?? findCertificateSourceError(sync, volume);
+  if (reason) return { says: `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}` };
+  if (sync.host.runtime === 'hollow') return undefined;
+  const claim = claimNameOf(sync.pod, volume);
+  if (claim !== undefined) return findClaimMountBlocker(sync, volume, claim);
   return findPluginMountBlocker(
     { name: volume.name, ...volumeSourceOf(volume), isPersistent: false },
     volume.name,
-    work,
+    sync,
   );
 }
 
-function findClaimMountBlocker(work: PodSyncContext, volume: Volume, name: string): MountBlocker | undefined {
-  const found = resolveClaim(work, volume, name);
+function findClaimMountBlocker(sync: PodSyncContext, volume: Volume, name: string): MountBlocker | undefined {
+  const found = resolveClaim(sync, volume, name);
   if ('missing' in found) return unprocessedVolumeError(volume.name, found.missing);
   const { spec, metadata } = found.persistent;
-  const wrongUse = validateVolumeMode(work.spec, volume.name, spec.volumeMode ?? 'Filesystem');
+  const wrongUse = validateVolumeMode(sync.spec, volume.name, spec.volumeMode ?? 'Filesystem');
   if (wrongUse) return unprocessedVolumeError(volume.name, wrongUse);
-  const here = getNodeAnyWay(work.host, work.context);
+  const here = getNodeAnyWay(sync.host, sync.context);
   if (
     spec.nodeAffinity?.required &&
     !matchesNodeSelector(here.metadata.labels ?? {}, here.metadata.name, spec.nodeAffinity.required)
@@ -135,14 +135,14 @@ function findClaimMountBlocker(work: PodSyncContext, volume: Volume, name: strin
     return {
       says: `MountVolume.NodeAffinity check failed for volume "${metadata.name}" : no matching NodeSelectorTerms`,
     };
-  if (spec.accessModes?.join() === 'ReadWriteOncePod' && isUsedByOthers(work, name))
+  if (spec.accessModes?.join() === 'ReadWriteOncePod' && isUsedByOthers(sync, name))
     return {
       says: `MountVolume.SetUp failed for volume "${metadata.name}" : volume uses the ReadWriteOncePod access mode and is already in use by another pod`,
     };
   return findPluginMountBlocker(
     { name: metadata.name, ...volumeSourceOf(spec), isPersistent: true },
     volume.name,
-    work,
+    sync,
   );
 }
 

@@ -26,18 +26,18 @@ const spec = (image: string, userSpecifiedImage = ''): ImageSpec => ({
   runtimeHandler: '',
   imageRef: '',
 });
-const metadataOf = (kept: RuntimeContainer): ContainerMetadata => ({ name: kept.name, attempt: attemptOf(kept) });
+const metadataOf = (stored: RuntimeContainer): ContainerMetadata => ({ name: stored.name, attempt: attemptOf(stored) });
 
-export const toContainer = (kept: RuntimeContainer, image: ImageNames): CriContainer => ({
-  id: kept.run.id,
-  podSandboxId: kept.sandbox.id,
-  metadata: metadataOf(kept),
+export const toContainer = (stored: RuntimeContainer, image: ImageNames): CriContainer => ({
+  id: stored.run.id,
+  podSandboxId: stored.sandbox.id,
+  metadata: metadataOf(stored),
   image: spec(image.id, image.tag),
   imageRef: image.id,
-  state: kept.state,
-  createdAt: toNanoseconds(createdAt(kept.run) || kept.sandbox.readyAt),
-  labels: containerLabels(kept),
-  annotations: sortLabels(kept.run.config?.annotations),
+  state: stored.state,
+  createdAt: toNanoseconds(createdAt(stored.run) || stored.sandbox.readyAt),
+  labels: containerLabels(stored),
+  annotations: sortLabels(stored.run.config?.annotations),
   imageId: '',
 });
 
@@ -71,16 +71,17 @@ function resourcesOf({ run }: RuntimeContainer): LinuxContainerResources {
   };
 }
 
-const logPath = (kept: RuntimeContainer): string => kept.run.log ?? logPathOf(kept.pod, kept.name, attemptOf(kept));
+const logPath = (stored: RuntimeContainer): string =>
+  stored.run.log ?? logPathOf(stored.pod, stored.name, attemptOf(stored));
 
-export function toContainerStatus(kept: RuntimeContainer, image: ImageNames): CriContainerStatus {
-  const { run, state } = kept;
+export function toContainerStatus(stored: RuntimeContainer, image: ImageNames): CriContainerStatus {
+  const { run, state } = stored;
   const exit = state === 'CONTAINER_EXITED' ? run.exit : undefined;
   return {
     id: run.id,
-    metadata: metadataOf(kept),
+    metadata: metadataOf(stored),
     state,
-    createdAt: toNanoseconds(createdAt(run) || kept.sandbox.readyAt),
+    createdAt: toNanoseconds(createdAt(run) || stored.sandbox.readyAt),
     startedAt: toNanoseconds(run.startedAt),
     finishedAt: toNanoseconds(exit?.at ?? 0),
     exitCode: exit?.code ?? 0,
@@ -88,11 +89,11 @@ export function toContainerStatus(kept: RuntimeContainer, image: ImageNames): Cr
     imageRef: image.digest,
     reason: exit?.reason ?? '',
     message: exit?.reason === 'StartError' ? (exit.message ?? '') : '',
-    labels: containerLabels(kept),
+    labels: containerLabels(stored),
     annotations: sortLabels(run.config?.annotations),
-    mounts: mountsOf(kept),
-    logPath: logPath(kept),
-    resources: { linux: resourcesOf(kept), windows: null },
+    mounts: mountsOf(stored),
+    logPath: logPath(stored),
+    resources: { linux: resourcesOf(stored), windows: null },
     imageId: '',
     user: { linux: { uid: String(run.user ?? 0), gid: '0', supplementalGroups: ['0'] } },
     stopSignal: 'RUNTIME_DEFAULT',
@@ -100,8 +101,8 @@ export function toContainerStatus(kept: RuntimeContainer, image: ImageNames): Cr
 }
 
 /** The verbose info of a container's status: containerd's configuration and the spec passed to runc. */
-export function containerInfo(kept: RuntimeContainer, image: ImageNames, pid: number): CriVerboseInfo {
-  const { run, sandbox, name } = kept;
+export function containerInfo(stored: RuntimeContainer, image: ImageNames, pid: number): CriVerboseInfo {
+  const { run, sandbox, name } = stored;
   return {
     info: {
       sandboxID: sandbox.id,
@@ -112,7 +113,7 @@ export function containerInfo(kept: RuntimeContainer, image: ImageNames, pid: nu
       runtimeType: 'io.containerd.runc.v2',
       runtimeOptions: { binary_name: '', cgroup: '', systemd_cgroup: true },
       config: {
-        metadata: { name, ...(attemptOf(kept) ? { attempt: attemptOf(kept) } : {}) },
+        metadata: { name, ...(attemptOf(stored) ? { attempt: attemptOf(stored) } : {}) },
         image: { image: image.id, user_specified_image: image.tag },
         command: run.argv,
         envs: Object.entries(run.env).map(([key, value]) => ({ key, value })),
@@ -121,12 +122,12 @@ export function containerInfo(kept: RuntimeContainer, image: ImageNames, pid: nu
           host_path: hostPath,
           ...(readonly ? { readonly } : {}),
         })),
-        labels: containerLabels(kept),
+        labels: containerLabels(stored),
         annotations: sortLabels(run.config?.annotations),
-        log_path: logPath(kept).split('/').slice(-2).join('/'),
+        log_path: logPath(stored).split('/').slice(-2).join('/'),
         linux: { resources: run.config?.resources ?? {} },
       },
-      runtimeSpec: buildRuntimeSpec(kept, image, pid),
+      runtimeSpec: buildRuntimeSpec(stored, image, pid),
     },
   };
 }

@@ -234,7 +234,7 @@ export interface AuthConfig {
 export interface PendingImagePull {
   imageRef: string;
   /** The duration of the pull, in milliseconds. */
-  takes: number;
+  durationMs: number;
   /** Call when the duration has passed: stores the image, or throws if the pull failed. */
   done(): void;
 }

@@ -14,8 +14,8 @@ import { toNanoseconds } from './inventory.ts';
 
 /** The result of looking up an image in a registry: the image, or the runtime's error message. */
 type RegistryLookupResult =
-  | { repository: string; name: string; digest: string; bytes: number; takes: number }
-  | { error: string; takes: number };
+  | { repository: string; name: string; digest: string; bytes: number; durationMs: number }
+  | { error: string; durationMs: number };
 export type ImageRegistryLookup = (image: string, auth?: AuthConfig) => RegistryLookupResult;
 
 const isDigest = (name: string): boolean => name.includes('@');
@@ -122,7 +122,7 @@ export function createImageService(
       };
       return {
         imageRef: 'error' in lookup ? '' : imageId({ names: [`@${lookup.digest}`], bytes: 0 }),
-        takes: lookup.takes,
+        durationMs: lookup.durationMs,
         done,
       };
     },

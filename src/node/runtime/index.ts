@@ -88,10 +88,10 @@ const matches = (labels: CriLabels, selector: CriLabels | undefined): boolean =>
   Object.entries(selector ?? {}).every(([name, value]) => getOwn(labels, name) === value);
 
 class Containerd implements RuntimeService {
-  constructor(private readonly around: ContainerRuntimeDeps) {}
+  constructor(private readonly deps: ContainerRuntimeDeps) {}
 
   version(): ReturnType<RuntimeService['version']> {
-    const [runtimeName = '', version = ''] = this.around.host.facts.containerRuntimeVersion.split('://');
+    const [runtimeName = '', version = ''] = this.deps.host.facts.containerRuntimeVersion.split('://');
     return {
       version: '0.1.0',
       runtimeName,
@@ -101,7 +101,7 @@ class Containerd implements RuntimeService {
   }
 
   status(): ReturnType<RuntimeService['status']> {
-    return getRuntimeStatus(this.around.host, this.around.now);
+    return getRuntimeStatus(this.deps.host, this.deps.now);
   }
 
   runtimeConfig(): ReturnType<RuntimeService['runtimeConfig']> {
@@ -113,20 +113,20 @@ class Containerd implements RuntimeService {
   }
 
   podSandboxStatus(id: string): ReturnType<RuntimeService['podSandboxStatus']> {
-    const { host, now } = this.around;
-    const kept = this.sandbox(id, 'an error occurred when try to find sandbox');
-    return { status: toPodSandboxStatus(kept), info: sandboxInfo(kept, pausePidOf(host, now, kept)) };
+    const { host, now } = this.deps;
+    const stored = this.sandbox(id, 'an error occurred when try to find sandbox');
+    return { status: toPodSandboxStatus(stored), info: sandboxInfo(stored, pausePidOf(host, now, stored)) };
   }
 
   runPodSandbox(config: PodSandboxConfig): string {
-    const { host, make, changed } = this.around;
+    const { host, make, changed } = this.deps;
     const pod = host.pods[make.sandbox(config)] as HostPod;
     changed(pod);
     return pod.sandbox?.id ?? '';
   }
 
   createContainer(podSandboxId: string, config: CriContainerConfig): string {
-    const { host, make } = this.around;
+    const { host, make } = this.deps;
     const { pod } = this.sandbox(podSandboxId, `failed to find sandbox id ${JSON.stringify(podSandboxId)}`);
     const { image } = config.image;
     if (!findImage(host.images, image)) throw rpcNotFoundError(`failed to resolve image ${JSON.stringify(image)}`);
@@ -135,73 +135,73 @@ class Containerd implements RuntimeService {
   }
 
   startContainer(id: string): void {
-    const kept = this.container(id, `an error occurred when try to find container ${JSON.stringify(id)}`);
-    if (kept.state !== 'CONTAINER_CREATED')
+    const stored = this.container(id, `an error occurred when try to find container ${JSON.stringify(id)}`);
+    if (stored.state !== 'CONTAINER_CREATED')
       throw new CriError(
         'Unknown',
-        `failed to set starting state for container ${JSON.stringify(kept.run.id)}: container is in ${kept.state} state`,
+        `failed to set starting state for container ${JSON.stringify(stored.run.id)}: container is in ${stored.state} state`,
       );
-    const errorMessage = this.around.make.start(targetOf(kept));
+    const errorMessage = this.deps.make.start(targetOf(stored));
     if (errorMessage) throw new CriError('Unknown', errorMessage);
   }
 
   stopPodSandbox(id: string): void {
-    const kept = findSandbox(this.around.host, this.around.now, id);
-    if (!kept?.isReady) return;
-    for (const container of this.containers({ podSandboxId: kept.sandbox.id }))
-      exitContainerRun(container.run, this.around.now, sigkillExitCode);
-    stopSandbox(kept.pod);
-    this.around.changed(kept.pod);
+    const stored = findSandbox(this.deps.host, this.deps.now, id);
+    if (!stored?.isReady) return;
+    for (const container of this.containers({ podSandboxId: stored.sandbox.id }))
+      exitContainerRun(container.run, this.deps.now, sigkillExitCode);
+    stopSandbox(stored.pod);
+    this.deps.changed(stored.pod);
   }
 
   removePodSandbox(id: string): void {
-    const kept = findSandbox(this.around.host, this.around.now, id);
-    if (!kept) return;
-    for (const { run, state } of this.containers({ podSandboxId: kept.sandbox.id })) {
-      exitContainerRun(run, this.around.now, sigkillExitCode);
+    const stored = findSandbox(this.deps.host, this.deps.now, id);
+    if (!stored) return;
+    for (const { run, state } of this.containers({ podSandboxId: stored.sandbox.id })) {
+      exitContainerRun(run, this.deps.now, sigkillExitCode);
       run.removed = state === 'CONTAINER_RUNNING' ? 'running' : 'exited';
     }
-    delete kept.pod[kept.isReady ? 'sandbox' : 'stopped'];
-    this.around.changed(kept.pod);
+    delete stored.pod[stored.isReady ? 'sandbox' : 'stopped'];
+    this.deps.changed(stored.pod);
   }
 
   listContainers(filter: ContainerFilter = {}): ReturnType<RuntimeService['listContainers']> {
-    return this.containers(filter).map((kept) => toContainer(kept, resolveImageNames(this.around.host, kept.run)));
+    return this.containers(filter).map((stored) => toContainer(stored, resolveImageNames(this.deps.host, stored.run)));
   }
 
   containerStatus(id: string): ReturnType<RuntimeService['containerStatus']> {
-    const { host, now } = this.around;
-    const kept = this.container(id, `an error occurred when try to find container ${JSON.stringify(id)}`);
-    const image = resolveImageNames(host, kept.run);
+    const { host, now } = this.deps;
+    const stored = this.container(id, `an error occurred when try to find container ${JSON.stringify(id)}`);
+    const image = resolveImageNames(host, stored.run);
     return {
-      status: toContainerStatus(kept, image),
-      info: containerInfo(kept, image, containerPidOf(host, now, kept)),
+      status: toContainerStatus(stored, image),
+      info: containerInfo(stored, image, containerPidOf(host, now, stored)),
     };
   }
 
   /** With a timeout of zero, the container is killed immediately. */
   stopContainer(id: string, timeout: number): Instant {
-    const { host, now, changed } = this.around;
-    const kept = findContainer(host, now, id);
-    if (kept?.state !== 'CONTAINER_RUNNING') return now;
+    const { host, now, changed } = this.deps;
+    const stored = findContainer(host, now, id);
+    if (stored?.state !== 'CONTAINER_RUNNING') return now;
     const limit = timeout * 1000;
-    const { stops = { after: 0, code: 143 } } = kept.run;
+    const { stops = { after: 0, code: 143 } } = stored.run;
     const isKilled = limit <= 0 || stops === 'never' || stops.after > limit;
     const at = now + (isKilled ? limit : stops.after);
-    exitContainerRun(kept.run, at, isKilled ? sigkillExitCode : stops.code);
-    changed(kept.pod);
+    exitContainerRun(stored.run, at, isKilled ? sigkillExitCode : stops.code);
+    changed(stored.pod);
     return at;
   }
 
   removeContainer(id: string): void {
-    const { host, now, changed } = this.around;
-    const kept = findContainer(host, now, id);
-    if (!kept) return;
-    const isRunning = kept.state === 'CONTAINER_RUNNING';
-    if (isRunning) exitContainerRun(kept.run, now, sigkillExitCode);
+    const { host, now, changed } = this.deps;
+    const stored = findContainer(host, now, id);
+    if (!stored) return;
+    const isRunning = stored.state === 'CONTAINER_RUNNING';
+    if (isRunning) exitContainerRun(stored.run, now, sigkillExitCode);
     // If the kubelet has not yet observed the exit, it treats the container as running until its removal.
-    kept.run.removed = isRunning || !kept.run.kept ? 'running' : 'exited';
-    changed(kept.pod);
+    stored.run.removed = isRunning || !stored.run.kept ? 'running' : 'exited';
+    changed(stored.pod);
   }
 
   updateContainerResources(id: string, resources: Parameters<RuntimeService['updateContainerResources']>[1]): void {
@@ -231,60 +231,63 @@ class Containerd implements RuntimeService {
   }
 
   listContainerStats(filter: ContainerFilter = {}): ReturnType<RuntimeService['listContainerStats']> {
-    return this.used(this.containers(filter)).map(({ kept, use }) => containerStats(kept, use, this.around.now));
+    return this.used(this.containers(filter)).map(({ stored, use }) => containerStats(stored, use, this.deps.now));
   }
 
   listPodSandboxStats(filter: PodSandboxFilter = {}): ReturnType<RuntimeService['listPodSandboxStats']> {
-    return this.sandboxes({ state: 'SANDBOX_READY', ...filter }).map((kept) =>
-      podSandboxStats(kept, this.used(this.containers({ podSandboxId: kept.sandbox.id })), this.around.now),
+    return this.sandboxes({ state: 'SANDBOX_READY', ...filter }).map((stored) =>
+      podSandboxStats(stored, this.used(this.containers({ podSandboxId: stored.sandbox.id })), this.deps.now),
     );
   }
 
-  private used(containers: readonly RuntimeContainer[]): { kept: RuntimeContainer; use: ContainerResourceUsage }[] {
-    return containers.map((kept) => ({
-      kept,
-      use: (kept.state === 'CONTAINER_RUNNING' ? this.around.use(targetOf(kept)) : undefined) ?? { cpu: 0, memory: 0 },
+  private used(containers: readonly RuntimeContainer[]): { stored: RuntimeContainer; use: ContainerResourceUsage }[] {
+    return containers.map((stored) => ({
+      stored,
+      use: (stored.state === 'CONTAINER_RUNNING' ? this.deps.use(targetOf(stored)) : undefined) ?? {
+        cpu: 0,
+        memory: 0,
+      },
     }));
   }
 
   private container(id: string, errorMessage: string): RuntimeContainer {
-    const found = findContainer(this.around.host, this.around.now, id);
+    const found = findContainer(this.deps.host, this.deps.now, id);
     if (!found) throw rpcNotFoundError(errorMessage);
     return found;
   }
 
   private sandbox(id: string, errorMessage: string): RuntimeSandbox {
-    const found = findSandbox(this.around.host, this.around.now, id);
+    const found = findSandbox(this.deps.host, this.deps.now, id);
     if (!found) throw rpcNotFoundError(errorMessage);
     return found;
   }
 
-  private running(kept: RuntimeContainer, errorMessage = `container is in ${kept.state} state`): CriStreamTarget {
-    if (kept.state !== 'CONTAINER_RUNNING') throw new CriError('Unknown', errorMessage);
-    return targetOf(kept);
+  private running(stored: RuntimeContainer, errorMessage = `container is in ${stored.state} state`): CriStreamTarget {
+    if (stored.state !== 'CONTAINER_RUNNING') throw new CriError('Unknown', errorMessage);
+    return targetOf(stored);
   }
 
   private containers({ id, state, podSandboxId, labelSelector }: ContainerFilter): RuntimeContainer[] {
-    const { host, now } = this.around;
+    const { host, now } = this.deps;
     const one = id && (findContainer(host, now, id)?.run.id ?? id);
     const pod = podSandboxId && (findSandbox(host, now, podSandboxId)?.sandbox.id ?? podSandboxId);
     return listRuntimeContainers(host, now).filter(
-      (kept) =>
-        (!one || kept.run.id === one) &&
-        (!pod || kept.sandbox.id === pod) &&
-        (!state || kept.state === (state as CriContainerState)) &&
-        matches(containerLabels(kept), labelSelector),
+      (stored) =>
+        (!one || stored.run.id === one) &&
+        (!pod || stored.sandbox.id === pod) &&
+        (!state || stored.state === (state as CriContainerState)) &&
+        matches(containerLabels(stored), labelSelector),
     );
   }
 
   private sandboxes({ id, state, labelSelector }: PodSandboxFilter): RuntimeSandbox[] {
-    const { host, now } = this.around;
+    const { host, now } = this.deps;
     const one = id && (findSandbox(host, now, id)?.sandbox.id ?? id);
     return listRuntimeSandboxes(host, now).filter(
-      (kept) =>
-        (!one || kept.sandbox.id === one) &&
-        (!state || kept.isReady === (state === 'SANDBOX_READY')) &&
-        matches(sandboxLabels(kept), labelSelector),
+      (stored) =>
+        (!one || stored.sandbox.id === one) &&
+        (!state || stored.isReady === (state === 'SANDBOX_READY')) &&
+        matches(sandboxLabels(stored), labelSelector),
     );
   }
 }
@@ -298,8 +301,8 @@ export interface ContainerRuntimeServices {
   imagesOf(namespace: string): ImageService;
 }
 
-export function createContainerRuntime(around: ContainerRuntimeDeps): ContainerRuntimeServices {
-  const { host, now, registry } = around;
+export function createContainerRuntime(deps: ContainerRuntimeDeps): ContainerRuntimeServices {
+  const { host, now, registry } = deps;
   const imagesOf = (namespace: string): ImageService => createImageService(host, now, registry, namespace);
-  return { runtime: new Containerd(around), images: imagesOf(criNamespace), imagesOf };
+  return { runtime: new Containerd(deps), images: imagesOf(criNamespace), imagesOf };
 }

@@ -10,26 +10,26 @@ const metadataOf = ({ pod, sandbox }: RuntimeSandbox): PodSandboxMetadata => ({
   attempt: sandbox.config?.attempt ?? 0,
 });
 
-export const toPodSandbox = (kept: RuntimeSandbox): PodSandbox => ({
-  id: kept.sandbox.id,
-  metadata: metadataOf(kept),
-  state: kept.isReady ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
-  createdAt: toNanoseconds(kept.sandbox.readyAt),
-  labels: sandboxLabels(kept),
-  annotations: sortLabels(kept.sandbox.config?.annotations),
+export const toPodSandbox = (stored: RuntimeSandbox): PodSandbox => ({
+  id: stored.sandbox.id,
+  metadata: metadataOf(stored),
+  state: stored.isReady ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
+  createdAt: toNanoseconds(stored.sandbox.readyAt),
+  labels: sandboxLabels(stored),
+  annotations: sortLabels(stored.sandbox.config?.annotations),
   runtimeHandler: '',
 });
 
-export function toPodSandboxStatus(kept: RuntimeSandbox): PodSandboxStatus {
-  const { id, metadata, state, createdAt, ...rest } = toPodSandbox(kept);
-  const { host = [] } = kept.sandbox.config ?? {};
+export function toPodSandboxStatus(stored: RuntimeSandbox): PodSandboxStatus {
+  const { id, metadata, state, createdAt, ...rest } = toPodSandbox(stored);
+  const { host = [] } = stored.sandbox.config ?? {};
   const mode = (name: (typeof host)[number], own: NamespaceMode): NamespaceMode => (host.includes(name) ? 'NODE' : own);
   return {
     id,
     metadata,
     state,
     createdAt,
-    network: { ip: host.includes('network') || !kept.isReady ? '' : kept.sandbox.ip, additionalIps: [] },
+    network: { ip: host.includes('network') || !stored.isReady ? '' : stored.sandbox.ip, additionalIps: [] },
     linux: {
       namespaces: {
         options: {
@@ -45,9 +45,9 @@ export function toPodSandboxStatus(kept: RuntimeSandbox): PodSandboxStatus {
   };
 }
 
-export function sandboxInfo(kept: RuntimeSandbox, pid: number): CriVerboseInfo {
-  const { sandbox, pod, isReady } = kept;
-  const { labels, annotations, metadata } = toPodSandbox(kept);
+export function sandboxInfo(stored: RuntimeSandbox, pid: number): CriVerboseInfo {
+  const { sandbox, pod, isReady } = stored;
+  const { labels, annotations, metadata } = toPodSandbox(stored);
   return {
     info: {
       pid,

@@ -65,8 +65,8 @@ function namespacesOf({ sandbox }: RuntimeContainer, pid: number): object[] {
   ];
 }
 
-export function buildRuntimeSpec(kept: RuntimeContainer, image: ImageNames, pid: number): object {
-  const { run, pod, sandbox, name } = kept;
+export function buildRuntimeSpec(stored: RuntimeContainer, image: ImageNames, pid: number): object {
+  const { run, pod, sandbox, name } = stored;
   const { cpuShares = 2, cpuQuota = 0, memory = 0, oomScoreAdj = 0 } = run.config?.resources ?? {};
   const slice = (sandbox.config?.cgroupParent ?? '').split('/').at(-1);
   return {
@@ -97,7 +97,7 @@ export function buildRuntimeSpec(kept: RuntimeContainer, image: ImageNames, pid:
       'io.kubernetes.cri.sandbox-name': pod.name,
       'io.kubernetes.cri.sandbox-namespace': pod.namespace,
       'io.kubernetes.cri.sandbox-uid': pod.uid,
-      ...(attemptOf(kept) ? { 'io.kubernetes.cri.container-attempt': String(attemptOf(kept)) } : {}),
+      ...(attemptOf(stored) ? { 'io.kubernetes.cri.container-attempt': String(attemptOf(stored)) } : {}),
     },
     linux: {
       resources: {
@@ -105,7 +105,7 @@ export function buildRuntimeSpec(kept: RuntimeContainer, image: ImageNames, pid:
         cpu: { shares: cpuShares, ...(cpuQuota ? { quota: cpuQuota } : {}), period: 100_000 },
       },
       cgroupsPath: `${slice}:cri-containerd:${run.id}`,
-      namespaces: namespacesOf(kept, pid),
+      namespaces: namespacesOf(stored, pid),
     },
   };
 }

@@ -38,14 +38,18 @@ const memoryUsage = ({ memory }: ContainerResourceUsage, now: Instant): MemoryUs
   psi: null,
 });
 
-export const containerStats = (kept: RuntimeContainer, use: ContainerResourceUsage, now: Instant): ContainerStats => ({
+export const containerStats = (
+  stored: RuntimeContainer,
+  use: ContainerResourceUsage,
+  now: Instant,
+): ContainerStats => ({
   attributes: {
-    id: kept.run.id,
-    metadata: { name: kept.name, attempt: attemptOf(kept) },
-    labels: containerLabels(kept),
-    annotations: sortLabels(kept.run.config?.annotations),
+    id: stored.run.id,
+    metadata: { name: stored.name, attempt: attemptOf(stored) },
+    labels: containerLabels(stored),
+    annotations: sortLabels(stored.run.config?.annotations),
   },
-  cpu: cpuUsage(use, createdAt(kept.run), now),
+  cpu: cpuUsage(use, createdAt(stored.run), now),
   memory: memoryUsage(use, now),
   writableLayer: {
     timestamp: toNanoseconds(now),
@@ -58,11 +62,11 @@ export const containerStats = (kept: RuntimeContainer, use: ContainerResourceUsa
 });
 
 export function podSandboxStats(
-  kept: RuntimeSandbox,
-  containers: readonly { kept: RuntimeContainer; use: ContainerResourceUsage }[],
+  stored: RuntimeSandbox,
+  containers: readonly { stored: RuntimeContainer; use: ContainerResourceUsage }[],
   now: Instant,
 ): PodSandboxStats {
-  const { id, metadata, labels, annotations } = toPodSandbox(kept);
+  const { id, metadata, labels, annotations } = toPodSandbox(stored);
   // The initial memory value accounts for the sandbox's pause process.
   const whole = containers.reduce((sum, { use }) => ({ cpu: sum.cpu + use.cpu, memory: sum.memory + use.memory }), {
     cpu: 0,
@@ -71,11 +75,11 @@ export function podSandboxStats(
   return {
     attributes: { id, metadata, labels, annotations },
     linux: {
-      cpu: cpuUsage(whole, kept.sandbox.readyAt, now),
+      cpu: cpuUsage(whole, stored.sandbox.readyAt, now),
       memory: memoryUsage(whole, now),
       network: null,
       process: { timestamp: toNanoseconds(now), processCount: value(containers.length + 1) },
-      containers: containers.map((each) => containerStats(each.kept, each.use, now)),
+      containers: containers.map((each) => containerStats(each.stored, each.use, now)),
       io: null,
     },
     windows: null,

@@ -48,9 +48,9 @@ function machine(pod: Partial<HostPod>): { host: HostState; changed: string[] } 
           name: 'docker.io/library/a:latest',
           digest: 'sha256:2',
           bytes: 7,
-          takes: 5,
+          durationMs: 5,
         }
-      : { error: 'rpc error: code = NotFound desc = none', takes: 1 };
+      : { error: 'rpc error: code = NotFound desc = none', durationMs: 1 };
   return {
     host,
     changed,

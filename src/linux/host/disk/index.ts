@@ -38,16 +38,16 @@ const toHostPath = ({ facts }: HostState, path: string): string => path.replace(
 export const baseFileAt = (host: HostState, path: string): HostFile | undefined =>
   isRemoved(host, path) ? undefined : (baseImage().at(host, toTemplatePath(host, path)) ?? sysctlFileAt(host, path));
 
-export function listBaseDirectory(host: HostState, folder: string): string[] {
-  const names = baseImage().names(host, toTemplatePath(host, folder));
-  return [...names.map((name) => toHostPath(host, name)), ...listSysctlDirectory(host, folder)].filter(
-    (name) => !isRemoved(host, `${folder === '/' ? '' : folder}/${name}`),
+export function listBaseDirectory(host: HostState, directory: string): string[] {
+  const names = baseImage().names(host, toTemplatePath(host, directory));
+  return [...names.map((name) => toHostPath(host, name)), ...listSysctlDirectory(host, directory)].filter(
+    (name) => !isRemoved(host, `${directory === '/' ? '' : directory}/${name}`),
   );
 }
 
 /** Lists the base image's paths below a directory, recursively. */
-export function listBasePathsBelow(host: HostState, folder: string): string[] {
-  const paths = baseImage().paths(host, toTemplatePath(host, folder));
+export function listBasePathsBelow(host: HostState, directory: string): string[] {
+  const paths = baseImage().paths(host, toTemplatePath(host, directory));
   return paths.map((path) => toHostPath(host, path)).filter((path) => !isRemoved(host, path));
 }
 

@@ -4,13 +4,13 @@ import type { HostState } from '../state.ts';
 import { directoryEntry, type BaseFileSource, executableFile, socketFile } from './tree.ts';
 
 /** Makes a file exist only if one of the space-separated packages is installed. */
-const ifInstalled = (names: string, made: BaseFileSource): BaseFileSource => {
-  const installed = typeof made === 'function' ? made : () => made;
+const ifInstalled = (names: string, source: BaseFileSource): BaseFileSource => {
+  const installed = typeof source === 'function' ? source : () => source;
   return (host) => (names.split(' ').some((name) => host.packages?.[name]) ? installed(host) : undefined);
 };
 
-const ifUnitActive = (unit: string, made: BaseFileSource) => (host: HostState) =>
-  host.units[unit]?.active === 'active' ? (typeof made === 'function' ? made(host) : made) : undefined;
+const ifUnitActive = (unit: string, source: BaseFileSource) => (host: HostState) =>
+  host.units[unit]?.active === 'active' ? (typeof source === 'function' ? source(host) : source) : undefined;
 
 const plugins = { bridge: 3_989_666, 'host-local': 3_002_530, loopback: 2_957_474, portmap: 3_555_490 };
 

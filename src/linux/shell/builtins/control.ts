@@ -30,7 +30,7 @@ export const returnCommand = syncCommand((call) => {
   throw new ShellReturn(number(call.args[0], call.shell.status) ?? 2);
 });
 
-export const createLoopControlBuiltin = (how: 'break' | 'continue'): ShellCommand =>
+export const createLoopControlBuiltin = (keyword: 'break' | 'continue'): ShellCommand =>
   syncCommand((call) => {
     const { args, shell } = call;
     if (shell.loops === 0) return reportBuiltinError(call, "only meaningful in a `for', `while', or `until' loop", 0);
@@ -38,7 +38,7 @@ export const createLoopControlBuiltin = (how: 'break' | 'continue'): ShellComman
     if (Number.isNaN(levels))
       throw new ShellExit(reportBuiltinError(call, `${args[0]}: numeric argument required`, 128));
     if (levels < 1) return reportBuiltinError(call, `${args[0]}: loop count out of range`);
-    throw new ShellLoopControl(how, levels);
+    throw new ShellLoopControl(keyword, levels);
   });
 
 export const shift = syncCommand(({ args, shell }) => {

@@ -23,10 +23,10 @@ export const formatVariableValue = (value: ShellValue): string =>
     : `(${(value instanceof Map ? [...value] : Object.entries(value)).map(([key, one]) => `[${key}]=${inQuotes(one)}`).join(' ')}${value instanceof Map ? ' ' : ''})`;
 
 /**
- * Calls `work` for each name in order, then applies that name's assignments. If `before` is false, the assignments come
+ * Calls `run` for each name in order, then applies that name's assignments. If `before` is false, the assignments come
  * first.
  */
-function declareEach(call: CommandCall, names: readonly string[], work: (name: string) => void, before = true): number {
+function declareEach(call: CommandCall, names: readonly string[], run: (name: string) => void, before = true): number {
   let status = 0;
   for (const word of names) {
     const name = isName(word.split('=')[0] as string) ? (word.split('=')[0] as string) : word;
@@ -35,9 +35,9 @@ function declareEach(call: CommandCall, names: readonly string[], work: (name: s
       continue;
     }
     try {
-      if (before) work(name);
+      if (before) run(name);
       for (const change of call.declared) if (change.name === name) change.apply();
-      if (!before) work(name);
+      if (!before) run(name);
     } catch (error) {
       if (!(error instanceof AssignmentError)) throw error;
       // export and readonly perform ordinary shell assignments, so the error is not prefixed with the builtin's name.

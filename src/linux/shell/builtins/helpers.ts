@@ -17,10 +17,10 @@ export function reportBuiltinUsageError(call: CommandCall, text: string): number
 }
 
 /** Wraps a function that never waits as a command. */
-export function syncCommand(work: (call: CommandCall) => number): ShellCommand {
+export function syncCommand(run: (call: CommandCall) => number): ShellCommand {
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   return function* (call): ShellProgram<number> {
-    return work(call);
+    return run(call);
   };
 }
 

@@ -152,8 +152,8 @@ export const complete = syncCommand((call) => {
     return 0;
   }
   if (!flags.has('p') && args.length > 0) {
-    const spelt = args.slice(0, args.length - rest.length);
-    for (const name of rest) known.set(name, ['complete', ...spelt.map(quote), name].join(' '));
+    const text = args.slice(0, args.length - rest.length);
+    for (const name of rest) known.set(name, ['complete', ...text.map(quote), name].join(' '));
     return 0;
   }
   let status = 0;

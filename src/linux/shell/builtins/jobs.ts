@@ -52,9 +52,9 @@ export function suspend(shell: Shell, main: ShellTask, text: string, io: ShellIo
 
 /** A non-interactive shell reports a job that was killed by a signal, except for SIGINT, SIGTERM and SIGPIPE. */
 function reportKilledJob(shell: Shell, job: ShellJob): void {
-  const how = describeSignalExit(job.task.status ?? 0);
-  if (how && !shell.options.has('monitor') && !['Interrupt', 'Terminated', 'Broken pipe'].includes(how))
-    shell.standard.err.push(shell.formatError(`${String(job.pid).padStart(5)} ${how.padEnd(24)}${job.text}`));
+  const description = describeSignalExit(job.task.status ?? 0);
+  if (description && !shell.options.has('monitor') && !['Interrupt', 'Terminated', 'Broken pipe'].includes(description))
+    shell.standard.err.push(shell.formatError(`${String(job.pid).padStart(5)} ${description.padEnd(24)}${job.text}`));
 }
 
 /**

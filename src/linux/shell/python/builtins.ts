@@ -113,10 +113,10 @@ const createSearch = (decisive: boolean): PyCall =>
   };
 
 const createMapOrFilter = (isFilter: boolean): PyCall =>
-  function* ([work = null, items = null]) {
+  function* ([run = null, items = null]) {
     const results: PyValue[] = [];
     for (const item of yield* collect(items)) {
-      const result = work === null ? item : yield* callValue(work, [item]);
+      const result = run === null ? item : yield* callValue(run, [item]);
       if (!isFilter || isTruthy(result)) results.push(isFilter ? item : result);
     }
     return iterateOver(results);
@@ -246,7 +246,7 @@ function createTypes(): Map<string, PyValue> {
   const types = new Map<string, PyValue>();
   const define = (name: string, construct?: PyCall): PyValue =>
     types.set(name, new PyClass(name, undefined, new Map(), construct)).get(name) ?? null;
-  for (const [name, work] of Object.entries(constructors)) define(name, consumingFunction(name, work).call);
+  for (const [name, run] of Object.entries(constructors)) define(name, consumingFunction(name, run).call);
   define('object');
   define('str', function* ([value = '', encoding]) {
     return encoding === undefined ? yield* toText(value) : textOf(value);
@@ -282,8 +282,8 @@ export function createPythonBuiltins(process: PythonProcess, sys: PyModule): Map
       return (yield* readLine(process.call.input))?.line ?? raise('EOFError', 'EOF when reading a line');
     }),
   });
-  for (const [name, work] of Object.entries(consumingFunctions)) members.set(name, consumingFunction(name, work));
-  for (const [name, work] of Object.entries(waitingFunctions)) members.set(name, new PyFunction(name, work));
+  for (const [name, run] of Object.entries(consumingFunctions)) members.set(name, consumingFunction(name, run));
+  for (const [name, run] of Object.entries(waitingFunctions)) members.set(name, new PyFunction(name, run));
   for (const name of listExceptionNames()) members.set(name, getExceptionClass(name));
   return new Map([...members, ...createTypes()]);
 }

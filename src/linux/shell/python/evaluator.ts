@@ -60,10 +60,10 @@ export abstract class PythonEvaluator {
 
   protected abstract defineFunction(definition: PyFunctionDefinition, scope: PyScope): ShellProgram<PyFunction>;
 
-  protected *keepAlive<Result>(held: PyScope | PyValue[], work: ShellProgram<Result>): ShellProgram<Result> {
+  protected *keepAlive<Result>(held: PyScope | PyValue[], program: ShellProgram<Result>): ShellProgram<Result> {
     this.temporaries.add(held);
     try {
-      return yield* work;
+      return yield* program;
     } finally {
       this.temporaries.delete(held);
     }

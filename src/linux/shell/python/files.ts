@@ -28,9 +28,9 @@ const osErrors: Readonly<Record<string, readonly [number, string]>> = {
 };
 
 /** Runs a file operation, and converts its error to an OSError. */
-export function withOsErrors<Result>(path: PyValue, work: () => Result): Result {
+export function withOsErrors<Result>(path: PyValue, run: () => Result): Result {
   try {
-    return work();
+    return run();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const [errno, name] = osErrors[error.code] ?? [5, 'OSError'];

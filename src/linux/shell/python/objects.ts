@@ -135,11 +135,11 @@ export function* collect(value: PyValue): ShellProgram<readonly PyValue[]> {
 }
 
 /** Wraps a native function. If it `consumes`, iterators among its arguments are first read into lists. */
-export const consumingFunction = (name: string, work: PySyncCall, consumes = true): PyFunction =>
+export const consumingFunction = (name: string, run: PySyncCall, consumes = true): PyFunction =>
   new PyFunction(name, function* (args, named) {
     const values: PyValue[] = [];
     for (const each of args) values.push(consumes && isLazy(each) ? [...(yield* collect(each))] : each);
-    return work(values, named) ?? null;
+    return run(values, named) ?? null;
   });
 
 /** A Python `yield` travels as a wait, which `createGenerator` intercepts. */

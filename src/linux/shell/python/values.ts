@@ -201,10 +201,10 @@ export function raise(name: string, argument?: PyValue, fields: Readonly<Record<
 }
 
 /** Wraps a function that never waits. A result of undefined is None. */
-export const nativeFunction = (name: string, work: PySyncCall): PyFunction =>
+export const nativeFunction = (name: string, run: PySyncCall): PyFunction =>
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   new PyFunction(name, function* (args, named) {
-    return work(args, named) ?? null;
+    return run(args, named) ?? null;
   });
 
 type Members = Readonly<Record<string, PyValue | PySyncCall>>;

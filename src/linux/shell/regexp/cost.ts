@@ -10,7 +10,7 @@ export interface RegexCost {
   isLongest: boolean;
   hasReference: boolean;
   /** The expression uses lookahead or lookbehind, which RE2 does not support. */
-  hasLook: boolean;
+  hasLookaround: boolean;
 }
 
 const maxCodePoint = 0x10ffff;
@@ -71,13 +71,13 @@ function isUnambiguous(options: readonly RegexNode[], next: readonly CodePointRa
 }
 
 export function analyzeRegexCost(whole: RegexNode): RegexCost {
-  const cost: RegexCost = { loops: 0, isLongest: true, hasReference: false, hasLook: false };
+  const cost: RegexCost = { loops: 0, isLongest: true, hasReference: false, hasLookaround: false };
   let mayBeLonger = false;
   const visit = (tree: RegexNode, next: readonly CodePointRange[], rounds: number): void => {
     if (tree.type === 'again') cost.hasReference = true;
     else if (tree.type === 'group') visit(tree.body, next, rounds);
     else if (tree.type === 'look') {
-      cost.hasLook = true;
+      cost.hasLookaround = true;
       visit(tree.body, [[0, maxCodePoint]], rounds);
     } else if (tree.type === 'sequence') {
       tree.parts.reduceRight((after, part) => {

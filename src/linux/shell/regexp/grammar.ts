@@ -36,7 +36,7 @@ export interface RegexSyntax {
    */
   escapes?: 'controls' | 'all';
   /** Rejects a character class without outer brackets, as grep and sed do. */
-  isWary?: boolean;
+  rejectsBareClass?: boolean;
   /** How a leading repetition operator is treated: ignored in grep, an error in sed, and a literal in awk. */
   orphan?: 'ignored' | 'wrong' | 'literal';
 }
@@ -69,34 +69,34 @@ class PosixRegexParser {
     private readonly grammar: RegexSyntax,
   ) {}
 
-  whole(): RegexNode {
+  parseAll(): RegexNode {
     const tree = this.choice();
     if (this.at < this.text.length) throw new PatternError('Unmatched ) or \\)');
     return tree;
   }
 
   /** Whether the operator comes next: `(` in extended syntax, `\(` in basic syntax. */
-  private sees(operator: string): boolean {
+  private isNext(operator: string): boolean {
     return this.text.startsWith(this.grammar.extended ? operator : `\\${operator}`, this.at);
   }
 
-  private takes(operator: string): boolean {
-    if (!this.sees(operator)) return false;
+  private accept(operator: string): boolean {
+    if (!this.isNext(operator)) return false;
     this.at += this.grammar.extended ? 1 : 2;
     return true;
   }
 
   private choice(): RegexNode {
     const options = [this.sequence()];
-    while (this.takes('|')) options.push(this.sequence());
+    while (this.accept('|')) options.push(this.sequence());
     return options.length === 1 ? (options[0] as RegexNode) : { type: 'choice', options };
   }
 
   private sequence(): RegexNode {
     const parts: RegexNode[] = [];
     const start = this.at;
-    while (this.at < this.text.length && !this.sees('|')) {
-      if (this.sees(')')) {
+    while (this.at < this.text.length && !this.isNext('|')) {
+      if (this.isNext(')')) {
         if (this.open > 0) break;
         // An unmatched closing parenthesis is a literal in extended syntax.
         if (!this.grammar.extended) throw new PatternError('Unmatched ) or \\)');
@@ -112,7 +112,7 @@ class PosixRegexParser {
 
   private atom(isFirst: boolean): RegexNode | undefined {
     const { text, grammar } = this;
-    if (this.takes('(')) return this.group();
+    if (this.accept('(')) return this.group();
     const char = String.fromCodePoint(text.codePointAt(this.at) as number);
     if (isFirst && (char === '*' || (grammar.extended && '+?'.includes(char)))) {
       this.at += 1;
@@ -125,7 +125,7 @@ class PosixRegexParser {
     if (char === '[') return this.set();
     if (char === '\\') return this.escaped();
     if (char === '^' && (grammar.extended || isFirst)) return { type: 'edge', of: '^' };
-    if (char === '$' && (grammar.extended || this.at === text.length || this.sees(')') || this.sees('|')))
+    if (char === '$' && (grammar.extended || this.at === text.length || this.isNext(')') || this.isNext('|')))
       return { type: 'edge', of: '$' };
     return literalNode(char);
   }
@@ -135,7 +135,7 @@ class PosixRegexParser {
     const number = this.groups;
     this.open += 1;
     const body = this.choice();
-    if (!this.takes(')')) throw new PatternError('Unmatched ( or \\(');
+    if (!this.accept(')')) throw new PatternError('Unmatched ( or \\(');
     this.open -= 1;
     this.closed.add(number);
     return { type: 'group', number, body };
@@ -143,7 +143,8 @@ class PosixRegexParser {
 
   private set(): RegexNode {
     try {
-      if (this.grammar.isWary && /^:[^\]]*:\]/.test(this.text.slice(this.at))) throw new PatternError(bareClassMessage);
+      if (this.grammar.rejectsBareClass && /^:[^\]]*:\]/.test(this.text.slice(this.at)))
+        throw new PatternError(bareClassMessage);
       const { ranges, negated, end } = parseBracketExpression(this.text, this.at, this.grammar.escapes);
       this.at = end;
       return { type: 'set', ranges, negated };
@@ -180,9 +181,9 @@ class PosixRegexParser {
       this.at += 1;
       return [0, Number.POSITIVE_INFINITY];
     }
-    if (this.takes('+')) return [1, Number.POSITIVE_INFINITY];
-    if (this.takes('?')) return [0, 1];
-    if (!this.sees('{')) return undefined;
+    if (this.accept('+')) return [1, Number.POSITIVE_INFINITY];
+    if (this.accept('?')) return [0, 1];
+    if (!this.isNext('{')) return undefined;
     const { extended } = this.grammar;
     const found = (extended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(
       this.text.slice(this.at, this.at + 24),
@@ -204,6 +205,6 @@ class PosixRegexParser {
 /** Throws PatternError if the expression is invalid. */
 export function parsePosixRegex(text: string, grammar: RegexSyntax): { tree: RegexNode; groups: number } {
   const reader = new PosixRegexParser(text, grammar);
-  const tree = reader.whole();
+  const tree = reader.parseAll();
   return { tree, groups: reader.groups };
 }

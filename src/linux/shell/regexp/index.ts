@@ -144,7 +144,7 @@ export class CompiledRegex {
 
   /** Whether only the step-limited backtracking engine can run this match. */
   private needsCounting(text: string): boolean {
-    return this.cost.hasReference || (this.cost.hasLook && !this.isQuick(text));
+    return this.cost.hasReference || (this.cost.hasLookaround && !this.isQuick(text));
   }
 
   /** Whether there is any match. It does not have to be the longest. */
@@ -251,7 +251,7 @@ export function compilePosixRegex(text: string, grammar: RegexSyntax, flags: Reg
 export function compilePerlRegex(text: string, flags: RegexFlags = {}): CompiledRegex {
   return getOrCompile(`perl ${flags.isPerl} ${flags.ignoreCase} ${flags.multiline} ${flags.whole} ${text}`, () => {
     const reader = new PerlRegexParser(text);
-    const tree = reader.whole();
+    const tree = reader.parseAll();
     return new CompiledRegex(
       addAnchors(tree, flags.whole),
       reader.groups,

@@ -59,35 +59,35 @@ export class PerlRegexParser {
 
   constructor(private readonly text: string) {}
 
-  whole(): RegexNode {
+  parseAll(): RegexNode {
     const tree = this.choice();
     if (this.at < this.text.length) throw new PatternError('unmatched closing parenthesis');
     return tree;
   }
 
-  private takes(text: string): boolean {
+  private accept(text: string): boolean {
     if (!this.text.startsWith(text, this.at)) return false;
     this.at += text.length;
     return true;
   }
 
-  private take(what: RegExp): RegExpExecArray | null {
-    what.lastIndex = this.at;
-    const found = what.exec(this.text);
+  private take(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.at;
+    const found = pattern.exec(this.text);
     this.at += found?.[0].length ?? 0;
     return found;
   }
 
   private choice(): RegexNode {
     const options = [this.sequence()];
-    while (this.takes('|')) options.push(this.sequence());
+    while (this.accept('|')) options.push(this.sequence());
     return options.length === 1 ? (options[0] as RegexNode) : { type: 'choice', options };
   }
 
   private sequence(): RegexNode {
     let parts: RegexNode[] = [];
     while (this.at < this.text.length && this.text[this.at] !== '|' && this.text[this.at] !== ')') {
-      if (this.takes('\\K')) {
+      if (this.accept('\\K')) {
         // The part before `\K` must match but is excluded from the result.
         parts = [{ type: 'look', isBehind: true, negated: false, body: { type: 'sequence', parts } }];
         continue;
@@ -117,9 +117,14 @@ export class PerlRegexParser {
       if (flags[1]?.includes('s')) this.dotAll = true;
       return flags[2] === ')' ? undefined : this.closed(this.choice());
     }
-    const look = this.take(/\(\?(<?)([=!])/y);
-    if (look)
-      return { type: 'look', isBehind: look[1] === '<', negated: look[2] === '!', body: this.closed(this.choice()) };
+    const lookaround = this.take(/\(\?(<?)([=!])/y);
+    if (lookaround)
+      return {
+        type: 'look',
+        isBehind: lookaround[1] === '<',
+        negated: lookaround[2] === '!',
+        body: this.closed(this.choice()),
+      };
     if (this.take(/\(\?[:>]/y)) return this.closed(this.choice());
     const name = this.take(/\(\?(?:P?<|')(\w+)[>']/y)?.[1];
     if (name === undefined) this.at += 1;
@@ -130,7 +135,7 @@ export class PerlRegexParser {
   }
 
   private closed(tree: RegexNode): RegexNode {
-    if (!this.takes(')')) throw new PatternError('missing closing parenthesis');
+    if (!this.accept(')')) throw new PatternError('missing closing parenthesis');
     return tree;
   }
 
@@ -156,7 +161,7 @@ export class PerlRegexParser {
   }
 
   private set(): RegexNode {
-    const negated = this.takes('^');
+    const negated = this.accept('^');
     const ranges: CodePointRange[] = [];
     for (let first = true; first || this.text[this.at] !== ']'; first = false) {
       if (this.at >= this.text.length) throw new PatternError('missing terminating ] for character class');
@@ -209,8 +214,8 @@ export class PerlRegexParser {
           : to === ''
             ? Number.POSITIVE_INFINITY
             : Number(to);
-    const isLazy = this.takes('?');
-    if (!isLazy) this.takes('+');
+    const isLazy = this.accept('?');
+    if (!isLazy) this.accept('+');
     return { type: 'repeat', body: tree, least, most, isLazy };
   }
 }

@@ -15,14 +15,14 @@ function* streamFiles(
   let status = 0;
   for (const name of words.length > 0 ? words : ['-']) {
     let source: InputSource | undefined = name === '-' ? call.input : undefined;
-    const isThere = tryFileOperation(
+    const exists = tryFileOperation(
       call,
       () => {
         source ??= call.shell.open(name);
       },
-      (why) => `${name}: ${why}`,
+      (reason) => `${name}: ${reason}`,
     );
-    if (!isThere || !source) {
+    if (!exists || !source) {
       status = 1;
       continue;
     }

@@ -30,7 +30,7 @@ const changeModes = defineSyncTool(
           !tryFileOperation(
             call,
             () => files.chmod(path, bits),
-            (why) => `changing permissions of '${word}': ${why}`,
+            (reason) => `changing permissions of '${word}': ${reason}`,
           )
         )
           status = 1;

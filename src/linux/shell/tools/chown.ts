@@ -28,7 +28,7 @@ export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|
           !tryFileOperation(
             call,
             () => files.chown(one, owner, ownGroup),
-            (why) => `changing ownership of '${word}': ${why}`,
+            (reason) => `changing ownership of '${word}': ${reason}`,
           )
         )
           status = 1;

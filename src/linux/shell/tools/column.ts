@@ -82,7 +82,7 @@ export const column = defineTool(
       options.words,
       withDirectoryMessage(
         () => 'read failed: Is a directory',
-        (name, why) => `cannot open ${name}: ${why}`,
+        (name, reason) => `cannot open ${name}: ${reason}`,
       ),
     );
     if (all.length < options.words.length) return 1;

@@ -142,8 +142,8 @@ function parseSets(options: ToolOptions): [string[], string[]] {
   if (second === undefined) return [from, []];
   const to = expandSet(second, from.length);
   if (options.has('d')) return [from, to];
-  const strange = [...second.matchAll(/\[:(\w+):\]/g)].some(([, name]) => name !== 'upper' && name !== 'lower');
-  if (strange)
+  const invalid = [...second.matchAll(/\[:(\w+):\]/g)].some(([, name]) => name !== 'upper' && name !== 'lower');
+  if (invalid)
     throw new SetError(
       "when translating, the only character classes that may appear in\nstring2 are 'upper' and 'lower'",
     );
@@ -207,7 +207,7 @@ export const rev = defineTool([], function* (call, { words }) {
     words,
     withDirectoryMessage(
       (name) => `${name}: 0: Is a directory`,
-      (name, why) => `cannot open ${name}: ${why}`,
+      (name, reason) => `cannot open ${name}: ${reason}`,
     ),
   );
   for (const { text } of all) {

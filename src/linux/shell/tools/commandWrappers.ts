@@ -33,13 +33,13 @@ export const env: ShellCommand = defineTool(
       const word = words.shift() as string;
       set[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
     }
-    const how = {
+    const settings = {
       env: set,
       isBare: options.has('i'),
       without: options.values('u'),
       ...(options.has('C') ? { cwd: call.shell.resolve(options.value('C') as string) } : {}),
     };
-    if (words.length > 0) return yield* runChildProgram(call, words, how);
+    if (words.length > 0) return yield* runChildProgram(call, words, settings);
     const all = { ...(options.has('i') ? {} : call.env), ...set };
     for (const name of options.values('u')) delete all[name];
     yield* write(
@@ -55,8 +55,8 @@ export const env: ShellCommand = defineTool(
 
 const cannotRun =
   ({ name: tool }: CommandCall) =>
-  (name: string, why: string): string =>
-    `${tool}: failed to run command ‘${name}’: ${why}`;
+  (name: string, reason: string): string =>
+    `${tool}: failed to run command ‘${name}’: ${reason}`;
 
 const units: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3600_000, d: 86_400_000 };
 

@@ -70,9 +70,9 @@ function* mayReplace(
   const [source, target] = [from, to].map((path) => files.stat(call.shell.resolve(path)));
   if (!target || target.directory) return true;
   // The last of -i, -n and -f wins.
-  const how = options.all.findLast(([name]) => ['i', 'n', 'f'].includes(name))?.[0];
-  if (how === 'n' || (options.has('u') && source && source.at <= target.at)) return false;
-  if (how === 'i' && !(yield* confirm(call, `overwrite '${to}'`))) return false;
+  const mode = options.all.findLast(([name]) => ['i', 'n', 'f'].includes(name))?.[0];
+  if (mode === 'n' || (options.has('u') && source && source.at <= target.at)) return false;
+  if (mode === 'i' && !(yield* confirm(call, `overwrite '${to}'`))) return false;
   if (options.has('b')) files.write(backupOf(call, options, to), files.read(call.shell.resolve(to)));
   return true;
 }
@@ -192,10 +192,10 @@ export const cp = defineTool(cpOptions, function* (call, options) {
         if (options.has('s')) shell.machine.files.link(from, shell.resolve(to));
         else copyTree(call, options, from, to);
       },
-      (why) =>
-        why === 'Permission denied' && !shell.machine.files.allows(shell.resolve(from), 'r')
-          ? `cannot open '${from}' for reading: ${why}`
-          : `cannot create ${found?.directory ? 'directory' : 'regular file'} '${to}': ${why}`,
+      (reason) =>
+        reason === 'Permission denied' && !shell.machine.files.allows(shell.resolve(from), 'r')
+          ? `cannot open '${from}' for reading: ${reason}`
+          : `cannot create ${found?.directory ? 'directory' : 'regular file'} '${to}': ${reason}`,
     );
     if (!done) status = 1;
   }
@@ -237,7 +237,7 @@ export const mv = defineTool(
         !tryFileOperation(
           call,
           () => files.rename(source, target),
-          (why) => `cannot move '${from}' to '${to}': ${why}`,
+          (reason) => `cannot move '${from}' to '${to}': ${reason}`,
         )
       )
         status = 1;
@@ -275,7 +275,7 @@ function* removeTree(call: CommandCall, options: ToolOptions, word: string): She
   const done = tryFileOperation(
     call,
     () => files.remove(path),
-    (why) => `cannot remove '${word}': ${why}`,
+    (reason) => `cannot remove '${word}': ${reason}`,
   );
   if (done && options.has('v')) call.out.push(`removed ${info?.directory ? 'directory ' : ''}'${word}'\n`);
   return done;

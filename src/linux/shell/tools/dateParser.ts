@@ -85,14 +85,14 @@ class DateStringParser {
     this.rest = text.trim().toLowerCase();
   }
 
-  private take(what: RegExp): RegExpExecArray | null {
-    const found = what.exec(this.rest);
+  private take(pattern: RegExp): RegExpExecArray | null {
+    const found = pattern.exec(this.rest);
     if (found) this.rest = this.rest.slice(found[0].length).replace(/^[\s,]+/, '');
     return found;
   }
 
   /** Parses the whole string. Returns undefined if any part is not recognized. */
-  whole(): number | undefined {
+  parseAll(): number | undefined {
     const since = this.take(/^@(-?\d+(?:\.\d+)?)$/);
     if (since) return Math.floor(Number(since[1]) * 1000);
     while (this.rest !== '') if (!this.part()) return undefined;
@@ -252,5 +252,5 @@ export function parseDateString(text: string, now: number, zone = ''): number | 
   const own = /^\s*TZ="([^"]*)"\s*/.exec(text);
   const words = own ? text.slice(own[0].length) : text;
   if (words.trim() === '') return parseDateString('today 00:00', now, own?.[1] ?? zone);
-  return new DateStringParser(words, now, own?.[1] ?? zone).whole();
+  return new DateStringParser(words, now, own?.[1] ?? zone).parseAll();
 }

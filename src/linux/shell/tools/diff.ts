@@ -161,7 +161,7 @@ function* compareDirectories(
   [left, right]: readonly [string, string],
 ): ShellProgram<number> {
   const { files } = call.shell.machine;
-  const isFolder = (path: string): boolean => files.stat(call.shell.resolve(path))?.directory === true;
+  const isDirectory = (path: string): boolean => files.stat(call.shell.resolve(path))?.directory === true;
   const [a, b] = [left, right].map((path) => new Set(files.names(call.shell.resolve(path)) ?? [])) as [
     Set<string>,
     Set<string>,
@@ -170,16 +170,16 @@ function* compareDirectories(
   for (const name of [...new Set([...a, ...b])].sort()) {
     const inner = [`${left.replace(/\/$/, '')}/${name}`, `${right.replace(/\/$/, '')}/${name}`] as const;
     const isBoth = a.has(name) && b.has(name);
-    const areFolders = inner.map(isFolder);
-    if (!isBoth && !(options.has('N') && !areFolders.includes(true))) {
+    const areDirectories = inner.map(isDirectory);
+    if (!isBoth && !(options.has('N') && !areDirectories.includes(true))) {
       call.out.push(`Only in ${a.has(name) ? left : right}: ${name}\n`);
       status = Math.max(status, 1);
-    } else if (areFolders[0] && areFolders[1]) {
+    } else if (areDirectories[0] && areDirectories[1]) {
       if (options.has('r')) status = Math.max(status, yield* compareDirectories(call, options, inner));
       else call.out.push(`Common subdirectories: ${inner[0]} and ${inner[1]}\n`);
-    } else if (areFolders[0] !== areFolders[1] && isBoth) {
+    } else if (areDirectories[0] !== areDirectories[1] && isBoth) {
       call.out.push(
-        `File ${inner[0]} is a ${areFolders[0] ? 'directory' : 'regular file'} while file ${inner[1]} is a ${areFolders[1] ? 'directory' : 'regular file'}\n`,
+        `File ${inner[0]} is a ${areDirectories[0] ? 'directory' : 'regular file'} while file ${inner[1]} is a ${areDirectories[1] ? 'directory' : 'regular file'}\n`,
       );
       status = Math.max(status, 1);
     } else status = Math.max(status, yield* compareFiles(call, options, inner, true));
@@ -243,8 +243,8 @@ export const diff = defineTool(
     );
     if (a && b) return yield* compareDirectories(call, options, [left, right]);
     // A file is compared with the file of the same name in the directory.
-    const inside = (folder: string, file: string): string =>
-      `${folder.replace(/\/$/, '')}/${file.slice(file.lastIndexOf('/') + 1)}`;
+    const inside = (directory: string, file: string): string =>
+      `${directory.replace(/\/$/, '')}/${file.slice(file.lastIndexOf('/') + 1)}`;
     return yield* compareFiles(call, options, [a ? inside(left, right) : left, b ? inside(right, left) : right], false);
   },
   { usageStatus: 2, usage: "diff: Try 'diff --help' for more information.\n" },

@@ -28,8 +28,8 @@ const base64: Codec = {
 const createCodecCommand = ({ encode, decode, readable }: Codec): ShellCommand =>
   defineTool(['d|decode', 'w|wrap=', 'i|ignore-garbage'], function* (call, options) {
     if (options.words[1] !== undefined) return reportExtraOperand(call, options.words[1]);
-    const [first] = yield* readInputFiles(call, options.words, (name, why) =>
-      why === 'Is a directory' ? `read error: ${why}` : `${name}: ${why}`,
+    const [first] = yield* readInputFiles(call, options.words, (name, reason) =>
+      reason === 'Is a directory' ? `read error: ${reason}` : `${name}: ${reason}`,
     );
     if (!first) return 1;
     if (!options.has('d')) {

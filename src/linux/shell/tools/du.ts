@@ -20,7 +20,7 @@ interface UsageEntry {
 interface MeasureOptions {
   /** Count whole disk blocks instead of the apparent size. */
   isWhole: boolean;
-  isLeftOut(name: string): boolean;
+  isExcluded(name: string): boolean;
   /** Mount points that `-x` does not descend into. */
   otherMounts: ReadonlySet<string>;
 }
@@ -29,19 +29,19 @@ interface MeasureOptions {
  * Measures a path and its descendants, in post-order. An unreadable directory is reported and its contents are not
  * counted.
  */
-function measureTree(call: CommandCall, path: string, shown: string, how: MeasureOptions, depth = 0): UsageEntry[] {
+function measureTree(call: CommandCall, path: string, shown: string, options: MeasureOptions, depth = 0): UsageEntry[] {
   const { files } = call.shell.machine;
   const { size: length = 0, taken, directory = false } = files.stat(path, false) ?? {};
-  const size = how.isWhole ? Math.ceil((taken ?? length) / 4096) * 4096 : length;
+  const size = options.isWhole ? Math.ceil((taken ?? length) / 4096) * 4096 : length;
   const isClosed = directory && !files.allows(path, 'r');
   if (isClosed) printToolError(call, `cannot read directory '${shown}': Permission denied`);
   const names = directory
     ? (files.names(path) ?? []).filter(
-        (name) => !how.isLeftOut(name) && !how.otherMounts.has(resolveShellPath(path, name)),
+        (name) => !options.isExcluded(name) && !options.otherMounts.has(resolveShellPath(path, name)),
       )
     : [];
   const below = names.map((name) =>
-    measureTree(call, `${path}/${name}`, `${shown.replace(/\/$/, '')}/${name}`, how, depth + 1),
+    measureTree(call, `${path}/${name}`, `${shown.replace(/\/$/, '')}/${name}`, options, depth + 1),
   );
   const own = below.reduce((sum, each) => sum + (each.at(-1)?.directory ? 0 : (each.at(-1)?.bytes ?? 0)), size);
   return [
@@ -126,10 +126,10 @@ export const du = defineSyncTool(optionSpecs, (call, options) => {
   const threshold = parseSize(options.value('t') ?? '0') as number;
   const patterns = options.values('exclude').map((pattern) => compileGlob(pattern));
   const otherMounts = new Set(options.has('x') ? call.shell.machine.system?.mounts().map(({ path }) => path) : []);
-  const how = {
+  const settings = {
     otherMounts,
     isWhole: !options.has('b') && !options.has('apparent-size'),
-    isLeftOut: (name: string) => patterns.some((pattern) => pattern.test(name)),
+    isExcluded: (name: string) => patterns.some((pattern) => pattern.test(name)),
   };
   const end = options.has('0') ? '\0' : '\n';
   let [status, total] = [0, 0];
@@ -139,7 +139,7 @@ export const du = defineSyncTool(optionSpecs, (call, options) => {
       status = printToolError(call, `cannot access '${word}': No such file or directory`);
       continue;
     }
-    const all = measureTree(call, path, word, how);
+    const all = measureTree(call, path, word, settings);
     total += all.at(-1)?.bytes ?? 0;
     if (all.some(({ isClosed }) => isClosed)) status = 1;
     for (const { shown, bytes, own, depth, directory } of all) {

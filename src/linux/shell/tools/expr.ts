@@ -16,7 +16,7 @@ class Expr {
 
   constructor(private readonly words: readonly string[]) {}
 
-  whole(): string {
+  parseAll(): string {
     const value = this.level(0);
     if (this.at < this.words.length) throw new ExprError(`syntax error: unexpected argument ‘${this.words[this.at]}’`);
     return value;
@@ -116,7 +116,7 @@ export const expr: ShellCommand = function* (call) {
   const words = call.args[0] === '--' ? call.args.slice(1) : call.args;
   if (words.length === 0) return reportMissingOperand(call) + 1;
   try {
-    const value = new Expr(words).whole();
+    const value = new Expr(words).parseAll();
     yield* write(call.out, `${value}\n`);
     return value === '' || /^-?0+$/.test(value) ? 1 : 0;
   } catch (error) {

@@ -74,14 +74,14 @@ const standardHead = defineTool(headOptions, function* (call, options) {
   let isFirst = true;
   for (const name of words.length > 0 ? words : ['-']) {
     let source: InputSource | undefined = name === '-' ? call.input : undefined;
-    const isThere = tryFileOperation(
+    const exists = tryFileOperation(
       call,
       () => {
         source ??= call.shell.open(name);
       },
-      (why) => cannotRead(name, why),
+      (reason) => cannotRead(name, reason),
     );
-    if (!isThere) status = 1;
+    if (!exists) status = 1;
     if (!source && !isDirectory(call, name)) continue;
     if (titled) yield* write(call.out, titleOf(name, isFirst));
     isFirst = false;

@@ -38,8 +38,8 @@ export const install = defineSyncTool(
     if (sources.length === 0) return reportMissingOperand(call, last);
     let status = 0;
     for (const source of sources) {
-      const isFolder = files.stat(call.shell.resolve(last))?.directory === true;
-      const target = options.has('d') ? source : isFolder ? joinDirectoryAndName(last, baseNameOf(source)) : last;
+      const isDirectory = files.stat(call.shell.resolve(last))?.directory === true;
+      const target = options.has('d') ? source : isDirectory ? joinDirectoryAndName(last, baseNameOf(source)) : last;
       const path = call.shell.resolve(target);
       const done = tryFileOperation(
         call,
@@ -51,12 +51,12 @@ export const install = defineSyncTool(
           }
           finish(path);
         },
-        (why) =>
+        (reason) =>
           options.has('d')
-            ? `cannot create directory '${target}': ${why}`
+            ? `cannot create directory '${target}': ${reason}`
             : files.stat(call.shell.resolve(source))
-              ? `cannot create regular file '${target}': ${why}`
-              : `cannot stat '${source}': ${why}`,
+              ? `cannot create regular file '${target}': ${reason}`
+              : `cannot stat '${source}': ${reason}`,
       );
       if (!done) status = 1;
       else if (options.has('v'))

@@ -32,7 +32,7 @@ const findInvalidNumber = (options: ToolOptions): string | undefined =>
 /** A cursor over one of the two input files. */
 class Side {
   at = 0;
-  isDisordered = false;
+  isUnsorted = false;
 
   constructor(
     readonly rows: readonly Row[],
@@ -117,12 +117,12 @@ export const join = defineTool(optionSpecs, function* (call, options) {
       if (
         !checksOrder ||
         options.has('nocheck-order') ||
-        side.isDisordered ||
+        side.isUnsorted ||
         !side.row ||
         side.key(side.at - 1) <= side.key()
       )
         continue;
-      side.isDisordered = true;
+      side.isUnsorted = true;
       const file = side === a ? 0 : 1;
       printToolError(call, `${options.words[file]}:${side.at + 1}: is not sorted: ${files[file][side.at]}`);
     }
@@ -152,5 +152,5 @@ export const join = defineTool(optionSpecs, function* (call, options) {
       if (printsUnpaired(side)) print(side === a ? side.row : undefined, side === b ? side.row : undefined);
   }
   yield* write(call.out, out.join(''));
-  return a.isDisordered || b.isDisordered ? printToolError(call, 'input is not in sorted order') : 0;
+  return a.isUnsorted || b.isUnsorted ? printToolError(call, 'input is not in sorted order') : 0;
 });

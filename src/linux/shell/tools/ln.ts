@@ -6,8 +6,8 @@ import { printToolError } from './options.ts';
 import { tryFileOperation, reportUsageError, defineSyncTool } from './tool.ts';
 
 /** Returns the relative path from a directory to a path. */
-export function relativePathFrom(folder: string, path: string): string {
-  const [from, to] = [folder, path].map((one) => one.split('/').filter(Boolean)) as [string[], string[]];
+export function relativePathFrom(directory: string, path: string): string {
+  const [from, to] = [directory, path].map((one) => one.split('/').filter(Boolean)) as [string[], string[]];
   let shared = 0;
   while (shared < from.length && from[shared] === to[shared]) shared += 1;
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.';
@@ -72,7 +72,7 @@ export const ln = defineSyncTool(optionSpecs, (call, options) => {
             path,
           );
       },
-      (why) => `failed to create ${kind} link '${name}': ${why}`,
+      (reason) => `failed to create ${kind} link '${name}': ${reason}`,
     );
     if (!done) status = 1;
     else if (options.has('v')) call.out.push(`'${name}' ${kind === 'hard' ? '=>' : '->'} '${target}'\n`);

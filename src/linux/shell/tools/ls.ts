@@ -328,7 +328,7 @@ export const ls = defineSyncTool(
       else if (info) found.push({ name, path, info });
       else status = printToolError(call, `cannot access '${name}': No such file or directory`, 2);
     }
-    const folders = options.has('d')
+    const directories = options.has('d')
       ? []
       : sortEntries(
           call,
@@ -337,11 +337,11 @@ export const ls = defineSyncTool(
         );
     const plain = sortEntries(
       call,
-      found.filter((entry) => !folders.includes(entry)),
+      found.filter((entry) => !directories.includes(entry)),
       options,
     );
     printEntries(call, options, plain);
-    folders.forEach(({ path, name }, i) => {
+    directories.forEach(({ path, name }, i) => {
       try {
         listDirectory(call, options, path, name, words.length > 1 || options.has('R'), i === 0 && plain.length === 0);
       } catch (error) {

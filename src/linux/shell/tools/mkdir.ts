@@ -24,7 +24,7 @@ export const mkdir = defineSyncTool(['p|parents', 'm|mode=', 'v|verbose'], (call
     const named = (step: string): string =>
       word.startsWith('/') ? step : step.slice(call.shell.cwd.length + (call.shell.cwd === '/' ? 0 : 1));
     const shown = barrier === undefined ? word : named(barrier);
-    const made = tryFileOperation(
+    const created = tryFileOperation(
       call,
       () => {
         if (barrier !== undefined && barrier !== path) throw new FileError('ENOTDIR');
@@ -38,9 +38,9 @@ export const mkdir = defineSyncTool(['p|parents', 'm|mode=', 'v|verbose'], (call
         }
         if (bits !== undefined) files.chmod(path, bits);
       },
-      (why) => `cannot create directory ‘${shown}’: ${why}`,
+      (reason) => `cannot create directory ‘${shown}’: ${reason}`,
     );
-    if (!made) status = 1;
+    if (!created) status = 1;
   }
   return status;
 });

@@ -7,11 +7,11 @@ export const mktemp = defineSyncTool(
   (call, options) => {
     const { files } = call.shell.machine;
     const given = options.words[0];
-    const folder =
+    const directory =
       options.has('p') || options.has('t') || given === undefined
         ? options.value('p') || (call.env.TMPDIR ?? '/tmp')
         : '';
-    const shape = `${folder && !given?.startsWith('/') ? `${folder.replace(/\/$/, '')}/` : ''}${given ?? 'tmp.XXXXXXXXXX'}${options.value('suffix') ?? ''}`;
+    const shape = `${directory && !given?.startsWith('/') ? `${directory.replace(/\/$/, '')}/` : ''}${given ?? 'tmp.XXXXXXXXXX'}${options.value('suffix') ?? ''}`;
     if (!/X{3,}[^X/]*$/.test(shape)) return printToolError(call, `too few X's in template ‘${given}’`);
     // The name depends only on the existing files, which keeps the simulation deterministic.
     const letters = (n: number): string =>
@@ -26,7 +26,7 @@ export const mktemp = defineSyncTool(
       call,
       () =>
         options.has('d') ? files.makeDirectory(call.shell.resolve(path)) : files.write(call.shell.resolve(path), ''),
-      (why) => `failed to create file via template ‘${shape}’: ${why}`,
+      (reason) => `failed to create file via template ‘${shape}’: ${reason}`,
     );
     if (!done) return 1;
     files.chmod(call.shell.resolve(path), options.has('d') ? 0o700 : 0o600);

@@ -2,7 +2,8 @@
 import type { CommandCall } from '../machine.ts';
 
 export const baseNameOf = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
-export const joinDirectoryAndName = (folder: string, name: string): string => `${folder.replace(/\/+$/, '')}/${name}`;
+export const joinDirectoryAndName = (directory: string, name: string): string =>
+  `${directory.replace(/\/+$/, '')}/${name}`;
 
 /** Yields the path and, if recursive, all of its descendants. */
 export function* walkPaths(call: CommandCall, path: string, recursive: boolean): Generator<string> {

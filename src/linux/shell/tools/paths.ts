@@ -63,7 +63,7 @@ export const readlink = defineSyncTool(
         !tryFileOperation(
           errorTarget(call, !options.has('v')),
           () => shown(canonicalize(files, path, requiredComponentsFor(options.has))),
-          (why) => `${name}: ${why}`,
+          (reason) => `${name}: ${reason}`,
         )
       )
         status = 1;
@@ -93,12 +93,12 @@ export const realpath = defineSyncTool(
     let status = 0;
     for (const name of options.words) {
       const print = (): void => {
-        const [path, folder] = [whole(name), options.value('relative-to')];
+        const [path, directory] = [whole(name), options.value('relative-to')];
         call.out.push(
-          `${folder === undefined ? path : relativePathFrom(whole(folder), path)}${options.has('z') ? '\0' : '\n'}`,
+          `${directory === undefined ? path : relativePathFrom(whole(directory), path)}${options.has('z') ? '\0' : '\n'}`,
         );
       };
-      if (!tryFileOperation(errorTarget(call, options.has('q')), print, (why) => `${name}: ${why}`)) status = 1;
+      if (!tryFileOperation(errorTarget(call, options.has('q')), print, (reason) => `${name}: ${reason}`)) status = 1;
     }
     return status;
   },

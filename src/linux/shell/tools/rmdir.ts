@@ -21,7 +21,7 @@ export const rmdir = defineSyncTool(['p|parents', 'v|verbose', 'ignore-fail-on-n
           if (files.stat(path, false)?.directory === false) throw new FileError('ENOTDIR');
           files.remove(path);
         },
-        (why) => `failed to remove ${step === word ? '' : 'directory '}'${step}': ${why}`,
+        (reason) => `failed to remove ${step === word ? '' : 'directory '}'${step}': ${reason}`,
       );
       if (done) continue;
       status = 1;

@@ -14,7 +14,7 @@ interface ChildProgramOptions {
   without?: readonly string[];
   cwd?: string;
   /** Formats the error for a program that cannot be run, replacing the default message. */
-  missing?: (name: string, why: string) => string;
+  missing?: (name: string, reason: string) => string;
 }
 
 /** Runs `argv` as a program. Shell functions, aliases and builtins are not available. */
@@ -30,8 +30,8 @@ export function* runChildProgram(
   const [name = '', ...args] = argv;
   const program = findProgram(child, name);
   if (typeof program !== 'function') {
-    const why = program.status === 126 ? program.problem.replace(/^.*: /, '') : 'No such file or directory';
-    call.err.push(`${missing?.(name, why) ?? `${call.name}: ‘${name}’: ${why}`}\n${program.notice ?? ''}`);
+    const reason = program.status === 126 ? program.problem.replace(/^.*: /, '') : 'No such file or directory';
+    call.err.push(`${missing?.(name, reason) ?? `${call.name}: ‘${name}’: ${reason}`}\n${program.notice ?? ''}`);
     return program.status;
   }
   const wait = child.machine.beforeCommand?.(argv);

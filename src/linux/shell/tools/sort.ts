@@ -177,7 +177,7 @@ export const sort = defineTool(
       options.words,
       withDirectoryMessage(
         (name) => `read failed: ${name}: Is a directory`,
-        (name, why) => `cannot read: ${name}: ${why}`,
+        (name, reason) => `cannot read: ${name}: ${reason}`,
       ),
     );
     if (all.length < options.words.length) return 2;
@@ -194,7 +194,7 @@ export const sort = defineTool(
           : printToolError(call, `${options.words[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
     }
     const mixed = options.has('R') || options.value('sort') === 'random';
-    if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.chance()));
+    if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.nextRandom()));
     else lines.sort(compare);
     const shown = options.has('u')
       ? lines.filter((line, i) => i === 0 || byKeys(lines[i - 1] as string, line) !== 0)

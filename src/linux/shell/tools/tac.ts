@@ -8,7 +8,7 @@ export const tac = defineTool(['b|before', 'r|regex', 's|separator='], function*
     words,
     withDirectoryMessage(
       (name) => `${name}: read error: Invalid argument`,
-      (name, why) => `failed to open '${name}' for reading: ${why}`,
+      (name, reason) => `failed to open '${name}' for reading: ${reason}`,
     ),
   );
   for (const { text } of all)

@@ -64,10 +64,10 @@ const standardTail = defineTool(
       return 0;
     }
     const status = yield* printFiles(call, options, (text) => tailOf(text, amount));
-    const isThere = (name: string): boolean =>
+    const exists = (name: string): boolean =>
       call.shell.machine.files.stat(call.shell.resolve(name))?.directory === false;
     const path =
-      options.words.find(isThere) ?? (options.has('F') || options.has('retry') ? options.words[0] : undefined);
+      options.words.find(exists) ?? (options.has('F') || options.has('retry') ? options.words[0] : undefined);
     if (!options.has('F') && !options.has('f')) return status;
     if (path === undefined) return options.words.length > 0 ? printToolError(call, 'no files remaining') : status;
     return yield* follow(call, path);

@@ -47,7 +47,7 @@ const known = compileOptionSpecs([
 const optionsWithValue = new Set('fCT');
 /** An operand and the `-C` directory that it is relative to. */
 interface TarOperand {
-  folder: string;
+  directory: string;
   name: string;
 }
 
@@ -71,7 +71,7 @@ interface TarMessages {
   /** The notice that a leading `/` or `../` is removed from member names. */
   cuts(prefix: string): string;
   missing(name: string): string;
-  unopened(name: string, why: string): readonly string[];
+  unopened(name: string, reason: string): readonly string[];
   missingDirectory(name: string): readonly string[];
   absent(member: string): string;
   noArchive: readonly string[];
@@ -79,8 +79,8 @@ interface TarMessages {
   time: string;
 }
 
-const unrecoverable = (name: string, why: string): string[] => [
-  `${name}: Cannot open: ${why}`,
+const unrecoverable = (name: string, reason: string): string[] => [
+  `${name}: Cannot open: ${reason}`,
   'Error is not recoverable: exiting now',
 ];
 const failing = 'Exiting with failure status due to previous errors';
@@ -101,7 +101,7 @@ const messagesByVariant: Readonly<Record<'gnu' | 'busybox', TarMessages>> = {
     failure: 1,
     cuts: (prefix) => `removing leading '${prefix}' from member names`,
     missing: (name) => `${name}: No such file or directory`,
-    unopened: (name, why) => [`can't open '${name}': ${why}`],
+    unopened: (name, reason) => [`can't open '${name}': ${reason}`],
     missingDirectory: (name) => [`can't change directory to '${name}': No such file or directory`],
     absent: (member) => `${member}: not found in archive`,
     noArchive: ['invalid tar magic'],
@@ -115,7 +115,7 @@ const isZipped = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] =
 class Archive {
   status = 0;
   /** Set once a fatal error has been reported. */
-  isGivenUp = false;
+  hasFatalError = false;
   private readonly listed: string[] = [];
 
   constructor(
@@ -129,8 +129,8 @@ class Archive {
     for (const line of lines) printToolError(this.call, line);
   }
 
-  private within({ folder, name }: TarOperand): string {
-    return this.call.shell.resolve(folder && !name.startsWith('/') ? `${folder}/${name}` : name);
+  private within({ directory, name }: TarOperand): string {
+    return this.call.shell.resolve(directory && !name.startsWith('/') ? `${directory}/${name}` : name);
   }
 
   /** Reads the names in the `-T` files. Returns false if a file cannot be read. */
@@ -138,7 +138,8 @@ class Archive {
     for (const list of this.options.values('T')) {
       const input = list === '-' ? yield* readAll(this.call.input) : undefined;
       const read = () => this.listed.push(...(input ?? this.call.shell.readFile(list)).split('\n').filter(Boolean));
-      if (!tryFileOperation(this.call, read, (why) => this.words.unopened(list, why).join('\ntar: '))) return false;
+      if (!tryFileOperation(this.call, read, (reason) => this.words.unopened(list, reason).join('\ntar: ')))
+        return false;
     }
     return true;
   }
@@ -146,13 +147,13 @@ class Archive {
   /** Returns the operands and the names from `-T`, each with the `-C` directory. */
   private named(): TarOperand[] {
     const { options, listed } = this;
-    const folder = options
+    const directory = options
       .values('C')
       .reduce((before, one) => (one.startsWith('/') || before === '' ? one : `${before}/${one}`), '');
-    return [...options.words, ...listed].map((name) => ({ folder, name }));
+    return [...options.words, ...listed].map((name) => ({ directory, name }));
   }
 
-  private isLeftOut(name: string): boolean {
+  private isExcluded(name: string): boolean {
     return this.options.values('exclude').some((pattern) => {
       const fits = compileGlob(pattern);
       return fits.test(name) || name.split('/').some((part) => fits.test(part));
@@ -163,7 +164,7 @@ class Archive {
     const { files } = this.call.shell.machine;
     const { name } = named;
     const shown = this.options.has('P') ? name : name.replace(/^(?:\.\.\/)+|^\/+/, '') || '.';
-    if (this.isLeftOut(shown)) return;
+    if (this.isExcluded(shown)) return;
     const path = this.within(named);
     const found = files.stat(path);
     if (!found) {
@@ -195,7 +196,7 @@ class Archive {
       call.err.push(
         "tar: Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.\n",
       );
-      Object.assign(this, { status: 2, isGivenUp: true });
+      Object.assign(this, { status: 2, hasFatalError: true });
       return;
     }
     if (!options.has('P')) {
@@ -216,10 +217,10 @@ class Archive {
       !tryFileOperation(
         call,
         () => call.shell.machine.files.write(call.shell.resolve(archive), text),
-        (why) => this.words.unopened(archive, why).join('\ntar: '),
+        (reason) => this.words.unopened(archive, reason).join('\ntar: '),
       )
     )
-      Object.assign(this, { status: this.words.failure, isGivenUp: true });
+      Object.assign(this, { status: this.words.failure, hasFatalError: true });
   }
 
   /** `-r` and `-u`: appends files. A newer member replaces an older one only on extraction. */
@@ -246,13 +247,13 @@ class Archive {
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.report(...this.words.unopened(archive, error.message));
-      this.isGivenUp = true;
+      this.hasFatalError = true;
       return undefined;
     }
     const bytes = toBytes(text);
     if (text === '') {
       this.report(...this.words.noArchive);
-      this.isGivenUp = true;
+      this.hasFatalError = true;
       return undefined;
     }
     if (options.has('z') && !isZipped(bytes)) {
@@ -260,7 +261,7 @@ class Archive {
         '\ngzip: stdin: not in gzip format\ntar: Child returned status 1\ntar: Error is not recoverable: exiting now\n',
       );
       this.status = 2;
-      this.isGivenUp = true;
+      this.hasFatalError = true;
       return undefined;
     }
     try {
@@ -268,7 +269,7 @@ class Archive {
     } catch (error) {
       if (!(error instanceof TarError) && (error as { code?: string }).code === undefined) throw error;
       this.report(...this.words.noArchive);
-      this.isGivenUp = true;
+      this.hasFatalError = true;
       return undefined;
     }
   }
@@ -284,7 +285,7 @@ class Archive {
       name === word || name.startsWith(`${word}/`) || (this.options.has('wildcards') && compileGlob(word).test(name));
     for (const word of wanted) if (!all.some(({ name }) => fits(name, word))) this.report(this.words.absent(word));
     return all.filter(
-      ({ name }) => (wanted.length === 0 || wanted.some((word) => fits(name, word))) && !this.isLeftOut(name),
+      ({ name }) => (wanted.length === 0 || wanted.some((word) => fits(name, word))) && !this.isExcluded(name),
     );
   }
 
@@ -307,10 +308,10 @@ class Archive {
     const { files } = call.shell.machine;
     const all = yield* this.entries();
     if (!all) return;
-    const [{ folder } = { folder: options.value('C') ?? '' }] = this.named();
-    if (folder && !files.stat(call.shell.resolve(folder))?.directory) {
-      this.report(...this.words.missingDirectory(folder));
-      this.isGivenUp = true;
+    const [{ directory } = { directory: options.value('C') ?? '' }] = this.named();
+    if (directory && !files.stat(call.shell.resolve(directory))?.directory) {
+      this.report(...this.words.missingDirectory(directory));
+      this.hasFatalError = true;
       return;
     }
     const cut = Number(options.value('strip-components') ?? 0);
@@ -319,7 +320,7 @@ class Archive {
       if (name === '') continue;
       if (options.has('v')) (options.has('O') ? call.err : call.out).push(`${nameOf(entry)}\n`);
       if (options.has('O')) yield* write(call.out, textOf(entry));
-      else this.extractEntry(entry, this.within({ folder, name }));
+      else this.extractEntry(entry, this.within({ directory, name }));
     }
   }
 
@@ -357,7 +358,7 @@ const textOf = ({ bytes }: TarFile): string => fromBytes(Buffer.from(bytes, 'lat
 const nameOf = ({ name, directory }: TarFile): string => (directory ? `${name}/` : name);
 
 export const tar: ShellCommand = function* (call) {
-  const maker = call.shell.machine.tools ?? 'gnu';
+  const toolset = call.shell.machine.tools ?? 'gnu';
   let options: ToolOptions;
   try {
     options = parseToolOptions(expandOldStyleOptions(call.args), known);
@@ -367,7 +368,7 @@ export const tar: ShellCommand = function* (call) {
     return 64;
   }
   if (options.has('version')) {
-    yield* write(call.out, maker === 'gnu' ? 'tar (GNU tar) 1.34\n' : 'tar (busybox) 1.37.0\n');
+    yield* write(call.out, toolset === 'gnu' ? 'tar (GNU tar) 1.34\n' : 'tar (busybox) 1.37.0\n');
     return 0;
   }
   const verbs = ['c', 't', 'x', 'r', 'u'].filter((name) => options.has(name));
@@ -377,10 +378,10 @@ export const tar: ShellCommand = function* (call) {
     );
     return 2;
   }
-  const archive = new Archive(call, options, messagesByVariant[maker]);
+  const archive = new Archive(call, options, messagesByVariant[toolset]);
   if (options.has('j') || options.has('J'))
     return printToolError(call, `${options.has('j') ? 'bzip2' : 'xz'}: Cannot exec: No such file or directory`, 2);
-  if (!(yield* archive.readNameLists())) return messagesByVariant[maker].failure;
+  if (!(yield* archive.readNameLists())) return messagesByVariant[toolset].failure;
   if (options.has('c')) yield* archive.create();
   else if (options.has('r') || options.has('u')) yield* archive.add();
   else if (options.has('t')) yield* archive.list();
@@ -391,6 +392,6 @@ export const tar: ShellCommand = function* (call) {
     );
     return 2;
   }
-  if (archive.status !== 0 && !archive.isGivenUp) archive.fails();
+  if (archive.status !== 0 && !archive.hasFatalError) archive.fails();
   return archive.status;
 };

@@ -16,7 +16,7 @@ export const tee = defineTool(['a|append', 'i|ignore-interrupts'], function* (ca
           options.has('a') && shell.machine.files.stat(path) ? shell.machine.files.read(path) : '',
         );
       },
-      (why) => `${name}: ${why}`,
+      (reason) => `${name}: ${reason}`,
     ),
   );
   if (paths.length < options.words.length) status = 1;

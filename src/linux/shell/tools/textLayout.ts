@@ -292,9 +292,9 @@ export const shuf = defineTool(
         ? [...options.words]
         : files.flatMap(({ text }) => splitIntoLines(text));
     const count = Number(options.value('n') ?? lines.length);
-    const mixed = shuffleWithSeed(lines, call.shell.chance());
+    const mixed = shuffleWithSeed(lines, call.shell.nextRandom());
     const chosen = options.has('r')
-      ? Array.from({ length: count }, () => lines[call.shell.chance() % lines.length] as string)
+      ? Array.from({ length: count }, () => lines[call.shell.nextRandom() % lines.length] as string)
       : mixed.slice(0, count);
     if (options.has('o'))
       call.shell.machine.files.write(call.shell.resolve(options.value('o') as string), joinLines(chosen));

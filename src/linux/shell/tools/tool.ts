@@ -22,10 +22,10 @@ interface ToolConfig {
   inOrder?: boolean;
 }
 
-/** Defines a command that parses the given options and then runs `work`. */
+/** Defines a command that parses the given options and then runs `run`. */
 export function defineTool(
   optionSpec: readonly string[],
-  work: (call: CommandCall, options: ToolOptions) => ShellProgram<number>,
+  program: (call: CommandCall, options: ToolOptions) => ShellProgram<number>,
   { usageStatus = 1, inOrder = false, usage = '', isAll = false }: ToolConfig = {},
 ): ShellCommand {
   let known: ToolOptionTable | undefined;
@@ -45,21 +45,21 @@ export function defineTool(
         );
       return usageStatus;
     }
-    return yield* work(call, options);
+    return yield* program(call, options);
   };
 }
 
 /** Defines a command that never blocks. */
 export const defineSyncTool = (
   optionSpec: readonly string[],
-  work: (call: CommandCall, options: ToolOptions) => number,
+  run: (call: CommandCall, options: ToolOptions) => number,
   config: ToolConfig = {},
 ): ShellCommand =>
   defineTool(
     optionSpec,
     // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
     function* (call, options) {
-      return work(call, options);
+      return run(call, options);
     },
     config,
   );
@@ -79,11 +79,11 @@ export const gnuOrBusybox =
 /** Runs a file operation and prints an error if it throws a FileError. Returns true on success. */
 export function tryFileOperation(
   call: Pick<CommandCall, 'err' | 'name'>,
-  work: () => void,
-  formatError: (why: string) => string,
+  run: () => void,
+  formatError: (reason: string) => string,
 ): boolean {
   try {
-    work();
+    run();
     return true;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
@@ -92,14 +92,14 @@ export function tryFileOperation(
   }
 }
 
-type FileErrorFormatter = (name: string, why: string) => string;
-const formatFileError: FileErrorFormatter = (name, why) => `${name}: ${why}`;
+type FileErrorFormatter = (name: string, reason: string) => string;
+const formatFileError: FileErrorFormatter = (name, reason) => `${name}: ${reason}`;
 /** Builds an error formatter with a separate message for directories, which can be opened but not read. */
 export const withDirectoryMessage =
-  (folder: (name: string) => string, otherwise = formatFileError): FileErrorFormatter =>
-  (name, why) =>
-    why === 'Is a directory' ? folder(name) : otherwise(name, why);
-export const cannotOpen: FileErrorFormatter = (name, why) => `cannot open '${name}' for reading: ${why}`;
+  (directory: (name: string) => string, otherwise = formatFileError): FileErrorFormatter =>
+  (name, reason) =>
+    reason === 'Is a directory' ? directory(name) : otherwise(name, reason);
+export const cannotOpen: FileErrorFormatter = (name, reason) => `cannot open '${name}' for reading: ${reason}`;
 
 /** Reads each named file; `-` or an empty list means standard input. Unreadable files are reported and skipped. */
 export function* readInputFiles(
@@ -114,7 +114,7 @@ export function* readInputFiles(
       tryFileOperation(
         call,
         () => out.push({ name, text: call.shell.readFile(name) }),
-        (why) => formatError(name, why),
+        (reason) => formatError(name, reason),
       );
   }
   return out;

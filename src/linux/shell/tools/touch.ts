@@ -38,18 +38,18 @@ export const touch = defineSyncTool(
     let status = 0;
     for (const word of options.words) {
       const path = call.shell.resolve(word);
-      const isThere = files.stat(path) !== undefined;
-      if (options.has('c') && !isThere) continue;
+      const exists = files.stat(path) !== undefined;
+      if (options.has('c') && !exists) continue;
       const done = tryFileOperation(
         call,
         () => {
           files.touch(path, at);
-          if (!isThere) {
+          if (!exists) {
             if (call.shell.umask !== 0o022) files.chmod(path, 0o666 & ~call.shell.umask);
             files.touch(path, at);
           }
         },
-        (why) => `cannot touch '${word}': ${why}`,
+        (reason) => `cannot touch '${word}': ${reason}`,
       );
       if (!done) status = 1;
     }

@@ -7,7 +7,7 @@ export const tree: ShellCommand = defineSyncTool(
   (call, options) => {
     const { files } = call.shell.machine;
     const deepest = Number(options.value('L') ?? Number.POSITIVE_INFINITY);
-    let [folders, others] = [0, 0];
+    let [directories, others] = [0, 0];
     const out: string[] = [];
     const below = (path: string, shown: string, prefix: string, depth: number): void => {
       if (depth >= deepest) return;
@@ -24,7 +24,7 @@ export const tree: ShellCommand = defineSyncTool(
           `${options.has('i') ? '' : prefix + (isLast ? '└── ' : '├── ')}${options.has('f') ? `${shown}/${name}` : name}${options.has('F') && info?.directory ? '/' : ''}${link}`,
         );
         if (info?.directory && !link) {
-          folders += 1;
+          directories += 1;
           below(
             `${path === '/' ? '' : path}/${name}`,
             `${shown}/${name}`,
@@ -37,16 +37,16 @@ export const tree: ShellCommand = defineSyncTool(
     let status = 0;
     for (const word of options.words.length > 0 ? options.words : ['.']) {
       const path = call.shell.resolve(word);
-      const isThere = files.stat(path)?.directory === true;
-      out.push(isThere ? word : `${word}  [error opening dir]`);
-      if (isThere) below(path, word.replace(/\/$/, ''), '', 0);
+      const exists = files.stat(path)?.directory === true;
+      out.push(exists ? word : `${word}  [error opening dir]`);
+      if (exists) below(path, word.replace(/\/$/, ''), '', 0);
       else status = 2;
     }
     const many = (count: number, one: string, several: string): string => `${count} ${count === 1 ? one : several}`;
     if (!options.has('noreport'))
       out.push(
         '',
-        many(folders, 'directory', 'directories') + (options.has('d') ? '' : `, ${many(others, 'file', 'files')}`),
+        many(directories, 'directory', 'directories') + (options.has('d') ? '' : `, ${many(others, 'file', 'files')}`),
       );
     call.out.push(`${out.join('\n')}\n`);
     return status;

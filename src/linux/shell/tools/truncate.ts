@@ -49,7 +49,7 @@ export const truncate: ShellCommand = defineSyncTool(
           if (length > maxStoredBytes) files.fill(path, length, 'sparse');
           else files.write(path, (found ? files.read(path) : '').slice(0, length).padEnd(length, '\0'));
         },
-        (why) => `cannot open '${word}' for writing: ${why}`,
+        (reason) => `cannot open '${word}' for writing: ${reason}`,
       );
       if (!isDone) status = 1;
     }

@@ -13,7 +13,7 @@ export const unlink = defineSyncTool([], (call, { words: [word, extra] }) => {
       if (files.stat(path, false)?.directory) throw new FileError('EISDIR');
       files.remove(path);
     },
-    (why) => `cannot unlink '${word}': ${why}`,
+    (reason) => `cannot unlink '${word}': ${reason}`,
   );
   return done ? 0 : 1;
 });

@@ -39,14 +39,14 @@ export const wc: ShellCommand = defineTool(
     let status = 0;
     for (const name of options.words.length > 0 ? options.words : ['-']) {
       let source: InputSource | undefined = name === '-' ? call.input : undefined;
-      const isThere = tryFileOperation(
+      const exists = tryFileOperation(
         call,
         () => {
           source ??= call.shell.open(name);
         },
-        (why) => `${name}: ${why}`,
+        (reason) => `${name}: ${reason}`,
       );
-      if (!isThere) status = 1;
+      if (!exists) status = 1;
       if (source) all.push({ name, counts: yield* countStream(source, wanted) });
       // A directory is listed with zero counts.
       else if (isDirectory(call, name)) all.push({ name, counts: { l: 0, w: 0, c: 0, m: 0, L: 0 } });
@@ -54,7 +54,7 @@ export const wc: ShellCommand = defineTool(
     const total: Record<string, number> = {};
     for (const { counts } of all) for (const key of wanted) total[key] = (total[key] ?? 0) + (counts[key] as number);
     const rows = [...all, ...(options.words.length > 1 ? [{ name: 'total', counts: total }] : [])];
-    const hasFolder = options.words.some((name) => isDirectory(call, name));
+    const hasDirectory = options.words.some((name) => isDirectory(call, name));
     // The column width is the number of digits in the total byte count, or 7 if the size is not known in advance.
     const single = wanted.length === 1 && rows.length === 1;
     const bytes = all.reduce((sum, { counts }) => sum + (counts.c as number), 0);
@@ -62,7 +62,7 @@ export const wc: ShellCommand = defineTool(
       ? 1
       : call.shell.machine.tools === 'busybox'
         ? 9
-        : (options.words.length === 0 && !call.input.isFile) || options.words.includes('-') || hasFolder
+        : (options.words.length === 0 && !call.input.isFile) || options.words.includes('-') || hasDirectory
           ? 7
           : String(bytes).length;
     for (const { name, counts } of rows)

@@ -133,7 +133,7 @@ function* runCommands(
     } else if (options.has('t')) call.err.push(`${argv.join(' ')}\n`);
     const one = yield* runChildProgram(call, argv, {
       input: new TextSource(),
-      missing: (name, why) => `xargs: ${name}: ${why}`,
+      missing: (name, reason) => `xargs: ${name}: ${reason}`,
     });
     if (one === 255) return printToolError(call, `${argv[0]}: exited with status 255; aborting`, 124);
     if (one === 126 || one === 127) return one;

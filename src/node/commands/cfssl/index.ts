@@ -201,10 +201,10 @@ function describeProgram(name: string, [type = '']: readonly string[]): string |
   return `${JSON.stringify(found, null, 4)}\n`;
 }
 
-const defineProgram = (work: (call: CommandCall) => ShellProgram<void>): ShellCommand =>
+const defineProgram = (program: (call: CommandCall) => ShellProgram<void>): ShellCommand =>
   function* (call) {
     try {
-      yield* work(call);
+      yield* program(call);
       return 0;
     } catch (error) {
       if (error instanceof OpensslError)

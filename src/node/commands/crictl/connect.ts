@@ -50,11 +50,11 @@ export function connect(
   if (/^tcp:/.test(endpoint)) throw new UrfaveCommandError('only support unix socket endpoint');
   const path = endpoint.replace(/^unix:\/\//, '');
   const found = dialRuntimeSocket(machineOf(call), path);
-  if ('runtime' in found && found.speaksCri) return found.runtime;
+  if ('runtime' in found && found.supportsCri) return found.runtime;
   const error =
     'runtime' in found
       ? formatUnknownServiceError(api)
-      : `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: ${found.trouble}"`;
+      : `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: ${found.error}"`;
   throw new UrfaveCommandError(
     `validate service connection: validate CRI v1 ${api} API for endpoint ${JSON.stringify(endpoint)}: ${error}`,
   );

@@ -51,9 +51,9 @@ export function callRuntime<T>(
 }
 
 /** Runs a function and prefixes its error message with a description of the operation. */
-export function withErrorContext<T>(operation: string, work: () => T): T {
+export function withErrorContext<T>(operation: string, run: () => T): T {
   try {
-    return work();
+    return run();
   } catch (error) {
     if (error instanceof CriError || error instanceof UrfaveCommandError)
       throw new UrfaveCommandError(`${operation}: ${error.message}`);
@@ -62,10 +62,10 @@ export function withErrorContext<T>(operation: string, work: () => T): T {
 }
 
 /** Runs a function for every item, then throws all errors together. */
-export function forEachCollectingErrors<T>(all: readonly T[], work: (one: T) => void): void {
+export function forEachCollectingErrors<T>(all: readonly T[], run: (one: T) => void): void {
   const errors = all.flatMap((one) => {
     try {
-      work(one);
+      run(one);
       return [];
     } catch (error) {
       if (error instanceof CriError || error instanceof UrfaveCommandError) return [error.message];

@@ -132,7 +132,7 @@ export function* pullImage(
   auth: AuthConfig | undefined,
 ): ShellProgram<string> {
   const pull = service.pullImage(name, auth);
-  yield { for: 'instant', at: machineOf(call).now() + pull.takes };
+  yield { for: 'instant', at: machineOf(call).now() + pull.durationMs };
   callRuntime(call, 'PullImage from image service failed', { image: name }, () => pull.done());
   return pull.imageRef;
 }

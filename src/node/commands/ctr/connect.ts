@@ -16,9 +16,9 @@ export function connect({ call, global }: UrfaveContext, errorPrefix = ''): Host
   const path = global.string('address');
   const found = dialRuntimeSocket(machineOf(call), path);
   if ('runtime' in found) return found.runtime;
-  if (found.trouble === 'no such file or directory')
-    throw new UrfaveCommandError(`cannot access socket ${path}: stat ${path}: ${found.trouble}`);
-  const error = `connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: ${found.trouble}": unavailable`;
+  if (found.error === 'no such file or directory')
+    throw new UrfaveCommandError(`cannot access socket ${path}: stat ${path}: ${found.error}`);
+  const error = `connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: ${found.error}": unavailable`;
   writeLogrusLine(call, 'warning', 'Failed to check deprecations', { error });
   throw new UrfaveCommandError(errorPrefix + error);
 }

@@ -67,11 +67,11 @@ export const containerInfo: UrfaveAction = (context) => {
 };
 
 /** Runs a function for every argument and logs each failure, then throws the first one. */
-function forEachArgument({ call, args }: UrfaveContext, failureMessage: string, work: (id: string) => void): void {
+function forEachArgument({ call, args }: UrfaveContext, failureMessage: string, run: (id: string) => void): void {
   let first: UrfaveCommandError | undefined;
   for (const id of args) {
     try {
-      work(id);
+      run(id);
     } catch (error) {
       if (!(error instanceof UrfaveCommandError)) throw error;
       writeLogrusLine(call, 'error', `${failureMessage} ${JSON.stringify(id)}`, { error: error.message });

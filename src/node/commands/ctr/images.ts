@@ -174,7 +174,7 @@ export const pullImage: UrfaveAction = function* (context): ShellProgram<void> {
     .imagesOf(namespaceOf(context))
     .pullImage(name, username ? { username, password: password.join(':') } : undefined);
   const from = machineOf(call).now();
-  yield { for: 'instant', at: from + pull.takes };
+  yield { for: 'instant', at: from + pull.durationMs };
   try {
     pull.done();
   } catch (error) {

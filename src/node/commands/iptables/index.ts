@@ -36,10 +36,10 @@ const compareEndpoints = (a: Endpoint, b: Endpoint): number =>
 
 function tablesOf({ shell }: CommandCall): Readonly<Record<string, IptablesTable>> {
   const machine = shell.machine as HostMachine;
-  const { host, land } = machine;
+  const { host, environment } = machine;
   // The counters include what the Pods have sent until now.
-  if (host.kernel?.filter) land.gather();
-  const programmed = proxyModeOn(machine) === 'iptables' ? land.network().portals(host.name, machine.now()) : [];
+  if (host.kernel?.filter) environment.gather();
+  const programmed = proxyModeOn(machine) === 'iptables' ? environment.network().portals(host.name, machine.now()) : [];
   const portals = programmed.map((portal) => ({
     ...portal,
     endpoints: [...portal.endpoints].sort(compareEndpoints),

@@ -169,10 +169,10 @@ export function applyFilterChange(
   table: IptablesTable,
   { verb, words }: { verb: string; words: readonly string[] },
 ): number {
-  const { host, land } = call.shell.machine as HostMachine;
+  const { host, environment } = call.shell.machine as HostMachine;
   const { kernel } = host;
   if (!kernel) return 1;
-  land.gather();
+  environment.gather();
   const filter = structuredClone(kernel.filter ?? emptyFilter());
   try {
     new FilterTableEditor(filter, table).run(verb, words);
@@ -188,7 +188,7 @@ export function applyFilterChange(
   }
   if (isEmpty(filter)) delete kernel.filter;
   else kernel.filter = filter;
-  if (verb !== '-C') for (const { name } of land.hosts()) land.touch(name);
+  if (verb !== '-C') for (const { name } of environment.hosts()) environment.touch(name);
   return 0;
 }
 
@@ -204,15 +204,15 @@ export function clear(
   table: IptablesTable,
   { verb, words: [chain] }: { verb: string; words: readonly string[] },
 ): number {
-  const { host, land } = call.shell.machine as HostMachine;
+  const { host, environment } = call.shell.machine as HostMachine;
   if (chain !== undefined && ![...table.builtIn, ...table.chains].includes(chain)) {
     call.err.push('iptables: No chain/target/match by that name.\n');
     return 1;
   }
   if (verb !== '-F' || name !== 'nat' || !host.portals || (chain !== undefined && !serviceChains.includes(chain)))
     return 0;
-  land.gather();
+  environment.gather();
   host.portals = [];
-  land.touch(host.name);
+  environment.touch(host.name);
   return 0;
 }

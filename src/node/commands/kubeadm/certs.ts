@@ -47,27 +47,27 @@ import { loadInitConfiguration } from './loadConfig.ts';
 /** A renewable certificate: where it is stored and which CA signs it. */
 interface RenewableCertificate {
   name: string;
-  about: string;
+  description: string;
   /** The name and path of the signing CA. */
   authority: { name: string; path: string };
-  isThere(call: CommandCall): boolean;
+  exists(call: CommandCall): boolean;
   read(call: CommandCall): string;
   write(call: CommandCall, identity: CertificateAndKey): void;
 }
 
 const authorityOf = (path: string): RenewableCertificate['authority'] => ({ path, name: path.replace('/', '-') });
 
-function listFileCertificates({ certificatesDir: folder, etcd }: ClusterConfiguration): RenewableCertificate[] {
+function listFileCertificates({ certificatesDir: directory, etcd }: ClusterConfiguration): RenewableCertificate[] {
   const wanted = kubeadmCertificates.filter(
     ({ authority, path }) => authority !== undefined && (etcd.local || !/etcd/.test(path)),
   );
-  return wanted.map(({ name, about, authority, path }) => ({
+  return wanted.map(({ name, description, authority, path }) => ({
     name,
-    about,
+    description,
     authority: authorityOf(authority as string),
-    isThere: (call) => pathExists(call, `${folder}/${path}.crt`) && pathExists(call, `${folder}/${path}.key`),
-    read: (call) => loadPkiCertificate(call, folder, path),
-    write: (call, identity) => writeCertificateAndKey(call, folder, path, identity),
+    exists: (call) => pathExists(call, `${directory}/${path}.crt`) && pathExists(call, `${directory}/${path}.key`),
+    read: (call) => loadPkiCertificate(call, directory, path),
+    write: (call, identity) => writeCertificateAndKey(call, directory, path, identity),
   }));
 }
 
@@ -85,14 +85,14 @@ function embeddedCertificate(call: CommandCall, path: string): string {
 
 function listKubeconfigCertificates({ certificatesDir }: ClusterConfiguration): RenewableCertificate[] {
   return kubeconfigs
-    .filter(({ about }) => about)
-    .map(({ file, about }) => {
+    .filter(({ description }) => description)
+    .map(({ file, description }) => {
       const path = `${kubernetesDir}/${file}`;
       return {
         name: file,
-        about,
+        description,
         authority: authorityOf('ca'),
-        isThere: (call) => pathExists(call, path),
+        exists: (call) => pathExists(call, path),
         read: (call) => embeddedCertificate(call, path),
         write(call, credential) {
           const { server, cluster, user } = parseCurrentContext(call, tryReadHostFile(call, path) ?? '');
@@ -130,10 +130,10 @@ function renewCertificate(
   { cluster }: Pick<InitConfiguration, 'cluster'>,
   each: RenewableCertificate,
 ): string {
-  const { about, authority, name } = each;
-  if (!each.isThere(call)) return `MISSING! ${about}`;
+  const { description, authority, name } = each;
+  if (!each.exists(call)) return `MISSING! ${description}`;
   if (isExternalCa(call, cluster.certificatesDir, authority.path))
-    return `Detected external ${authority.path}, ${about} can't be renewed`;
+    return `Detected external ${authority.path}, ${description} can't be renewed`;
   const old = parseCertificate(each.read(call));
   const subject = { CN: old.CN, O: old.O, dnsNames: old.dnsNames, ips: old.ips, usages: usagesOf(old) };
   each.write(
@@ -146,7 +146,7 @@ function renewCertificate(
       name,
     ),
   );
-  return `${about} renewed`;
+  return `${description} renewed`;
 }
 
 export function renewCertificates(
@@ -278,8 +278,8 @@ const checkExpiration: CobraAction = function* (context) {
   const { call } = context;
   const output = createKubeadmPrinter(context, formatExpiryTable);
   const { cluster } = yield* loadCertsConfig(context, 'check-expiration', output.isText);
-  const folder = cluster.certificatesDir;
-  const external = (path: string): boolean => isExternalCa(call, folder, path);
+  const directory = cluster.certificatesDir;
+  const external = (path: string): boolean => isExternalCa(call, directory, path);
   const authorities = kubeadmCertificates
     .filter(({ authority, path }) => authority === undefined && (cluster.etcd.local || path !== 'etcd/ca'))
     .sort((a, b) => byCodePoint(a.name, b.name));
@@ -288,7 +288,7 @@ const checkExpiration: CobraAction = function* (context) {
       expiryOf(
         call,
         each.name,
-        each.isThere(call) ? each.read(call) : undefined,
+        each.exists(call) ? each.read(call) : undefined,
         external(each.authority.path),
         each.authority.name,
       ),
@@ -297,7 +297,7 @@ const checkExpiration: CobraAction = function* (context) {
       expiryOf(
         call,
         name,
-        pathExists(call, `${folder}/${path}.crt`) ? loadPkiCertificate(call, folder, path) : undefined,
+        pathExists(call, `${directory}/${path}.crt`) ? loadPkiCertificate(call, directory, path) : undefined,
         external(path),
       ),
     ),
@@ -310,16 +310,20 @@ const certificateKey: CobraAction = ({ call }) =>
 /** For an external CA: generates private keys, which stay on this host, and CSRs for the CA to sign. */
 const generateRequests: CobraAction = function* ({ call, flags }) {
   const config = yield* loadInitConfiguration(call, flags.string('config'));
-  const folder = flags.string('cert-dir') || config.cluster.certificatesDir;
-  printLines(call, `generating keys and CSRs in ${folder}`);
+  const directory = flags.string('cert-dir') || config.cluster.certificatesDir;
+  printLines(call, `generating keys and CSRs in ${directory}`);
   for (const { authority, path, subjectFor } of kubeadmCertificates) {
     if (authority === undefined) continue;
-    if (pathExists(call, `${folder}/${path}.key`) || pathExists(call, `${folder}/${path}.csr`))
-      throw new CobraError(`file already exists: key or CSR ${folder}/${path}`);
+    if (pathExists(call, `${directory}/${path}.key`) || pathExists(call, `${directory}/${path}.csr`))
+      throw new CobraError(`file already exists: key or CSR ${directory}/${path}`);
     const keys = generateSeededKeyPair(call, path);
     const { CN, O = [], dnsNames = [], ips = [] } = subjectFor(config);
-    writeFileWithParents(call, `${folder}/${path}.key`, keys.privateKey);
-    writeFileWithParents(call, `${folder}/${path}.csr`, createCertificateRequest({ CN, O }, keys, { dnsNames, ips }));
+    writeFileWithParents(call, `${directory}/${path}.key`, keys.privateKey);
+    writeFileWithParents(
+      call,
+      `${directory}/${path}.csr`,
+      createCertificateRequest({ CN, O }, keys, { dnsNames, ips }),
+    );
     printLines(call, `  ${path}`);
   }
   const configs = flags.string('kubeconfig-dir');

@@ -22,19 +22,19 @@ function createTransport(call: CommandCall, { server, authority, isInsecure }: R
   const machine = machineOf(call);
   const sendRequest = (request: ApiRequest): ApiResponse => {
     const { method } = request;
-    const fail = (why: string): CobraError =>
-      new CobraError(`${method[0]}${method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${why}`);
+    const fail = (reason: string): CobraError =>
+      new CobraError(`${method[0]}${method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${reason}`);
     const transport = machine.connect(server);
     if (!transport) throw fail(`dial tcp ${host}: connect: connection refused`);
     const shown = isInsecure ? undefined : transport.certificate?.();
-    const why =
+    const reason =
       shown &&
       findServerCertificateError(
         shown,
         { authorities: authority ?? '', name: host.replace(/:\d+$/, '') },
         machine.now(),
       );
-    if (why) throw fail(`tls: failed to verify certificate: ${why}`);
+    if (reason) throw fail(`tls: failed to verify certificate: ${reason}`);
     try {
       return transport.request(request);
     } catch (error) {

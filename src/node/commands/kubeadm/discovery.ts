@@ -41,7 +41,7 @@ function checkPins(pins: readonly string[]): void {
 function waitForSignedClusterInfo(
   call: CommandCall,
   { apiServerEndpoint, token }: TokenDiscovery,
-  patience: number,
+  timeoutMs: number,
 ): ShellProgram<Record<string, string>> {
   const id = token.slice(0, 6);
   const client = createKubeadmClient(call, {
@@ -58,13 +58,13 @@ function waitForSignedClusterInfo(
       throw new CobraError(`could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`);
     return data;
   };
-  return retryUntilTimeout(call, fetchClusterInfo, { patience, every: Math.min(5_000, patience) });
+  return retryUntilTimeout(call, fetchClusterInfo, { timeoutMs, every: Math.min(5_000, timeoutMs) });
 }
 
-function* discoverByToken(call: CommandCall, by: TokenDiscovery, patience: number): ShellProgram<DiscoveredCluster> {
+function* discoverByToken(call: CommandCall, by: TokenDiscovery, timeoutMs: number): ShellProgram<DiscoveredCluster> {
   const pins = by.caCertHashes ?? [];
   checkPins(pins);
-  const data = yield* waitForSignedClusterInfo(call, by, patience);
+  const data = yield* waitForSignedClusterInfo(call, by, timeoutMs);
   const [id = '', secret = ''] = by.token.split('.');
   const text = data.kubeconfig ?? '';
   if (data[`jws-kubeconfig-${id}`] !== detachedSignature(text, id, secret))

@@ -22,9 +22,9 @@ export function printDryRunFile(call: CommandCall, written: string, path: string
   call.out.push(`[dryrun] Would write file "${path}" with content:\n${tryReadHostFile(call, written) ?? ''}`);
 }
 
-export const printDryRunManifests = (call: CommandCall, folder: string): void => {
+export const printDryRunManifests = (call: CommandCall, directory: string): void => {
   for (const program of controlPlaneComponentNames)
-    printDryRunFile(call, `${folder}/${program}.yaml`, `${staticPodManifestDirectory}/${program}.yaml`);
+    printDryRunFile(call, `${directory}/${program}.yaml`, `${staticPodManifestDirectory}/${program}.yaml`);
 };
 
 /**
@@ -32,18 +32,18 @@ export const printDryRunManifests = (call: CommandCall, folder: string): void =>
  * directory.
  */
 export function printDryRunFiles(
-  { call, places: { manifests: folder } }: KubeadmWriteContext,
+  { call, directories: { manifests: directory } }: KubeadmWriteContext,
   isControlPlane: boolean,
 ): void {
   printLines(
     call,
-    `[dryrun] Wrote certificates${isControlPlane ? ', kubeconfig files and control plane manifests' : ' and kubeconfig files'} to the "${folder}" directory`,
+    `[dryrun] Wrote certificates${isControlPlane ? ', kubeconfig files and control plane manifests' : ' and kubeconfig files'} to the "${directory}" directory`,
     '[dryrun] The certificates or kubeconfig files would not be printed due to their sensitive nature',
-    `[dryrun] Please examine the "${folder}" directory for details about what would be written`,
+    `[dryrun] Please examine the "${directory}" directory for details about what would be written`,
   );
-  if (isControlPlane) printDryRunManifests(call, folder);
+  if (isControlPlane) printDryRunManifests(call, directory);
   for (const name of ['config.yaml', 'kubeadm-flags.env'])
-    printDryRunFile(call, `${folder}/${name}`, `${kubeletDir}/${name}`);
+    printDryRunFile(call, `${directory}/${name}`, `${kubeletDir}/${name}`);
 }
 
 /** A placeholder for a Node that has not registered yet. */

@@ -36,16 +36,16 @@ function callEndpoint<Message>(
   request: object,
 ): Message {
   const { hostname: address, port } = new URL(endpoint);
-  const station = networkEnvironmentOf(call);
-  const reached = station.connect(call, { host: address, address, port: Number(port) });
+  const network = networkEnvironmentOf(call);
+  const reached = network.connect(call, { host: address, address, port: Number(port) });
   if (reached.outcome !== 'open') throw new CobraError('context deadline exceeded');
-  const about = { headers: {}, tls: true, client: station.address, certificate };
-  const shown = reached.converse?.({ ...about, method: 'tls', path: '' });
-  const why = shown?.status
+  const description = { headers: {}, tls: true, client: network.address, certificate };
+  const shown = reached.converse?.({ ...description, method: 'tls', path: '' });
+  const reason = shown?.status
     ? findServerCertificateError(shown.body, { authorities, name: address }, machineOf(call).now())
     : 'EOF';
-  if (why) throw new CobraError(`authentication handshake failed: ${why}`);
-  const answer = reached.converse?.({ ...about, method: 'grpc', path, body: JSON.stringify(request) });
+  if (reason) throw new CobraError(`authentication handshake failed: ${reason}`);
+  const answer = reached.converse?.({ ...description, method: 'grpc', path, body: JSON.stringify(request) });
   const reply = answer?.status === 200 ? (JSON.parse(answer.body) as EtcdReply<Message>) : undefined;
   if (reply && 'message' in reply) return reply.message;
   throw new CobraError(reply && 'desc' in reply ? reply.desc : 'context deadline exceeded');
@@ -67,16 +67,16 @@ function callAnyEndpoint<Message>(etcd: KubeadmEtcdClient, path: string, request
 export function* connectToEtcdCluster(
   call: CommandCall,
   client: Client,
-  folder: string,
+  directory: string,
 ): ShellProgram<KubeadmEtcdClient> {
   const endpoints = yield* retryUntilTimeout(call, () => discoverEndpoints(client), {
-    formatError: (why) => `could not retrieve the list of etcd endpoints: ${why}`,
+    formatError: (reason) => `could not retrieve the list of etcd endpoints: ${reason}`,
   });
   const etcd = {
     call,
     endpoints,
-    certificate: loadPkiCertificate(call, folder, 'etcd/healthcheck-client'),
-    authorities: loadPkiCertificate(call, folder, 'etcd/ca'),
+    certificate: loadPkiCertificate(call, directory, 'etcd/healthcheck-client'),
+    authorities: loadPkiCertificate(call, directory, 'etcd/ca'),
   };
   const members = yield* listMembers(etcd);
   return { ...etcd, endpoints: members.flatMap(({ clientURLs = [] }) => clientURLs) };

@@ -71,9 +71,9 @@ function fetchNodeRegistration(
 const annotation = 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint';
 
 function fetchApiEndpoint(client: Client, name: string): KubeadmApiEndpoint {
-  const failed = (why: string): CobraError =>
+  const failed = (reason: string): CobraError =>
     new CobraError(
-      `failed to getAPIEndpoint: could not retrieve API endpoints for node "${name}" using pod annotations: ${why}`,
+      `failed to getAPIEndpoint: could not retrieve API endpoints for node "${name}" using pod annotations: ${reason}`,
     );
   const pods = client.list('pods', {
     namespace: system,

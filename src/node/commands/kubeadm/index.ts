@@ -70,9 +70,9 @@ const app: CobraApp = {
 };
 
 export const kubeadm: ShellCommand = function* (call) {
-  const { host, land } = machineOf(call);
+  const { host, environment } = machineOf(call);
   // kubeadm is not installed on the user's workstation, which is not a node, or where its package was removed.
-  if (host === land.workstation() || (host.packages && !host.packages.kubeadm)) {
+  if (host === environment.workstation() || (host.packages && !host.packages.kubeadm)) {
     call.err.push(call.shell.formatError('kubeadm: command not found'));
     return 127;
   }

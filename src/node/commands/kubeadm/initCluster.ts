@@ -85,12 +85,12 @@ Here is one example how you may list all running Kubernetes containers by using 
 `;
 
 function* runWaitControlPlanePhase(data: InitData): ShellProgram<void> {
-  const { call, config, isDry, places } = data;
+  const { call, config, isDry, directories } = data;
   if (isDry) printDryRunFiles(data, true);
   yield* getInitClient(data);
   printLines(
     call,
-    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${places.manifests}"`,
+    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${directories.manifests}"`,
   );
   if (isDry)
     return printLines(call, "[dryrun] Would make sure the kubelet returns 'ok' at http://127.0.0.1:10248/healthz");
@@ -147,7 +147,7 @@ function encryptAesGcm(text: string, key: string, nonce: Uint8Array): string {
  * when that expires.
  */
 function* uploadCertificates(data: InitData): ShellProgram<void> {
-  const { call, config, flags, places } = data;
+  const { call, config, flags, directories } = data;
   if (!getBoolFlag(flags, 'upload-certs'))
     return printLines(call, '[upload-certs] Skipping phase. Please see --upload-certs');
   const client = yield* getInitClient(data);
@@ -162,7 +162,7 @@ function* uploadCertificates(data: InitData): ShellProgram<void> {
   );
   const owner = client.get('secrets', tokenSecretName(token.slice(0, 6)), system);
   const texts = sharedCertificateFiles.map(
-    (name) => [name.replace('/', '-'), tryReadHostFile(call, `${places.certificates}/${name}`) ?? ''] as const,
+    (name) => [name.replace('/', '-'), tryReadHostFile(call, `${directories.certificates}/${name}`) ?? ''] as const,
   );
   const key = config.certificateKey;
   createOrUpdate(client, {
@@ -190,8 +190,8 @@ export function* markControlPlane(
   const wanted = taints ?? [];
   if (wanted.length > 0) printLines(call, `${start} taints [${wanted.map(formatTaint).join(' ')}]`);
   const node = yield* retryUntilTimeout(call, () => client.get('nodes', name), {
-    patience: 60_000,
-    formatError: (why) => `error patching Node "${name}": ${why}`,
+    timeoutMs: 60_000,
+    formatError: (reason) => `error patching Node "${name}": ${reason}`,
   });
   client.update('nodes', node, (draft) => {
     for (const label of labels) draft.metadata.labels = { ...draft.metadata.labels, [label]: '' };
@@ -210,7 +210,7 @@ export function applyBootstrapRbac(call: CommandCall, client: Client): void {
 }
 
 function* runBootstrapTokenPhase(data: InitData): ShellProgram<void> {
-  const { call, config, flags, places } = data;
+  const { call, config, flags, directories } = data;
   const client = yield* getInitClient(data);
   const tokens = config.bootstrapTokens.map(({ token }) => token);
   if (!getBoolFlag(flags, 'skip-token-print'))
@@ -222,7 +222,7 @@ function* runBootstrapTokenPhase(data: InitData): ShellProgram<void> {
   createOrUpdateTokens(call, client, config.bootstrapTokens, false);
   applyBootstrapRbac(call, client);
   printLines(call, '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
-  const { server, authority = '' } = loadKubeconfig(call, `${places.kubeconfigs}/admin.conf`);
+  const { server, authority = '' } = loadKubeconfig(call, `${directories.kubeconfigs}/admin.conf`);
   createOrUpdate(client, buildClusterInfo(server, authority));
   for (const object of clusterInfoRules()) createOrUpdate(client, object);
 }
@@ -253,8 +253,8 @@ function* runAddOnPhase(data: InitData, each: KubeadmAddOn): ShellProgram<void> 
   applyAddOn(data, yield* getInitClient(data), config, each);
 }
 
-function* printJoinInstructions({ call, config, flags, places }: InitData): ShellProgram<void> {
-  const adminConf = `${places.kubeconfigs}/admin.conf`;
+function* printJoinInstructions({ call, config, flags, directories }: InitData): ShellProgram<void> {
+  const adminConf = `${directories.kubeconfigs}/admin.conf`;
   const is = (name: string): boolean => getBoolFlag(flags, name);
   for (const { token } of config.bootstrapTokens) {
     const shownToken = is('skip-token-print') ? '<value withheld>' : token;

@@ -84,10 +84,10 @@ function* bootstrapAdminClient({ call, config }: InitData): ShellProgram<Client>
       `the ClusterRoleBinding for the ${binding.metadata.name} Group is missing but there is no super-admin.conf to create it`,
     );
   };
-  const words = (why: string): string =>
-    `could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding: ${why}`;
+  const words = (reason: string): string =>
+    `could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding: ${reason}`;
   try {
-    return yield* retryUntilTimeout(call, bind, { patience: 60_000, formatError: words });
+    return yield* retryUntilTimeout(call, bind, { timeoutMs: 60_000, formatError: words });
   } catch (error) {
     explainSecondCluster(call);
     throw error;
@@ -96,9 +96,11 @@ function* bootstrapAdminClient({ call, config }: InitData): ShellProgram<Client>
 
 /** A control plane with another CA would be a second cluster, which cannot start. */
 function explainSecondCluster(call: CommandCall): void {
-  const { host, land } = machineOf(call);
+  const { host, environment } = machineOf(call);
   const caOf = (each: HostState): string | undefined => readFile(each, '/etc/kubernetes/pki/ca.crt');
-  const other = land.hosts().find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
+  const other = environment
+    .hosts()
+    .find((each) => findCommandLine(each, 'kube-apiserver') && caOf(each) !== caOf(host));
   if (other)
     call.err.push(
       formatLimitNotice('A second cluster', `Use kubeadm join, or run kubeadm reset on ${other.name} first.`),
@@ -111,12 +113,12 @@ export function* getInitClient(data: InitData): ShellProgram<Client> {
 }
 
 function* createInitClient(data: InitData): ShellProgram<Client> {
-  const { call, config, flags, isDry, places } = data;
+  const { call, config, flags, isDry, directories } = data;
   if (isDry)
     return new DryRunClient(
       call,
       createKubeadmClient(call, {
-        ...loadKubeconfig(call, `${places.kubeconfigs}/admin.conf`),
+        ...loadKubeconfig(call, `${directories.kubeconfigs}/admin.conf`),
         server: localApiServerUrl(config.localAPIEndpoint),
       }),
       true,
@@ -128,21 +130,25 @@ function* createInitClient(data: InitData): ShellProgram<Client> {
 }
 
 /** Detects external CA mode. Without the CA key, the certificates that it would sign must already exist. */
-export function usesExternalCa(call: CommandCall, folder: string): boolean {
+export function usesExternalCa(call: CommandCall, directory: string): boolean {
   if (
-    !pathExists(call, `${folder}/ca.crt`) ||
-    !parseCertificate(loadPkiCertificate(call, folder, 'ca')).isCA ||
-    pathExists(call, `${folder}/ca.key`)
+    !pathExists(call, `${directory}/ca.crt`) ||
+    !parseCertificate(loadPkiCertificate(call, directory, 'ca')).isCA ||
+    pathExists(call, `${directory}/ca.key`)
   )
     return false;
-  for (const [name, about] of [
+  for (const [name, description] of [
     ['apiserver', 'API server'],
     ['apiserver-kubelet-client', 'API server kubelet client'],
   ] as const) {
     const start = 'invalid or incomplete external CA:';
-    wrapErrors(`${start} failure loading key for ${name}`, () => loadPkiKey(call, folder, name));
-    const why = findSignatureError(loadPkiCertificate(call, folder, name), loadPkiCertificate(call, folder, 'ca'));
-    if (why) throw new CobraError(`${start} certificate ${about} is not signed by corresponding CA: ${why}`);
+    wrapErrors(`${start} failure loading key for ${name}`, () => loadPkiKey(call, directory, name));
+    const reason = findSignatureError(
+      loadPkiCertificate(call, directory, name),
+      loadPkiCertificate(call, directory, 'ca'),
+    );
+    if (reason)
+      throw new CobraError(`${start} certificate ${description} is not signed by corresponding CA: ${reason}`);
   }
   return true;
 }

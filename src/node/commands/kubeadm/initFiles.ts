@@ -54,19 +54,19 @@ import type { KubeadmWriteContext } from './writeContext.ts';
 const nameOfAuthority = (path: string): string => kubeadmCertificates.find((each) => each.path === path)?.name ?? path;
 
 /** Returns whether an existing certificate is reused. Only an invalid signature is an error. */
-function reuseExistingCertificate(call: CommandCall, folder: string, { path, authority }: CertificateSpec): boolean {
-  if (!pathExists(call, `${folder}/${path}.crt`)) return false;
-  const known = loadPkiCertificate(call, folder, path);
+function reuseExistingCertificate(call: CommandCall, directory: string, { path, authority }: CertificateSpec): boolean {
+  if (!pathExists(call, `${directory}/${path}.crt`)) return false;
+  const known = loadPkiCertificate(call, directory, path);
   checkValidityPeriod(call, path, parseCertificate(known));
   if (authority === undefined) {
     printLines(
       call,
-      `[certs] Using existing ${path} ${pathExists(call, `${folder}/${path}.key`) ? '' : 'keyless '}certificate authority`,
+      `[certs] Using existing ${path} ${pathExists(call, `${directory}/${path}.key`) ? '' : 'keyless '}certificate authority`,
     );
     return true;
   }
-  const why = findSignatureError(known, loadPkiCertificate(call, folder, authority));
-  if (why) throw new CobraError(`[certs] certificate ${path} not signed by CA certificate ${authority}: ${why}`);
+  const reason = findSignatureError(known, loadPkiCertificate(call, directory, authority));
+  if (reason) throw new CobraError(`[certs] certificate ${path} not signed by CA certificate ${authority}: ${reason}`);
   printLines(call, `[certs] Using existing ${path} certificate and key on disk`);
   return true;
 }
@@ -74,15 +74,15 @@ function reuseExistingCertificate(call: CommandCall, folder: string, { path, aut
 export function ensureCertificate(call: CommandCall, config: InitConfiguration, spec: CertificateSpec): void {
   const { cluster } = config;
   const { path, authority } = spec;
-  const folder = cluster.certificatesDir;
+  const directory = cluster.certificatesDir;
   if (cluster.etcd.external && path.startsWith('etcd/'))
     return void printLines(
       call,
       `[certs] External etcd mode: Skipping ${path} certificate${authority === undefined ? ' authority' : ''} generation`,
     );
-  if (reuseExistingCertificate(call, folder, spec)) return;
+  if (reuseExistingCertificate(call, directory, spec)) return;
   const subject = spec.subjectFor(config);
-  const made =
+  const created =
     authority === undefined
       ? createSelfSignedCa(
           subject,
@@ -90,10 +90,10 @@ export function ensureCertificate(call: CommandCall, config: InitConfiguration, 
           computeValidityPeriod(spec, cluster, machineOf(call).now()),
         )
       : wrapErrors(`couldn't load CA certificate ${nameOfAuthority(authority)}`, () =>
-          issueKubeadmCertificate(call, loadCertificateAuthority(call, folder, authority), subject, cluster, path),
+          issueKubeadmCertificate(call, loadCertificateAuthority(call, directory, authority), subject, cluster, path),
         );
   printLines(call, `[certs] Generating "${path}" certificate and key`);
-  writeCertificateAndKey(call, folder, path, made);
+  writeCertificateAndKey(call, directory, path, created);
   if (subject.usages.includes('server auth'))
     printLines(
       call,
@@ -101,12 +101,12 @@ export function ensureCertificate(call: CommandCall, config: InitConfiguration, 
     );
 }
 
-export function ensureServiceAccountKeys(call: CommandCall, folder: string): void {
-  if (pathExists(call, `${folder}/sa.key`)) return void printLines(call, '[certs] Using the existing "sa" key');
+export function ensureServiceAccountKeys(call: CommandCall, directory: string): void {
+  if (pathExists(call, `${directory}/sa.key`)) return void printLines(call, '[certs] Using the existing "sa" key');
   const { privateKey, publicKey } = generateSeededKeyPair(call, 'sa');
   printLines(call, '[certs] Generating "sa" key and public key');
-  writeFileWithParents(call, `${folder}/sa.key`, privateKey);
-  writeFileWithParents(call, `${folder}/sa.pub`, publicKey);
+  writeFileWithParents(call, `${directory}/sa.key`, privateKey);
+  writeFileWithParents(call, `${directory}/sa.pub`, publicKey);
 }
 
 /** Returns whether an existing kubeconfig is reused. It must trust the same CA. */
@@ -133,12 +133,12 @@ export function ensureKubeconfig(
   call: CommandCall,
   config: InitConfiguration,
   spec: KubeadmKubeconfigSpec,
-  folder = kubernetesDir,
+  directory = kubernetesDir,
 ): void {
   const { cluster } = config;
   const authority = loadKubeconfigCa(call, cluster.certificatesDir);
   const server = kubeconfigServerUrlOf(spec, config);
-  const path = `${folder}/${spec.file}`;
+  const path = `${directory}/${spec.file}`;
   if (reuseExistingKubeconfig(call, path, server, authority.certificate)) return;
   const user = spec.user(config);
   const credential = issueKubeadmCertificate(
@@ -156,11 +156,11 @@ export function ensureKubeconfig(
   );
 }
 
-const kubeconfigDirOf = ({ flags, places }: InitData): string =>
-  getStringFlag(flags, 'kubeconfig-dir') || places.kubeconfigs;
+const kubeconfigDirOf = ({ flags, directories }: InitData): string =>
+  getStringFlag(flags, 'kubeconfig-dir') || directories.kubeconfigs;
 
 export function writeManifest(
-  { call, places, patches }: KubeadmWriteContext,
+  { call, directories, patches }: KubeadmWriteContext,
   config: InitConfiguration,
   program: ControlPlaneComponentName,
 ): void {
@@ -168,16 +168,16 @@ export function writeManifest(
     program,
     buildControlPlaneManifest(program, config, (path) => pathExists(call, path)),
   );
-  writeFileWithParents(call, `${places.manifests}/${program}.yaml`, serializeStaticPod(pod));
+  writeFileWithParents(call, `${directories.manifests}/${program}.yaml`, serializeStaticPod(pod));
 }
 
 /** `members` lists the existing members of the etcd cluster. */
 export function writeEtcdManifest(
-  { call, places, patches, isDry }: KubeadmWriteContext,
+  { call, directories, patches, isDry }: KubeadmWriteContext,
   config: InitConfiguration,
   members?: Parameters<typeof buildEtcdManifest>[2],
 ): void {
-  const path = `${places.manifests}/etcd.yaml`;
+  const path = `${directories.manifests}/etcd.yaml`;
   writeFileWithParents(
     call,
     path,
@@ -187,12 +187,12 @@ export function writeEtcdManifest(
 }
 
 function writeEtcd(data: InitData): void {
-  const { call, config, isDry, places } = data;
+  const { call, config, isDry, directories } = data;
   const { local } = config.cluster.etcd;
   if (!local) return;
   if (isDry) printLines(call, `[etcd] Would ensure that ${goQuote(local.dataDir)} directory is present`);
   else makeDirectory(call, local.dataDir, 0o700);
-  printLines(call, `[etcd] Creating static Pod manifest for local etcd in ${goQuote(places.manifests)}`);
+  printLines(call, `[etcd] Creating static Pod manifest for local etcd in ${goQuote(directories.manifests)}`);
   writeEtcdManifest(data, config);
 }
 
@@ -201,24 +201,25 @@ function writeEtcd(data: InitData): void {
  * with copies of the existing certificates.
  */
 export function withCertificatesDir(
-  { call, isDry, places }: KubeadmWriteContext,
+  { call, isDry, directories }: KubeadmWriteContext,
   config: InitConfiguration,
 ): InitConfiguration {
   if (!isDry) return config;
   const { certificatesDir } = config.cluster;
   for (const name of kubeadmCertificates.flatMap(({ path }) => [`${path}.crt`, `${path}.key`])) {
-    const text = pathExists(call, `${places.certificates}/${name}`)
+    const text = pathExists(call, `${directories.certificates}/${name}`)
       ? undefined
       : tryReadHostFile(call, `${certificatesDir}/${name}`);
-    if (text !== undefined) writeFileWithParents(call, `${places.certificates}/${name}`, text);
+    if (text !== undefined) writeFileWithParents(call, `${directories.certificates}/${name}`, text);
   }
-  return { ...config, cluster: { ...config.cluster, certificatesDir: places.certificates } };
+  return { ...config, cluster: { ...config.cluster, certificatesDir: directories.certificates } };
 }
 
 export const filePhases: readonly KubeadmPhase<InitData>[] = [
   {
     name: 'certs',
-    run: ({ call, places }) => printLines(call, `[certs] Using certificateDir folder ${goQuote(places.certificates)}`),
+    run: ({ call, directories }) =>
+      printLines(call, `[certs] Using certificateDir folder ${goQuote(directories.certificates)}`),
   },
   ...kubeadmCertificates.map((spec) => ({
     name: `certs/${spec.name}`,
@@ -226,10 +227,10 @@ export const filePhases: readonly KubeadmPhase<InitData>[] = [
   })),
   {
     name: 'certs/sa',
-    run: ({ call, places, isExternal }) =>
+    run: ({ call, directories, isExternal }) =>
       isExternal
         ? printLines(call, '[certs] Using existing sa keys')
-        : ensureServiceAccountKeys(call, places.certificates),
+        : ensureServiceAccountKeys(call, directories.certificates),
   },
   {
     name: 'kubeconfig',
@@ -246,7 +247,8 @@ export const filePhases: readonly KubeadmPhase<InitData>[] = [
   { name: 'etcd/local', run: writeEtcd },
   {
     name: 'control-plane',
-    run: ({ call, places }) => printLines(call, `[control-plane] Using manifest folder ${goQuote(places.manifests)}`),
+    run: ({ call, directories }) =>
+      printLines(call, `[control-plane] Using manifest folder ${goQuote(directories.manifests)}`),
   },
   ...controlPlaneComponentNames.map((program) => ({
     name: `control-plane/${program.replace(/^kube-/, '')}`,

@@ -40,7 +40,7 @@ import {
 } from './loadConfig.ts';
 import { withDetectedRegistration } from './runtime.ts';
 
-const bootstrapConf = ({ places }: JoinData): string => `${places.kubeconfigs}/bootstrap-kubelet.conf`;
+const bootstrapConf = ({ directories }: JoinData): string => `${directories.kubeconfigs}/bootstrap-kubelet.conf`;
 
 function* preflight(data: JoinData): ShellProgram<void> {
   const { call, own, ignored } = data;
@@ -61,7 +61,7 @@ function checkNode(client: Client, name: string): void {
 }
 
 function* runKubeletStartPhase(data: JoinData): ShellProgram<void> {
-  const { call, own, places, isDry } = data;
+  const { call, own, directories, isDry } = data;
   const config = yield* getJoinInitConfiguration(data);
   const { server, authority = '', user, token, certificate = '', key = '' } = yield* getBootstrapKubeconfig(data);
   const credential = token === undefined ? { certificate, key } : { token };
@@ -77,7 +77,7 @@ function* runKubeletStartPhase(data: JoinData): ShellProgram<void> {
       credential,
     }),
   );
-  const caCertPath = isDry ? `${places.certificates}/ca.crt` : own.caCertPath;
+  const caCertPath = isDry ? `${directories.certificates}/ca.crt` : own.caCertPath;
   if (!pathExists(call, caCertPath)) writeFileWithParents(call, caCertPath, authority, 0o644);
   checkNode(yield* createBootstrapClient(data), own.nodeRegistration.name);
   if (isDry) printLines(call, '[kubelet-start] Would stop the kubelet');

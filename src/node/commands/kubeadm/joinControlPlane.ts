@@ -25,10 +25,10 @@ import { initChecks, pullRequiredImages, runPreflightChecks } from './preflight.
 import type { KubeadmPhase } from './workflow.ts';
 import { makeDirectory } from './kubeletService.ts';
 
-const notReady = (why: string): string => `
+const notReady = (reason: string): string => `
 One or more conditions for hosting a new control plane instance is not satisfied.
 
-${why}
+${reason}
 
 Please ensure that:
 * The cluster has a stable controlPlaneEndpoint address.
@@ -47,12 +47,14 @@ const secrets = [
  * Returns an error message for missing shared certificates. Without a certificate key, they must be copied to the host
  * manually.
  */
-function describeMissingCertificates(call: CommandCall, folder: string): string | undefined {
-  const missing = secrets.flatMap(([name, about, what]) => {
-    const path = `${folder}/${name}`;
+function describeMissingCertificates(call: CommandCall, directory: string): string | undefined {
+  const missing = secrets.flatMap(([name, description, what]) => {
+    const path = `${directory}/${name}`;
     return pathExists(call, path)
       ? []
-      : [`failure loading ${about}: couldn't load the ${what} file ${path}: open ${path}: no such file or directory`];
+      : [
+          `failure loading ${description}: couldn't load the ${what} file ${path}: open ${path}: no such file or directory`,
+        ];
   });
   return missing.length > 1 ? `[${missing.join(', ')}]` : missing[0];
 }
@@ -131,29 +133,29 @@ const order = ['front-proxy', 'apiserver-etcd', 'etcd/', 'apiserver'];
 const sortIndexOf = ({ path }: CertificateSpec): number => order.findIndex((start) => path.startsWith(start));
 
 function makeCertificates(call: CommandCall, config: InitConfiguration): void {
-  const folder = config.cluster.certificatesDir;
-  printLines(call, `[certs] Using certificateDir folder ${goQuote(folder)}`);
+  const directory = config.cluster.certificatesDir;
+  printLines(call, `[certs] Using certificateDir folder ${goQuote(directory)}`);
   const wanted = kubeadmCertificates
     .filter(({ authority }) => authority !== undefined)
     .sort((a, b) => sortIndexOf(a) - sortIndexOf(b));
   for (const spec of wanted) ensureCertificate(call, config, spec);
-  printLines(call, `[certs] Valid certificates and keys now exist in ${goQuote(folder)}`);
-  ensureServiceAccountKeys(call, folder);
+  printLines(call, `[certs] Valid certificates and keys now exist in ${goQuote(directory)}`);
+  ensureServiceAccountKeys(call, directory);
 }
 
-function makeKubeconfigs({ call, places }: JoinData, config: InitConfiguration): void {
+function makeKubeconfigs({ call, directories }: JoinData, config: InitConfiguration): void {
   printLines(
     call,
     '[kubeconfig] Generating kubeconfig files',
-    `[kubeconfig] Using kubeconfig folder "${places.kubeconfigs}"`,
+    `[kubeconfig] Using kubeconfig folder "${directories.kubeconfigs}"`,
   );
   for (const spec of kubeconfigs)
-    if (!['super-admin', 'kubelet'].includes(spec.phase)) ensureKubeconfig(call, config, spec, places.kubeconfigs);
+    if (!['super-admin', 'kubelet'].includes(spec.phase)) ensureKubeconfig(call, config, spec, directories.kubeconfigs);
 }
 
 function makeManifests(data: JoinData, config: InitConfiguration): void {
-  const { call, places } = data;
-  printLines(call, `[control-plane] Using manifest folder ${goQuote(places.manifests)}`);
+  const { call, directories } = data;
+  printLines(call, `[control-plane] Using manifest folder ${goQuote(directories.manifests)}`);
   for (const program of controlPlaneComponentNames) {
     printLines(call, `[control-plane] Creating static Pod manifest for "${program}"`);
     writeManifest(data, config, program);
@@ -218,8 +220,8 @@ const controlPlanePhase = (
 ): KubeadmPhase<JoinData> => ({
   name,
   *run(data) {
-    const going = data.own.controlPlane && run(data, yield* getJoinInitConfiguration(data));
-    if (going) yield* going;
+    const program = data.own.controlPlane && run(data, yield* getJoinInitConfiguration(data));
+    if (program) yield* program;
   },
 });
 

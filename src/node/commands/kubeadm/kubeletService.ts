@@ -14,13 +14,13 @@ import type { KubeadmWriteContext } from './writeContext.ts';
 export function stopKubelet(call: CommandCall): void {
   const machine = machineOf(call);
   stopUnit(machine.host, 'kubelet', machine.now());
-  machine.land.touch(machine.hostname);
+  machine.environment.touch(machine.hostname);
 }
 
 export function startKubelet(call: CommandCall): void {
   const machine = machineOf(call);
   startUnit(machine.host, 'kubelet', machine.now());
-  machine.land.touch(machine.hostname);
+  machine.environment.touch(machine.hostname);
 }
 
 const troubleshootingHelp = `
@@ -47,9 +47,9 @@ export function* awaitKubelet(call: CommandCall): ShellProgram<void> {
   }
   printLines(call, '[kubelet-check] The kubelet is not healthy after 4m0s');
   call.out.push(troubleshootingHelp);
-  const why =
+  const reason =
     'The HTTP call equal to \'curl -sSL http://127.0.0.1:10248/healthz\' returned error: Get "http://127.0.0.1:10248/healthz": dial tcp 127.0.0.1:10248: connect: connection refused';
-  throw new CobraError(`failed while waiting for the kubelet to start: ${why}`);
+  throw new CobraError(`failed while waiting for the kubelet to start: ${reason}`);
 }
 
 /** Formats the time elapsed since `from` with Go's nanosecond precision, such as `1.653448813s`. */
@@ -59,9 +59,9 @@ export function formatElapsed(call: CommandCall, from: number): string {
   return milliseconds < 1000 ? `${milliseconds}.${rest}ms` : `${(milliseconds / 1000).toFixed(3)}${rest}s`;
 }
 
-function writeConfig({ call, places }: KubeadmWriteContext, name: string, text: string): void {
-  printLines(call, `[kubelet-start] Writing kubelet configuration to file "${places.kubelet}/${name}"`);
-  writeFileWithParents(call, `${places.kubelet}/${name}`, text, 0o644);
+function writeConfig({ call, directories }: KubeadmWriteContext, name: string, text: string): void {
+  printLines(call, `[kubelet-start] Writing kubelet configuration to file "${directories.kubelet}/${name}"`);
+  writeFileWithParents(call, `${directories.kubelet}/${name}`, text, 0o644);
 }
 
 /** Writes the cluster-wide kubelet configuration with this host's runtime endpoint. */
@@ -86,7 +86,7 @@ export const formatTaint = ({ key, value, effect }: Json): string => `${key}${va
 
 /** Writes the host-specific flags to kubeadm-flags.env. A worker's kubelet registers the node's taints itself. */
 export function writeKubeletFlags(
-  { call, places }: KubeadmWriteContext,
+  { call, directories }: KubeadmWriteContext,
   { name, kubeletExtraArgs = [], taints }: NodeRegistration,
   registersTaints: boolean,
 ): void {
@@ -98,11 +98,11 @@ export function writeKubeletFlags(
   const all = [...flags, ...kubeletExtraArgs].sort((a, b) => (a.name < b.name ? -1 : 1));
   printLines(
     call,
-    `[kubelet-start] Writing kubelet environment file with flags to file "${places.kubelet}/kubeadm-flags.env"`,
+    `[kubelet-start] Writing kubelet environment file with flags to file "${directories.kubelet}/kubeadm-flags.env"`,
   );
   writeFileWithParents(
     call,
-    `${places.kubelet}/kubeadm-flags.env`,
+    `${directories.kubelet}/kubeadm-flags.env`,
     `KUBELET_KUBEADM_ARGS="${all.map((flag) => `--${flag.name}=${flag.value}`).join(' ')}"\n`,
     0o644,
   );

@@ -47,35 +47,35 @@ function readWith<T>(call: CommandCall, path: string, what: string, parse: (text
 }
 
 /** Reads the first certificate in a file. */
-export const loadPkiCertificate = (call: CommandCall, folder: string, name: string): string =>
-  readWith(call, `${folder}/${name}.crt`, 'certificate', (text) => {
-    const path = `${folder}/${name}.crt`;
+export const loadPkiCertificate = (call: CommandCall, directory: string, name: string): string =>
+  readWith(call, `${directory}/${name}.crt`, 'certificate', (text) => {
+    const path = `${directory}/${name}.crt`;
     wrapErrors(`couldn't load the certificate file ${path}: error reading ${path}`, () => checkCertificates(text));
     return splitPemCertificates(text)[0] as string;
   });
 
-export const loadPkiKey = (call: CommandCall, folder: string, name: string): string =>
-  readWith(call, `${folder}/${name}.key`, 'private key', (text) => {
+export const loadPkiKey = (call: CommandCall, directory: string, name: string): string =>
+  readWith(call, `${directory}/${name}.key`, 'private key', (text) => {
     try {
       createPrivateKey(text);
       return text;
     } catch {
-      const path = `${folder}/${name}.key`;
+      const path = `${directory}/${name}.key`;
       throw new CobraError(
         `couldn't load the private key file ${path}: error reading private key file ${path}: data does not contain a valid RSA or ECDSA private key`,
       );
     }
   });
 
-const loadCertificateAndKey = (call: CommandCall, folder: string, name: string): CertificateAndKey => ({
-  certificate: wrapErrors('failed to load certificate', () => loadPkiCertificate(call, folder, name)),
-  key: wrapErrors('failed to load key', () => loadPkiKey(call, folder, name)),
+const loadCertificateAndKey = (call: CommandCall, directory: string, name: string): CertificateAndKey => ({
+  certificate: wrapErrors('failed to load certificate', () => loadPkiCertificate(call, directory, name)),
+  key: wrapErrors('failed to load key', () => loadPkiKey(call, directory, name)),
 });
 
 /** Loads the CA that signs the client certificates in kubeconfigs. */
-export const loadKubeconfigCa = (call: CommandCall, folder: string): CertificateAndKey =>
+export const loadKubeconfigCa = (call: CommandCall, directory: string): CertificateAndKey =>
   wrapErrors("couldn't create a kubeconfig; the CA files couldn't be loaded", () =>
-    loadCertificateAndKey(call, folder, 'ca'),
+    loadCertificateAndKey(call, directory, 'ca'),
   );
 
 const goTime = (text: string): string => `${text.replace('T', ' ').replace('Z', '')} +0000 UTC`;
@@ -93,14 +93,14 @@ export function checkValidityPeriod(call: CommandCall, name: string, { notBefore
     );
 }
 
-const certificateOrKeyExists = (call: CommandCall, folder: string, name: string): boolean =>
-  pathExists(call, `${folder}/${name}.crt`) || pathExists(call, `${folder}/${name}.key`);
+const certificateOrKeyExists = (call: CommandCall, directory: string, name: string): boolean =>
+  pathExists(call, `${directory}/${name}.crt`) || pathExists(call, `${directory}/${name}.key`);
 
-export function loadCertificateAuthority(call: CommandCall, folder: string, name: string): CertificateAndKey {
-  if (!certificateOrKeyExists(call, folder, name))
-    throw new CobraError(`couldn't load ${name} certificate authority from ${folder}`);
+export function loadCertificateAuthority(call: CommandCall, directory: string, name: string): CertificateAndKey {
+  if (!certificateOrKeyExists(call, directory, name))
+    throw new CobraError(`couldn't load ${name} certificate authority from ${directory}`);
   const found = wrapErrors(`failure loading ${name} certificate authority`, () =>
-    loadCertificateAndKey(call, folder, name),
+    loadCertificateAndKey(call, directory, name),
   );
   const certificate = parseCertificate(found.certificate);
   checkValidityPeriod(call, name, certificate);
@@ -110,12 +110,12 @@ export function loadCertificateAuthority(call: CommandCall, folder: string, name
 
 export function writeCertificateAndKey(
   call: CommandCall,
-  folder: string,
+  directory: string,
   name: string,
   { certificate, key }: CertificateAndKey,
 ): void {
-  writeFileWithParents(call, `${folder}/${name}.key`, key);
-  writeFileWithParents(call, `${folder}/${name}.crt`, certificate, 0o644);
+  writeFileWithParents(call, `${directory}/${name}.key`, key);
+  writeFileWithParents(call, `${directory}/${name}.crt`, certificate, 0o644);
 }
 
 /** Issues a certificate that is valid from now for the cluster's configured validity period. */
@@ -134,5 +134,5 @@ export const issueKubeadmCertificate = (
   );
 
 /** A CA is external if its certificate is present but its key is not, so it cannot sign on this host. */
-export const isExternalCa = (call: CommandCall, folder: string, name: string): boolean =>
-  pathExists(call, `${folder}/${name}.crt`) && !pathExists(call, `${folder}/${name}.key`);
+export const isExternalCa = (call: CommandCall, directory: string, name: string): boolean =>
+  pathExists(call, `${directory}/${name}.crt`) && !pathExists(call, `${directory}/${name}.key`);

@@ -7,12 +7,12 @@ import { machineOf } from '../containerdClient.ts';
 /** Polls until the condition holds or the timeout expires, and returns whether it holds. Times are in milliseconds. */
 export function* pollUntil(
   call: CommandCall,
-  patience: number,
+  timeoutMs: number,
   condition: () => boolean,
   every = 500,
 ): ShellProgram<boolean> {
   const machine = machineOf(call);
-  for (const end = machine.now() + patience; machine.now() < end; ) {
+  for (const end = machine.now() + timeoutMs; machine.now() < end; ) {
     if (condition()) return true;
     yield* call.out.drain();
     yield { for: 'instant', at: machine.now() + every };
@@ -21,17 +21,17 @@ export function* pollUntil(
 }
 
 interface RetryOptions {
-  patience?: number;
+  timeoutMs?: number;
   every?: number;
   /** Builds the final error message from the last error. */
-  formatError?: (why: string) => string;
+  formatError?: (reason: string) => string;
 }
 
 /** Retries a request until it succeeds or the timeout expires. */
 export function* retryUntilTimeout<T>(
   call: CommandCall,
   request: () => T,
-  { patience = 120_000, every, formatError: words = (why) => why }: RetryOptions = {},
+  { timeoutMs = 120_000, every, formatError: words = (reason) => reason }: RetryOptions = {},
 ): ShellProgram<T> {
   let lastError = '';
   let answer: { is: T } | undefined;
@@ -45,7 +45,7 @@ export function* retryUntilTimeout<T>(
       return false;
     }
   };
-  yield* pollUntil(call, patience, attempt, every);
+  yield* pollUntil(call, timeoutMs, attempt, every);
   if (!answer) throw new CobraError(words(lastError));
   return answer.is;
 }

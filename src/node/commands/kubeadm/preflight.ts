@@ -248,8 +248,8 @@ export function* runPreflightChecks(
   ignored: ReadonlySet<string>,
 ): ShellProgram<void> {
   const errors: string[] = [];
-  for (const { name, check: look } of checks) {
-    const looked = look(call);
+  for (const { name, check: lookaround } of checks) {
+    const looked = lookaround(call);
     const found = Symbol.iterator in looked ? yield* looked as ShellProgram<PreflightResult> : looked;
     const isIgnored = ignored.has('all') || ignored.has(name.toLowerCase());
     for (const text of [...(found.warnings ?? []), ...(isIgnored ? (found.errors ?? []) : [])])

@@ -11,21 +11,21 @@ const labelPattern = /^(latest|stable)+(-[1-9](\.[1-9](\d)?)?)?$/;
 const fetchTimeoutMs = 10_000;
 
 /** Fetches an external URL. Returns the body or an error message. */
-function* fetchUrl(call: CommandCall, url: string): ShellProgram<{ text: string } | { trouble: string }> {
+function* fetchUrl(call: CommandCall, url: string): ShellProgram<{ text: string } | { error: string }> {
   const parsed = parseUrl(url);
-  const failed = (why: string): { trouble: string } => ({
-    trouble: `unable to get URL ${goQuote(url)}: Get ${goQuote(url)}: ${why}`,
+  const failed = (reason: string): { error: string } => ({
+    error: `unable to get URL ${goQuote(url)}: Get ${goQuote(url)}: ${reason}`,
   });
   const found = yield* fetchHttpUrl(call, parsed, {
     method: 'GET',
     headers: {},
-    patience: fetchTimeoutMs,
+    timeoutMs: fetchTimeoutMs,
     trusts: false,
   });
   if (found.sort === 'answer')
     return found.answer.status === 200
       ? { text: found.answer.body.trim() }
-      : { trouble: `unable to fetch file. URL: ${goQuote(url)}, status: ${found.answer.status}` };
+      : { error: `unable to fetch file. URL: ${goQuote(url)}, status: ${found.answer.status}` };
   if (found.sort === 'unresolved') return failed(`dial tcp: ${formatNoSuchHost(call, parsed.host)}`);
   return failed(
     `dial tcp ${found.address}:${parsed.port}: ${found.sort === 'failed' && found.why === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`,
@@ -44,8 +44,8 @@ export function* resolveKubernetesVersion(call: CommandCall, text: string): Shel
     );
   const own = getInstalledVersion(call);
   const answer = yield* fetchUrl(call, `https://dl.k8s.io/release/${label}.txt`);
-  if ('trouble' in answer) {
-    logKlogWarning(call, 'version.go:108', `could not fetch a Kubernetes version from the internet: ${answer.trouble}`);
+  if ('error' in answer) {
+    logKlogWarning(call, 'version.go:108', `could not fetch a Kubernetes version from the internet: ${answer.error}`);
     logKlogWarning(call, 'version.go:109', `falling back to the local client version: ${own}`);
     return own;
   }

@@ -99,7 +99,7 @@ function cleanUp({ call, own, isDry }: ResetData): void {
       'cleanupnode.go:113',
       `[reset] WARNING: Cleaning a non-default certificates directory: "${own.certificatesDir}"`,
     );
-  const folders = [
+  const directories = [
     staticPodManifestDirectory,
     ...(isDry ? [] : [kubeletDir]),
     own.certificatesDir,
@@ -111,17 +111,17 @@ function cleanUp({ call, own, isDry }: ResetData): void {
   if (isDry)
     return void printLines(
       call,
-      `[dryrun] Would delete contents of directories: [${folders.join(' ')}]`,
+      `[dryrun] Would delete contents of directories: [${directories.join(' ')}]`,
       `[dryrun] Would delete files: [${files.join(' ')}]`,
     );
   printLines(
     call,
-    `[reset] Deleting contents of directories: [${folders.join(' ')}]`,
+    `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
     `[reset] Deleting files: [${files.join(' ')}]`,
   );
-  for (const folder of folders) emptyDirectory(call, folder);
+  for (const directory of directories) emptyDirectory(call, directory);
   for (const file of files) removeAll(call, file);
-  machineOf(call).land.touch(machineOf(call).hostname);
+  machineOf(call).environment.touch(machineOf(call).hostname);
 }
 
 /** Removes this node's etcd member. Failure is only a warning, since the user can remove the member later. */
@@ -165,20 +165,20 @@ const phases: readonly KubeadmPhase<ResetData>[] = [
   {
     name: 'remove-etcd-member',
     *run({ call, config, isDry }) {
-      const folder = findEtcdDataDir(call, config);
+      const directory = findEtcdDataDir(call, config);
       if (isDry) {
         if (config)
           printLines(
             call,
             '[dryrun] Would remove the etcd member on this node from the etcd cluster',
-            `[dryrun] Would delete contents of the etcd data directory: ${folder}`,
+            `[dryrun] Would delete contents of the etcd data directory: ${directory}`,
           );
         return;
       }
       yield* leaveEtcd(call, config);
-      if (!config && pathExists(call, folder) && isDirectoryEmpty(call, folder)) return;
-      emptyDirectory(call, folder);
-      printLines(call, `[reset] Deleted contents of the etcd data directory: ${folder}`);
+      if (!config && pathExists(call, directory) && isDirectoryEmpty(call, directory)) return;
+      emptyDirectory(call, directory);
+      printLines(call, `[reset] Deleted contents of the etcd data directory: ${directory}`);
     },
   },
   { name: 'cleanup-node', run: cleanUp },
@@ -190,11 +190,11 @@ function loadResetConfiguration(call: CommandCall, flags: ParsedFlags): ResetCon
     ? parseConfigDocuments(call, readConfig(call, path), { source: 'resetconfiguration.go:128' }).ResetConfiguration
     : {};
   if (!read) throw new CobraError('no ResetConfiguration found in the supplied config');
-  const folder = getStringFlag(flags, 'cert-dir');
+  const directory = getStringFlag(flags, 'cert-dir');
   const socket = getStringFlag(flags, 'cri-socket');
   const own = resetConfiguration({
     ...(socket || !flags.has('cri-socket') ? read : withDetectedCriSocket(call, read)),
-    ...(folder ? { certificatesDir: folder } : {}),
+    ...(directory ? { certificatesDir: directory } : {}),
     ...(socket ? { criSocket: socket } : {}),
     ...(getBoolFlag(flags, 'force') ? { force: true } : {}),
     ...(getBoolFlag(flags, 'cleanup-tmp-dir') ? { cleanupTmpDir: true } : {}),

@@ -50,7 +50,7 @@ export function* pullImageWithRetries(
   let lastError: string | undefined;
   for (let i = 0; i < attempts; i += 1) {
     const pull = images.pullImage(name);
-    yield { for: 'instant', at: machineOf(call).now() + pull.takes };
+    yield { for: 'instant', at: machineOf(call).now() + pull.durationMs };
     try {
       callRuntime(call, 'PullImage from image service failed', { image: name }, () => pull.done());
       return undefined;

@@ -64,12 +64,12 @@ function* replaceManifest(
   writeFileWithParents(call, `${backup}/${component}.yaml`, tryReadHostFile(call, path) ?? '');
   const machine = machineOf(call);
   removeAll(call, path);
-  machine.land.touch(machine.hostname);
+  machine.environment.touch(machine.hostname);
   // An unchanged static Pod restarts only after the old one has stopped.
   yield* pollUntil(call, 60_000, () => !Object.values(machine.host.pods).some((pod) => pod.manifest === path));
   removeAll(call, `${fresh}/${component}.yaml`);
   writeFileWithParents(call, path, text);
-  machine.land.touch(machine.hostname);
+  machine.environment.touch(machine.hostname);
   printLines(
     call,
     '[upgrade/staticpods] Waiting for the kubelet to restart the component',
@@ -131,20 +131,20 @@ function etcdMembers(call: CommandCall): { name: string; peerURL: string }[] {
 export function* upgradeControlPlane(data: UpgradeData): ShellProgram<void> {
   const { call, config, flags } = data;
   const { local } = config.cluster.etcd;
-  const folder = `${kubernetesDir}/tmp`;
+  const directory = `${kubernetesDir}/tmp`;
   const stamp = formatBackupTimestamp(call);
   const directories = {
-    fresh: `${folder}/kubeadm-upgraded-manifests${1_000_000_000 + seededRandomInt(call, 3_000_000_000, 'manifests')}`,
-    backup: `${folder}/kubeadm-backup-manifests-${stamp}`,
+    fresh: `${directory}/kubeadm-upgraded-manifests${1_000_000_000 + seededRandomInt(call, 3_000_000_000, 'manifests')}`,
+    backup: `${directory}/kubeadm-backup-manifests-${stamp}`,
   };
   printLines(call, `[upgrade/staticpods] Writing new Static Pod manifests to "${directories.fresh}"`);
-  const fresh = { ...data, places: { ...data.places, manifests: directories.fresh } };
+  const fresh = { ...data, directories: { ...data.directories, manifests: directories.fresh } };
   for (const program of controlPlaneComponentNames) writeManifest(fresh, config, program);
   const changesServer =
     tryReadHostFile(call, `${directories.fresh}/kube-apiserver.yaml`) !==
     tryReadHostFile(call, `${staticPodManifestDirectory}/kube-apiserver.yaml`);
   if (local && (!flags.has('etcd-upgrade') || flags.bool('etcd-upgrade'))) {
-    backUpEtcdData(call, local.dataDir, `${folder}/kubeadm-backup-etcd-${stamp}`);
+    backUpEtcdData(call, local.dataDir, `${directory}/kubeadm-backup-etcd-${stamp}`);
     writeEtcdManifest(fresh, config, etcdMembers(call));
     yield* upgradeComponent(data, 'etcd', directories, changesServer);
     printLines(call, '[upgrade/etcd] Waiting for etcd to become available');

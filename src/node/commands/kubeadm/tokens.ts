@@ -81,14 +81,14 @@ const create: CobraAction = function* (context) {
   });
   if (!flags.bool('dry-run')) createOrUpdateTokens(call, client, bootstrapTokens, true);
   const key = flags.string('certificate-key');
-  const made = bootstrapTokens[0]?.token ?? '';
+  const created = bootstrapTokens[0]?.token ?? '';
   if (flags.bool('print-join-command'))
     return printLines(
       call,
-      formatJoinCommand(call, kubeconfigOf(context), made, key || undefined).replace(/\\\n|\t/g, ''),
+      formatJoinCommand(call, kubeconfigOf(context), created, key || undefined).replace(/\\\n|\t/g, ''),
     );
   if (key) throw new CobraError('cannot use --certificate-key without --print-join-command');
-  printLines(call, made);
+  printLines(call, created);
 };
 
 /** Parses the token in a Secret, or returns an error message. */

@@ -168,14 +168,14 @@ function dryRunControlPlaneUpgrade(data: UpgradeData): void {
   call.out.push(
     `[dryrun] Would upgrade your static Pod-hosted control plane to version ${goQuote(config.cluster.kubernetesVersion)}`,
   );
-  const { places } = createWriteContext(call, flags, {
+  const { directories } = createWriteContext(call, flags, {
     command: 'upgrade',
     certificatesDir: config.cluster.certificatesDir,
     dryRun: true,
   });
-  for (const program of controlPlaneComponentNames) writeManifest({ ...data, places }, config, program);
-  printDryRunManifests(call, places.manifests);
-  removeAll(call, places.manifests);
+  for (const program of controlPlaneComponentNames) writeManifest({ ...data, directories }, config, program);
+  printDryRunManifests(call, directories.manifests);
+  removeAll(call, directories.manifests);
 }
 
 function* runControlPlanePhase(data: UpgradeData): ShellProgram<void> {
@@ -203,23 +203,23 @@ function upgradeKubeconfigs(data: UpgradeData): void {
 }
 
 function upgradeKubeletConfig(data: UpgradeData): void {
-  const { call, config, isDry, places } = data;
-  const folder = `${kubernetesDir}/tmp/kubeadm-kubelet-config-${formatBackupTimestamp(call)}`;
+  const { call, config, isDry, directories } = data;
+  const directory = `${kubernetesDir}/tmp/kubeadm-kubelet-config-${formatBackupTimestamp(call)}`;
   logKlogWarning(
     call,
     'postupgrade.go:105',
-    `Using temporary directory ${folder} for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR`,
+    `Using temporary directory ${directory} for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR`,
   );
   printLines(
     call,
     isDry
-      ? `[dryrun] Would back up kubelet config file to ${folder}/config.yaml`
-      : `[upgrade] Backing up kubelet config file to ${folder}/config.yaml`,
+      ? `[dryrun] Would back up kubelet config file to ${directory}/config.yaml`
+      : `[upgrade] Backing up kubelet config file to ${directory}/config.yaml`,
   );
   if (!isDry)
-    writeFileWithParents(call, `${folder}/config.yaml`, tryReadHostFile(call, `${kubeletDir}/config.yaml`) ?? '');
+    writeFileWithParents(call, `${directory}/config.yaml`, tryReadHostFile(call, `${kubeletDir}/config.yaml`) ?? '');
   writeKubeletConfig(data, config, config.nodeRegistration.criSocket);
-  if (isDry) printDryRunFile(call, `${places.kubelet}/config.yaml`, `${kubeletDir}/config.yaml`);
+  if (isDry) printDryRunFile(call, `${directories.kubelet}/config.yaml`, `${kubeletDir}/config.yaml`);
   printLines(call, '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
 }
 

@@ -190,7 +190,7 @@ const diff: CobraAction = (context) => {
   controlPlaneComponentNames.forEach((program, i) => {
     const [path, fresh] = [
       paths[i] as string,
-      serializeStaticPod(buildControlPlaneManifest(program, wanted, (folder) => pathExists(call, folder))),
+      serializeStaticPod(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory))),
     ];
     const old = tryReadHostFile(call, path) ?? '';
     if (old !== fresh)

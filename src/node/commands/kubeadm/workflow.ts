@@ -39,8 +39,8 @@ export function* runPhases<Data>(
     if ((only !== undefined && !isInPhaseGroup(name, only)) || skip.some((each) => isInPhaseGroup(name, each)))
       continue;
     try {
-      const going = run(data);
-      if (going) yield* going;
+      const program = run(data);
+      if (program) yield* program;
     } catch (error) {
       throw error instanceof CobraError ? new CobraError(`error execution phase ${name}: ${error.message}`) : error;
     }

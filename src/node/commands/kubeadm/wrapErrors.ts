@@ -4,9 +4,9 @@ import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 
 /** Runs a function and prefixes file, API and connection errors with a description of the operation. */
-export function wrapErrors<T>(operation: string, work: () => T): T {
+export function wrapErrors<T>(operation: string, run: () => T): T {
   try {
-    return work();
+    return run();
   } catch (error) {
     if (error instanceof ApiError || error instanceof ConfigFileError || error instanceof CobraError)
       throw new CobraError(`${operation}: ${error.message}`);

@@ -35,7 +35,7 @@ interface KubeadmDirectories {
 
 export interface KubeadmWriteContext {
   call: CommandCall;
-  places: KubeadmDirectories;
+  directories: KubeadmDirectories;
   patches: KubeadmPatchManager;
   /** In a dry run, only the temporary directory is modified. */
   isDry: boolean;
@@ -55,40 +55,40 @@ class KubeadmPatchManager {
   }
 
   /** Yields the base name and path of every file in a directory, recursively. */
-  private *filesBelow(folder: string): Generator<[name: string, path: string]> {
+  private *filesBelow(directory: string): Generator<[name: string, path: string]> {
     const { files } = this.call.shell.machine;
-    for (const name of [...(files.names(folder) ?? [])].sort()) {
-      const path = `${folder}/${name}`;
+    for (const name of [...(files.names(directory) ?? [])].sort()) {
+      const path = `${directory}/${name}`;
       if (files.stat(path)?.directory) yield* this.filesBelow(path);
       else yield [name, path];
     }
   }
 
   private read(): KubeadmPatchFile[] {
-    const { call, folder } = this;
-    const path = call.shell.resolve(folder);
-    this.log(`Reading patches from path ${goQuote(folder)}`);
-    const fail = (why: string): CobraError =>
-      new CobraError(`could not list patch files for path ${goQuote(folder)}: ${why}`);
+    const { call, folder: directory } = this;
+    const path = call.shell.resolve(directory);
+    this.log(`Reading patches from path ${goQuote(directory)}`);
+    const fail = (reason: string): CobraError =>
+      new CobraError(`could not list patch files for path ${goQuote(directory)}: ${reason}`);
     const info = call.shell.machine.files.stat(path);
-    if (!info) throw fail(`lstat ${folder}: no such file or directory`);
-    if (!info.directory) throw fail(`getPatchSetsFromPath ${folder.replace(/^.*\//, '')}: not a directory`);
+    if (!info) throw fail(`lstat ${directory}: no such file or directory`);
+    if (!info.directory) throw fail(`getPatchSetsFromPath ${directory.replace(/^.*\//, '')}: not a directory`);
     const found: KubeadmPatchFile[] = [];
     const names: { used: string[]; ignored: string[] } = { used: [], ignored: [] };
     for (const [name, file] of this.filesBelow(path)) {
-      const about = parsePatchFileName(name, getKubeadmRelease(call));
+      const description = parsePatchFileName(name, getKubeadmRelease(call));
       const text = tryReadHostFile(call, file) ?? '';
-      if ('ignored' in about || text === '') {
+      if ('ignored' in description || text === '') {
         this.log(
-          'ignored' in about
-            ? `Ignoring file ${goQuote(name)}: ${about.ignored}`
+          'ignored' in description
+            ? `Ignoring file ${goQuote(name)}: ${description.ignored}`
             : `Ignoring empty file: ${goQuote(name)}`,
         );
         names.ignored.push(name);
       } else {
         found.push({
-          ...about,
-          patches: wrapErrors(`could not list patch files for path ${goQuote(folder)}`, () => parsePatches(text)),
+          ...description,
+          patches: wrapErrors(`could not list patch files for path ${goQuote(directory)}`, () => parsePatches(text)),
         });
         names.used.push(name);
       }
@@ -138,7 +138,7 @@ export function createWriteContext(
   if (!isDry)
     return {
       ...writer,
-      places: {
+      directories: {
         certificates: certificatesDir,
         kubeconfigs: kubernetesDir,
         manifests: staticPodManifestDirectory,
@@ -147,14 +147,17 @@ export function createWriteContext(
     };
   const variable = `KUBEADM_${command.replace(/-.*/, '').toUpperCase()}_DRYRUN_DIR`;
   const named = call.env[variable];
-  const folder =
+  const directory =
     named || `${kubernetesDir}/tmp/kubeadm-${command}-dryrun${seededRandomInt(call, 2 ** 32, 'dry-run', command)}`;
-  filesOf(call).mkdir(folder, 0o700);
+  filesOf(call).mkdir(directory, 0o700);
   if (!named)
     logKlogWarning(
       call,
       'constants.go:631',
-      `Using dry-run directory ${folder}. To override it, set the environment variable ${variable}`,
+      `Using dry-run directory ${directory}. To override it, set the environment variable ${variable}`,
     );
-  return { ...writer, places: { certificates: folder, kubeconfigs: folder, manifests: folder, kubelet: folder } };
+  return {
+    ...writer,
+    directories: { certificates: directory, kubeconfigs: directory, manifests: directory, kubelet: directory },
+  };
 }

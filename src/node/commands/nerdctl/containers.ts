@@ -105,14 +105,14 @@ export const inspect: NerdctlSubcommand = {
 /** Builds a subcommand that acts on each named container and then prints its name. */
 const perContainerCommand = (
   options: readonly string[],
-  work: (context: NerdctlContext, one: ContainerdContainer) => void,
+  run: (context: NerdctlContext, one: ContainerdContainer) => void,
 ): NerdctlSubcommand => ({
   options,
   run(context) {
     const { call, options: given } = context;
     if (given.words.length === 0) throw new UrfaveCommandError('requires at least 1 arg(s), only received 0');
     for (const word of given.words) {
-      work(context, findNerdctlContainer(context, word));
+      run(context, findNerdctlContainer(context, word));
       call.out.push(`${word}\n`);
     }
   },
@@ -157,9 +157,9 @@ export const logs: NerdctlSubcommand = {
     const { call, options } = context;
     const { id, container } = findNerdctlContainer(context, options.words[0] ?? '');
     if (!container) throw new UrfaveCommandError(`container ${id} has no log`);
-    const { host, land } = machineOf(call);
+    const { host, environment } = machineOf(call);
     const { logPath } = context.runtime.runtime.containerStatus(id).status;
-    land.flushPath(host.name, logPath);
+    environment.flushPath(host.name, logPath);
     const lines = parseContainerLog(readFile(host, logPath) ?? '');
     const count = options.value('n') ?? 'all';
     const first = count === 'all' ? 0 : Math.max(0, lines.length - Number(count));

@@ -70,7 +70,7 @@ export const pull: NerdctlSubcommand = {
     const name = normalizeImageReference(word);
     const from = machineOf(call).now();
     const wanted = runtime.imagesOf(namespace).pullImage(name);
-    yield { for: 'instant', at: from + wanted.takes };
+    yield { for: 'instant', at: from + wanted.durationMs };
     wanted.done();
     const image = requireImage(context, name);
     const seconds = ((machineOf(call).now() - from) / 1000).toFixed(1);

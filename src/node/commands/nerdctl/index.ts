@@ -107,12 +107,12 @@ function* runSubcommand(call: CommandCall): ShellProgram<void> {
   );
   const path = (options.value('address') ?? globalOptions.value('a') ?? containerdSocketPath).replace(/^unix:\/\//, '');
   const found = dialRuntimeSocket(machineOf(call), path);
-  if ('trouble' in found)
-    throw new UrfaveCommandError(`cannot access containerd socket ${JSON.stringify(path)}: ${found.trouble}`);
+  if ('error' in found)
+    throw new UrfaveCommandError(`cannot access containerd socket ${JSON.stringify(path)}: ${found.error}`);
   const namespace =
     options.value('namespace') ?? globalOptions.value('n') ?? call.env.CONTAINERD_NAMESPACE ?? 'default';
-  const going = verb.run({ call, runtime: found.runtime, namespace, options });
-  if (going) yield* going;
+  const program = verb.run({ call, runtime: found.runtime, namespace, options });
+  if (program) yield* program;
 }
 
 export const nerdctl: ShellCommand = function* (call) {

@@ -3,8 +3,8 @@ import type { ProgramReplayState } from '../../containers/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 
 /** The mode in the configuration that kube-proxy read when it started. */
-export function proxyModeOn({ host, land }: HostMachine): string {
-  land.gather();
+export function proxyModeOn({ host, environment }: HostMachine): string {
+  environment.gather();
   const files = Object.values(host.pods).flatMap(({ containers }) =>
     Object.values((containers['kube-proxy']?.run?.past as ProgramReplayState | undefined)?.read ?? {}),
   );

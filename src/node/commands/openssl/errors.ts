@@ -12,32 +12,32 @@ const plainFiles: Readonly<Record<string, string>> = {
   'certificate request input': 'certificate request input',
 };
 
-const formatFopenError = (path: string, how: 'r' | 'w', why: string): string =>
-  `Can't open "${path}" for ${how === 'r' ? 'reading' : 'writing'}, ${why}
-@:error:80000002:system library:BIO_new_file:${why}:../crypto/bio/bss_file.c:67:calling fopen(${path}, ${how})
+const formatFopenError = (path: string, mode: 'r' | 'w', reason: string): string =>
+  `Can't open "${path}" for ${mode === 'r' ? 'reading' : 'writing'}, ${reason}
+@:error:80000002:system library:BIO_new_file:${reason}:../crypto/bio/bss_file.c:67:calling fopen(${path}, ${mode})
 @:error:10000080:BIO routines:BIO_new_file:no such file:../crypto/bio/bss_file.c:75:`;
 
 const unableToLoadSuffix = (what: string): string => (what.includes('certificate') ? `\nUnable to load ${what}` : '');
 
-export function cannotOpenError(what: string, path: string, why: string): OpensslError {
+export function cannotOpenError(what: string, path: string, reason: string): OpensslError {
   const request = plainFiles[what];
-  if (request) return new OpensslError(`${formatFopenError(path, 'r', why)}\nUnable to load ${request}`);
+  if (request) return new OpensslError(`${formatFopenError(path, 'r', reason)}\nUnable to load ${request}`);
   if (what === 'data')
     return new OpensslError(
-      `${path}: ${why}\n@:error:80000002:system library:file_ctrl:${why}:../crypto/bio/bss_file.c:297:calling fopen(${path}, r)\n@:error:10080002:BIO routines:file_ctrl:system lib:../crypto/bio/bss_file.c:300:`,
+      `${path}: ${reason}\n@:error:80000002:system library:file_ctrl:${reason}:../crypto/bio/bss_file.c:297:calling fopen(${path}, r)\n@:error:10080002:BIO routines:file_ctrl:system lib:../crypto/bio/bss_file.c:300:`,
     );
   const scheme =
-    why === missing
+    reason === missing
       ? '@:error:16000069:STORE routines:ossl_store_get0_loader_int:unregistered scheme:../crypto/store/store_register.c:237:scheme=file\n'
       : '';
   return new OpensslError(
-    `Could not open file or uri for loading ${what} from ${path}\n${scheme}@:error:80000002:system library:file_open:${why}:../providers/implementations/storemgmt/file_store.c:266:calling stat(${path})${unableToLoadSuffix(what)}`,
+    `Could not open file or uri for loading ${what} from ${path}\n${scheme}@:error:80000002:system library:file_open:${reason}:../providers/implementations/storemgmt/file_store.c:266:calling stat(${path})${unableToLoadSuffix(what)}`,
   );
 }
 
 /** The error for a plain file that cannot be opened for reading or writing. */
-export const fopenError = (path: string, how: 'r' | 'w', why: string): OpensslError =>
-  new OpensslError(formatFopenError(path, how, why));
+export const fopenError = (path: string, mode: 'r' | 'w', reason: string): OpensslError =>
+  new OpensslError(formatFopenError(path, mode, reason));
 
 /** The error for a file that exists but does not contain the expected object. */
 export function cannotReadError(what: string, path: string): OpensslError {

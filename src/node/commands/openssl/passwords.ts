@@ -104,7 +104,7 @@ export function* passwd(call: CommandCall): ShellProgram<void> {
     options.value('salt') ??
     Array.from(
       { length: options.has('5') || options.has('6') ? 16 : 8 },
-      (_, i) => letters[fnv32(`${call.shell.chance()} ${i}`) % 64],
+      (_, i) => letters[fnv32(`${call.shell.nextRandom()} ${i}`) % 64],
     ).join('');
   const sources = [options.has('in'), options.has('stdin'), options.words.length > 0].filter(Boolean);
   if (sources.length > 1) throw new OpensslError('passwd: Use -help for summary.');

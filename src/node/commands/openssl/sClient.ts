@@ -58,20 +58,20 @@ export function* sClient(call: CommandCall): ShellProgram<number> {
     options.words[0] ??
     `${options.value('host') ?? 'localhost'}:${options.value('port') ?? 4433}`;
   const [, host = '', port = '443'] = /^\[?([^\]]*?)\]?(?::(\d+))?$/.exec(to) ?? [];
-  const station = networkEnvironmentOf(call);
-  const address = yield* station.lookUp(call, host);
+  const network = networkEnvironmentOf(call);
+  const address = yield* network.lookUp(call, host);
   if (address === undefined)
     throw new OpensslError(
       `${'0'.repeat(16)}:error:10080002:BIO routines:BIO_lookup_ex:system lib:../crypto/bio/bio_addr.c:758:Name or service not known\nconnect:errno=22`,
     );
-  const reached = station.connect(call, { host, address, port: Number(port) });
+  const reached = network.connect(call, { host, address, port: Number(port) });
   if (reached.outcome !== 'open')
     throw new OpensslError(
       `${'0'.repeat(16)}:error:8000006F:system library:BIO_connect:${connectErrors[reached.outcome].slice(4)}:../crypto/bio/bio_sock2.c:114:calling connect()\nconnect:errno=${connectErrors[reached.outcome].slice(0, 3)}`,
     );
   yield* write(call.out, 'CONNECTED(00000003)\n');
   const name = options.value('servername') ?? (/^[\d.]+$/.test(host) || options.has('noservername') ? '' : host);
-  const hello = reached.converse?.({ method: 'tls', path: name, headers: {}, tls: true, client: station.address });
+  const hello = reached.converse?.({ method: 'tls', path: name, headers: {}, tls: true, client: network.address });
   if (!hello || hello.status === 0)
     throw new OpensslError(
       `${'0'.repeat(16)}:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../ssl/record/ssl3_record.c:354:`,

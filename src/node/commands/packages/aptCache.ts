@@ -46,7 +46,7 @@ const requireKnownPackage =
 const search = (_: CommandCall, text: string): string =>
   Object.entries(packageDescriptions)
     .filter((entry) => entry.some((each) => text === '.' || each.includes(text)))
-    .map(([name, about]) => `${name} - ${about}\n`)
+    .map(([name, description]) => `${name} - ${description}\n`)
     .join('');
 
 const verbs: Readonly<Record<string, (call: CommandCall, word: string) => string>> = {
@@ -58,11 +58,11 @@ const verbs: Readonly<Record<string, (call: CommandCall, word: string) => string
 
 export const aptCache: ShellCommand = function* (call) {
   const [verb = '', ...words] = call.args.filter((arg) => !arg.startsWith('-'));
-  const work = getOwn(verbs, verb);
-  if (!work) {
+  const handler = getOwn(verbs, verb);
+  if (!handler) {
     call.err.push(`E: Invalid operation ${verb}\n`);
     return 100;
   }
-  call.out.push(words.map((word) => work(call, word)).join(''));
+  call.out.push(words.map((word) => handler(call, word)).join(''));
   return 0;
 };

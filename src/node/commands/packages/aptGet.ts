@@ -241,8 +241,8 @@ function* refresh(call: CommandCall): ShellProgram<void> {
   const machine = machineOf(call);
   yield { for: 'instant', at: machine.now() + 1_500 };
   const found = updatePackageLists(machine);
-  found.forEach(({ address, isThere, isUnsigned }, i) =>
-    printLines(call, `${isThere && !isUnsigned ? 'Hit' : 'Err'}:${i + 1} ${address}  InRelease`),
+  found.forEach(({ address, isThere: exists, isUnsigned }, i) =>
+    printLines(call, `${exists && !isUnsigned ? 'Hit' : 'Err'}:${i + 1} ${address}  InRelease`),
   );
   printStep(call, 'Reading package lists');
   const unsigned = found.find(({ isUnsigned }) => isUnsigned);
@@ -253,7 +253,7 @@ function* refresh(call: CommandCall): ShellProgram<void> {
     );
     throw new AptError(`The repository '${address}  InRelease' is not signed.`);
   }
-  const missing = found.find(({ isThere }) => !isThere);
+  const missing = found.find(({ isThere: exists }) => !exists);
   if (missing) throw new AptError(`The repository '${missing.address}  InRelease' is not signed.`);
 }
 
@@ -311,10 +311,10 @@ export const aptGet: ShellCommand = function* (call) {
   );
   const has = (...flags: string[]): boolean => given.some((arg) => flags.includes(arg));
   const [verb = '', ...names] = words;
-  const work = getOwn(verbs, getOwn(aliases, verb) ?? verb);
+  const handler = getOwn(verbs, getOwn(aliases, verb) ?? verb);
   if (verb === 'clean' || verb === 'autoremove' || verb === 'autoclean') return 0;
   try {
-    if (!work)
+    if (!handler)
       throw new AptError(
         verb === ''
           ? 'This is not a valid use of apt-get: name a command, as in apt-get install'
@@ -328,7 +328,7 @@ export const aptGet: ShellCommand = function* (call) {
     }
     const yes = has('-y', '--yes', '--assume-yes');
     const modes = { reinstalls: has('--reinstall') || verb === 'reinstall', onlyUpgrades: has('--only-upgrade') };
-    yield* work(call, names, {
+    yield* handler(call, names, {
       yes,
       ...modes,
       held: has('--allow-change-held-packages'),

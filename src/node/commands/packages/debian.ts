@@ -5,9 +5,9 @@ import { type CatalogEntry, installable, preinstalled } from './catalog.ts';
 
 interface DebianPackage {
   version: string;
-  about: string;
+  description: string;
   /** Preinstalled on every host. */
-  isThere?: true;
+  isPreinstalled?: true;
   programs?: readonly string[];
 }
 
@@ -19,47 +19,51 @@ const fromCatalog = (
   more: Partial<DebianPackage> = {},
 ): Record<string, DebianPackage> =>
   Object.fromEntries(
-    entries.map(([name, version, about, programs]) => [
+    entries.map(([name, version, description, programs]) => [
       name,
-      { version, about, programs: programs.split(' ').filter(Boolean), ...more },
+      { version, description, programs: programs.split(' ').filter(Boolean), ...more },
     ]),
   );
 
 export const debianPackages: Readonly<Record<string, DebianPackage>> = {
-  ...fromCatalog(preinstalled, { isThere: true }),
+  ...fromCatalog(preinstalled, { isPreinstalled: true }),
   ...fromCatalog(installable),
-  'apt-transport-https': { version: '2.6.1', about: 'transitional package for https support' },
+  'apt-transport-https': { version: '2.6.1', description: 'transitional package for https support' },
   'ca-certificates': {
     version: '20230311+deb12u1',
-    about: 'Common CA certificates',
-    isThere: true,
+    description: 'Common CA certificates',
+    isPreinstalled: true,
     programs: ['update-ca-certificates'],
   },
-  containerd: { version: containerd, about: 'An open and reliable container runtime' },
-  'containerd.io': { version: containerd, about: 'An open and reliable container runtime' },
+  containerd: { version: containerd, description: 'An open and reliable container runtime' },
+  'containerd.io': { version: containerd, description: 'An open and reliable container runtime' },
   curl: {
     version: '7.88.1-10+deb12u14',
-    about: 'command line tool for transferring data with URL syntax',
-    isThere: true,
+    description: 'command line tool for transferring data with URL syntax',
+    isPreinstalled: true,
     programs: ['curl'],
   },
-  'docker-ce': { version: docker, about: 'Docker: the open-source application container engine' },
+  'docker-ce': { version: docker, description: 'Docker: the open-source application container engine' },
   'docker-ce-cli': {
     version: docker,
-    about: 'Docker CLI: the open-source application container engine',
+    description: 'Docker CLI: the open-source application container engine',
     programs: ['docker'],
   },
-  gnupg: { version: '2.2.40-1.1+deb12u1', about: 'GNU privacy guard - a free PGP replacement', isThere: true },
+  gnupg: {
+    version: '2.2.40-1.1+deb12u1',
+    description: 'GNU privacy guard - a free PGP replacement',
+    isPreinstalled: true,
+  },
   gpg: {
     version: '2.2.40-1.1+deb12u1',
-    about: 'GNU Privacy Guard -- minimalist public key operations',
-    isThere: true,
+    description: 'GNU Privacy Guard -- minimalist public key operations',
+    isPreinstalled: true,
     programs: ['gpg'],
   },
-  haproxy: { version: '2.6.12-1+deb12u2', about: 'fast and reliable load balancing reverse proxy' },
+  haproxy: { version: '2.6.12-1+deb12u2', description: 'fast and reliable load balancing reverse proxy' },
   'software-properties-common': {
     version: '0.99.30-4.1~deb12u1',
-    about: 'manage the repositories that you install software from (common)',
+    description: 'manage the repositories that you install software from (common)',
   },
 };
 
@@ -86,7 +90,7 @@ export function packagesProviding(program: string): readonly string[] {
 }
 
 export const isPreinstalled = ({ removedPackages }: HostState, name: string): boolean =>
-  getOwn(debianPackages, name)?.isThere === true && !removedPackages?.includes(name);
+  getOwn(debianPackages, name)?.isPreinstalled === true && !removedPackages?.includes(name);
 
 /** Packages that apt refuses to remove. */
 export const essential =

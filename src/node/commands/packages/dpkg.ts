@@ -144,8 +144,8 @@ const verbs: Readonly<Record<string, (call: CommandCall, words: readonly string[
 // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
 export const dpkg: ShellCommand = function* (call) {
   const [verb = '', ...words] = call.args;
-  const work = getOwn(verbs, verb);
-  if (work) return work(call, words);
+  const handler = getOwn(verbs, verb);
+  if (handler) return handler(call, words);
   call.err.push(verb === '' ? 'dpkg: error: need an action option\n' : `dpkg: error: unknown option ${verb}\n`);
   return 2;
 };
@@ -193,8 +193,8 @@ export const dpkgQuery: ShellCommand = function* (call) {
       call.args.filter((_, i) => i !== showFlagIndex),
     );
   const [verb = '', ...words] = call.args;
-  const work = getOwn(verbs, verb);
-  if (work && verb !== '--get-selections') return work(call, words);
+  const handler = getOwn(verbs, verb);
+  if (handler && verb !== '--get-selections') return handler(call, words);
   call.err.push(
     verb === '' ? 'dpkg-query: error: need an action option\n' : `dpkg-query: error: unknown option ${verb}\n`,
   );

@@ -23,7 +23,7 @@ const packagedContainerdConfigs: Readonly<Record<string, string>> = { 'container
 const containerdConfigPath = '/etc/containerd/config.toml';
 
 export function runPostInstall(machine: HostMachine, names: readonly string[]): void {
-  const { host, hostname, land } = machine;
+  const { host, hostname, environment } = machine;
   for (const name of names) restorePackageFiles(host, name);
   const config = names.map((name) => getOwn(packagedContainerdConfigs, name)).find(Boolean);
   if (config && !host.files[containerdConfigPath])
@@ -37,11 +37,11 @@ export function runPostInstall(machine: HostMachine, names: readonly string[]): 
   for (const [path] of missing)
     if (isUnit(path) && unitFileState(host, unitNameOf(path)) === 'enabled')
       startUnit(host, unitNameOf(path), machine.now());
-  land.touch(hostname);
+  environment.touch(hostname);
 }
 
 export function runPackageRemoval(machine: HostMachine, name: string): void {
-  const { host, hostname, land } = machine;
+  const { host, hostname, environment } = machine;
   const files = Object.keys(getOwn(unitFilesByPackage, name) ?? {}).filter((path) => host.files[path]);
   for (const path of files) {
     if (isUnit(path)) stopUnit(host, unitNameOf(path), machine.now());
@@ -49,5 +49,5 @@ export function runPackageRemoval(machine: HostMachine, name: string): void {
   }
   if (files.length === 0) return;
   reloadUnits(host, machine.now());
-  land.touch(hostname);
+  environment.touch(hostname);
 }

@@ -16,12 +16,14 @@ const findRelease = (minor: string): Release | undefined => releases.find(({ nam
 
 /** The `kubeadm` profile reproduces a recorded cluster, whose repository had only two patch versions. */
 const listPatches = (machine: HostMachine, release: Release): readonly number[] =>
-  machine.land.profile() === 'kubeadm' && release === baselineRelease ? release.patches.slice(0, 2) : release.patches;
+  machine.environment.profile() === 'kubeadm' && release === baselineRelease
+    ? release.patches.slice(0, 2)
+    : release.patches;
 
 const kubernetesPackages = ['kubeadm', 'kubectl', 'kubelet'];
 
 export const packageDescriptions: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(Object.entries(debianPackages).map(([name, { about }]) => [name, about])),
+  ...Object.fromEntries(Object.entries(debianPackages).map(([name, { description }]) => [name, description])),
   'cri-tools': 'Command-line utility for interacting with a container runtime',
   kubeadm: 'Command-line utility for administering a Kubernetes cluster',
   kubectl: 'Command-line utility for interacting with a Kubernetes cluster',
@@ -72,9 +74,9 @@ export function updatePackageLists(machine: HostMachine): RepositoryUpdateResult
   makeDirectory(host, aptListsDirectory);
   files.write(debianList, '');
   return listSourceMinors(machine).map((minor) => {
-    const [isThere, isUnsigned] = [findRelease(minor) !== undefined, isSigningKeyMissing(machine, minor)];
-    if (isThere && !isUnsigned) files.write(kubernetesList(minor), '');
-    return { address: addressOf(minor), isThere, isUnsigned };
+    const [exists, isUnsigned] = [findRelease(minor) !== undefined, isSigningKeyMissing(machine, minor)];
+    if (exists && !isUnsigned) files.write(kubernetesList(minor), '');
+    return { address: addressOf(minor), isThere: exists, isUnsigned };
   });
 }
 

@@ -25,7 +25,7 @@ const formatDetailsHint = (unit: string): string =>
   `See "systemctl status ${unit}" and "journalctl -xeu ${unit}" for details.`;
 
 /** Notifies the host's components of the change. */
-const notifyHostChanged = ({ machine }: SystemctlContext): void => machine.land.touch(machine.hostname);
+const notifyHostChanged = ({ machine }: SystemctlContext): void => machine.environment.touch(machine.hostname);
 
 function warnOfChange({ host, call }: SystemctlContext, unit: string): void {
   if (hasChangedOnDisk(host, unit))
@@ -93,8 +93,8 @@ function restartOne(context: SystemctlContext, unit: string): number {
   return startOne(context, unit, context.verb);
 }
 
-/** Builds a subcommand that runs `work` on each unit independently. The last failure determines the exit status. */
-const perUnitVerb = (work: (context: SystemctlContext, unit: string) => number): SystemctlVerb =>
+/** Builds a subcommand that runs `run` on each unit independently. The last failure determines the exit status. */
+const perUnitVerb = (run: (context: SystemctlContext, unit: string) => number): SystemctlVerb =>
   function* (context) {
     let status = 0;
     for (const unit of context.units) {
@@ -104,7 +104,7 @@ const perUnitVerb = (work: (context: SystemctlContext, unit: string) => number):
           `Failed to ${context.verb} ${unitFileNameOf(unit)}: ${authRequiredMessage}\nSee system logs and 'systemctl status ${unitFileNameOf(unit)}' for details.`,
         );
         status = 1;
-      } else status = work(context, unit) || status;
+      } else status = run(context, unit) || status;
     }
     notifyHostChanged(context);
     return context.units.reduce((last, unit) => reportImmediateExit(context, unit) || last, status);
@@ -192,7 +192,7 @@ function validateUnitFile({ host, verb }: SystemctlContext, unit: string): strin
  * units.
  */
 const unitFileVerb = (
-  work: (context: SystemctlContext, unit: string) => boolean,
+  run: (context: SystemctlContext, unit: string) => boolean,
   now?: (context: SystemctlContext, unit: string) => number,
   checks = true,
 ): SystemctlVerb =>
@@ -206,7 +206,7 @@ const unitFileVerb = (
       printDiagnostic(context, fault);
       return 1;
     }
-    if (context.units.some((unit) => !work(context, unit))) return 1;
+    if (context.units.some((unit) => !run(context, unit))) return 1;
     if (!context.options.has('no-reload')) reloadUnits(context.host, context.machine.now());
     const status =
       now && context.options.has('now') ? context.units.reduce((last, unit) => now(context, unit) || last, 0) : 0;

@@ -52,9 +52,9 @@ function* editOne(context: SystemctlContext, unit: string) {
   if (!isRoot(context)) return refuse(`Failed to create directories for "${path}": Permission denied`);
   const { files } = call.shell.machine;
   const draft = `${path.replace(/[^/]+$/, '.#$&')}${(machine.now() % 2 ** 32).toString(16).padStart(16, '0')}`;
-  const folder = path.slice(0, path.lastIndexOf('/'));
-  const isNew = !files.stat(folder);
-  if (isNew) files.makeDirectory(folder);
+  const directory = path.slice(0, path.lastIndexOf('/'));
+  const isNew = !files.stat(directory);
+  if (isNew) files.makeDirectory(directory);
   files.write(
     draft,
     isWhole
@@ -71,7 +71,7 @@ function* editOne(context: SystemctlContext, unit: string) {
   const text = files.stat(draft) ? extractEditedText(files.read(draft)) : '';
   files.remove(draft);
   if (status === 0 && text !== '') files.write(path, `${text}\n`);
-  else if (isNew) files.remove(folder);
+  else if (isNew) files.remove(directory);
   if (status === 0 && text === '') printDiagnostic(context, `Editing "${path}" canceled: temporary file is empty.`);
   return status === 0 ? 0 : 1;
 }

@@ -161,8 +161,8 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     return 1;
   }
   const [verb = 'list-units', ...units] = words;
-  const work = getOwn(verbs, verb);
-  if (!work) {
+  const handler = getOwn(verbs, verb);
+  if (!handler) {
     call.err.push(`Unknown command verb ${verb}.\n`);
     return 1;
   }
@@ -181,7 +181,7 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     options,
   };
   if (units.length > 0 && context.units.length === 0) return verb.startsWith('is-') ? 4 : 0;
-  return yield* work(context);
+  return yield* handler(context);
 }
 
 export const systemctlVerbs = (): readonly string[] => Object.keys(verbs);

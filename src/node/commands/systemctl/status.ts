@@ -35,13 +35,13 @@ function formatLoadState({ host }: SystemctlContext, unit: string): string {
 }
 
 function dropIns({ host }: SystemctlContext, unit: string): string[] {
-  const byFolder = new Map<string, string[]>();
+  const byDirectory = new Map<string, string[]>();
   for (const path of dropInsOf(host, unit)) {
-    const folder = path.slice(0, path.lastIndexOf('/'));
-    byFolder.set(folder, [...(byFolder.get(folder) ?? []), path.slice(folder.length + 1)]);
+    const directory = path.slice(0, path.lastIndexOf('/'));
+    byDirectory.set(directory, [...(byDirectory.get(directory) ?? []), path.slice(directory.length + 1)]);
   }
-  return [...byFolder.entries()].flatMap(([folder, names], i) => [
-    i === 0 ? field('Drop-In', folder) : formatContinuation(folder),
+  return [...byDirectory.entries()].flatMap(([directory, names], i) => [
+    i === 0 ? field('Drop-In', directory) : formatContinuation(directory),
     formatContinuation(`└─${names.join(', ')}`),
   ]);
 }
@@ -58,8 +58,8 @@ const activeStateLabels = {
  * "resources".
  */
 function formatResult({ active: state, since, last }: SystemdUnit): string {
-  const why = state === 'failed' && last?.until !== since ? 'resources' : unitResultOf(last);
-  return (state === 'failed' || state === 'activating') && why !== 'success' ? ` (Result: ${why})` : '';
+  const reason = state === 'failed' && last?.until !== since ? 'resources' : unitResultOf(last);
+  return (state === 'failed' || state === 'activating') && reason !== 'success' ? ` (Result: ${reason})` : '';
 }
 
 /** The value of the Active field. It includes a timestamp unless the unit has never run. */

@@ -33,14 +33,14 @@ function buildCgroupTree({ host, machine }: SystemctlContext): CgroupNode {
 /** Renders a cgroup's processes and child cgroups as the lines of a tree. */
 export function formatCgroupTree({ processes, groups }: CgroupNode): string[] {
   const width = Math.max(0, ...processes.map(({ pid }) => String(pid).length));
-  const twigs = [
+  const branches = [
     ...processes.map(({ pid, argv }) => [`${String(pid).padStart(width)} ${argv.join(' ')}`]),
     ...[...groups]
       .sort(([one], [other]) => (one < other ? -1 : 1))
       .map(([name, group]) => [name, ...formatCgroupTree(group)]),
   ];
-  return twigs.flatMap(([first, ...rest], i) => {
-    const isLast = i === twigs.length - 1;
+  return branches.flatMap(([first, ...rest], i) => {
+    const isLast = i === branches.length - 1;
     return [`${isLast ? '└─' : '├─'}${first}`, ...rest.map((line) => `${isLast ? '  ' : '│ '}${line}`)];
   });
 }

@@ -10,7 +10,7 @@ export interface SelfSignedCertOptions {
   subject: { CN: string; O: string[] };
   hosts: readonly string[];
   at: number;
-  lasts?: number;
+  validityMs?: number;
   key: readonly (string | number)[];
 }
 
@@ -20,7 +20,7 @@ export function generateSelfSignedCerts({
   subject,
   hosts,
   at,
-  lasts = century,
+  validityMs = century,
   key,
 }: SelfSignedCertOptions): {
   ca: string;
@@ -31,7 +31,7 @@ export function generateSelfSignedCerts({
     KeyPair,
     KeyPair,
   ];
-  const common = { issuer, notBefore: at, notAfter: at + lasts, signKey: authority.privateKey };
+  const common = { issuer, notBefore: at, notAfter: at + validityMs, signKey: authority.privateKey };
   const ca = issueCertificate({
     ...common,
     subject: issuer,

@@ -6,7 +6,7 @@ import { formatDateTimeSeconds } from './timestamps.ts';
 const debianBase = {
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
 } as const satisfies Partial<ServerImageSpec>;
 
 export const cassandra = defineServerImage({

@@ -6,7 +6,7 @@ const debianLikeImage = (repositories: Image['repositories'], rest: Partial<Imag
   system: 'debian',
   command: ['bash'],
   bash: true,
-  lacks: missingFromDebianSlim.filter((tool) => !procps.includes(tool)),
+  missingTools: missingFromDebianSlim.filter((tool) => !procps.includes(tool)),
   ...rest,
 });
 
@@ -23,7 +23,9 @@ export const ubuntu = debianLikeImage({
     megabytes: 29,
   },
 });
-const withoutApt = { lacks: [...missingFromDebianSlim.filter((tool) => !procps.includes(tool)), 'apt', 'apt-get'] };
+const withoutApt = {
+  missingTools: [...missingFromDebianSlim.filter((tool) => !procps.includes(tool)), 'apt', 'apt-get'],
+};
 const fedoraOverrides = { ...withoutApt, has: ['curl'] };
 export const centos = debianLikeImage(
   { centos: { tags: /^(latest|[678]|centos[678]|7(\.\d)+\.\d+)$/, megabytes: 76 } },

@@ -28,8 +28,8 @@ function fetchNode({ env, network, file, ...start }: ContainerStartContext): Kub
     'flanneld',
   );
   const pod = `pods/${name}`;
-  const formatError = (why: string): string =>
-    `Failed to create SubnetManager: error retrieving pod spec for '${namespace}/${name}': ${why}`;
+  const formatError = (reason: string): string =>
+    `Failed to create SubnetManager: error retrieving pod spec for '${namespace}/${name}': ${reason}`;
   if (!client)
     return formatError(
       `Get "https://${env.KUBERNETES_SERVICE_HOST}:443/api/v1/namespaces/${namespace}/${pod}": dial tcp ${env.KUBERNETES_SERVICE_HOST}:443: i/o timeout`,
@@ -76,7 +76,7 @@ function acquireLease(start: ContainerStartContext): SubnetLease | string {
   const { value: network, error } = tryLoad(() => readPodNetwork(start));
   if (error !== undefined) return `Failed to create SubnetManager: ${error}`;
   const podCIDR: string | undefined = node.spec.podCIDR;
-  const refused = (why: string): string => `Error registering network: failed to acquire lease: ${why}`;
+  const refused = (reason: string): string => `Error registering network: failed to acquire lease: ${reason}`;
   const [whole, own] = [parseIpPrefix(network), parseIpPrefix(podCIDR ?? '')];
   if (!podCIDR || !own) return refused(`node ${JSON.stringify(node.metadata.name)} pod cidr not assigned`);
   if (whole && prefixContains(whole, own))

@@ -58,7 +58,7 @@ const run: ProgramFactory = (start) => {
     ]);
   }
   const ports = [...balanced.keys()];
-  const behind = (port: number, at: Instant): PortListener | undefined =>
+  const findBackend = (port: number, at: Instant): PortListener | undefined =>
     connectToBackend(start, balanced.get(port) ?? [], at);
   return createServingProgram(start, {
     ports,
@@ -72,9 +72,10 @@ const run: ProgramFactory = (start) => {
         stream: 'stderr',
       },
     ],
-    respond: (port, _, at, request) => behind(port, at)?.respond?.({ ...request, client: start.ip }) ?? unavailable,
+    respond: (port, _, at, request) =>
+      findBackend(port, at)?.respond?.({ ...request, client: start.ip }) ?? unavailable,
     converse: (port, at, request) =>
-      behind(port, at)?.converse?.({ ...request, client: start.ip }) ?? { status: 0, body: '' },
+      findBackend(port, at)?.converse?.({ ...request, client: start.ip }) ?? { status: 0, body: '' },
   });
 };
 
@@ -86,12 +87,12 @@ export const haproxy: Image = {
   entrypoint: ['docker-entrypoint.sh'],
   command: ['haproxy', '-f', configPath],
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   programs: { haproxy: run },
   user: 99,
   userName: 'haproxy',
-  cannotListen: (port, why) => [
-    `[ALERT]    (1) : Binding [${configPath}] for proxy: cannot bind socket (${why}) for [0.0.0.0:${port}]`,
+  cannotListen: (port, reason) => [
+    `[ALERT]    (1) : Binding [${configPath}] for proxy: cannot bind socket (${reason}) for [0.0.0.0:${port}]`,
   ],
   idle: [1, 9],
 };

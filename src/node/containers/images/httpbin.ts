@@ -78,7 +78,7 @@ export const httpbin = defineServerImage({
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: 'gunicorn',
   entrypoint: [],
   command: ['gunicorn', '-b', '0.0.0.0:80', 'httpbin:app', '-k', 'gevent'],

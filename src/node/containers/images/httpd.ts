@@ -119,9 +119,9 @@ function found(
   if (to) return { status: 302, body: '', headers: { Location: to } };
   const passed = proxyRequest(start, settings, at, request);
   if (passed) return passed;
-  const [alias = '', folder = ''] = settings('Alias').find(([from = '']) => path.startsWith(from)) ?? [];
+  const [alias = '', directory = ''] = settings('Alias').find(([from = '']) => path.startsWith(from)) ?? [];
   const file = alias
-    ? folder + path.slice(alias.length)
+    ? directory + path.slice(alias.length)
     : `${(settings('DocumentRoot').at(-1)?.[0] ?? `${root}/htdocs`).replace(/\/$/, '')}${path}`;
   const names = path.endsWith('/') ? (settings('DirectoryIndex')[0] ?? ['index.html']) : [''];
   for (const name of names) {
@@ -208,7 +208,7 @@ export const httpd: Image = {
   system: 'debian',
   command: ['httpd-foreground'],
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   directory: root,
   files: {
     [`${root}/htdocs/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
@@ -218,8 +218,8 @@ export const httpd: Image = {
   env: (image) => ({ HTTPD_PREFIX: root, HTTPD_VERSION: resolveImageVersion(image, versions) }),
   idle: [0.9, 8.4],
   writes: {
-    [`${root}/logs`]: (why, at, error) => [
-      `[${formatApacheLogTime(at)}] [core:error] [pid 1:tid 1] (${error})${why}: AH00099: could not create ${root}/logs/httpd.pid`,
+    [`${root}/logs`]: (reason, at, error) => [
+      `[${formatApacheLogTime(at)}] [core:error] [pid 1:tid 1] (${error})${reason}: AH00099: could not create ${root}/logs/httpd.pid`,
       `[${formatApacheLogTime(at)}] [core:error] [pid 1:tid 1] AH00100: httpd: could not log pid to file ${root}/logs/httpd.pid`,
     ],
   },

@@ -33,10 +33,10 @@ export interface Image {
   /** The image's clients and other programs that run to completion. */
   commands?: Readonly<Record<string, ShellCommand>>;
   /** Interactive modes of those commands, for use at a terminal. */
-  dialogues?: Readonly<Record<string, ClientRepl>>;
+  repls?: Readonly<Record<string, ClientRepl>>;
   bash?: true | undefined;
   /** Basic utilities that the image omits. */
-  lacks?: readonly string[] | undefined;
+  missingTools?: readonly string[] | undefined;
   /** Additional tools that the image includes, such as curl or dig. */
   has?: readonly string[];
   files?: Readonly<Record<string, string>>;
@@ -51,14 +51,14 @@ export interface Image {
   /** The server's resource usage while idle, in millicores and MiB. */
   idle?: readonly [cpu: number, memory: number];
   /** Returns the server's error output when its port is in use or it is not permitted to bind it. */
-  cannotListen?(port: number, why: string, at: Instant): readonly string[];
+  cannotListen?(port: number, reason: string, at: Instant): readonly string[];
   /** The user that the entrypoint switches to when started as root. */
   becomes?: string;
   /**
    * Paths that the server must write at startup, each with its error output on failure. Undefined output means that it
    * continues anyway.
    */
-  writes?: Readonly<Record<string, (why: string, at: Instant, error: number) => readonly string[] | undefined>>;
+  writes?: Readonly<Record<string, (reason: string, at: Instant, error: number) => readonly string[] | undefined>>;
   /** CPU cost in millicores of one request per second. */
   perRequest?: number;
   /** nslookup uses the C library instead of querying the DNS server directly, as in BusyBox before 1.29. */
@@ -95,10 +95,11 @@ const optionalTools: Readonly<Record<Exclude<ImageBaseSystem, 'scratch'>, readon
 
 /** Whether an image includes a tool, assuming that the tool is simulated at all. */
 export const hasTool = (
-  { system, has = [], lacks = [] }: Pick<Image, 'system' | 'has' | 'lacks'>,
+  { system, has = [], missingTools = [] }: Pick<Image, 'system' | 'has' | 'missingTools'>,
   name: string,
 ): boolean =>
-  system !== 'scratch' && (has.includes(name) || !(optionalTools[system].includes(name) || lacks.includes(name)));
+  system !== 'scratch' &&
+  (has.includes(name) || !(optionalTools[system].includes(name) || missingTools.includes(name)));
 
 /** The tools of the procps package. */
 export const procps = ['free', 'pgrep', 'ps', 'top', 'uptime'];

@@ -15,7 +15,7 @@ const requestId = ({ key, served = 0 }: ContainerStartContext, at: number): stri
   Buffer.from(seededBytes(16, ...key, 'request', at, served)).toString('hex');
 
 const proxyBehavior: ProxyBehavior = {
-  isNameless: true,
+  omitsServerHeader: true,
   forwarded: ({ start, at, request, port }) => ({
     'X-Request-ID': requestId(start, at),
     'X-Real-IP': request.client,
@@ -29,8 +29,8 @@ const proxyBehavior: ProxyBehavior = {
   access({ start, at, request, upstream, tried }, { status, body }) {
     const size = Buffer.byteLength(body);
     const head = `${request.client} - - [${formatAccessLogTime(at)}] "${request.method} ${request.path} ${request.protocol ?? 'HTTP/1.1'}" ${status} ${size}`;
-    const behind = tried.length > 0 ? `${tried.join(', ')} ${size} 0.001 ${status}` : '- - - -';
-    return `${head} "${headerOf(request, 'referer') ?? '-'}" "${headerOf(request, 'user-agent') ?? '-'}" ${request.path.length + 80} 0.001 [${upstream?.name ?? (tried.length > 0 ? '' : 'upstream-default-backend')}] [] ${behind} ${requestId(start, at)}`;
+    const upstreamFields = tried.length > 0 ? `${tried.join(', ')} ${size} 0.001 ${status}` : '- - - -';
+    return `${head} "${headerOf(request, 'referer') ?? '-'}" "${headerOf(request, 'user-agent') ?? '-'}" ${request.path.length + 80} 0.001 [${upstream?.name ?? (tried.length > 0 ? '' : 'upstream-default-backend')}] [] ${upstreamFields} ${requestId(start, at)}`;
   },
 };
 

@@ -72,8 +72,8 @@ export const webappMysql = defineServerImage({
     } = start.env;
     const isDatabaseReachable = canConnectTo(start, host, 3306, at);
     const details = `Environment Variables: DB_Host=${start.env.DB_Host ?? 'Not Set'}; DB_Database=${DB_Database}; DB_User=${DB_User}; DB_Password=${DB_Password};`;
-    const why = isDatabaseReachable ? '' : ` 2003: Can't connect to MySQL server on '${host}:3306'`;
-    return `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${isDatabaseReachable ? '#39b54b' : '#ff3f3f'};">\n  <h1>${isDatabaseReachable ? 'SUCCESS' : 'Failed connecting to the MySQL database.'}</h1>\n  <p>${details}${why}</p>\n  <p>From ${start.hostname}!</p>\n</body>\n`;
+    const reason = isDatabaseReachable ? '' : ` 2003: Can't connect to MySQL server on '${host}:3306'`;
+    return `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${isDatabaseReachable ? '#39b54b' : '#ff3f3f'};">\n  <h1>${isDatabaseReachable ? 'SUCCESS' : 'Failed connecting to the MySQL database.'}</h1>\n  <p>${details}${reason}</p>\n  <p>From ${start.hostname}!</p>\n</body>\n`;
   },
 });
 

@@ -12,7 +12,7 @@ const defineDebianImage = (
   repositories,
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
+  missingTools: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
   has: ['curl'],
   command: ['bash'],
   commands,

@@ -5,7 +5,7 @@ import { createServingProgram } from '../serving.ts';
 import type { Image, ProgramFactory } from './image.ts';
 import { defineServerImage } from './server.ts';
 
-const sayings = [
+const fortunes = [
   'Today is a good day for a change of plan.',
   'You will be surprised by a loud noise.',
   'A visit to a fresh place will bring strange work.',
@@ -38,7 +38,7 @@ const runFortuneLoop: ProgramFactory = (start) => {
       ),
     ],
     changes: (until) =>
-      upTo(until).map((at, i) => ({ at, path: '/var/htdocs/index.html', text: `${sayings[i % sayings.length]}\n` })),
+      upTo(until).map((at, i) => ({ at, path: '/var/htdocs/index.html', text: `${fortunes[i % fortunes.length]}\n` })),
     next: (at) => start.at + (Math.floor((at - start.at) / every) + 1) * every,
   };
 };

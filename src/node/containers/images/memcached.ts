@@ -6,7 +6,7 @@ export const memcached = defineServerImage({
   repositories: { memcached: { tags: /^(latest|alpine|1(\.\d+){0,2})(-alpine[\d.]*)?$/, megabytes: 33 } },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: 'memcached',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['memcached'],
@@ -15,5 +15,5 @@ export const memcached = defineServerImage({
   idle: [0.5, 2.4],
   user: 11211,
   userName: 'memcache',
-  cannotListen: (port, why) => [`bind(): ${why}`, `failed to listen on TCP port ${port}: ${why}`],
+  cannotListen: (port, reason) => [`bind(): ${reason}`, `failed to listen on TCP port ${port}: ${reason}`],
 });

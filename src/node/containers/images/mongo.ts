@@ -7,7 +7,7 @@ export const mongo = defineServerImage({
   repositories: { mongo: { tags: /^(latest|[3-8](\.\d+){0,2})(-[a-z0-9]+)?$/, megabytes: 281 } },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: 'mongod',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mongod'],

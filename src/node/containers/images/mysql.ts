@@ -122,26 +122,26 @@ export const mysql: Image = {
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mysqld'],
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   programs: { mysqld: run },
   commands: { mysql: mysqlClient, mysqladmin: mysqlAdmin },
   files: { '/usr/bin/mysql': executableFile('mysql').text },
-  dialogues: { mysql: createMysqlRepl((image) => resolveImageVersion(image, versions), 'MySQL') },
+  repls: { mysql: createMysqlRepl((image) => resolveImageVersion(image, versions), 'MySQL') },
   env: (image) => ({ MYSQL_VERSION: resolveImageVersion(image, versions) }),
   idle: [6, 410],
   becomes: 'mysql',
-  cannotListen: (port, why, at) =>
+  cannotListen: (port, reason, at) =>
     formatAbortLog(
       at,
-      `[MY-010262] [Server] Can't start server: Bind on TCP/IP port: ${why}`,
+      `[MY-010262] [Server] Can't start server: Bind on TCP/IP port: ${reason}`,
       `[MY-010257] [Server] Do you already have another mysqld server running on port: ${port} ?`,
     ),
   writes: {
-    '/tmp': (why, at, error) =>
+    '/tmp': (reason, at, error) =>
       formatAbortLog(
         at,
         `[MY-012929] [InnoDB] Unable to create temporary file; errno: ${error}`,
-        `[MY-010020] [Server] Data Dictionary initialization failed. (${why})`,
+        `[MY-010020] [Server] Data Dictionary initialization failed. (${reason})`,
       ),
   },
 };
@@ -154,7 +154,7 @@ export const mariadb: Image = {
   command: ['mariadbd'],
   programs: { mariadbd: run, mysqld: run },
   commands: { mariadb: mysqlClient, mysql: mysqlClient, 'mariadb-admin': mysqlAdmin, mysqladmin: mysqlAdmin },
-  dialogues: { mariadb: mariadbDialogue, mysql: mariadbDialogue },
+  repls: { mariadb: mariadbDialogue, mysql: mariadbDialogue },
   env: (image) => ({ MARIADB_VERSION: resolveImageVersion(image, versions) }),
   idle: [2, 92],
 };

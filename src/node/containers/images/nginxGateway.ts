@@ -80,7 +80,7 @@ const generateCerts: ShellCommand = syncCommand((call) => {
       subject: { CN: server, O: ['F5'] },
       hosts: [host],
       at: world.clock,
-      lasts: 3 * year,
+      validityMs: 3 * year,
       key: [...world.start.key, name],
     });
     const data = { 'ca.crt': base64(ca), 'tls.crt': base64(cert), 'tls.key': base64(key) };

@@ -79,7 +79,7 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
   const { env } = call;
   const world = worldOf(call);
   const { files } = world;
-  const [binaries, folder, account] = [
+  const [binaries, directory, account] = [
     '/host/opt/cni/bin',
     '/host/etc/cni/net.d',
     '/var/run/secrets/kubernetes.io/serviceaccount',
@@ -101,18 +101,18 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
     KUBECONFIG_FILEPATH: '/etc/cni/net.d/calico-kubeconfig',
   };
   files.write(
-    `${folder}/calico-kubeconfig`,
+    `${directory}/calico-kubeconfig`,
     kubeconfig({ host: env.KUBERNETES_SERVICE_HOST ?? '', port: env.KUBERNETES_SERVICE_PORT ?? '', token, authority }),
   );
   const name = env.CNI_CONF_NAME || '10-calico.conflist';
   files.write(
-    `${folder}/${name}`,
+    `${directory}/${name}`,
     config.replace(/__(\w+?)__/g, (whole, key) => inserted[key] ?? whole),
   );
   const messages = [
     'Running as a Kubernetes pod',
     `Wrote Calico CNI binaries to ${binaries}`,
-    `Created ${folder}/${name}`,
+    `Created ${directory}/${name}`,
     'Done configuring CNI.  Sleep= false',
   ];
   return printLines(
@@ -209,8 +209,8 @@ const weaveConfig = `{
 const weaveInit: ShellCommand = syncCommand(({ shell: { machine } }) => {
   const { files } = machine;
   const [binaries, configurations] = ['/host/opt/cni/bin', '/host/etc/cni/net.d'];
-  for (const folder of ['/host/opt/cni', binaries, '/host/etc/cni', configurations])
-    if (!files.stat(folder)) files.makeDirectory(folder);
+  for (const directory of ['/host/opt/cni', binaries, '/host/etc/cni', configurations])
+    if (!files.stat(directory)) files.makeDirectory(directory);
   for (const name of ['weave-net', 'weave-ipam', 'weave-plugin-latest']) files.write(`${binaries}/${name}`, 'ELF\n');
   files.write(`${configurations}/10-weave.conflist`, weaveConfig);
   return 0;

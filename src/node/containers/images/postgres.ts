@@ -10,18 +10,18 @@ import { formatDateTimeMs } from './timestamps.ts';
 const versions = ['18.1', '17.7', '16.11', '15.15', '14.20', '13.23', '12.22', '11.22', '10.23', '9.6.24'];
 const versionOf = (image: string): string => resolveImageVersion(image, versions);
 
-function getDatabaseConfig({ env, image }: ContainerStartContext): SqlServerConfig & { folder: string } {
+function getDatabaseConfig({ env, image }: ContainerStartContext): SqlServerConfig & { directory: string } {
   const { POSTGRES_USER: user = 'postgres', POSTGRES_PASSWORD: password = '', POSTGRES_DB: database = user } = env;
   const version = versionOf(image);
-  const folder = (
+  const directory = (
     env.PGDATA ??
     (Number.parseInt(version, 10) >= 18
       ? `/var/lib/postgresql/${Number.parseInt(version, 10)}/docker`
       : '/var/lib/postgresql/data')
   ).replace(/\/$/, '');
   return {
-    folder,
-    path: `${folder}/base/1`,
+    directory,
+    path: `${directory}/base/1`,
     dialect: 'postgres',
     version,
     initial: { databases: { postgres: {}, template0: {}, template1: {}, [database]: {} }, users: { [user]: password } },
@@ -31,7 +31,7 @@ function getDatabaseConfig({ env, image }: ContainerStartContext): SqlServerConf
 /** Returns the files that `initdb` creates. */
 function buildInitdbFiles(
   start: ContainerStartContext,
-  { folder, path, version, initial }: ReturnType<typeof getDatabaseConfig>,
+  { directory, path, version, initial }: ReturnType<typeof getDatabaseConfig>,
 ): FileChange[] {
   const at = start.at + 1;
   const files = {
@@ -40,7 +40,7 @@ function buildInitdbFiles(
     'pg_hba.conf': 'local   all   all                 trust\nhost    all   all   all           scram-sha-256\n',
   };
   return [
-    ...Object.entries(files).map(([name, text]) => ({ at, path: `${folder}/${name}`, text })),
+    ...Object.entries(files).map(([name, text]) => ({ at, path: `${directory}/${name}`, text })),
     { at, path, text: serializeSqlData(initial) },
   ];
 }
@@ -49,7 +49,7 @@ const run: ProgramFactory = (start) => {
   if (start.argv.includes('--version') || start.argv.includes('-V'))
     return createPrintingProgram(start, `postgres (PostgreSQL) ${versionOf(start.image)}`);
   const kind = getDatabaseConfig(start);
-  const isInitialized = start.file(`${kind.folder}/PG_VERSION`) !== undefined;
+  const isInitialized = start.file(`${kind.directory}/PG_VERSION`) !== undefined;
   if (!isInitialized && !start.env.POSTGRES_PASSWORD && start.env.POSTGRES_HOST_AUTH_METHOD !== 'trust')
     return createFailingProgram(start, 1, [
       'Error: Database is uninitialized and superuser password is not specified.',
@@ -116,10 +116,10 @@ export const postgres: Image = {
   entrypoint: ['docker-entrypoint.sh'],
   command: ['postgres'],
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   programs: { postgres: run },
   commands: { psql: psql(versionOf), pg_isready: pgIsReady },
-  dialogues: { psql: createPsqlRepl(versionOf) },
+  repls: { psql: createPsqlRepl(versionOf) },
   env: (image) => ({
     PG_MAJOR: versionOf(image).split('.')[0] as string,
     PG_VERSION: `${versionOf(image)}-1.pgdg13+3`,
@@ -127,17 +127,17 @@ export const postgres: Image = {
   }),
   idle: [1.4, 33],
   becomes: 'postgres',
-  cannotListen: (port, why, at) => [
-    `${formatDateTimeMs(at)} UTC [1] LOG:  could not bind IPv4 address "0.0.0.0": ${why}`,
+  cannotListen: (port, reason, at) => [
+    `${formatDateTimeMs(at)} UTC [1] LOG:  could not bind IPv4 address "0.0.0.0": ${reason}`,
     `${formatDateTimeMs(at)} UTC [1] HINT:  Is another postmaster already running on port ${port}? If not, wait a few seconds and retry.`,
     `${formatDateTimeMs(at)} UTC [1] FATAL:  could not create any TCP/IP sockets`,
   ],
   // The directory is world-writable, so only a read-only file system (EROFS) causes a failure.
   writes: {
-    '/var/run/postgresql': (why, at, error) =>
+    '/var/run/postgresql': (reason, at, error) =>
       error === 30
         ? [
-            `${formatDateTimeMs(at)} UTC [1] FATAL:  could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": ${why}`,
+            `${formatDateTimeMs(at)} UTC [1] FATAL:  could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": ${reason}`,
           ]
         : undefined,
   },

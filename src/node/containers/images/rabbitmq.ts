@@ -11,7 +11,7 @@ export const rabbitmq = defineServerImage({
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: 'rabbitmq-server',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['rabbitmq-server'],

@@ -11,7 +11,7 @@ const latest = { tags: /^(latest|v?[1-4](\.\d+){0,2})$/, megabytes: 262 };
 const defineNodeApp = (
   repositories: ServerImageSpec['repositories'],
   port: number,
-  answer: (asked: ServerImageRequest) => string,
+  answer: (request: ServerImageRequest) => string,
   rest: Partial<ServerImageSpec> = {},
 ): Image =>
   defineServerImage({

@@ -31,7 +31,7 @@ export interface ServerImageSpec extends Omit<Image, 'programs' | 'system'> {
   component?: string;
   counts?: true;
   /** Handles an HTTP request. A string is sent as the body of a 200 response. */
-  answer?(asked: ServerImageRequest): string | ContainerResponse;
+  answer?(request: ServerImageRequest): string | ContainerResponse;
 }
 
 const toResponse = (answer: string | ContainerResponse): ContainerResponse =>

@@ -14,7 +14,7 @@ export const spark = defineServerImage({
   repositories: { 'registry.k8s.io/spark': { tags: /^(latest|1\.5\.[12]_v[1-4])$/, megabytes: 640 } },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: '/start-master',
   command: [],
   ports: [7077, 8080],

@@ -12,7 +12,7 @@ export const tomcat = defineServerImage({
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   has: ['curl'],
   program: 'catalina.sh',
   entrypoint: [],

@@ -8,7 +8,7 @@ import { createProxyHandlers, type ProxyBehavior } from './proxy/index.ts';
 import { formatAccessLogTime } from './timestamps.ts';
 
 const behavior: ProxyBehavior = {
-  isNameless: true,
+  omitsServerHeader: true,
   forwarded: ({ start, request }) => ({
     'X-Forwarded-For': request.client,
     'X-Forwarded-Host': headerOf(request, 'host') ?? '',

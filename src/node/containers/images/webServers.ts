@@ -9,7 +9,7 @@ export const ghost = defineServerImage({
   repositories: { ghost: { tags: /^(latest|alpine|[1-6](\.\d+){0,2})(-alpine)?$/, megabytes: 190 } },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   program: 'node',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['node', 'current/index.js'],
@@ -34,7 +34,7 @@ export const php: Image = {
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   has: ['curl'],
   command: ['php', '-a'],
   programs: {

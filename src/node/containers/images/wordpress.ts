@@ -15,7 +15,7 @@ export const wordpress = defineServerImage({
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   has: ['curl'],
   program: 'apache2-foreground',
   entrypoint: ['docker-entrypoint.sh'],

@@ -105,7 +105,7 @@ const run: ProgramFactory = (start) => {
   const lines = [...formatSettings(settings), ...(members.length > 1 ? members : [])];
   const ports = [client, server, election].map(Number);
   const mine = { at: start.at + 20, uid: start.user?.uid ?? 0 };
-  const made = [
+  const created = [
     // Images record no owners, so this write gives the script to the user who owns it in the real image.
     { ...mine, ...readyScript },
     { ...mine, path: configuration, text: `${lines.join('\n')}\n` },
@@ -126,21 +126,21 @@ const run: ProgramFactory = (start) => {
       ],
       converse: (_, at, request) => handleRequest(start, `${log}/version-2/log.100000001`, at, request),
     }),
-    changes: (until) => made.filter(({ at }) => at <= until),
+    changes: (until) => created.filter(({ at }) => at <= until),
   };
 };
 
 const formatJavaDate = (at: number): string =>
   new Date(at).toUTCString().replace(/^(\w+), (\d+) (\w+) (\d+) (\S+) GMT$/, '$1 $3 $2 $5 UTC $4');
 
-const formatStat = ({ nodes }: Store, path: string, { data, made, changed, version }: Znode): string =>
+const formatStat = ({ nodes }: Store, path: string, { data, made: created, changed, version }: Znode): string =>
   [
     ...[
-      `cZxid = 0x${made[0].toString(16)}`,
-      `ctime = ${formatJavaDate(made[1])}`,
+      `cZxid = 0x${created[0].toString(16)}`,
+      `ctime = ${formatJavaDate(created[1])}`,
       `mZxid = 0x${changed[0].toString(16)}`,
       `mtime = ${formatJavaDate(changed[1])}`,
-      `pZxid = 0x${made[0].toString(16)}`,
+      `pZxid = 0x${created[0].toString(16)}`,
     ],
     ...[
       'cversion = 0',

@@ -30,8 +30,8 @@ class RootedFiles implements ShellFileSystem {
     this.files.write(this.at(path), text);
   }
 
-  fill(path: string, size: number, how?: 'whole' | 'sparse'): number {
-    return this.files.fill(this.at(path), size, how);
+  fill(path: string, size: number, mode?: 'whole' | 'sparse'): number {
+    return this.files.fill(this.at(path), size, mode);
   }
 
   makeDirectory(path: string): void {
@@ -62,8 +62,8 @@ class RootedFiles implements ShellFileSystem {
     this.files.touch(this.at(path), at);
   }
 
-  allows(path: string, what: 'r' | 'w' | 'x'): boolean {
-    return this.files.allows(this.at(path), what);
+  allows(path: string, access: 'r' | 'w' | 'x'): boolean {
+    return this.files.allows(this.at(path), access);
   }
 }
 

@@ -12,11 +12,14 @@ type FileOperation = Parameters<ErrorFormatter>[2];
 function rewriteCommonErrors(
   problem: string,
   operation: FileOperation,
-  file: (operation: 'open' | 'create', path: string, why: string) => string,
+  file: (operation: 'open' | 'create', path: string, reason: string) => string,
 ): string {
-  const [, path = '', why = ''] = /^(.*): (.*)$/s.exec(problem) ?? [];
-  if (operation) return file(operation, path, why);
-  if (why === 'command not found' || (path.includes('/') && !path.includes(' ') && why === 'No such file or directory'))
+  const [, path = '', reason = ''] = /^(.*): (.*)$/s.exec(problem) ?? [];
+  if (operation) return file(operation, path, reason);
+  if (
+    reason === 'command not found' ||
+    (path.includes('/') && !path.includes(' ') && reason === 'No such file or directory')
+  )
     return `${path}: not found`;
   const pid = /^kill: \((\d+)\) - No such process$/.exec(problem)?.[1];
   if (pid !== undefined) return `can't kill pid ${pid}: No such process`;
@@ -29,8 +32,8 @@ const ash: ErrorFormatter = (shell, problem, operation) => {
   const text = rewriteCommonErrors(
     problem,
     operation,
-    (verb, path, why) =>
-      `can't ${verb} ${path}: ${why !== 'No such file or directory' ? why : verb === 'open' ? 'no such file' : 'nonexistent directory'}`,
+    (verb, path, reason) =>
+      `can't ${verb} ${path}: ${reason !== 'No such file or directory' ? reason : verb === 'open' ? 'no such file' : 'nonexistent directory'}`,
   )
     .replace(/^(cd: can't cd to .*)$/, '$1: No such file or directory')
     .replace(/^syntax error near unexpected token `(.*)'$/, 'syntax error: unexpected "$1"')
@@ -43,8 +46,8 @@ const dash: ErrorFormatter = (shell, problem, operation) => {
   const text = rewriteCommonErrors(
     problem,
     operation,
-    (verb, path, why) =>
-      `cannot ${verb} ${path}: ${why !== 'No such file or directory' ? why : verb === 'open' ? 'No such file' : 'Directory nonexistent'}`,
+    (verb, path, reason) =>
+      `cannot ${verb} ${path}: ${reason !== 'No such file or directory' ? reason : verb === 'open' ? 'No such file' : 'Directory nonexistent'}`,
   )
     .replace(/^syntax error near unexpected token `(.*)'$/, 'Syntax error: "$1" unexpected')
     .replace(/^unexpected EOF while .*$/, 'Syntax error: Unterminated quoted string')

@@ -52,7 +52,7 @@ export class ContainerFileTree {
   }
 
   /** Returns the changes made by others, by path. Indexes any that were added since the last call. */
-  protected byOthers(): Map<string, FileChange[]> {
+  protected externalChanges(): Map<string, FileChange[]> {
     const changes = this.start.changes?.() ?? [];
     if (changes !== this.seen.changes) {
       this.others = new Map();
@@ -71,7 +71,7 @@ export class ContainerFileTree {
   /** Returns the time of the next write by another program, or Infinity if none is known. */
   nextChange(): Instant {
     let next = Number.POSITIVE_INFINITY;
-    const others = this.byOthers();
+    const others = this.externalChanges();
     if (this.seen.last <= this.now()) return next;
     for (const changes of others.values()) for (const { at } of changes) if (at > this.now() && at < next) next = at;
     return next;
@@ -80,7 +80,7 @@ export class ContainerFileTree {
   /** Returns the latest change to a path, or undefined if it was never changed. */
   protected changed(path: string): FileChange | undefined {
     const own = this.own.get(path);
-    const other = this.byOthers()
+    const other = this.externalChanges()
       .get(path)
       ?.findLast(({ at }) => at <= this.now());
     return own && other ? (own.at >= other.at ? own : other) : (own ?? other);
@@ -97,11 +97,11 @@ export class ContainerFileTree {
    * Resolves a path through the `..data` symlink of a ConfigMap volume, which points to a directory that is replaced
    * atomically.
    */
-  private behind(requestedPath: string): string {
+  private resolveDataLink(requestedPath: string): string {
     const path = this.ofSelf(requestedPath);
     const mount = path.includes('/..') ? this.mountOf(path) : undefined;
-    const [first, ...rest] = mount?.folder ? path.slice(mount.path.length + 1).split('/') : [];
-    return mount && (first === '..data' || first === mount.folder) ? [mount.path, ...rest].join('/') : path;
+    const [first, ...rest] = mount?.dataDirectory ? path.slice(mount.path.length + 1).split('/') : [];
+    return mount && (first === '..data' || first === mount.dataDirectory) ? [mount.path, ...rest].join('/') : path;
   }
 
   /** Resolves a path under /proc/PID/root, where PID belongs to another container, in that container's files. */
@@ -114,9 +114,9 @@ export class ContainerFileTree {
   /** Returns the target of a symlink at the top level of such a volume. */
   private linkAt(path: string): string | undefined {
     const mount = this.mountOf(path);
-    if (!mount?.folder || parentOf(path) !== mount.path) return undefined;
+    if (!mount?.dataDirectory || parentOf(path) !== mount.path) return undefined;
     const name = path.slice(mount.path.length + 1);
-    return name === mount.folder ? undefined : name === '..data' ? mount.folder : `..data/${name}`;
+    return name === mount.dataDirectory ? undefined : name === '..data' ? mount.dataDirectory : `..data/${name}`;
   }
 
   protected mountOf(path: string): ContainerProgramMount | undefined {
@@ -124,7 +124,7 @@ export class ContainerFileTree {
   }
 
   /** Runs a lookup through the replay log, because other programs may change the result. */
-  private replayedLookup<Told>(ask: () => Told): Told {
+  private replayedLookup<Result>(ask: () => Result): Result {
     return this.memory ? this.memory.recall(ask) : ask();
   }
 
@@ -152,7 +152,7 @@ export class ContainerFileTree {
   peek(requestedPath: string): FileEntry | undefined {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.path === '/' ? { directory: true, link: '/' } : other.files.peek(other.path);
-    const path = this.behind(requestedPath);
+    const path = this.resolveDataLink(requestedPath);
     const rooted = this.underOwnRoot(path);
     if (rooted) return rooted === '/' ? { directory: true, link: '/' } : this.peek(rooted);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
@@ -194,7 +194,7 @@ export class ContainerFileTree {
   private isImplied(path: string): boolean {
     if (standardDirectoryPaths.has(path) || this.known.has(path)) return true;
     const inside = (other: string): boolean => other.startsWith(`${path}/`) && this.changed(other)?.text !== undefined;
-    return [...this.own.keys()].some(inside) || [...this.byOthers().keys()].some(inside);
+    return [...this.own.keys()].some(inside) || [...this.externalChanges().keys()].some(inside);
   }
 
   stat(path: string, follow = true): FileInfo | undefined {
@@ -246,7 +246,7 @@ export class ContainerFileTree {
   private list(requestedPath: string): string[] {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.files.list(other.path);
-    const path = this.behind(requestedPath);
+    const path = this.resolveDataLink(requestedPath);
     const rooted = this.underOwnRoot(path);
     if (rooted) return this.list(rooted);
     const prefix = path === '/' ? '/' : `${path}/`;
@@ -263,12 +263,12 @@ export class ContainerFileTree {
     add(standardDirectoryPaths, true);
     for (const { path: mounted } of this.mounts) add([mounted], true);
     add(this.start.paths?.() ?? [], true);
-    add(this.byOthers().keys(), false);
+    add(this.externalChanges().keys(), false);
     add(this.own.keys(), false);
     if (this.proc && (path === '/proc' || path.startsWith('/proc/')))
       for (const name of listProcDirectory(this.proc(), path)) names.add(name);
-    const folder = this.mounts.find((mount) => mount.path === requestedPath)?.folder;
-    if (folder) names.add('..data').add(folder);
+    const directory = this.mounts.find((mount) => mount.path === requestedPath)?.dataDirectory;
+    if (directory) names.add('..data').add(directory);
     return [...names].sort();
   }
 }

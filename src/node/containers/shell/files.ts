@@ -68,17 +68,17 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   }
 
   /** Writes `size` bytes whose contents are not stored, or as many as fit. Returns that number. */
-  fill(path: string, size: number, how?: 'whole' | 'sparse'): number {
+  fill(path: string, size: number, mode?: 'whole' | 'sparse'): number {
     if (this.entry(path)?.directory) throw new FileError('EISDIR');
     if (readDevice(path, 0) !== undefined) return size;
-    const written = Math.min(size, this.roomFor(path));
-    if (how === 'whole' && written < size) return written;
+    const written = Math.min(size, this.availableBytesFor(path));
+    if (mode === 'whole' && written < size) return written;
     this.change(path, '', { size: written });
     return written;
   }
 
   /** Returns the bytes available for a file, given the other files in its volume. */
-  private roomFor(path: string): number {
+  private availableBytesFor(path: string): number {
     const { path: volume = '', limit } = this.mountOf(path) ?? {};
     if (limit === undefined) return Number.POSITIVE_INFINITY;
     const others = this.listChangedPaths().filter((other) => other !== path && isIn(other, volume));
@@ -92,7 +92,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   }
 
   private listChangedPaths(): string[] {
-    return [...new Set([...this.byOthers().keys(), ...this.own.keys()])];
+    return [...new Set([...this.externalChanges().keys(), ...this.own.keys()])];
   }
 
   private measureChangedFiles(): number {
@@ -157,11 +157,11 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (!found?.directory) this.change(path, found?.text ?? '', modeIn(found));
   }
 
-  allows(path: string, what: 'r' | 'w' | 'x'): boolean {
+  allows(path: string, access: 'r' | 'w' | 'x'): boolean {
     const found = this.entry(path);
     if (!found) return false;
-    if (what === 'r') return this.mayRead(path, found);
-    if (what === 'w') return this.refusal(path) === undefined;
+    if (access === 'r') return this.mayRead(path, found);
+    if (access === 'w') return this.refusal(path) === undefined;
     // Images do not record modes: their files are executable unless they are configuration or data.
     const isData = found.at !== undefined || /^\/(etc|proc|usr\/share)\//.test(path);
     return found.directory === true || ((found.mode ?? (isData ? 0o644 : 0o755)) & 0o111) !== 0;
@@ -195,8 +195,8 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   }
 
   private demand(path: string): void {
-    const why = this.refusal(path);
-    if (why) throw why;
+    const reason = this.refusal(path);
+    if (reason) throw reason;
   }
 
   private change(
@@ -205,7 +205,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     kind: Pick<FileChange, 'directory' | 'mode' | 'size' | 'uid'> = {},
   ): void {
     this.demand(path);
-    if (text && byteLength(text) > this.roomFor(path)) throw new FileError('ENOSPC');
+    if (text && byteLength(text) > this.availableBytesFor(path)) throw new FileError('ENOSPC');
     // The limit is per container, because replaying a program must not depend on files that it cannot see.
     checkStorageLimit('container', this.changed(path)?.text ?? '', text ?? '', () => this.measureChangedFiles());
     const uid = kind.uid ?? this.start.user?.uid ?? 0;

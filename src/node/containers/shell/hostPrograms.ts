@@ -11,10 +11,10 @@ const names = new Set(
 
 /** The result is recorded, so that a replay of the container's program does not run the command again. */
 const runOnHost = syncCommand((call) => {
-  const { start, told, clock } = worldOf(call);
+  const { start, replayLog, clock } = worldOf(call);
   const name = call.name.slice(call.name.lastIndexOf('/') + 1);
   const run = () => start.runOnHost?.({ argv: [name, ...call.args], env: call.env, cwd: call.shell.cwd, at: clock });
-  const result = told ? told.recall(run) : run();
+  const result = replayLog ? replayLog.recall(run) : run();
   if (!result) {
     call.err.push(
       `cka-lab: the node's ${name} is simulated only in interactive sessions and kubectl exec. Start a shell with "kubectl debug -it" and run it there.\n`,

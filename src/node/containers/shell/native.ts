@@ -36,7 +36,7 @@ function runOrCrash(run: ProgramFactory, start: ContainerStartContext): Containe
 export function startNativeProgram(
   start: ContainerStartContext,
   run: ProgramFactory,
-  memory: ReplayLog,
+  replayLog: ReplayLog,
   readFile = (path: string): string | undefined => readFileAt(start, path, start.at),
 ): ContainerProgram {
   const { readAt } = start.past ?? {};
@@ -53,7 +53,7 @@ export function startNativeProgram(
   // Finding the ports in use requires simulating the other programs, so do it only once.
   let others: readonly number[] | undefined;
   const taken = (): readonly number[] => (others ??= start.portsInUse?.() ?? []);
-  return memory.begin(
+  return replayLog.begin(
     file,
     (path) => path.startsWith(dnsPathPrefix) || mayChange(start, path),
     (read) => runOrCrash(run, { ...start, file: read, portsInUse: taken, ...(renewed ? { renewed } : {}) }),
@@ -84,7 +84,7 @@ export const nativeCommand = (run: ProgramFactory): ShellCommand =>
     const program = startNativeProgram(
       start,
       run,
-      (world.mainProcess ? undefined : world.told) ?? new ReplayLog(undefined),
+      (world.mainProcess ? undefined : world.replayLog) ?? new ReplayLog(undefined),
       readFile,
     );
     if (!program.ending) world.child = program;

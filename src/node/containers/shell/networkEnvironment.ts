@@ -41,7 +41,7 @@ export const createContainerNetworkEnvironment = (world: ContainerWorld): Networ
   address: world.start.ip,
   // A delay in ms that keeps a request loop from running faster than a real one. It is skipped in the first second,
   // because the kubelet never observes a container that exits by then.
-  get wayThere() {
+  get startupDelayMs() {
     return world.clock > world.start.at + 1000 ? 6 : undefined;
   },
   tools: world.inside.hasBind ? 'gnu' : undefined,

@@ -12,9 +12,9 @@ export interface ClientRepl {
   greeting?(world: ReplContext): string;
   /** Returns the prompt. `isContinuation` is true if the input so far is an incomplete statement. */
   prompt(args: readonly string[], world: ReplContext, isContinuation: boolean): string;
-  wantsMore?(text: string): boolean;
+  isIncomplete?(text: string): boolean;
   isEndedBy(text: string): boolean;
-  farewell?: string;
+  exitMessage?: string;
   /** Returns the arguments for later invocations, for example after switching databases. */
   after?(args: readonly string[], text: string): readonly string[];
 }

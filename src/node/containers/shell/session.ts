@@ -24,7 +24,7 @@ export interface Frame extends InteractiveProgram {
   exported?: string[];
   status?: number;
   /** The incomplete command that continues on the next line. */
-  begun?: string | undefined;
+  pendingInput?: string | undefined;
 }
 
 export interface ContainerShellSession {
@@ -64,13 +64,13 @@ export function saveShellSession({
 /** Returns the prompt: `/ # ` for BusyBox, `# ` for dash and `root@web:/# ` for bash. */
 export function formatContainerPrompt(
   world: ContainerWorld,
-  { kind, client = [], cwd, env, vars = env, begun }: Frame,
+  { kind, client = [], cwd, env, vars = env, pendingInput: begun }: Frame,
 ): string {
   const [name = '', ...args] = client;
-  const dialogue = name && world.inside.dialogue?.(name);
-  if (dialogue) return dialogue.prompt(args, world, begun !== undefined);
+  const repl = name && world.inside.repl?.(name);
+  if (repl) return repl.prompt(args, world, begun !== undefined);
   if (begun !== undefined) return '> ';
-  const isRoot = world.person.uid === 0;
+  const isRoot = world.programUser.uid === 0;
   const sign = isRoot ? '#' : '$';
   const shown = cwd === vars.HOME && cwd !== '/' ? '~' : cwd;
   if (kind === 'bash') {

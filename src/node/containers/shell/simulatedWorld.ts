@@ -85,7 +85,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   private rounds = 0;
   private kept = 0;
   private steps = 0;
-  private hurry = 0;
+  private stepsSinceSleep = 0;
   /** The step count at the last wait. */
   private waitedAt = 0;
   private halted: HaltReason | undefined;
@@ -99,12 +99,17 @@ export class SimulatedContainerWorld implements ContainerWorld {
     /** Maximum number of steps to simulate in one run. */
     private readonly budget: number,
     /** Recorded inputs from earlier runs of the main process. */
-    readonly told?: ReplayLog,
+    readonly replayLog?: ReplayLog,
   ) {
     this.from = start.past?.from;
     this.open = { ...this.from?.open };
     this.clock = this.from?.at ?? start.at;
-    this.files = new ContainerFiles(start, () => this.clock, told, start.kernel && (() => createContainerProc(this)));
+    this.files = new ContainerFiles(
+      start,
+      () => this.clock,
+      replayLog,
+      start.kernel && (() => createContainerProc(this)),
+    );
   }
 
   readonly now = (): Instant => this.clock;
@@ -117,7 +122,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return this.start.hostname;
   }
 
-  get person(): ProgramUser {
+  get programUser(): ProgramUser {
     return this.start.user ?? { uid: 0, gid: 0, groups: [0] };
   }
 
@@ -130,7 +135,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   }
 
   get user(): string {
-    return this.person.uid === 0 ? 'root' : String(this.person.uid);
+    return this.programUser.uid === 0 ? 'root' : String(this.programUser.uid);
   }
 
   get tools(): 'busybox' | 'gnu' {
@@ -149,8 +154,8 @@ export class SimulatedContainerWorld implements ContainerWorld {
     if (name === 'bash -i') return interactiveShell;
     const known = this.known.get(name) ?? this.inside.program(name);
     if (known) this.known.set(name, known);
-    const dialogue = this.session && this.inside.dialogue?.(name);
-    return known && dialogue ? withDialogue(known, dialogue) : known;
+    const repl = this.session && this.inside.repl?.(name);
+    return known && repl ? withDialogue(known, repl) : known;
   }
 
   /** Empty, because containers have no command completion. */
@@ -158,7 +163,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return [];
   }
 
-  voice(name: string): ErrorFormatter | undefined {
+  errorFormatter(name: string): ErrorFormatter | undefined {
     return getErrorFormatter(name, this.inside.family);
   }
 
@@ -166,35 +171,35 @@ export class SimulatedContainerWorld implements ContainerWorld {
    * Fast-forwards a loop. An iteration that returns to the same state without new input will repeat, so iterations too
    * old to appear in the retained log are skipped.
    */
-  private fastForwardLoop(checkpoint: LoopCheckpoint, told: ReplayLog): void {
+  private fastForwardLoop(checkpoint: LoopCheckpoint, replayLog: ReplayLog): void {
     const state = JSON.stringify(checkpoint);
     const done = this.files.written.length + this.requests.size;
     const { last } = this;
     this.last = { state, at: this.clock, lines: this.chunks.length, done };
-    if (last?.state !== state || last.done !== done || !told.wasNothingNew()) return;
+    if (last?.state !== state || last.done !== done || !replayLog.hadNoNewInputs()) return;
     const [period, lines] = [this.clock - last.at, this.chunks.length - last.lines];
     const times = Math.floor((this.until - this.clock) / period) - Math.ceil(maxLogLines / Math.max(lines, 1));
     if (times > 0) this.last.at = this.clock = afterAwakeTime(this.start, this.clock, times * period);
   }
 
   takeCheckpoint(): LoopCheckpoint | undefined {
-    this.told?.open();
+    this.replayLog?.open();
     return this.rounds === 0 ? this.from : undefined;
   }
 
   atHead({ isEndless, head }: ResumableLoop): void {
     this.rounds += 1;
     // A session replays its command from the start, so it must not forget anything.
-    if (!this.told?.isThere || this.session) return;
+    if (!this.replayLog?.isCaughtUp || this.session) return;
     if (this.until !== Number.POSITIVE_INFINITY) {
       const checkpoint = this.steps - this.kept < checkpointIntervalSteps ? undefined : head();
       if (!checkpoint) return;
       this.kept = this.steps;
       this.known.clear();
-      this.fastForwardLoop(checkpoint, this.told);
+      this.fastForwardLoop(checkpoint, this.replayLog);
       const open = this.open.stdout || this.open.stderr ? { open: { ...this.open } } : {};
       this.from = { ...checkpoint, at: this.clock, ...open };
-      this.told.forget();
+      this.replayLog.forget();
     } else if (isEndless && this.rounds > sampledIterations && !this.signalDue) this.halted = 'endless';
     if (isEndless) this.isEndless = true;
   }
@@ -217,22 +222,22 @@ export class SimulatedContainerWorld implements ContainerWorld {
     const done = afterAwakeTime(this.start, this.clock, commandTime);
     if (done > this.until) return { for: 'instant', at: this.clock + commandTime };
     this.reach(done);
-    if (!this.isSpent()) return undefined;
+    if (!this.exceedsStepLimit()) return undefined;
     this.halted = 'budget';
     return { for: 'change' };
   }
 
   /** Counts one step and returns whether a limit is exceeded, either in total or since the last sleep. */
-  private isSpent(): boolean {
+  private exceedsStepLimit(): boolean {
     this.steps += 1;
-    this.hurry += 1;
-    return this.steps + this.networkSteps > this.budget || this.hurry > maxStepsWithoutSleep;
+    this.stepsSinceSleep += 1;
+    return this.steps + this.networkSteps > this.budget || this.stepsSinceSleep > maxStepsWithoutSleep;
   }
 
   companions(): readonly SharedProcess[] {
     const { companions } = this.start;
     if (!companions) return [];
-    return this.told ? this.told.recall(companions) : companions();
+    return this.replayLog ? this.replayLog.recall(companions) : companions();
   }
 
   signal(pid: number, signal: string): boolean {
@@ -253,11 +258,11 @@ export class SimulatedContainerWorld implements ContainerWorld {
   network(): NetworkClient | undefined {
     this.usesNetwork = true;
     const { network } = this.start;
-    this.remembering ??= network && (this.told ? withNetworkReplay(network, this.told) : network);
+    this.remembering ??= network && (this.replayLog ? withNetworkReplay(network, this.replayLog) : network);
     return this.remembering;
   }
 
-  get station(): NetworkEnvironment {
+  get networkEnvironment(): NetworkEnvironment {
     return createContainerNetworkEnvironment(this);
   }
 
@@ -286,7 +291,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   }
 
   private nextWrite(): Instant {
-    return this.told?.recordedWakeUp ?? this.files.nextChange();
+    return this.replayLog?.recordedWakeUp ?? this.files.nextChange();
   }
 
   pass(wait: ContainerWait): HaltReason | undefined {
@@ -299,13 +304,13 @@ export class SimulatedContainerWorld implements ContainerWorld {
       this.halted = (wait.for === 'instant' ? wait.at : wait.until) === undefined ? 'forever' : 'until';
     } else {
       const isPause = at > this.clock + commandTime;
-      if (isPause) this.hurry = 0;
+      if (isPause) this.stepsSinceSleep = 0;
       // Commands are counted when they start. A program that sleeps in an internal loop starts none, so count the wait
       // instead.
-      if (!(isPause && this.steps > this.waitedAt) && this.isSpent()) this.halted = 'budget';
+      if (!(isPause && this.steps > this.waitedAt) && this.exceedsStepLimit()) this.halted = 'budget';
       this.waitedAt = this.steps;
     }
-    if (!this.halted && wait.for === 'change' && at >= this.nextWrite()) this.told?.wakeUp(at);
+    if (!this.halted && wait.for === 'change' && at >= this.nextWrite()) this.replayLog?.wakeUp(at);
     if (!this.halted) this.reach(at);
     return this.halted;
   }
@@ -349,7 +354,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       cwd: this.root === '' ? directory : '/',
       name,
       interactive,
-      voice: this.voice(name),
+      errorFormatter: this.errorFormatter(name),
       options: shellDialectOptions(this, name),
     });
     if (env.PWD === undefined) shell.variables.mark('PWD', { exported: false });

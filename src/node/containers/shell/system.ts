@@ -49,7 +49,7 @@ function listProcesses(world: ContainerWorld): VisibleProcess[] {
   const others: readonly KnownProcess[] = world.companions();
   const execProcesses: KnownProcess[] = beside ? [{ pid: world.pid, ppid: 0, argv: start.argv, since: start.at }] : [];
   const all = [...others, ...listOwnProcesses(world), ...execProcesses].sort((a, b) => a.pid - b.pid);
-  return all.map(({ pid, ppid, argv, since, user = world.person.uid, usage }) => {
+  return all.map(({ pid, ppid, argv, since, user = world.programUser.uid, usage }) => {
     const comm = commOf(argv);
     return {
       pid,
@@ -90,9 +90,9 @@ export const createContainerSystem = (world: ContainerWorld): SystemView => ({
     return kernel;
   },
   get credentials() {
-    const { uid, gid, groups } = world.person;
+    const { uid, gid, groups } = world.programUser;
     const name = accountNameOf(world.files, '/etc/passwd', uid);
-    const listed = name === undefined || world.person.isStrict ? [] : supplementaryGroupsOf(world.files, name);
+    const listed = name === undefined || world.programUser.isStrict ? [] : supplementaryGroupsOf(world.files, name);
     return { uid, gid, groups: [...new Set([gid, ...groups, ...listed])].sort((a, b) => a - b) };
   },
   may: (capability) => hasRootCapability(world.start, capability),
@@ -104,19 +104,19 @@ export const createContainerSystem = (world: ContainerWorld): SystemView => ({
 /** Returns the same information in the form that /proc presents to the calling process. */
 export function createContainerProc(world: ContainerWorld): ProcFilesystem {
   const system = createContainerSystem(world);
-  const { start, person } = world;
+  const { start, programUser } = world;
   const describeProcess = (row: VisibleProcess): ProcessDetails => ({
     ...row,
-    uid: person.uid,
-    gid: person.gid,
+    uid: programUser.uid,
+    gid: programUser.gid,
     environment: Object.entries((start.containerOfProcess?.(row.pid) ?? start).env).map(
       ([name, value]) => `${name}=${value}`,
     ),
     sockets: listSockets(world).filter(({ pid }) => pid === row.pid),
     says: 'pipe',
     oomScore: start.oomScore ?? 0,
-    rights: start.rights ?? { capabilities: 0n, noNewPrivileges: false, isFiltered: false },
-    figures: row.usage(),
+    privileges: start.privileges ?? { capabilities: 0n, noNewPrivileges: false, isFiltered: false },
+    usage: row.usage(),
   });
   return {
     self: world.pid,

@@ -96,10 +96,10 @@ export const interactiveShell: ShellCommand = (call) => {
 
 /** Wraps a database client so that it shows its prompt when it is started on a terminal without a statement to run. */
 export const withDialogue =
-  (command: ShellCommand, dialogue: ClientRepl): ShellCommand =>
+  (command: ShellCommand, repl: ClientRepl): ShellCommand =>
   (call) => {
     const { session } = worldOf(call);
-    return session?.isInteractive && call.input.terminal && dialogue.isOpenedBy(call.args)
+    return session?.isInteractive && call.input.terminal && repl.isOpenedBy(call.args)
       ? session.open(call, [call.name, ...call.args])
       : command(call);
   };

@@ -12,7 +12,7 @@ export interface ImageToolset {
   /** Resolves a command name on the PATH. */
   program(name: string): ShellCommand | undefined;
   /** Returns a program's interactive terminal mode, if it has one. */
-  dialogue?(name: string): ClientRepl | undefined;
+  repl?(name: string): ClientRepl | undefined;
   /** The node's tools, for containers that mount the host file system. */
   readonly host: ImageToolset;
 }

@@ -118,10 +118,10 @@ export interface ContainerWorld extends ShellMachine {
   readonly inside: ImageToolset;
   readonly until: Instant;
   /** Recorded inputs from earlier runs of the main process. */
-  readonly told?: ReplayLog | undefined;
+  readonly replayLog?: ReplayLog | undefined;
   readonly system: SystemView;
   /** The numeric user and group IDs that the program runs as. */
-  readonly person: ProgramUser;
+  readonly programUser: ProgramUser;
   /** PID offset: this container's PIDs start after this number. */
   readonly before: number;
   readonly pid: number;
@@ -136,7 +136,7 @@ export interface ContainerWorld extends ShellMachine {
    * its behavior.
    */
   network(): NetworkClient | undefined;
-  readonly station: NetworkEnvironment;
+  readonly networkEnvironment: NetworkEnvironment;
   /** Counts an outgoing request. */
   sent(host: string, port: number): void;
   /** Charges a UDP exchange to the step budget. */

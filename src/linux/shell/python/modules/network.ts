@@ -31,7 +31,7 @@ const createUrlopen = ({ call, installation }: PythonProcess): PyFunction =>
     const found = yield* fetchHttpUrl(call, parseUrl(textOf(address)), {
       method: 'GET',
       headers: { 'User-Agent': `Python-urllib/${installation.version.replace(/\.\d+$/, '')}` },
-      patience: undefined,
+      timeoutMs: undefined,
       trusts: false,
     });
     if (found.sort === 'unresolved') return raise(urlError, `<urlopen error ${unknownName}>`);

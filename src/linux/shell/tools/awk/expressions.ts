@@ -32,18 +32,18 @@ export class AwkExpressionParser {
     return token;
   }
 
-  protected sees(text: string): boolean {
+  protected isNext(text: string): boolean {
     return this.next.text === text && (this.next.kind === 'operator' || this.next.kind === 'keyword');
   }
 
-  protected takes(text: string): boolean {
-    if (!this.sees(text)) return false;
+  protected accept(text: string): boolean {
+    if (!this.isNext(text)) return false;
     this.place += 1;
     return true;
   }
 
   protected expect(text: string): void {
-    if (!this.takes(text)) this.fail();
+    if (!this.accept(text)) this.fail();
   }
 
   protected fail(text = this.next.text): never {
@@ -68,10 +68,10 @@ export class AwkExpressionParser {
     this.isGreaterFree = true;
     this.parentheses += 1;
     this.skipLines();
-    while (!this.takes(end)) {
+    while (!this.accept(end)) {
       out.push(this.expression());
       this.skipLines();
-      if (!this.sees(end)) this.expect(',');
+      if (!this.isNext(end)) this.expect(',');
       this.skipLines();
     }
     this.isGreaterFree = before;
@@ -79,11 +79,11 @@ export class AwkExpressionParser {
     return out;
   }
 
-  protected withoutGreater<T>(work: () => T): T {
+  protected withoutGreater<T>(run: () => T): T {
     const before = this.isGreaterFree;
     this.isGreaterFree = false;
     try {
-      return work();
+      return run();
     } finally {
       this.isGreaterFree = before;
     }
@@ -92,17 +92,17 @@ export class AwkExpressionParser {
   /** Parses the arguments of `print`: a list that may be parenthesized as a whole. */
   protected printed(): AwkExpression[] {
     const ends = (): boolean =>
-      ['newline', 'end'].includes(this.next.kind) || [';', '}', '>', '>>', '|'].some((text) => this.sees(text));
+      ['newline', 'end'].includes(this.next.kind) || [';', '}', '>', '>>', '|'].some((text) => this.isNext(text));
     if (ends()) return [];
     const back = this.place;
-    if (this.takes('(')) {
+    if (this.accept('(')) {
       const args = this.list(')');
       if (ends()) return args;
       this.place = back;
     }
     return this.withoutGreater(() => {
       const args = [this.expression()];
-      while (this.takes(',')) {
+      while (this.accept(',')) {
         this.skipLines();
         args.push(this.expression());
       }
@@ -144,7 +144,7 @@ export class AwkExpressionParser {
 
   private ternary(): AwkExpression {
     const test = this.or();
-    if (!this.takes('?')) return test;
+    if (!this.accept('?')) return test;
     this.skipLines();
     const yes = this.expression();
     this.skipLines();
@@ -155,7 +155,7 @@ export class AwkExpressionParser {
 
   private or(): AwkExpression {
     let left = this.and();
-    while (this.takes('||')) {
+    while (this.accept('||')) {
       this.skipLines();
       left = { type: 'logical', operator: '||', left, right: this.and() };
     }
@@ -164,7 +164,7 @@ export class AwkExpressionParser {
 
   private and(): AwkExpression {
     let left = this.membership();
-    while (this.takes('&&')) {
+    while (this.accept('&&')) {
       this.skipLines();
       left = { type: 'logical', operator: '&&', left, right: this.membership() };
     }
@@ -173,13 +173,13 @@ export class AwkExpressionParser {
 
   private membership(): AwkExpression {
     let left = this.matching();
-    while (this.takes('in')) left = { type: 'in', keys: [left], name: this.advance().text };
+    while (this.accept('in')) left = { type: 'in', keys: [left], name: this.advance().text };
     return left;
   }
 
   private matching(): AwkExpression {
     let left = this.comparison();
-    for (let operator = this.next.text; this.takes('~') || this.takes('!~'); operator = this.next.text) {
+    for (let operator = this.next.text; this.accept('~') || this.accept('!~'); operator = this.next.text) {
       const right = this.comparison();
       if (right.type === 'string') compileAwkRegex(right.value, `line ${this.next.line}`);
       left = { type: 'binary', operator, left, right };
@@ -203,10 +203,10 @@ export class AwkExpressionParser {
   protected concatenation(): AwkExpression {
     let left = this.sum();
     for (;;) {
-      if (this.sees('|') && this.tokens[this.place + 1]?.text === 'getline') {
+      if (this.isNext('|') && this.tokens[this.place + 1]?.text === 'getline') {
         this.place += 2;
         left = { type: 'getline', from: 'command', source: left, target: this.lineTarget() };
-      } else if (startsOperand(this.next) && !this.sees('+') && !this.sees('-'))
+      } else if (startsOperand(this.next) && !this.isNext('+') && !this.isNext('-'))
         left = { type: 'binary', operator: ' ', left, right: this.sum() };
       else return left;
     }
@@ -214,7 +214,7 @@ export class AwkExpressionParser {
 
   private sum(): AwkExpression {
     let left = this.product();
-    for (let operator = this.next.text; this.takes('+') || this.takes('-'); operator = this.next.text)
+    for (let operator = this.next.text; this.accept('+') || this.accept('-'); operator = this.next.text)
       left = { type: 'binary', operator, left, right: this.product() };
     return left;
   }
@@ -223,7 +223,7 @@ export class AwkExpressionParser {
     let left = this.signed();
     for (
       let operator = this.next.text;
-      this.takes('*') || this.takes('/') || this.takes('%');
+      this.accept('*') || this.accept('/') || this.accept('%');
       operator = this.next.text
     )
       left = { type: 'binary', operator, left, right: this.signed() };
@@ -232,31 +232,31 @@ export class AwkExpressionParser {
 
   private signed(): AwkExpression {
     const operator = this.next.text;
-    if (this.takes('!') || this.takes('-') || this.takes('+')) return { type: 'unary', operator, of: this.signed() };
+    if (this.accept('!') || this.accept('-') || this.accept('+')) return { type: 'unary', operator, of: this.signed() };
     return this.power();
   }
 
   private power(): AwkExpression {
     const left = this.stepped();
-    return this.takes('^') || this.takes('**') ? { type: 'binary', operator: '^', left, right: this.signed() } : left;
+    return this.accept('^') || this.accept('**') ? { type: 'binary', operator: '^', left, right: this.signed() } : left;
   }
 
   private stepped(): AwkExpression {
     const operator = this.next.text;
-    if (this.takes('++') || this.takes('--')) {
+    if (this.accept('++') || this.accept('--')) {
       const target = this.targetIn(this.primary());
       return target ? { type: 'step', by: operator === '++' ? 1 : -1, isBefore: true, target } : this.fail(operator);
     }
     const value = this.primary();
     const target = this.targetIn(value);
     const after = this.next.text;
-    if (target && (this.takes('++') || this.takes('--')))
+    if (target && (this.accept('++') || this.accept('--')))
       return { type: 'step', by: after === '++' ? 1 : -1, isBefore: false, target };
     return value;
   }
 
   private lineTarget(): AwkLvalue | undefined {
-    return this.next.kind === 'name' || this.sees('$') ? this.targetIn(this.primary()) : undefined;
+    return this.next.kind === 'name' || this.isNext('$') ? this.targetIn(this.primary()) : undefined;
   }
 
   private primary(): AwkExpression {
@@ -268,10 +268,12 @@ export class AwkExpressionParser {
       return {
         type: 'builtin',
         name: text,
-        args: this.takes('(') ? this.list(')') : text === 'length' ? [] : this.fail(),
+        args: this.accept('(') ? this.list(')') : text === 'length' ? [] : this.fail(),
       };
     if (kind === 'name')
-      return this.takes('[') ? { type: 'element', name: text, keys: this.list(']') } : { type: 'variable', name: text };
+      return this.accept('[')
+        ? { type: 'element', name: text, keys: this.list(']') }
+        : { type: 'variable', name: text };
     if (kind === 'call') {
       this.called.push({ name: text, line });
       this.expect('(');
@@ -280,11 +282,11 @@ export class AwkExpressionParser {
     if (kind === 'operator' && text === '$')
       return {
         type: 'field',
-        of: this.sees('++') || this.sees('--') ? this.stepped() : this.sees('-') ? this.signed() : this.primary(),
+        of: this.isNext('++') || this.isNext('--') ? this.stepped() : this.isNext('-') ? this.signed() : this.primary(),
       };
     if (kind === 'keyword' && text === 'getline') {
       const target = this.lineTarget();
-      return this.takes('<')
+      return this.accept('<')
         ? { type: 'getline', from: 'file', source: this.primary(), target }
         : { type: 'getline', from: 'main', target };
     }

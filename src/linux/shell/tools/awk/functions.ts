@@ -10,16 +10,16 @@ import type { AwkEvaluator } from './evaluator.ts';
 type Builtin = (awk: AwkEvaluator, args: readonly AwkExpression[]) => ShellProgram<AwkValue>;
 
 /** Defines a built-in function that needs only the values of its arguments. */
-const pure = (work: (values: readonly AwkValue[], awk: AwkEvaluator) => AwkValue): Builtin =>
+const pure = (run: (values: readonly AwkValue[], awk: AwkEvaluator) => AwkValue): Builtin =>
   function* (awk, args) {
     const values: AwkValue[] = [];
     for (const arg of args) values.push(yield* awk.value(arg));
-    return work(values, awk);
+    return run(values, awk);
   };
-const ofNumber = (work: (number: number) => number): Builtin => pure(([value]) => work(toAwkNumber(value)));
-const ofNumbers = (work: (a: number, b: number) => number): Builtin =>
-  pure(([a, b]) => work(toAwkNumber(a), toAwkNumber(b)));
-const ofText = (work: (text: string) => AwkValue): Builtin => pure(([value], awk) => work(awk.toText(value)));
+const ofNumber = (run: (number: number) => number): Builtin => pure(([value]) => run(toAwkNumber(value)));
+const ofNumbers = (run: (a: number, b: number) => number): Builtin =>
+  pure(([a, b]) => run(toAwkNumber(a), toAwkNumber(b)));
+const ofText = (run: (text: string) => AwkValue): Builtin => pure(([value], awk) => run(awk.toText(value)));
 
 const nameOf = (node: AwkExpression | undefined): string => {
   if (node?.type !== 'variable') throw new AwkError('expected an array argument');

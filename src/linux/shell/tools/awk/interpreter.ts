@@ -83,9 +83,9 @@ export class AwkInterpreter implements AwkEvaluator {
   cell(name: string): AwkCell {
     const found = this.locals?.get(name) ?? this.globals.get(name);
     if (found) return found;
-    const made: AwkCell = {};
-    this.globals.set(name, made);
-    return made;
+    const created: AwkCell = {};
+    this.globals.set(name, created);
+    return created;
   }
 
   list(name: string): AwkArray {
@@ -254,8 +254,8 @@ export class AwkInterpreter implements AwkEvaluator {
     switch (node.type) {
       case 'block':
         for (const each of node.body) {
-          const course = yield* this.run(each);
-          if (course) return course;
+          const flow = yield* this.run(each);
+          if (flow) return flow;
         }
         return undefined;
       case 'expression':
@@ -309,9 +309,9 @@ export class AwkInterpreter implements AwkEvaluator {
     if (node.type === 'each') {
       for (const key of this.list(node.name).inOrder()) {
         this.set(node.variable, fromInput(key));
-        const course = yield* this.run(node.body);
-        if (course === 'break') break;
-        if (course && course !== 'continue') return course;
+        const flow = yield* this.run(node.body);
+        if (flow === 'break') break;
+        if (flow && flow !== 'continue') return flow;
       }
       return undefined;
     }
@@ -320,9 +320,9 @@ export class AwkInterpreter implements AwkEvaluator {
       if (round % iterationsPerYield === iterationsPerYield - 1) yield* yieldToScheduler(5);
       const isLate = node.type === 'while' && node.isLate && round === 0;
       if (!isLate && node.test && !isTrue(yield* this.value(node.test))) return undefined;
-      const course = yield* this.run(node.body);
-      if (course === 'break') return undefined;
-      if (course && course !== 'continue') return course;
+      const flow = yield* this.run(node.body);
+      if (flow === 'break') return undefined;
+      if (flow && flow !== 'continue') return flow;
       if (node.type === 'for' && node.step) yield* this.run(node.step);
     }
   }
@@ -331,10 +331,9 @@ export class AwkInterpreter implements AwkEvaluator {
 
   *execute(): ShellProgram<number> {
     const { rules } = this.program;
-    let course: ControlFlow;
-    for (const { when, body } of rules)
-      if (when === 'BEGIN' && body && course !== 'exit') course = yield* this.run(body);
-    if (course !== 'exit' && rules.some(({ when }) => when !== 'BEGIN')) course = yield* this.records();
+    let flow: ControlFlow;
+    for (const { when, body } of rules) if (when === 'BEGIN' && body && flow !== 'exit') flow = yield* this.run(body);
+    if (flow !== 'exit' && rules.some(({ when }) => when !== 'BEGIN')) flow = yield* this.records();
     const before = this.status;
     for (const { when, body } of rules) {
       if (when !== 'END' || !body) continue;
@@ -351,12 +350,12 @@ export class AwkInterpreter implements AwkEvaluator {
       this.record.set(line);
       for (const rule of rules) {
         if (!(yield* this.isChosen(rule.when as { from?: AwkExpression; to?: AwkExpression }, rule, open))) continue;
-        const course = rule.body
+        const flow = rule.body
           ? yield* this.run(rule.body)
           : yield* this.outputs.print(this.record.whole + this.text('ORS'), undefined);
-        if (course === 'exit') return course;
-        if (course === 'nextfile') this.input.leave();
-        if (course === 'next' || course === 'nextfile') break;
+        if (flow === 'exit') return flow;
+        if (flow === 'nextfile') this.input.leave();
+        if (flow === 'next' || flow === 'nextfile') break;
       }
     }
     return undefined;

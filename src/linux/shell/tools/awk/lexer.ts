@@ -79,9 +79,9 @@ export function tokenizeAwk(text: string): AwkToken[] {
   const out: AwkToken[] = [];
   let at = 0;
   let line = 1;
-  const take = (what: RegExp): string | undefined => {
-    what.lastIndex = at;
-    const found = what.exec(text)?.[0];
+  const take = (pattern: RegExp): string | undefined => {
+    pattern.lastIndex = at;
+    const found = pattern.exec(text)?.[0];
     at += found?.length ?? 0;
     return found;
   };

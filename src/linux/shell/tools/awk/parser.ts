@@ -9,7 +9,7 @@ class AwkParser extends AwkExpressionParser {
   program(): AwkProgram {
     const rules: AwkRule[] = [];
     for (this.blanks(); this.next.kind !== 'end'; this.blanks()) {
-      if (this.takes('function') || this.takes('func')) this.definition();
+      if (this.accept('function') || this.accept('func')) this.definition();
       else rules.push(this.rule());
     }
     const last = this.next.line + 1;
@@ -30,9 +30,9 @@ class AwkParser extends AwkExpressionParser {
     const name = this.advance().text;
     this.expect('(');
     const parameters: string[] = [];
-    while (!this.takes(')')) {
+    while (!this.accept(')')) {
       parameters.push(this.advance().text);
-      this.takes(',');
+      this.accept(',');
       this.lines();
     }
     this.lines();
@@ -44,15 +44,15 @@ class AwkParser extends AwkExpressionParser {
       const when = this.advance().text as 'BEGIN';
       return { when, body: this.block() };
     }
-    const from = this.sees('{') ? undefined : this.expression();
-    const to = from && this.takes(',') ? this.expression() : undefined;
-    return { when: { from, to }, body: this.sees('{') ? this.block() : undefined };
+    const from = this.isNext('{') ? undefined : this.expression();
+    const to = from && this.accept(',') ? this.expression() : undefined;
+    return { when: { from, to }, body: this.isNext('{') ? this.block() : undefined };
   }
 
   private block(): AwkStatement {
     this.expect('{');
     const body: AwkStatement[] = [];
-    for (this.blanks(); !this.takes('}'); this.blanks()) {
+    for (this.blanks(); !this.accept('}'); this.blanks()) {
       if (this.next.kind === 'end') this.fail();
       body.push(this.statement());
     }
@@ -61,7 +61,7 @@ class AwkParser extends AwkExpressionParser {
 
   /** Requires a statement terminator: a semicolon, newline or closing brace. */
   private ended<S extends AwkStatement>(statement: S): S {
-    if (!this.takes(';') && this.next.kind !== 'newline' && !this.sees('}') && this.next.kind !== 'end') this.fail();
+    if (!this.accept(';') && this.next.kind !== 'newline' && !this.isNext('}') && this.next.kind !== 'end') this.fail();
     return statement;
   }
 
@@ -85,14 +85,14 @@ class AwkParser extends AwkExpressionParser {
     if (kind !== 'keyword' || text === 'getline') return { type: 'expression', of: this.expression() };
     this.advance();
     const hasValue = (): boolean =>
-      this.next.kind !== 'newline' && this.next.kind !== 'end' && !this.sees(';') && !this.sees('}');
+      this.next.kind !== 'newline' && this.next.kind !== 'end' && !this.isNext(';') && !this.isNext('}');
     switch (text) {
       case 'print':
       case 'printf':
         return this.print(text === 'printf');
       case 'delete': {
         const name = this.advance().text;
-        return { type: 'delete', name, keys: this.takes('[') ? this.list(']') : undefined };
+        return { type: 'delete', name, keys: this.accept('[') ? this.list(']') : undefined };
       }
       case 'break':
       case 'continue':
@@ -111,7 +111,7 @@ class AwkParser extends AwkExpressionParser {
     const args = this.printed();
     const how = this.next.text;
     const redirect: AwkRedirect | undefined =
-      this.takes('>') || this.takes('>>') || this.takes('|') ? { how: how as '>', to: this.target() } : undefined;
+      this.accept('>') || this.accept('>>') || this.accept('|') ? { how: how as '>', to: this.target() } : undefined;
     return { type: 'print', args, formatted, redirect };
   }
 
@@ -128,7 +128,7 @@ class AwkParser extends AwkExpressionParser {
     const yes = this.statement();
     const back = this.place;
     this.blanks();
-    if (!this.takes('else')) {
+    if (!this.accept('else')) {
       this.place = back;
       return { type: 'if', test, yes };
     }
@@ -166,22 +166,22 @@ class AwkParser extends AwkExpressionParser {
   private each(): AwkStatement | undefined {
     const back = this.place;
     const variable = this.advance();
-    if (variable.kind === 'name' && this.takes('in') && this.next.kind === 'name') {
+    if (variable.kind === 'name' && this.accept('in') && this.next.kind === 'name') {
       const name = this.advance().text;
-      if (this.takes(')')) return { type: 'each', variable: variable.text, name, body: this.body() };
+      if (this.accept(')')) return { type: 'each', variable: variable.text, name, body: this.body() };
     }
     this.place = back;
     return undefined;
   }
 
   private counted(): AwkStatement {
-    const begin = this.sees(';') ? undefined : this.simple();
+    const begin = this.isNext(';') ? undefined : this.simple();
     this.expect(';');
     this.lines();
-    const test = this.sees(';') ? undefined : this.expression();
+    const test = this.isNext(';') ? undefined : this.expression();
     this.expect(';');
     this.lines();
-    const step = this.sees(')') ? undefined : this.simple();
+    const step = this.isNext(')') ? undefined : this.simple();
     this.expect(')');
     return { type: 'for', begin, test, step, body: this.body() };
   }

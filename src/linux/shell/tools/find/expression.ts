@@ -10,7 +10,7 @@ export interface FindActions {
   execute(
     words: readonly string[],
     entry: FindEntry,
-    how: { isAsked: boolean; isThere: boolean },
+    options: { prompts: boolean; inFileDirectory: boolean },
   ): ShellProgram<boolean>;
   /** For `-exec ... +`: collects the file for a single command that runs at the end. */
   gather(words: readonly string[], entry: FindEntry): ShellProgram<void>;
@@ -19,7 +19,7 @@ export interface FindActions {
   /** Skips the contents of the current directory. */
   prune(): void;
   quit(): void;
-  readonly isOver: boolean;
+  readonly isDone: boolean;
 }
 
 type FindEvaluator = (entry: FindEntry, actions: FindActions) => ShellProgram<boolean>;
@@ -55,12 +55,12 @@ class FindExpressionParser {
     private readonly call: CommandCall,
   ) {}
 
-  whole(): FindExpression {
+  parseAll(): FindExpression {
     const run = this.words.length === 0 ? this.all : this.list();
     if (this.at < this.words.length) throw new FindError("you have too many ')'");
     const shown: FindEvaluator = function* (entry, actions) {
       const holds = yield* run(entry, actions);
-      if (holds && !actions.isOver) yield* actions.show('print', '', entry);
+      if (holds && !actions.isDone) yield* actions.show('print', '', entry);
       return holds;
     };
     return { ...this.found, run: this.hasAction ? run : shown };
@@ -71,7 +71,7 @@ class FindExpressionParser {
     return true;
   };
 
-  private takes(...wanted: string[]): boolean {
+  private accept(...wanted: string[]): boolean {
     if (!wanted.includes(this.words[this.at] ?? '')) return false;
     this.at += 1;
     return true;
@@ -79,7 +79,7 @@ class FindExpressionParser {
 
   private list(): FindEvaluator {
     let left = this.either();
-    while (this.takes(',')) {
+    while (this.accept(',')) {
       const [first, second] = [left, this.either()];
       left = function* (entry, actions) {
         yield* first(entry, actions);
@@ -91,7 +91,7 @@ class FindExpressionParser {
 
   private either(): FindEvaluator {
     let left = this.both();
-    while (this.takes('-o', '-or')) {
+    while (this.accept('-o', '-or')) {
       const [first, second] = [left, this.both()];
       left = function* (entry, actions) {
         return (yield* first(entry, actions)) || (yield* second(entry, actions));
@@ -103,7 +103,7 @@ class FindExpressionParser {
   private both(): FindEvaluator {
     let left = this.one();
     for (;;) {
-      const joined = this.takes('-a', '-and');
+      const joined = this.accept('-a', '-and');
       const next = this.words[this.at];
       if (!joined && (next === undefined || ['-o', '-or', ')', ','].includes(next))) return left;
       const [first, second] = [left, this.one()];
@@ -114,15 +114,15 @@ class FindExpressionParser {
   }
 
   private one(): FindEvaluator {
-    if (this.takes('!', '-not')) {
+    if (this.accept('!', '-not')) {
       const inner = this.one();
       return function* (entry, actions) {
         return !(yield* inner(entry, actions));
       };
     }
-    if (this.takes('(')) {
+    if (this.accept('(')) {
       const inner = this.list();
-      if (!this.takes(')'))
+      if (!this.accept(')'))
         throw new FindError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
       return inner;
     }
@@ -181,9 +181,9 @@ class FindExpressionParser {
       case '-print0':
       case '-ls':
       case '-printf':
-        return this.showing(word.slice(1) as 'ls', word === '-printf' ? this.argument(word) : '');
+        return this.createPrintAction(word.slice(1) as 'ls', word === '-printf' ? this.argument(word) : '');
       case '-fprint':
-        return this.showing('print', '', this.argument(word));
+        return this.createPrintAction('print', '', this.argument(word));
       case '-delete':
         this.found.isDepthFirst = true;
         return nonBlocking((entry, actions) => actions.remove(entry));
@@ -202,7 +202,7 @@ class FindExpressionParser {
     }
   }
 
-  private showing(kind: 'print' | 'print0' | 'ls' | 'printf', format: string, file?: string): FindEvaluator {
+  private createPrintAction(kind: 'print' | 'print0' | 'ls' | 'printf', format: string, file?: string): FindEvaluator {
     return function* (entry, actions) {
       yield* actions.show(kind, format, entry, file);
       return true;
@@ -221,21 +221,21 @@ class FindExpressionParser {
     if (end === undefined || this.at === begin) throw new FindError(`missing argument to \`${option}'`);
     const argv = this.words.slice(begin, this.at);
     this.at += 1;
-    const how = { isAsked: option.startsWith('-ok'), isThere: option.endsWith('dir') };
+    const options = { prompts: option.startsWith('-ok'), inFileDirectory: option.endsWith('dir') };
     return function* (entry, actions) {
-      if (end === ';') return yield* actions.execute(argv, entry, how);
+      if (end === ';') return yield* actions.execute(argv, entry, options);
       yield* actions.gather(argv.slice(0, -1), entry);
       return true;
     };
   }
 }
 
-const nonBlocking = (work: (entry: FindEntry, actions: FindActions) => boolean): FindEvaluator =>
+const nonBlocking = (run: (entry: FindEntry, actions: FindActions) => boolean): FindEvaluator =>
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   function* (entry, actions) {
-    return work(entry, actions);
+    return run(entry, actions);
   };
 
 /** Throws FindError. */
 export const parseFindExpression = (words: readonly string[], call: CommandCall): FindExpression =>
-  new FindExpressionParser(words, call).whole();
+  new FindExpressionParser(words, call).parseAll();

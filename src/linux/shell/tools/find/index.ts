@@ -14,7 +14,7 @@ const filesPerYield = 500;
 class Search implements FindActions {
   status = 0;
   private isPruned = false;
-  isOver = false;
+  isDone = false;
   private count = 0;
   private readonly printer: BufferedWriter;
   private readonly gathered = new Map<string, { argv: readonly string[]; paths: string[] }>();
@@ -28,8 +28,8 @@ class Search implements FindActions {
     this.printer = new BufferedWriter(call.out);
   }
 
-  private reportError(name: string, why: string): void {
-    this.status = printToolError(this.call, `‘${name}’: ${why}`);
+  private reportError(name: string, reason: string): void {
+    this.status = printToolError(this.call, `‘${name}’: ${reason}`);
   }
 
   *from(word: string): ShellProgram<void> {
@@ -71,17 +71,17 @@ class Search implements FindActions {
       entry.info.link === undefined &&
       entry.depth < deepest &&
       !this.isPruned &&
-      !this.isOver
+      !this.isDone
     )
       yield* this.below(entry);
-    if (isDepthFirst && entry.depth >= least && !this.isOver) yield* step(entry, this);
+    if (isDepthFirst && entry.depth >= least && !this.isDone) yield* step(entry, this);
   }
 
   private *below({ shown, path, root, depth }: FindEntry): ShellProgram<void> {
     const names = this.call.shell.machine.files.names(path);
     if (!names) this.reportError(shown, 'Permission denied');
     for (const name of names ?? []) {
-      if (this.isOver) return;
+      if (this.isDone) return;
       const next = this.placeOf(
         `${shown.replace(/\/$/, '')}/${name}`,
         `${path === '/' ? '' : path}/${name}`,
@@ -116,17 +116,20 @@ class Search implements FindActions {
   *execute(
     words: readonly string[],
     { shown, path, name }: FindEntry,
-    { isAsked, isThere }: { isAsked: boolean; isThere: boolean },
+    { prompts, inFileDirectory }: { prompts: boolean; inFileDirectory: boolean },
   ): ShellProgram<boolean> {
-    const argv = words.map((word) => word.replaceAll('{}', isThere ? `./${name}` : shown));
+    const argv = words.map((word) => word.replaceAll('{}', inFileDirectory ? `./${name}` : shown));
     yield* this.printer.flush();
-    if (isAsked) {
+    if (prompts) {
       this.call.err.push(`< ${words[0]} ... ${shown} > ? `);
       if (!/^[yY]/.test((yield* readLine(this.call.input))?.line ?? '')) return false;
     }
     return (
-      (yield* runChildProgram(this.call, argv, isThere ? { cwd: path.slice(0, path.lastIndexOf('/')) || '/' } : {})) ===
-      0
+      (yield* runChildProgram(
+        this.call,
+        argv,
+        inFileDirectory ? { cwd: path.slice(0, path.lastIndexOf('/')) || '/' } : {},
+      )) === 0
     );
   }
 
@@ -154,7 +157,7 @@ class Search implements FindActions {
   }
 
   quit(): void {
-    this.isOver = true;
+    this.isDone = true;
   }
 
   *end(): ShellProgram<void> {

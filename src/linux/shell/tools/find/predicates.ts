@@ -66,8 +66,8 @@ const regexTest =
 
 function size(text: string, option: string): FindPredicate {
   const unit = /[cwbkMG]$/.exec(text)?.[0];
-  const strange = /^[-+]?\d+([^\d])$/.exec(text)?.[1];
-  if (strange && !unit) throw new FindError(`invalid -size type \`${strange}'`);
+  const invalid = /^[-+]?\d+([^\d])$/.exec(text)?.[1];
+  if (invalid && !unit) throw new FindError(`invalid -size type \`${invalid}'`);
   const fits = parseComparison(option, unit ? text.slice(0, -1) : text, unit);
   return ({ info }) => fits(Math.ceil(info.size / (sizes[unit ?? 'b'] as number)));
 }
@@ -112,9 +112,9 @@ const newerThan = (text: string, _option: string, _kind: string, { shell }: Comm
 const isEmpty: FindPredicate = ({ info, path }, { shell }) =>
   info.directory ? shell.machine.files.names(path)?.length === 0 : info.link === undefined && info.size === 0;
 const accessTest =
-  (what: 'r' | 'w' | 'x'): FindPredicate =>
+  (access: 'r' | 'w' | 'x'): FindPredicate =>
   ({ path }, { shell }) =>
-    shell.machine.files.allows(path, what);
+    shell.machine.files.allows(path, access);
 
 /** Tests that take no argument. */
 export const testsWithoutArgument: Readonly<Record<string, FindPredicate>> = {

@@ -25,7 +25,7 @@ function compilePatterns(call: CommandCall, options: ToolOptions, texts: readonl
       ? compilePerlRegex(text, flags)
       : compilePosixRegex(
           kind === 'F' ? escapeFixedString(text) : text,
-          { extended: kind === 'E', isWary: true },
+          { extended: kind === 'E', rejectsBareClass: true },
           flags,
         );
   });

@@ -15,7 +15,7 @@ export interface GrepSearch {
   limit: number;
   colors: boolean;
   /** Set once any file has produced output, so that the next file's output starts with a group separator. */
-  hasShown?: boolean;
+  hasPrinted?: boolean;
 }
 
 /** The number of lines between yields to other processes. */
@@ -48,7 +48,7 @@ export class GrepFileSearcher {
   private count = 0;
   private trailing = 0;
   private shownUpTo = 0;
-  private readonly kept: { number: number; line: string }[] = [];
+  private readonly contextBefore: { number: number; line: string }[] = [];
 
   constructor(
     private readonly search: GrepSearch,
@@ -104,7 +104,7 @@ export class GrepFileSearcher {
         this.count += 1;
         if (options.has('q') || options.has('l') || options.has('L')) break;
         if (!options.has('c')) yield* this.selected(number, text, at);
-      } else if (!options.has('c')) yield* this.around(number, text);
+      } else if (!options.has('c')) yield* this.handleContextLine(number, text);
       at += text.length + 1;
     }
     yield* this.summary();
@@ -134,28 +134,28 @@ export class GrepFileSearcher {
           );
       return;
     }
-    const first = this.kept[0]?.number ?? number;
-    const isApart = this.shownUpTo > 0 ? first > this.shownUpTo + 1 : this.search.hasShown === true;
-    this.search.hasShown = true;
+    const first = this.contextBefore[0]?.number ?? number;
+    const isApart = this.shownUpTo > 0 ? first > this.shownUpTo + 1 : this.search.hasPrinted === true;
+    this.search.hasPrinted = true;
     if ((before > 0 || after > 0) && isApart && !options.has('no-group-separator')) {
       const mark = options.value('group-separator') ?? '--';
       yield* this.print(colors ? paint('36', mark) : mark);
     }
-    for (const one of this.kept.splice(0)) yield* this.print(this.prefix(one.number, '-') + one.line);
+    for (const one of this.contextBefore.splice(0)) yield* this.print(this.prefix(one.number, '-') + one.line);
     yield* this.print(this.prefix(number, ':', at) + (colors && !options.has('v') ? this.painted(line) : line));
     this.shownUpTo = number;
     this.trailing = after;
   }
 
   /** Handles an unselected line: prints it as trailing context or buffers it as leading context. */
-  private *around(number: number, line: string): ShellProgram<void> {
+  private *handleContextLine(number: number, line: string): ShellProgram<void> {
     if (this.trailing > 0) {
       this.trailing -= 1;
       this.shownUpTo = number;
       if (!this.has('o')) yield* this.print(this.prefix(number, '-') + line);
     } else if (this.search.before > 0) {
-      this.kept.push({ number, line });
-      if (this.kept.length > this.search.before) this.kept.shift();
+      this.contextBefore.push({ number, line });
+      if (this.contextBefore.length > this.search.before) this.contextBefore.shift();
     }
   }
 

@@ -11,10 +11,10 @@ import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
 import type { JqClosure } from './scope.ts';
 import { isArray, isNumber, isTrue, JqError, numberOf, typeOf, type JqValue } from './values.ts';
 
-const ofNumber = (work: (number: number) => number): JqNativeFunction =>
+const ofNumber = (run: (number: number) => number): JqNativeFunction =>
   defineValueFunction((value) => {
     if (!isNumber(value)) throw new JqError(`${describeJqValue(value)} number required`);
-    return work(numberOf(value));
+    return run(numberOf(value));
   });
 
 function toNumber(value: JqValue): JqValue {
@@ -39,16 +39,16 @@ const requireStrings = (value: JqValue, other: JqValue, what: string): readonly 
   return [value, other];
 };
 
-/** Implements `while` and `until`, which repeat as long as the condition equals `goesOn`. */
+/** Implements `while` and `until`, which repeat as long as the condition equals `continues`. */
 const loop =
-  (goesOn: boolean): JqNativeFunction =>
+  (continues: boolean): JqNativeFunction =>
   (jq, item, [condition, update]) =>
     traverseItems(item, (one) => {
       const [first = false] = jq.values((condition as JqClosure).node, one, (condition as JqClosure).scope);
       const isHeld = isTrue(first);
       return {
         isShown: isHeld,
-        next: isHeld === goesOn ? jq.run((update as JqClosure).node, one, (update as JqClosure).scope) : undefined,
+        next: isHeld === continues ? jq.run((update as JqClosure).node, one, (update as JqClosure).scope) : undefined,
       };
     });
 
@@ -226,7 +226,7 @@ export const jqNativeFunctions: Readonly<Record<string, JqNativeFunction>> = {
   ...scalars,
   ...matchFunctions,
   ...dateFunctions,
-  ...Object.fromEntries(Object.entries(mathematics).map(([name, work]) => [`${name}/0`, ofNumber(work)])),
+  ...Object.fromEntries(Object.entries(mathematics).map(([name, run]) => [`${name}/0`, ofNumber(run)])),
   // Rounds half away from zero.
   'round/0': ofNumber((number) => Math.sign(number) * Math.round(Math.abs(number))),
 };

@@ -128,7 +128,7 @@ class JqRunner {
         const isText = settings.printsRaw && typeof out === 'string';
         const text = isText ? out : formatJqJson(out, settings.style);
         if (printer.add((settings.isSequence ? '\x1e' : '') + text + settings.end)) yield* printer.flush();
-        if (this.jq.isTired) yield* yieldToScheduler(50);
+        if (this.jq.shouldYield) yield* yieldToScheduler(50);
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
@@ -143,7 +143,7 @@ class JqRunner {
 
   /** The exit status. With `-e`, it depends on the last output value. */
   get result(): number {
-    if (this.status !== 0 || !this.settings.tellsStatus) return this.status;
+    if (this.status !== 0 || !this.settings.setsExitStatus) return this.status;
     return this.last === undefined ? 4 : isTrue(this.last) ? 0 : 1;
   }
 }

@@ -61,7 +61,7 @@ export class JqInterpreter implements JqEvaluator {
   }
 
   /** Whether it is time to yield to other processes. Resets the step count when true. */
-  get isTired(): boolean {
+  get shouldYield(): boolean {
     if (this.steps < stepsPerYield) return false;
     this.steps = 0;
     return true;

@@ -44,9 +44,9 @@ export class JqLexer {
 
   constructor(private readonly text: string) {}
 
-  private take(what: RegExp): string | undefined {
-    what.lastIndex = this.at;
-    const found = what.exec(this.text)?.[0];
+  private take(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.at;
+    const found = pattern.exec(this.text)?.[0];
     this.at += found?.length ?? 0;
     return found;
   }

@@ -21,21 +21,21 @@ export const describeJqValue = (value: JqValue): string => `${typeOf(value)} (${
 
 /** Defines a builtin over plain values, with one output for each combination of its arguments' outputs. */
 export const defineValueFunction = (
-  work: (value: JqValue, args: readonly JqValue[], jq: JqEvaluator) => JqValue,
+  run: (value: JqValue, args: readonly JqValue[], jq: JqEvaluator) => JqValue,
 ): JqNativeFunction =>
   function* (jq, item, args) {
     function* each(i: number, values: readonly JqValue[]): JqOutputs {
       const arg = args[i];
-      if (!arg) yield { value: work(item.value, values, jq), path: undefined };
+      if (!arg) yield { value: run(item.value, values, jq), path: undefined };
       else for (const value of jq.values(arg.node, item, arg.scope)) yield* each(i + 1, [...values, value]);
     }
     yield* each(0, []);
   };
 
 /** Defines a builtin whose input must be a string. `name` is the builtin's name, or the text of the error. */
-export const defineStringFunction = (name: string, work: (text: string) => JqValue): JqNativeFunction =>
+export const defineStringFunction = (name: string, run: (text: string) => JqValue): JqNativeFunction =>
   defineValueFunction((value) => {
     if (typeof value !== 'string')
       throw new JqError(name.includes(' ') ? `${describeJqValue(value)} ${name}` : `${name} input must be a string`);
-    return work(value);
+    return run(value);
   });

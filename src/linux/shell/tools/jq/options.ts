@@ -25,7 +25,7 @@ export interface JqOptions {
   slurps: boolean;
   printsRaw: boolean;
   isSequence: boolean;
-  tellsStatus: boolean;
+  setsExitStatus: boolean;
   end: string;
   style: JqOutputStyle;
   named: Map<string, JqValue>;
@@ -97,7 +97,7 @@ class JqOptionParser {
       slurps: has('s'),
       printsRaw: has('r') || has('j') || has('raw-output0'),
       isSequence: has('seq'),
-      tellsStatus: has('e'),
+      setsExitStatus: has('e'),
       end: has('j') ? '' : has('raw-output0') ? '\0' : '\n',
       style: {
         indent: has('c') ? '' : this.indent,

@@ -38,26 +38,26 @@ class Parser {
     return this.next.kind === kind;
   }
 
-  private sees(...texts: string[]): boolean {
+  private isNext(...texts: string[]): boolean {
     return (this.next.kind === 'operator' || this.next.kind === 'keyword') && texts.includes(this.next.text);
   }
 
-  private takes(...texts: string[]): boolean {
-    if (!this.sees(...texts)) return false;
+  private accept(...texts: string[]): boolean {
+    if (!this.isNext(...texts)) return false;
     this.at += 1;
     return true;
   }
 
   /** `others` are additional tokens to list as expected in the error message. */
   private expect(text: string, ...others: string[]): void {
-    if (!this.takes(text))
+    if (!this.accept(text))
       this.fail([...others, text].map((one) => (/^[a-z]/.test(one) ? one : `'${one}'`)).join(' or '));
   }
 
   /** Expects a closing token after an expression. The error also lists `|` and `,`, which could continue it. */
   private closes(text: string, ...others: string[]): void {
     if (/^[a-z]/.test(text)) {
-      if (!this.takes(text)) this.fail(`${text} or '|' or ','`);
+      if (!this.accept(text)) this.fail(`${text} or '|' or ','`);
     } else this.expect(text, '|', ',', ...others);
   }
 
@@ -74,7 +74,7 @@ class Parser {
     throw new JqSyntaxError(`syntax error, unexpected ${shown}${expected ? `, expecting ${expected}` : ''}`, from, to);
   }
 
-  whole(): JqNode {
+  parseAll(): JqNode {
     if (this.isAt('end')) throw new JqSyntaxError('Top-level program not given (try ".")', -1, -1);
     const body = this.pipe();
     if (!this.isAt('end')) this.fail('end of file');
@@ -84,20 +84,20 @@ class Parser {
   /** Parses a sequence of definitions without a main expression, as in a library. */
   definitions(): JqDefinition[] {
     const out: JqDefinition[] = [];
-    while (this.takes('def')) out.push(this.definition());
+    while (this.accept('def')) out.push(this.definition());
     if (this.next.kind !== 'end') this.fail('end of file');
     return out;
   }
 
   private pipe(): JqNode {
-    if (this.takes('def')) return { type: 'define', definition: this.definition(), body: this.pipe() };
+    if (this.accept('def')) return { type: 'define', definition: this.definition(), body: this.pipe() };
     const left = this.comma();
-    return this.takes('|') ? { type: 'pipe', left, right: this.pipe() } : left;
+    return this.accept('|') ? { type: 'pipe', left, right: this.pipe() } : left;
   }
 
   private binding(source: JqNode): JqNode {
     const patterns = [this.pattern()];
-    while (this.takes('?//')) patterns.push(this.pattern());
+    while (this.accept('?//')) patterns.push(this.pattern());
     this.expect('|');
     return { type: 'bind', source, patterns, body: this.pipe() };
   }
@@ -105,12 +105,12 @@ class Parser {
   private definition(): JqDefinition {
     const name = this.word();
     const parameters: string[] = [];
-    if (this.takes('(')) {
+    if (this.accept('(')) {
       do parameters.push(this.next.kind === 'variable' ? `$${this.tokens[this.at++]?.text}` : this.word());
-      while (this.takes(';'));
+      while (this.accept(';'));
       this.expect(')');
     }
-    if (!this.takes(':')) this.fail(parameters.length === 0 ? "':' or '('" : "':'");
+    if (!this.accept(':')) this.fail(parameters.length === 0 ? "':' or '('" : "':'");
     const body = this.pipe();
     this.closes(';');
     return { name, parameters, body };
@@ -123,7 +123,7 @@ class Parser {
 
   private comma(): JqNode {
     let left = this.level(0);
-    while (this.takes(',')) left = { type: 'comma', left, right: this.level(0) };
+    while (this.accept(',')) left = { type: 'comma', left, right: this.level(0) };
     return left;
   }
 
@@ -131,17 +131,17 @@ class Parser {
     const level = levels[depth];
     if (!level) return this.signed();
     let left = this.level(depth + 1);
-    while (this.sees(...level.operators)) {
+    while (this.isNext(...level.operators)) {
       const operator = (this.tokens[this.at++] as JqToken).text;
       const right = level.side === 'right' ? this.level(depth) : this.level(depth + 1);
       left = createBinaryNode(operator, left, right);
-      if (level.side === 'none' && this.sees(...level.operators)) this.fail();
+      if (level.side === 'none' && this.isNext(...level.operators)) this.fail();
     }
     return left;
   }
 
   private signed(): JqNode {
-    return this.takes('-') ? { type: 'negative', of: this.signed() } : this.postfix();
+    return this.accept('-') ? { type: 'negative', of: this.signed() } : this.postfix();
   }
 
   /**
@@ -153,13 +153,13 @@ class Parser {
     for (;;) {
       if (this.next.kind === 'field')
         node = { type: 'index', of: node, by: { type: 'literal', value: (this.tokens[this.at++] as JqToken).text } };
-      else if (this.sees('.') && this.tokens[this.at + 1]?.kind === 'string') {
+      else if (this.isNext('.') && this.tokens[this.at + 1]?.kind === 'string') {
         this.at += 1;
         node = { type: 'index', of: node, by: this.string(undefined) };
-      } else if (this.sees('.') && this.tokens[this.at + 1]?.text === '[') this.at += 1;
-      else if (this.takes('?')) node = { type: 'try', body: node, otherwise: undefined };
-      else if (this.takes('[')) node = this.brackets(node);
-      else if (binds && this.sees('as')) {
+      } else if (this.isNext('.') && this.tokens[this.at + 1]?.text === '[') this.at += 1;
+      else if (this.accept('?')) node = { type: 'try', body: node, otherwise: undefined };
+      else if (this.accept('[')) node = this.brackets(node);
+      else if (binds && this.isNext('as')) {
         this.at += 1;
         return this.binding(node);
       } else return node;
@@ -167,15 +167,15 @@ class Parser {
   }
 
   private brackets(of: JqNode): JqNode {
-    if (this.takes(']')) return { type: 'each', of };
-    if (this.takes(':')) {
+    if (this.accept(']')) return { type: 'each', of };
+    if (this.accept(':')) {
       const to = this.pipe();
       this.closes(']');
       return { type: 'slice', of, from: undefined, to };
     }
     const by = this.pipe();
-    if (this.takes(':')) {
-      const to = this.sees(']') ? undefined : this.pipe();
+    if (this.accept(':')) {
+      const to = this.isNext(']') ? undefined : this.pipe();
       this.closes(']');
       return { type: 'slice', of, from: by, to };
     }
@@ -189,7 +189,7 @@ class Parser {
     return {
       type: 'text',
       format,
-      parts: parts.map((part) => (typeof part === 'string' ? part : new Parser(part).whole())),
+      parts: parts.map((part) => (typeof part === 'string' ? part : new Parser(part).parseAll())),
     };
   }
 
@@ -224,9 +224,9 @@ class Parser {
 
   private args(): JqNode[] {
     const out: JqNode[] = [];
-    if (!this.takes('(')) return out;
+    if (!this.accept('(')) return out;
     do out.push(this.pipe());
-    while (this.takes(';'));
+    while (this.accept(';'));
     this.expect(')', ';');
     return out;
   }
@@ -244,7 +244,7 @@ class Parser {
         return body;
       }
       case '[': {
-        const body = this.sees(']') ? undefined : this.pipe();
+        const body = this.isNext(']') ? undefined : this.pipe();
         this.closes(']');
         return { type: 'array', body };
       }
@@ -254,7 +254,7 @@ class Parser {
         return this.condition();
       case 'try': {
         const body = this.postfixWithoutTry();
-        return { type: 'try', body, otherwise: this.takes('catch') ? this.postfixWithoutTry() : undefined };
+        return { type: 'try', body, otherwise: this.accept('catch') ? this.postfixWithoutTry() : undefined };
       }
       case 'reduce':
       case 'foreach':
@@ -273,41 +273,41 @@ class Parser {
   }
 
   private postfixWithoutTry(): JqNode {
-    return this.takes('-') ? { type: 'negative', of: this.postfix() } : this.postfix();
+    return this.accept('-') ? { type: 'negative', of: this.postfix() } : this.postfix();
   }
 
   private condition(): JqNode {
     const test = this.pipe();
     this.closes('then');
     const yes = this.pipe();
-    if (this.takes('elif')) return { type: 'if', test, yes, no: this.condition() };
-    const no = this.takes('else') ? this.pipe() : undefined;
+    if (this.accept('elif')) return { type: 'if', test, yes, no: this.condition() };
+    const no = this.accept('else') ? this.pipe() : undefined;
     this.closes('end');
     return { type: 'if', test, yes, no };
   }
 
   private loop(type: 'reduce' | 'foreach'): JqNode {
     const source = this.postfix(false);
-    if (!this.takes('as')) this.fail();
+    if (!this.accept('as')) this.fail();
     const pattern = this.pattern();
     this.expect('(');
     const first = this.pipe();
     this.closes(';');
     const step = this.pipe();
-    const shown = type === 'foreach' && this.takes(';') ? this.pipe() : undefined;
+    const shown = type === 'foreach' && this.accept(';') ? this.pipe() : undefined;
     this.expect(')');
     return type === 'reduce' ? { type, source, pattern, first, step } : { type, source, pattern, first, step, shown };
   }
 
   private pattern(): JqBindingPattern {
     if (this.isAt('variable')) return { type: 'name', name: (this.tokens[this.at++] as JqToken).text };
-    if (this.takes('[')) {
+    if (this.accept('[')) {
       const items = [this.pattern()];
-      while (this.takes(',')) items.push(this.pattern());
+      while (this.accept(',')) items.push(this.pattern());
       this.expect(']');
       return { type: 'list', items };
     }
-    if (!this.takes('{')) this.fail("BINDING or '[' or '{'");
+    if (!this.accept('{')) this.fail("BINDING or '[' or '{'");
     const members: { key: JqNode; variable?: string; of?: JqBindingPattern }[] = [];
     do {
       const variable = this.isAt('variable') ? this.next.text : undefined;
@@ -315,9 +315,9 @@ class Parser {
       members.push({
         key,
         ...(variable === undefined ? {} : { variable }),
-        ...(this.takes(':') ? { of: this.pattern() } : {}),
+        ...(this.accept(':') ? { of: this.pattern() } : {}),
       });
-    } while (this.takes(','));
+    } while (this.accept(','));
     this.expect('}');
     return { type: 'object', members };
   }
@@ -334,7 +334,7 @@ class Parser {
       this.at += 1;
       return { type: 'literal', value: text };
     }
-    if (!this.takes('(')) this.fail();
+    if (!this.accept('(')) this.fail();
     const key = this.pipe();
     this.closes(')');
     return key;
@@ -342,13 +342,13 @@ class Parser {
 
   private object(): JqNode {
     const members: { key: JqNode; value: JqNode }[] = [];
-    while (!this.takes('}')) {
+    while (!this.accept('}')) {
       const { kind, text, at } = this.next;
       const key = this.key();
-      if (this.takes(':')) members.push({ key, value: this.objectValue() });
+      if (this.accept(':')) members.push({ key, value: this.objectValue() });
       else if (kind === 'variable') members.push({ key, value: { type: 'variable', name: text, at } });
       else members.push({ key, value: { type: 'index', of: identity, by: key } });
-      if (!this.takes(',') && !this.sees('}')) this.fail("'}'");
+      if (!this.accept(',') && !this.isNext('}')) this.fail("'}'");
     }
     return { type: 'object', members };
   }
@@ -356,7 +356,7 @@ class Parser {
   /** An object value may contain `|` but not a comma. */
   private objectValue(): JqNode {
     const left = this.level(0);
-    return this.takes('|') ? { type: 'pipe', left, right: this.objectValue() } : left;
+    return this.accept('|') ? { type: 'pipe', left, right: this.objectValue() } : left;
   }
 }
 
@@ -368,6 +368,6 @@ function createBinaryNode(operator: string, left: JqNode, right: JqNode): JqNode
 }
 
 /** Throws JqSyntaxError. */
-export const parseJqProgram = (text: string): JqNode => new Parser(new JqLexer(text).tokens()).whole();
+export const parseJqProgram = (text: string): JqNode => new Parser(new JqLexer(text).tokens()).parseAll();
 export const parseJqDefinitions = (text: string): JqDefinition[] =>
   new Parser(new JqLexer(text).tokens()).definitions();

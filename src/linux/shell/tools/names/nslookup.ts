@@ -124,16 +124,16 @@ function* busyboxNslookup(call: CommandCall, server: DnsQueryServer, question: Q
 /** BusyBox before 1.29: resolves through the C library and does a reverse lookup of each address. */
 function* oldNslookup(call: CommandCall, { name: server }: DnsQueryServer, { name }: Question): ShellProgram<number> {
   const { out, err } = call;
-  const station = networkEnvironmentOf(call);
+  const network = networkEnvironmentOf(call);
   const found = yield* resolveHostname(call, name);
   const nameOf = (address: string): string => {
     const messages =
       found === 'silent'
         ? 'timeout'
         : queryDnsServer(
-            station.connect(call, { host: server, address: server, port: 53, protocol: 'UDP' }),
+            network.connect(call, { host: server, address: server, port: 53, protocol: 'UDP' }),
             { name: reverseLookupName(address), types: ['PTR'] },
-            { client: station.address },
+            { client: network.address },
           );
     return typeof messages === 'string' ? '' : stripTrailingDot(messages[0]?.answers[0]?.data ?? '');
   };

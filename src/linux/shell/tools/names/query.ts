@@ -54,10 +54,10 @@ export function* sendDnsQuery(
   wait = queryTimeoutMs,
   times = tries,
 ): ShellProgram<DnsMessage[] | DnsQueryFailure> {
-  const station = networkEnvironmentOf(call);
+  const network = networkEnvironmentOf(call);
   for (let left = times; ; left--) {
-    const messages = queryDnsServer(station.connect(call, { host: address, address, port, protocol: 'UDP' }), query, {
-      client: station.address,
+    const messages = queryDnsServer(network.connect(call, { host: address, address, port, protocol: 'UDP' }), query, {
+      client: network.address,
     });
     const took =
       messages === 'timeout'

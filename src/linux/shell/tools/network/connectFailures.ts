@@ -27,16 +27,16 @@ export function* waitForConnectFailure(
   if (reached.outcome === 'open' || reached.outcome === 'refused') return false;
   const longest = reached.outcome === 'timeout' ? kernelConnectTimeoutMs : noRouteDelayMs;
   const span = Math.min(longest, timeoutMs ?? longest);
-  const station = networkEnvironmentOf(call);
+  const network = networkEnvironmentOf(call);
   const began = call.shell.machine.now();
-  let { talk } = reached;
-  if (talk && station.again) {
+  let { talk: flow } = reached;
+  if (flow && network.again) {
     for (const again of synRetransmitTimesMs.filter((each) => each < span)) {
       yield { for: 'instant', at: began + again };
-      talk = { ...talk, again };
-      station.again(talk);
+      flow = { ...flow, again };
+      network.again(flow);
     }
-  } else if (talk) talk.tried = span;
+  } else if (flow) flow.tried = span;
   yield { for: 'instant', at: began + span };
   return span === timeoutMs;
 }

@@ -28,10 +28,10 @@ export function findBestRoute(routes: readonly NetworkRoute[], address: string):
 }
 
 /** Returns the output of `ip route get` for an address. */
-function formatRouteGet(station: NetworkEnvironment, address: string, uid: number): string[] {
-  if (address === station.address || address.startsWith('127.'))
+function formatRouteGet(network: NetworkEnvironment, address: string, uid: number): string[] {
+  if (address === network.address || address.startsWith('127.'))
     return [`local ${address} dev lo src ${address} uid ${uid} `, '    cache <local> '];
-  const { via, device, source } = findBestRoute(station.routes(), address);
+  const { via, device, source } = findBestRoute(network.routes(), address);
   return [`${address} ${via === undefined ? '' : `via ${via} `}dev ${device} src ${source} uid ${uid} `, '    cache '];
 }
 
@@ -85,12 +85,12 @@ const isAbbreviation = (whole: string, word: string): boolean => word.length > 0
 
 /** Lists all interfaces, or only `device`. Returns undefined if that device does not exist. */
 function links(
-  station: NetworkEnvironment,
+  network: NetworkEnvironment,
   options: ToolOptions,
   objectType: 'addr' | 'link',
   device: string | undefined,
 ): string[] | undefined {
-  const all = station.links();
+  const all = network.links();
   if (device !== undefined && device !== 'lo' && !all.some(({ name }) => name === device)) return undefined;
   const only4 = options.has('4') && objectType === 'addr';
   const isShown = (name: string): boolean => device === undefined || name === device;
@@ -110,7 +110,7 @@ function links(
 /** Creates a variant of `ip`. The last parameter converts a line of iproute2 output to that variant's format. */
 const createIpCommand = (shape: readonly string[], usage: string, formatLine: (line: string) => string): ShellCommand =>
   defineSyncTool(shape, (call, options) => {
-    const station = networkEnvironmentOf(call);
+    const network = networkEnvironmentOf(call);
     const print = (lines: readonly string[]): number => {
       call.out.push(lines.map((line) => `${formatLine(line)}\n`).join(''));
       return 0;
@@ -122,7 +122,7 @@ const createIpCommand = (shape: readonly string[], usage: string, formatLine: (l
     );
     const isRoute = isAbbreviation('route', object);
     if (isRoute && isAbbreviation('get', action) && isIPv4Literal(more[0] ?? ''))
-      return print(formatRouteGet(station, more[0] as string, systemOf(call).credentials.uid));
+      return print(formatRouteGet(network, more[0] as string, systemOf(call).credentials.uid));
     if (!isShowAction || (!objectType && !isRoute)) {
       call.err.push(usage);
       return 255;
@@ -130,9 +130,9 @@ const createIpCommand = (shape: readonly string[], usage: string, formatLine: (l
     const device = more.find((word) => word !== 'dev');
     if (!objectType)
       return print(
-        station.routes().flatMap((route) => (device === undefined || route.device === device ? [route.text] : [])),
+        network.routes().flatMap((route) => (device === undefined || route.device === device ? [route.text] : [])),
       );
-    const found = links(station, options, objectType, device);
+    const found = links(network, options, objectType, device);
     if (found) return print(found);
     call.err.push(
       `${call.shell.machine.tools === 'busybox' ? `ip: can't find device '${device}'` : `Device "${device}" does not exist.`}\n`,

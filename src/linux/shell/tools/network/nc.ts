@@ -55,7 +55,7 @@ function* exchangeData(
 /** How one variant of nc reports the result of a connection attempt. */
 interface ConnectionReporter {
   opened(call: CommandCall, probe: Probe): void;
-  failed(call: CommandCall, probe: Probe, why: ConnectFailureText, hitTimeout: boolean): void;
+  failed(call: CommandCall, probe: Probe, reason: ConnectFailureText, hitTimeout: boolean): void;
 }
 
 function* connect(call: CommandCall, probe: Probe, { opened, failed }: ConnectionReporter): ShellProgram<number> {
@@ -104,11 +104,11 @@ const openBsdReporter: ConnectionReporter = {
         `Connection to ${formatHost(probe)} ${port} port [${protocolOf(options)}/${known === String(port) ? '*' : known}] succeeded!\n`,
       );
   },
-  failed(call, probe, why, hitTimeout) {
+  failed(call, probe, cause, hitTimeout) {
     const { port, options } = probe;
     const reason = hitTimeout
       ? `timed out: Operation ${isMusl(call) ? '' : 'now '}in progress`
-      : `failed: ${connectErrorMessages[why]}`;
+      : `failed: ${connectErrorMessages[cause]}`;
     if (options.has('v'))
       printToolError(
         call,
@@ -144,8 +144,11 @@ const busyboxReporter: ConnectionReporter = {
   opened({ err }, { host, address, port, options }) {
     if (options.has('v')) err.push(`${host} (${address}:${port}) open\n`);
   },
-  failed: (call, { host, address, port }, why, hitTimeout) =>
-    void printToolError(call, hitTimeout ? 'timed out' : `${host} (${address}:${port}): ${connectErrorMessages[why]}`),
+  failed: (call, { host, address, port }, reason, hitTimeout) =>
+    void printToolError(
+      call,
+      hitTimeout ? 'timed out' : `${host} (${address}:${port}): ${connectErrorMessages[reason]}`,
+    ),
 };
 
 const busybox = defineTool(

@@ -34,7 +34,7 @@ function* send(
   { first, one, summary }: PingReporter,
 ): ShellProgram<number> {
   const { machine } = call.shell;
-  const station = networkEnvironmentOf(call);
+  const network = networkEnvironmentOf(call);
   const most = Number(options.value('c') ?? Number.POSITIVE_INFINITY);
   const began = machine.now();
   const end = began + Number(options.value('w') ?? Number.POSITIVE_INFINITY) * 1000;
@@ -45,7 +45,7 @@ function* send(
     while (sent.count < most && machine.now() < end) {
       sent.last = machine.now();
       sent.count += 1;
-      const echo = station.ping(address, { id, sequence: sent.count - 1 + first });
+      const echo = network.ping(address, { id, sequence: sent.count - 1 + first });
       const time = echo.outcome === 'answer' ? 0.05 + seededInt(400, 'ping', address, sent.last) / 1000 : undefined;
       if (time !== undefined) sent.times.push(time);
       if (echo.outcome === 'unreachable') sent.errors += 1;
@@ -85,8 +85,8 @@ function createIputilsReporter(host: string, name: string, own: string): PingRep
 const iputils = defineTool(['c=', 'W=', 'w=', 'i=', 's=', 'I=', 'n', 'q', '4'], function* (call, options) {
   const [host] = options.words;
   if (host === undefined) return printToolError(call, 'usage error: Destination address required');
-  const station = networkEnvironmentOf(call);
-  const address = yield* station.lookUp(call, host);
+  const network = networkEnvironmentOf(call);
+  const address = yield* network.lookUp(call, host);
   if (address === undefined) return printToolError(call, `${host}: ${unknownHostMessage(call, host)}`, 2);
   call.out.push(`PING ${host} (${address}) 56(84) bytes of data.\n`);
   return yield* send(
@@ -96,7 +96,7 @@ const iputils = defineTool(['c=', 'W=', 'w=', 'i=', 's=', 'I=', 'n', 'q', '4'], 
     createIputilsReporter(
       host,
       host === address || options.has('n') ? address : `${host} (${address})`,
-      station.address,
+      network.address,
     ),
   );
 });

@@ -48,7 +48,7 @@ export const arp = defineSyncTool(['n|numeric', 'a|all', 'e', 'v|verbose', 'i|de
   const [wanted] = options.words;
   const isSelected = (address: string): boolean =>
     wanted === undefined || wanted === address || wanted === names.get(address);
-  const shown = (networkEnvironmentOf(call).neighbours?.() ?? []).filter(
+  const shown = (networkEnvironmentOf(call).neighbors?.() ?? []).filter(
     ({ address, device }) => isSelected(address) && (!options.has('i') || device === options.value('i')),
   );
   if (wanted !== undefined && shown.length === 0) {

@@ -12,12 +12,12 @@ const print = ({ out }: CommandCall, lines: readonly string[]): number => {
 
 const gnu = defineTool(['a', 'l=', '4', '6', 'K', 'E', 'e='], function* (call, { words: [host, port = '23'] }) {
   if (host === undefined) return printToolError(call, 'no host specified');
-  const station = networkEnvironmentOf(call);
-  const address = yield* station.lookUp(call, host);
+  const network = networkEnvironmentOf(call);
+  const address = yield* network.lookUp(call, host);
   if (address === undefined)
     return printToolError(call, `could not resolve ${host}/${port}: ${unknownHostMessage(call, host)}`);
   print(call, [`Trying ${address}...`]);
-  const reached = station.connect(call, { host, address, port: Number(port) });
+  const reached = network.connect(call, { host, address, port: Number(port) });
   yield* waitForConnectFailure(call, reached, undefined);
   const { outcome } = reached;
   if (outcome !== 'open')
@@ -28,10 +28,10 @@ const gnu = defineTool(['a', 'l=', '4', '6', 'K', 'E', 'e='], function* (call, {
 });
 
 const busybox = defineTool(['a', 'l='], function* (call, { words: [host = '', port = '23'] }) {
-  const station = networkEnvironmentOf(call);
-  const address = yield* station.lookUp(call, host);
+  const network = networkEnvironmentOf(call);
+  const address = yield* network.lookUp(call, host);
   if (address === undefined) return printToolError(call, `bad address '${host}'`);
-  const reached = station.connect(call, { host, address, port: Number(port) });
+  const reached = network.connect(call, { host, address, port: Number(port) });
   yield* waitForConnectFailure(call, reached, undefined);
   const { outcome } = reached;
   return outcome === 'open'

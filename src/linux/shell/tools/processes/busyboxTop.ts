@@ -13,7 +13,7 @@ function renderScreen(table: ProcessTable): string[] {
   const { memory, load, cores } = table.system.kernel;
   const { total, free, shared, buffers, cached } = memory;
   const used = cpuUtilizationPercent(table);
-  const figures = [used * 0.66, used * 0.34, 0, 100 - used, 0, 0, 0].map(
+  const percentages = [used * 0.66, used * 0.34, 0, 100 - used, 0, 0, 0].map(
     (figure) => `${String(Math.round(figure)).padStart(3)}%`,
   );
   const names = ['usr', 'sys', 'nic', 'idle', 'io', 'irq', 'sirq'];
@@ -27,7 +27,7 @@ function renderScreen(table: ProcessTable): string[] {
   );
   return [
     `Mem: ${total - free}K used, ${free}K free, ${shared}K shrd, ${buffers}K buff, ${cached - buffers}K cached`,
-    `CPU: ${figures.map((figure, i) => `${figure} ${names[i]}`).join(' ')}`,
+    `CPU: ${percentages.map((figure, i) => `${figure} ${names[i]}`).join(' ')}`,
     `Load average: ${load()
       .map((each) => each.toFixed(2))
       .join(' ')} 1/${table.rows.length} ${table.self.pid}`,

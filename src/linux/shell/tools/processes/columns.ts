@@ -45,7 +45,7 @@ function longDate(at: Instant): string {
 const cpuTime = (row: VisibleProcess, table: ProcessTable): number => cpuTimeOf(table, row);
 const percent = (row: VisibleProcess, table: ProcessTable): number =>
   row.since < table.now ? (100 * cpuTime(row, table)) / (table.now - row.since) : 0;
-const threads = ({ usage: figures }: VisibleProcess): number => figures().threads;
+const threads = ({ usage }: VisibleProcess): number => usage().threads;
 
 /** Returns the STAT code: running (R) or sleeping (S), session leader (s), multithreaded (l), foreground (+). */
 function state(row: VisibleProcess, table: ProcessTable): string {

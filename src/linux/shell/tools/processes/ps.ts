@@ -40,7 +40,7 @@ const internalColumns: Readonly<Record<string, PsColumn>> = {
   tpgid: { head: 'TPGID', width: 7, value: (row, { self }) => (row.tty ? String(self.pid) : '-1') },
 };
 
-type OutputColumn = PsColumn & { asked: PsColumnSpec };
+type OutputColumn = PsColumn & { column: PsColumnSpec };
 
 const columnNamed = (name: string): PsColumn | undefined => getOwn(psColumns, getOwn(psColumnAliases, name) ?? name);
 
@@ -54,7 +54,7 @@ function resolveColumns({ columns: asked, format, withoutTerminal }: PsOptions):
     const column = columnNamed(one.name) ?? getOwn(internalColumns, one.name);
     if (!column) throw new PsError(`unknown user-defined format specifier "${one.name}"`);
     const head = one.head ?? column.head;
-    return { ...column, head, width: one.width ?? Math.max(column.width, head.length), asked: one };
+    return { ...column, head, width: one.width ?? Math.max(column.width, head.length), column: one };
   });
 }
 
@@ -70,11 +70,11 @@ const fits: Readonly<Record<PsSelector['by'], (row: VisibleProcess, word: string
   };
 
 function selectProcesses(
-  { chosen, everybody, withoutTerminal, inverted }: PsOptions,
+  { chosen, allUsers, withoutTerminal, inverted }: PsOptions,
   { rows, machine, self }: ProcessTable,
 ): VisibleProcess[] {
   const isSelected = (row: VisibleProcess): boolean => {
-    if (everybody && (withoutTerminal || chosen.length === 0)) return true;
+    if (allUsers && (withoutTerminal || chosen.length === 0)) return true;
     if (chosen.length > 0)
       return chosen.some(({ by, list }) => list.some((word) => fits[by](row, word, machine.files)));
     return row.user === self.user && (withoutTerminal || row.tty === self.tty);
@@ -136,7 +136,7 @@ function linesOf(options: PsOptions, table: ProcessTable, chosen: readonly Visib
   const shown = resolveColumns(options);
   const rows = sortProcesses(chosen, options.sort, table);
   const tree = options.forest ? asForest(rows) : rows.map((row) => ({ row, lines: '' }));
-  const isLine = ({ head, asked }: OutputColumn): boolean =>
+  const isLine = ({ head, column: asked }: OutputColumn): boolean =>
     ['args', 'cmd', 'command', 'comm', 'ucmd', 'ucomm'].includes(asked.name) || head === 'CMD';
   const lines = tree.map((each) =>
     formatRow(

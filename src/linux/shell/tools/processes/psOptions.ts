@@ -18,7 +18,7 @@ export interface PsOptions {
   columns: PsColumnSpec[];
   /** The name of a predefined column set. */
   format?: string;
-  everybody: boolean;
+  allUsers: boolean;
   /** BSD `x`: include processes without a terminal. */
   withoutTerminal: boolean;
   chosen: PsSelector[];
@@ -75,10 +75,10 @@ const parseColumnSpecs = (text: string): PsColumnSpec[] =>
 
 /** UNIX-style flags, which follow a single dash. */
 const flags: Readonly<Record<string, Partial<PsOptions>>> = {
-  A: { everybody: true },
-  a: { everybody: true },
-  d: { everybody: true },
-  e: { everybody: true },
+  A: { allUsers: true },
+  a: { allUsers: true },
+  d: { allUsers: true },
+  e: { allUsers: true },
   f: { format: 'f' },
   F: { format: 'F' },
   H: { forest: true },
@@ -93,7 +93,7 @@ const flags: Readonly<Record<string, Partial<PsOptions>>> = {
 
 /** BSD-style flags, which have no dash. */
 const bsdFlags: Readonly<Record<string, Partial<PsOptions>>> = {
-  a: { everybody: true },
+  a: { allUsers: true },
   c: {},
   e: {},
   f: { forest: true },
@@ -123,7 +123,7 @@ const longFlags: Readonly<Record<string, Partial<PsOptions>>> = {
 export function parsePsOptions(args: readonly string[]): PsOptions {
   const options: PsOptions = {
     columns: [],
-    everybody: false,
+    allUsers: false,
     withoutTerminal: false,
     chosen: [],
     sort: [],

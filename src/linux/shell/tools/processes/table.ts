@@ -100,8 +100,8 @@ export function* waitForPipelineStart(): ShellProgram<void> {
 }
 
 /** Returns the CPU time used since the process started, in milliseconds. */
-export const cpuTimeOf = ({ now }: ProcessTable, { since, usage: figures }: VisibleProcess): number =>
-  Math.round((now - since) * figures().share);
+export const cpuTimeOf = ({ now }: ProcessTable, { since, usage }: VisibleProcess): number =>
+  Math.round((now - since) * usage().share);
 
 /** Returns the CPU utilization across all cores, in percent. */
 export const cpuUtilizationPercent = ({ system: { kernel } }: ProcessTable): number =>

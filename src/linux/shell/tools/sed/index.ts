@@ -202,19 +202,19 @@ function* edit(
   words: readonly string[],
   isQuiet: boolean,
 ): ShellProgram<number> {
-  const how = { isQuiet, delimiter: options.has('z') ? '\0' : '\n', width: Number(options.value('l') ?? 70) };
+  const settings = { isQuiet, delimiter: options.has('z') ? '\0' : '\n', width: Number(options.value('l') ?? 70) };
   const printer = new BufferedWriter(call.out);
   const inPlace = options.has('i');
   const groups = inPlace || options.has('s') ? words.map((word) => [word]) : [words.length > 0 ? words : ['-']];
   if (groups.length === 0) return printToolError(call, 'no input files', 4);
   let status = 0;
   for (const names of groups) {
-    const stream = new SedFileStream(call, names, how.delimiter, printer);
+    const stream = new SedFileStream(call, names, settings.delimiter, printer);
     if (inPlace && !prepareInPlaceEdit(call, options, names[0] as string, stream)) {
       status = 4;
       continue;
     }
-    const ended = yield* new SedInterpreter(script, how, stream).run();
+    const ended = yield* new SedInterpreter(script, settings, stream).run();
     yield* printer.flush();
     if (ended === undefined || ended === 0) status ||= stream.status;
     if (stream.status === 0) stream.finish();

@@ -33,7 +33,7 @@ interface Options {
  */
 type ControlFlow = number | 'next' | 'again' | { status: number; prints: boolean };
 
-const workPerYield = 200_000;
+const stepsPerYield = 200_000;
 
 export class SedInterpreter {
   private space = '';
@@ -42,9 +42,9 @@ export class SedInterpreter {
   private number = 0;
   private hasReplaced = false;
   private used: CompiledRegex | undefined;
-  private behind: (() => ShellProgram<void>)[] = [];
+  private appendQueue: (() => ShellProgram<void>)[] = [];
   /** The work done since the last yield to other processes. */
-  private work = 0;
+  private stepsSinceYield = 0;
   /** The end line of each instruction's active range. */
   private readonly ranges = new Map<SedInstruction, number>();
 
@@ -60,14 +60,14 @@ export class SedInterpreter {
     for (;;) {
       if (!isAgain && !(yield* this.read())) return undefined;
       isAgain = false;
-      const course = yield* this.cycle();
-      if (typeof course === 'object') {
-        if (course.prints) yield* this.finish();
+      const flow = yield* this.cycle();
+      if (typeof flow === 'object') {
+        if (flow.prints) yield* this.finish();
         else yield* this.append();
-        return course.status;
+        return flow.status;
       }
-      isAgain = course === 'again';
-      if (course === 'next' || isAgain) yield* this.append();
+      isAgain = flow === 'again';
+      if (flow === 'next' || isAgain) yield* this.append();
       else yield* this.finish();
     }
   }
@@ -90,19 +90,19 @@ export class SedInterpreter {
         i = one.name === '{' ? one.target : i + 1;
         continue;
       }
-      const course = yield* this.execute(one, i);
-      if (typeof course !== 'number') return course;
-      if (course <= i) yield* this.again();
-      i = course;
+      const flow = yield* this.execute(one, i);
+      if (typeof flow !== 'number') return flow;
+      if (flow <= i) yield* this.again();
+      i = flow;
     }
     return script.length;
   }
 
   /** Called on a backward branch. Periodically yields to other processes. */
   private *again(): ShellProgram<void> {
-    this.work += 100 + this.space.length;
-    if (this.work < workPerYield) return;
-    this.work = 0;
+    this.stepsSinceYield += 100 + this.space.length;
+    if (this.stepsSinceYield < stepsPerYield) return;
+    this.stepsSinceYield = 0;
     yield* yieldToScheduler(5);
   }
 
@@ -112,9 +112,9 @@ export class SedInterpreter {
   }
 
   private *append(): ShellProgram<void> {
-    const { behind } = this;
-    this.behind = [];
-    for (const each of behind) yield* each();
+    const { appendQueue } = this;
+    this.appendQueue = [];
+    for (const each of appendQueue) yield* each();
   }
 
   private pattern(own: CompiledRegex | undefined): CompiledRegex {
@@ -231,11 +231,11 @@ export class SedInterpreter {
     else if (name === 'F') yield* world.print(world.name);
     else if (name === 'l') yield* world.print(formatUnambiguously(this.space, number ?? this.options.width));
     else if (name === 'i') yield* world.print(text.slice(0, -1));
-    else if (name === 'a') this.behind.push(() => world.print(text.slice(0, -1)));
+    else if (name === 'a') this.appendQueue.push(() => world.print(text.slice(0, -1)));
     else if (name === 'w') world.save(text, `${this.space}\n`);
     else if (name === 'W') world.save(text, `${this.space.split('\n', 1)[0]}\n`);
     else if (name === 'r' || name === 'R') {
-      this.behind.push(function* () {
+      this.appendQueue.push(function* () {
         const read = name === 'r' ? world.file(text) : world.lineOf(text);
         if (read) yield* name === 'r' ? world.print(read.replace(/\n$/, ''), read.endsWith('\n')) : world.print(read);
       });

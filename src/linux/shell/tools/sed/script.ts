@@ -66,9 +66,9 @@ class SedScriptParser {
     return this.out;
   }
 
-  private skip(what: RegExp): string {
-    what.lastIndex = this.at;
-    const found = what.exec(this.text)?.[0] ?? '';
+  private skip(pattern: RegExp): string {
+    pattern.lastIndex = this.at;
+    const found = pattern.exec(this.text)?.[0] ?? '';
     this.at += found.length;
     return found;
   }
@@ -225,7 +225,7 @@ class SedScriptParser {
     try {
       return compilePosixRegex(
         source,
-        { extended: this.extended, escapes: 'controls', orphan: 'wrong', isWary: true },
+        { extended: this.extended, escapes: 'controls', orphan: 'wrong', rejectsBareClass: true },
         { ignoreCase: /i/i.test(flags), multiline: /m/i.test(flags) },
       );
     } catch (error) {

@@ -8,7 +8,7 @@ export interface SocketEntry extends OpenSocket {
   /** The owning process, if visible: only root can see the processes of other users. */
   row?: VisibleProcess | undefined;
   /** True for IPv6 sockets, including dual-stack ones. */
-  isSix: boolean;
+  isIPv6: boolean;
 }
 
 /** Returns the sockets in kernel order: IPv4 first. */
@@ -22,10 +22,10 @@ export function listSocketEntries(call: CommandCall): SocketEntry[] {
       return {
         ...socket,
         row: isSeen ? row : undefined,
-        isSix: socket.address === '*' || socket.address.startsWith('['),
+        isIPv6: socket.address === '*' || socket.address.startsWith('['),
       };
     });
-  return [...all.filter(({ isSix }) => !isSix), ...all.filter(({ isSix }) => isSix)];
+  return [...all.filter(({ isIPv6 }) => !isIPv6), ...all.filter(({ isIPv6 }) => isIPv6)];
 }
 
 /** Strips the `%lo` interface suffix and unwraps an IPv4-mapped IPv6 address. */

@@ -21,7 +21,7 @@ const hasVisibleOwner = (entry: SocketEntry): entry is OwnedSocket => entry.row 
  * Matches a socket against an -i argument such as `:6443`, `TCP:80,443`, `tcp@127.0.0.1:2379` or `4TCP`. An empty
  * string matches every socket.
  */
-function matchesAddressSpec({ protocol, port, address, isSix, peer }: SocketEntry, place: string): boolean {
+function matchesAddressSpec({ protocol, port, address, isIPv6, peer }: SocketEntry, place: string): boolean {
   const [, family = '', name = '', host = '', ports = ''] =
     /^([46])?([A-Za-z]*)(?:@([^:]*))?(?::(.+))?$/.exec(place) ?? [];
   const isPort = (text: string): boolean => {
@@ -29,7 +29,7 @@ function matchesAddressSpec({ protocol, port, address, isSix, peer }: SocketEntr
     return [port, peer?.port ?? port].some((each) => each >= parseServicePort(first) && each <= parseServicePort(last));
   };
   return (
-    (family === '' || (family === '6') === isSix) &&
+    (family === '' || (family === '6') === isIPv6) &&
     (name === '' || name.toLowerCase() === protocol) &&
     (host === '' || host === address || host === peer?.address || address === '*' || address === '0.0.0.0') &&
     (ports === '' || ports.split(',').some(isPort))
@@ -38,14 +38,14 @@ function matchesAddressSpec({ protocol, port, address, isSix, peer }: SocketEntr
 
 const longestCommand = 9;
 
-function cellsOf({ row, fd, isSix, address, port, protocol, peer }: OwnedSocket, isNumeric: boolean): string[] {
+function cellsOf({ row, fd, isIPv6, address, port, protocol, peer }: OwnedSocket, isNumeric: boolean): string[] {
   const place = `${address === '0.0.0.0' || address === '[::]' ? '*' : normalizeSocketAddress(address)}:${formatServicePort(port, isNumeric)}`;
   return [
     row.comm.slice(0, longestCommand),
     String(row.pid),
     row.user,
     `${fd}u`,
-    isSix ? 'IPv6' : 'IPv4',
+    isIPv6 ? 'IPv6' : 'IPv4',
     String(inodeOf(row.pid, fd)),
     '0t0',
     protocol.toUpperCase(),

@@ -9,7 +9,7 @@ import { type SocketEntry, listSocketEntries, normalizeSocketAddress, formatServ
 const longestName = 19;
 
 function formatSocketLine(
-  { protocol, address, port, isSix, peer: other }: SocketEntry,
+  { protocol, address, port, isIPv6, peer: other }: SocketEntry,
   isNumeric: boolean,
   program: string | undefined,
 ): string {
@@ -17,7 +17,7 @@ function formatSocketLine(
     `${{ '*': '::', '[::]': '::' }[text] ?? normalizeSocketAddress(text)}:${at}`.padEnd(23);
   const state = other ? 'ESTABLISHED' : protocol === 'tcp' ? 'LISTEN' : '';
   const shown = program === undefined ? '' : ` ${program.slice(0, longestName).padEnd(longestName + 1)}`;
-  return `${(protocol + (isSix ? '6' : '')).padEnd(5)}      0      0 ${place(address, formatServicePort(port, isNumeric))} ${other ? place(other.address, formatServicePort(other.port, isNumeric)) : place(isSix ? '*' : '0.0.0.0', '*')} ${state.padEnd(11)}${shown}`;
+  return `${(protocol + (isIPv6 ? '6' : '')).padEnd(5)}      0      0 ${place(address, formatServicePort(port, isNumeric))} ${other ? place(other.address, formatServicePort(other.port, isNumeric)) : place(isIPv6 ? '*' : '0.0.0.0', '*')} ${state.padEnd(11)}${shown}`;
 }
 
 function printRoutes(call: CommandCall): number {
@@ -38,9 +38,9 @@ function selectSockets(call: CommandCall, options: ToolOptions): SocketEntry[] {
   const both = options.has('t') === options.has('u');
   const protocols = ['tcp', 'udp'].filter((protocol) => both || options.has(protocol.slice(0, 1)));
   const entries = listSocketEntries(call).filter(
-    ({ isSix, peer }) =>
-      (!options.has('4') || !isSix) &&
-      (!options.has('6') || isSix) &&
+    ({ isIPv6, peer }) =>
+      (!options.has('4') || !isIPv6) &&
+      (!options.has('6') || isIPv6) &&
       (options.has('a') || (peer === undefined) === options.has('l')),
   );
   return protocols.flatMap((protocol) => entries.filter((entry) => entry.protocol === protocol));

@@ -84,15 +84,15 @@ function selectSockets(all: readonly SocketEntry[], options: ToolOptions, fits: 
         socket.protocol === protocol &&
         (socket.peer ? connected : listens) &&
         (both || options.has(protocol === 'tcp' ? 't' : 'u')) &&
-        (!options.has('4') || options.has('6') || !socket.isSix) &&
-        (!options.has('6') || options.has('4') || socket.isSix) &&
+        (!options.has('4') || options.has('6') || !socket.isIPv6) &&
+        (!options.has('6') || options.has('4') || socket.isIPv6) &&
         fits(socket),
     ),
   );
 }
 
 function rowOf(
-  { protocol, address, port, backlog = 4096, row, fd, isSix, peer }: SocketEntry,
+  { protocol, address, port, backlog = 4096, row, fd, isIPv6, peer }: SocketEntry,
   options: ToolOptions,
 ): string[] {
   const isTCP = protocol === 'tcp';
@@ -110,7 +110,7 @@ function rowOf(
       formatServicePort(peer.port, isNumeric),
       process,
     ];
-  const wildcardPeer = address === '*' ? '*' : isSix ? '[::]' : '0.0.0.0';
+  const wildcardPeer = address === '*' ? '*' : isIPv6 ? '[::]' : '0.0.0.0';
   return [
     protocol,
     isTCP ? 'LISTEN' : 'UNCONN',
@@ -130,7 +130,7 @@ function printSummary(call: CommandCall, all: readonly SocketEntry[]): number {
     SocketEntry[],
   ];
   const row = (name: string, sockets: readonly SocketEntry[]): string => {
-    const six = sockets.filter(({ isSix }) => isSix).length;
+    const six = sockets.filter(({ isIPv6 }) => isIPv6).length;
     return `${name.padEnd(10)}${String(sockets.length).padEnd(10)}${String(sockets.length - six).padEnd(10)}${String(six).padEnd(8)}  \n`;
   };
   const established = tcp.filter(({ peer }) => peer).length;

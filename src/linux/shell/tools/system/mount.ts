@@ -21,8 +21,8 @@ function hasType({ type }: MountEntry, wanted: string | undefined): boolean {
 }
 
 /** Prints the error for a failed mount system call and returns the exit status. */
-function reportMountFailure(call: CommandCall, path: string, why: string): number {
-  printToolError(call, `${path}: ${why}.`);
+function reportMountFailure(call: CommandCall, path: string, reason: string): number {
+  printToolError(call, `${path}: ${reason}.`);
   if (call.shell.machine.tools !== 'busybox')
     call.err.push('       dmesg(1) may have more information after failed mount system call.\n');
   return 32;
@@ -126,7 +126,7 @@ export const umount: ShellCommand = defineSyncTool(
     for (const word of options.words) {
       const path = call.shell.resolve(word);
       const found = mounts().findLast((one) => one.path === path || one.source === word);
-      const why =
+      const reason =
         found === undefined
           ? call.shell.machine.files.stat(path)
             ? 'not mounted.'
@@ -136,7 +136,7 @@ export const umount: ShellCommand = defineSyncTool(
             : !`${call.shell.cwd}/`.startsWith(`${found.path}/`) && mounting?.unmount(found.path)
               ? undefined
               : 'target is busy.';
-      if (why !== undefined) status = printToolError(call, `${word}: ${why}`, 32);
+      if (reason !== undefined) status = printToolError(call, `${word}: ${reason}`, 32);
     }
     return status;
   },

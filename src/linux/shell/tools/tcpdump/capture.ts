@@ -48,19 +48,19 @@ export class TcpdumpCapture {
     return this.source.wait(Math.ceil((this.waiting[0]?.at ?? Number.POSITIVE_INFINITY) / 1000));
   }
 
-  private packetsOf(heard: CapturedExchange): CapturedPacket[] {
-    const { client, at, again = 0 } = heard.talk;
+  private packetsOf(exchanges: CapturedExchange): CapturedPacket[] {
+    const { client, at, again = 0 } = exchanges.talk;
     const due = Math.round(at * 1000) + seededInt(900, 'begins', client, at);
     const startTime = again > 0 ? due : Math.max(due, (this.busy.get(client) ?? 0) + 60);
-    const segments = buildSegments(heard, startTime);
+    const segments = buildSegments(exchanges, startTime);
     // A client that is waiting for a response starts no other exchange.
-    if (heard.talk.outcome === 'open')
-      this.busy.set(client, Math.max(startTime, ...segments.map((segment) => segment.at)) + heard.length);
+    if (exchanges.talk.outcome === 'open')
+      this.busy.set(client, Math.max(startTime, ...segments.map((segment) => segment.at)) + exchanges.length);
     return segments.flatMap((segment) =>
-      heard[segment.to]
+      exchanges[segment.to]
         .filter((passing) => this.sees(passing))
         .map((passing) => {
-          const bytes = this.dressed(encodeEthernetFrame(segment, passing), passing);
+          const bytes = this.withCookedHeader(encodeEthernetFrame(segment, passing), passing);
           return { at: Math.round(segment.at + passing.after), bytes, length: bytes.length };
         }),
     );
@@ -75,7 +75,7 @@ export class TcpdumpCapture {
   /**
    * On the `any` device, replaces the Ethernet header with a Linux cooked (SLL2) header that identifies the interface.
    */
-  private dressed(frame: Buffer, { link, direction, hardware: [source] }: InterfaceCrossing): Buffer {
+  private withCookedHeader(frame: Buffer, { link, direction, hardware: [source] }: InterfaceCrossing): Buffer {
     if (this.looking.link !== 'any') return frame;
     const kind = link === 'lo' ? loopback : ethernet;
     return Buffer.concat([

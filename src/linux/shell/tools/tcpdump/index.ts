@@ -80,7 +80,7 @@ function* readFile(call: CommandCall, options: ToolOptions, path: string): Shell
       text === '' ? 'truncated dump file; tried to read 4 file header bytes, only got 0' : 'unknown file format',
     );
   const { type, longest: snapLength, packets } = found;
-  const { name, about } = linkTypes[type];
+  const { name, description: about } = linkTypes[type];
   call.err.push(
     `reading from file ${path}, link-type ${name} (${about}), snapshot length ${snapLength}\n${type === 'cooked' ? 'Warning: interface names might be incorrect\n' : ''}`,
   );
@@ -140,7 +140,7 @@ function* capture(call: CommandCall, options: ToolOptions): ShellProgram<number>
   if (link === 'any') printToolError(call, `data link type ${linkTypes.cooked.name}`);
   const dump = path === undefined ? undefined : new PcapWriter(call, path, type, snapLength);
   call.err.push(
-    `${options.has('v') || dump ? `${call.name}: ` : `${call.name}: verbose output suppressed, use -v[v]... for full protocol decode\n`}listening on ${link}, link-type ${linkTypes[type].name} (${linkTypes[type].about}), snapshot length ${snapLength} bytes\n`,
+    `${options.has('v') || dump ? `${call.name}: ` : `${call.name}: verbose output suppressed, use -v[v]... for full protocol decode\n`}listening on ${link}, link-type ${linkTypes[type].name} (${linkTypes[type].description}), snapshot length ${snapLength} bytes\n`,
   );
   const formatter = createFormatter(call, options, type);
   const packets = new TcpdumpCapture(network.capture(), {

@@ -17,7 +17,7 @@ const formatTimeOfDay = (at: number): string =>
   `${new Date(Math.floor(at / 1000)).toISOString().slice(11, 19)}.${digits(at % second, 6)}`;
 
 export class PacketFormatter {
-  private readonly how: PacketPrintOptions;
+  private readonly printOptions: PacketPrintOptions;
   private readonly times: number;
   /** The reference time for -ttt and -ttttt. */
   private from: number | undefined;
@@ -30,14 +30,14 @@ export class PacketFormatter {
   ) {
     const countFlag = (name: string): number => options.values(name).length;
     this.times = countFlag('t');
-    this.how = {
+    this.printOptions = {
       verbose: countFlag('v'),
       isQuick: options.has('q'),
       showsLink: options.has('e'),
       isAbsolute: options.has('S'),
       hostName: names.host,
       portName: names.port,
-      begun: new Map(),
+      initialSequences: new Map(),
     };
   }
 
@@ -66,8 +66,8 @@ export class PacketFormatter {
     this.count += 1;
     const text =
       this.type === 'cooked'
-        ? formatCookedFrame(packet.bytes, this.how, this.names.link)
-        : formatEthernetFrame(packet.bytes, this.how);
+        ? formatCookedFrame(packet.bytes, this.printOptions, this.names.link)
+        : formatEthernetFrame(packet.bytes, this.printOptions);
     return `${this.options.has('#') ? `${String(this.count).padStart(5)}  ` : ''}${this.time(packet.at)}${text}${this.bytesOf(packet)}\n`;
   }
 }

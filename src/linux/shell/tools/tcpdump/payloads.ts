@@ -50,19 +50,19 @@ const buildTlsHandshake = ({ client, asked, at }: NetworkFlow): TcpPayload[] => 
   ];
 };
 
-export function buildTcpPayloads(talk: NetworkFlow): TcpPayload[] {
-  const isTls = talk.exchanges.some(({ request }) => request.tls);
-  const plaintext = talk.exchanges.flatMap((exchange): TcpPayload[] => [
+export function buildTcpPayloads(flow: NetworkFlow): TcpPayload[] {
+  const isTls = flow.exchanges.some(({ request }) => request.tls);
+  const plaintext = flow.exchanges.flatMap((exchange): TcpPayload[] => [
     { to: 'there', data: requestBytes(exchange) },
-    { to: 'back', data: responseBytes(exchange, talk.at) },
+    { to: 'back', data: responseBytes(exchange, flow.at) },
   ]);
   const payloads = isTls
     ? [
-        ...buildTlsHandshake(talk),
+        ...buildTlsHandshake(flow),
         ...plaintext.map(
           ({ to, data }, i): TcpPayload => ({
             to,
-            data: buildTlsRecords(record.data, data.length + tlsRecordOverhead, talk.client, talk.at, i),
+            data: buildTlsRecords(record.data, data.length + tlsRecordOverhead, flow.client, flow.at, i),
           }),
         ),
       ]

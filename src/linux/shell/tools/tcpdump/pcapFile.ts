@@ -10,9 +10,9 @@ export interface CapturedPacket {
 /** The link-layer header type. */
 export type PcapLinkType = 'ethernet' | 'cooked';
 
-export const linkTypes: Readonly<Record<PcapLinkType, { number: number; name: string; about: string }>> = {
-  ethernet: { number: 1, name: 'EN10MB', about: 'Ethernet' },
-  cooked: { number: 276, name: 'LINUX_SLL2', about: 'Linux cooked v2' },
+export const linkTypes: Readonly<Record<PcapLinkType, { number: number; name: string; description: string }>> = {
+  ethernet: { number: 1, name: 'EN10MB', description: 'Ethernet' },
+  cooked: { number: 276, name: 'LINUX_SLL2', description: 'Linux cooked v2' },
 };
 
 const magic = 0xa1b2c3d4;

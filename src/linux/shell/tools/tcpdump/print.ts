@@ -17,7 +17,7 @@ export interface PacketPrintOptions {
   hostName(address: string): string;
   portName(port: number): string;
   /** The initial sequence numbers of each connection, keyed by its two endpoints. */
-  begun: Map<string, Record<string, number>>;
+  initialSequences: Map<string, Record<string, number>>;
 }
 
 /** Minimum transport header lengths. A packet captured with fewer bytes is reported as truncated. */
@@ -70,24 +70,24 @@ function toRelativeSequence(
   if (printOptions.isAbsolute || !(flags & tcpFlags.ack)) return [sequence, acknowledged];
   const [from, to] = [`${ip.source}:${ip.ports?.[0]}`, `${ip.target}:${ip.ports?.[1]}`];
   const key = [from, to].sort().join(' ');
-  const first = printOptions.begun.get(key);
+  const first = printOptions.initialSequences.get(key);
   if (!first || flags & tcpFlags.syn) {
-    printOptions.begun.set(key, { [from]: sequence, [to]: acknowledged - 1 });
+    printOptions.initialSequences.set(key, { [from]: sequence, [to]: acknowledged - 1 });
     return [sequence, acknowledged];
   }
   return [(sequence - (first[from] as number)) >>> 0, (acknowledged - (first[to] as number)) >>> 0];
 }
 
-function readChecksums({ bytes, ip }: IpPacket): { told: number; right: number } {
+function readChecksums({ bytes, ip }: IpPacket): { declaredLength: number; right: number } {
   const packet = ip.transport + (ip.protocol === ipProtocolNumbers.tcp ? 16 : 6);
   const copy = Buffer.from(bytes.subarray(ip.transport, ip.end));
-  const told = bytes.readUInt16BE(packet);
+  const declaredLength = bytes.readUInt16BE(packet);
   copy.writeUInt16BE(0, packet - ip.transport);
   const before = [12, 16].map((from) => bytes.subarray(ip.transport - 20 + from, ip.transport - 16 + from)) as [
     Buffer,
     Buffer,
   ];
-  return { told, right: internetChecksum(pseudoHeader(...before, ip.protocol, copy.length), copy) };
+  return { declaredLength, right: internetChecksum(pseudoHeader(...before, ip.protocol, copy.length), copy) };
 }
 
 function formatTcp(packet: IpPacket, printOptions: PacketPrintOptions): string {
@@ -112,7 +112,7 @@ function formatTcp(packet: IpPacket, printOptions: PacketPrintOptions): string {
     `Flags [${namedFlags.flatMap(([flag, sign]) => (flags & flag ? [sign] : [])).join('') || 'none'}]`,
     ...(sum
       ? [
-          `cksum ${formatChecksum(sum.told)} (${sum.told === sum.right ? 'correct' : `incorrect -> ${formatChecksum(sum.right)}`})`,
+          `cksum ${formatChecksum(sum.declaredLength)} (${sum.declaredLength === sum.right ? 'correct' : `incorrect -> ${formatChecksum(sum.right)}`})`,
         ]
       : []),
     ...(showsSequence ? [`seq ${sequence}${length > 0 ? `:${sequence + length}` : ''}`] : []),
@@ -135,15 +135,15 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   const data = bytes.subarray(ip.transport + 8, ip.end);
   const length = ip.end - ip.transport - 8;
   if (printOptions.isQuick) return `UDP, length ${length}`;
-  const { told, right } = readChecksums(packet);
+  const { declaredLength, right } = readChecksums(packet);
   const sum =
     printOptions.verbose < 2 || ip.end > bytes.length
       ? ''
-      : told === 0
+      : declaredLength === 0
         ? '[no cksum] '
-        : told === right
+        : declaredLength === right
           ? '[udp sum ok] '
-          : `[bad udp cksum ${formatChecksum(told)} -> ${formatChecksum(right)}!] `;
+          : `[bad udp cksum ${formatChecksum(declaredLength)} -> ${formatChecksum(right)}!] `;
   if (ip.ports?.includes(53)) return `${sum}${formatDnsDatagram(data, length, printOptions.verbose)}`;
   if (!ip.ports?.includes(tunnelPort)) return `${sum}UDP, length ${length}`;
   if (data.length < 8) return `${sum} [|otv]`;

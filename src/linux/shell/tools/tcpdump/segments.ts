@@ -50,19 +50,19 @@ abstract class SegmentBuilder {
     protected clock: number,
   ) {}
 
-  protected chance(below: number, ...key: (string | number)[]): number {
+  protected randomBelow(below: number, ...key: (string | number)[]): number {
     const { client, port = 0, at } = this.heard.talk;
     return seededInt(below, client, port, at, ...key);
   }
 
   protected send(to: Side, body: PacketBody, at = this.clock): void {
-    this.segments.push({ at, to, body, id: this.chance(60_000, 'id', to) + this.segments.length });
+    this.segments.push({ at, to, body, id: this.randomBelow(60_000, 'id', to) + this.segments.length });
   }
 
   /** Advances the clock by the transit time plus the receiver's processing time. */
-  protected arrive(includesProcessing = false): void {
+  protected advanceByTransit(includesProcessing = false): void {
     this.clock +=
-      this.heard.length + (includesProcessing ? responseDelayMicros + this.chance(300, this.segments.length) : 9);
+      this.heard.length + (includesProcessing ? responseDelayMicros + this.randomBelow(300, this.segments.length) : 9);
   }
 }
 
@@ -72,12 +72,12 @@ const timestampsLength = 12;
 
 class TcpSegmentBuilder extends SegmentBuilder {
   private readonly next: Record<Side, number> = {
-    there: this.chance(0xffff_ffff, 'client'),
-    back: this.chance(0xffff_ffff, 'server'),
+    there: this.randomBelow(0xffff_ffff, 'client'),
+    back: this.randomBelow(0xffff_ffff, 'server'),
   };
   private readonly stamps: Record<Side, number> = {
-    there: this.chance(0xfff_ffff, 'client stamp'),
-    back: this.chance(0xfff_ffff, 'server stamp'),
+    there: this.randomBelow(0xfff_ffff, 'client stamp'),
+    back: this.randomBelow(0xfff_ffff, 'server stamp'),
   };
   private readonly began = this.clock;
   /** The last TCP timestamp that each side received from its peer. */
@@ -122,17 +122,17 @@ class TcpSegmentBuilder extends SegmentBuilder {
     for (let at = 0; at < data.length; at += size) {
       const isLast = at + size >= data.length;
       this.sendSegment(to, tcpFlags.ack | (isLast ? tcpFlags.push : 0), data.subarray(at, at + size));
-      this.arrive();
+      this.advanceByTransit();
       this.sendSegment(to === 'there' ? 'back' : 'there', tcpFlags.ack);
-      if (!isLast) this.arrive();
+      if (!isLast) this.advanceByTransit();
     }
   }
 
   private open(): void {
     this.sendSegment('there', tcpFlags.syn);
-    this.arrive();
+    this.advanceByTransit();
     this.sendSegment('back', tcpFlags.syn | tcpFlags.ack);
-    this.arrive();
+    this.advanceByTransit();
     this.sendSegment('there', tcpFlags.ack);
   }
 
@@ -140,9 +140,9 @@ class TcpSegmentBuilder extends SegmentBuilder {
     const [first, other]: Side[] = isClosedByServer(this.heard.talk) ? ['back', 'there'] : ['there', 'back'];
     this.clock += responseDelayMicros;
     this.sendSegment(first as Side, tcpFlags.fin | tcpFlags.ack);
-    this.arrive();
+    this.advanceByTransit();
     this.sendSegment(other as Side, tcpFlags.fin | tcpFlags.ack);
-    this.arrive();
+    this.advanceByTransit();
     this.sendSegment(first as Side, tcpFlags.ack);
   }
 
@@ -155,8 +155,8 @@ class TcpSegmentBuilder extends SegmentBuilder {
       this.clock = this.began + after * 1000;
       this.sendSegment('there', tcpFlags.syn);
       if (this.heard.lost !== 'back') continue;
-      this.arrive();
-      this.next.back = this.chance(0xffff_ffff, 'server');
+      this.advanceByTransit();
+      this.next.back = this.randomBelow(0xffff_ffff, 'server');
       this.sendSegment('back', tcpFlags.syn | tcpFlags.ack);
     }
   }
@@ -169,7 +169,7 @@ class TcpSegmentBuilder extends SegmentBuilder {
       let last: Side = 'there';
       for (const { to, data } of buildTcpPayloads(this.heard.talk)) {
         // Consecutive messages from the same side need no processing delay.
-        this.clock += to === last ? 30 : responseDelayMicros + this.chance(300, this.segments.length);
+        this.clock += to === last ? 30 : responseDelayMicros + this.randomBelow(300, this.segments.length);
         this.sendData(to, data);
         last = to;
       }
@@ -177,7 +177,7 @@ class TcpSegmentBuilder extends SegmentBuilder {
     } else {
       this.sendSegment('there', tcpFlags.syn);
       const [asked] = this.segments;
-      this.arrive();
+      this.advanceByTransit();
       if (outcome === 'unreachable') this.clock += noRouteDelayMs * 1000;
       if (outcome === 'unreachable' || stoppedBy === 'Service' || this.heard.lost)
         this.send('back', createUnreachableBody(this.heard, outcome, (asked as PacketSegment).body));
@@ -197,12 +197,12 @@ class TcpSegmentBuilder extends SegmentBuilder {
 }
 
 const createUnreachableBody = (
-  { last, lost, talk }: CapturedExchange,
+  { last, lost, talk: flow }: CapturedExchange,
   outcome: string,
   of: PacketBody,
 ): PacketBody => ({
   protocol: 'unreachable',
-  from: talk.stoppedBy === 'Service' || lost || outcome === 'unreachable' ? last : (talk.server ?? talk.asked).ip,
+  from: flow.stoppedBy === 'Service' || lost || outcome === 'unreachable' ? last : (flow.server ?? flow.asked).ip,
   code: outcome === 'refused' ? portUnreachable : hostUnreachable,
   of,
 });
@@ -213,18 +213,18 @@ class UdpSegmentBuilder extends SegmentBuilder {
     const began = this.clock;
     for (const { request, answer } of exchanges) {
       if (request.method !== 'dns')
-        this.ask([Buffer.from(request.body ?? '')], [answer ? [Buffer.from(answer.body), 0] : undefined]);
+        this.exchangeDns([Buffer.from(request.body ?? '')], [answer ? [Buffer.from(answer.body), 0] : undefined]);
       else {
         const { name, types, size } = JSON.parse(request.body ?? '{}') as DnsQuery;
         const questions = types.map(
-          (type, i): DnsWireQuestion => ({ id: this.chance(65_536, name, type, i), name, type, size }),
+          (type, i): DnsWireQuestion => ({ id: this.randomBelow(65_536, name, type, i), name, type, size }),
         );
         const messages = answer?.status === 200 ? (JSON.parse(answer.body) as DnsMessage[]) : [];
         const known = questions.map(
           (question, i): UdpResponse =>
             messages[i] && [encodeDnsResponse(question, messages[i]), (messages[i].took ?? 0) * 1000],
         );
-        this.ask(questions.map(encodeDnsQuery), known);
+        this.exchangeDns(questions.map(encodeDnsQuery), known);
       }
     }
     const first = [...this.segments];
@@ -235,18 +235,18 @@ class UdpSegmentBuilder extends SegmentBuilder {
     return this.segments;
   }
 
-  private ask(questions: readonly Buffer[], answers: readonly UdpResponse[]): void {
+  private exchangeDns(questions: readonly Buffer[], answers: readonly UdpResponse[]): void {
     const { outcome } = this.heard.talk;
     const began = this.clock;
     for (const [i, data] of questions.entries()) this.send('there', { protocol: 'udp', data }, began + 20 * i);
-    this.arrive(outcome === 'open');
+    this.advanceByTransit(outcome === 'open');
     for (const [i, data] of questions.entries()) {
       const answered = answers[i];
       if (answered) this.send('back', { protocol: 'udp', data: answered[0] }, this.clock + 25 * i + answered[1]);
       else if (outcome === 'refused')
         this.send('back', createUnreachableBody(this.heard, outcome, { protocol: 'udp', data }), this.clock + 5 * i);
     }
-    this.arrive();
+    this.advanceByTransit();
   }
 }
 
@@ -263,14 +263,14 @@ class IcmpSegmentBuilder extends SegmentBuilder {
     ]);
     const rest = u16(echo.id, echo.sequence);
     this.send('there', { protocol: 'icmp', type: 8, code: 0, rest, data });
-    this.arrive();
+    this.advanceByTransit();
     if (outcome === 'open') this.send('back', { protocol: 'icmp', type: 0, code: 0, rest, data });
     return this.segments;
   }
 }
 
 /** `at` is the start time of the exchange, in microseconds. */
-export function buildSegments(heard: CapturedExchange, at: number): PacketSegment[] {
+export function buildSegments(exchanges: CapturedExchange, at: number): PacketSegment[] {
   const kinds = { TCP: TcpSegmentBuilder, UDP: UdpSegmentBuilder, ICMP: IcmpSegmentBuilder };
-  return new kinds[heard.talk.protocol](heard, at).run();
+  return new kinds[exchanges.talk.protocol](exchanges, at).run();
 }

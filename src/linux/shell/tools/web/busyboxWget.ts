@@ -71,14 +71,14 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
   const request: HttpFetchOptions = {
     method: post === undefined ? 'GET' : 'POST',
     headers: buildHeaders(options),
-    patience: timeoutMs,
+    timeoutMs,
     // BusyBox wget does not verify certificates.
     trusts: true,
     ...(post === undefined ? {} : { body: post }),
   };
   const result = yield* fetchWithRedirects(call, url, request, quiet);
-  const failed = (why: string): number => {
-    const status = printToolError(call, why);
+  const failed = (reason: string): number => {
+    const status = printToolError(call, reason);
     const notice = getLimitNotice(url, result);
     if (notice) err.push(notice);
     return status;
@@ -109,7 +109,7 @@ function saveWget(target: string, body: string, quiet: boolean, call: CommandCal
     !tryFileOperation(
       call,
       () => call.shell.machine.files.write(call.shell.resolve(target), body),
-      (why) => `can't open '${target}': ${why}`,
+      (reason) => `can't open '${target}': ${reason}`,
     )
   )
     return 1;

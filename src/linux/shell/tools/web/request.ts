@@ -79,7 +79,7 @@ const isPrivateAddress = (address: string): boolean =>
 
 export interface HttpFetchOptions extends Omit<WebRequest, 'path' | 'tls' | 'client'> {
   /** The connection timeout, in milliseconds. */
-  patience: number | undefined;
+  timeoutMs: number | undefined;
   /** The DNS timeout, in milliseconds. Defaults to that of the C library. */
   forNames?: number | undefined;
   /** Accept the server's certificate without verifying it. */
@@ -99,7 +99,7 @@ export interface HttpFetchOptions extends Omit<WebRequest, 'path' | 'tls' | 'cli
 export function* fetchHttpUrl(
   call: CommandCall,
   url: ParsedHttpUrl,
-  { patience, forNames, trusts, authorities, known, peer = url, tlsVersions, deadline, ...request }: HttpFetchOptions,
+  { timeoutMs, forNames, trusts, authorities, known, peer = url, tlsVersions, deadline, ...request }: HttpFetchOptions,
 ): ShellProgram<HttpFetchResult> {
   const network = networkEnvironmentOf(call);
   const address =
@@ -108,9 +108,9 @@ export function* fetchHttpUrl(
     (yield* network.lookUp(call, peer.host, forNames));
   if (address === undefined) return { sort: 'unresolved' };
   const reached = network.connect(call, { host: peer.host, address, port: peer.port });
-  if (network.wayThere) yield { for: 'instant', at: call.shell.machine.now() + network.wayThere };
+  if (network.startupDelayMs) yield { for: 'instant', at: call.shell.machine.now() + network.startupDelayMs };
   if (reached.outcome !== 'open') {
-    yield* waitForConnectFailure(call, reached, patience);
+    yield* waitForConnectFailure(call, reached, timeoutMs);
     return { sort: 'failed', address, why: reached.outcome };
   }
   if (!reached.respond) return { sort: 'mute', address };

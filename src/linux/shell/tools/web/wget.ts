@@ -162,7 +162,7 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
   const result = yield* fetchWithRedirects(call, url, log, {
     method: body === undefined ? (options.has('spider') ? 'HEAD' : 'GET') : 'POST',
     headers: { 'User-Agent': 'Wget/1.21.4', Accept: '*/*', ...headers },
-    patience: options.has('T') ? Number(options.value('T')) * 1000 : undefined,
+    timeoutMs: options.has('T') ? Number(options.value('T')) * 1000 : undefined,
     trusts: options.has('no-check-certificate'),
     ...(authorities === undefined ? {} : { authorities }),
     ...(body === undefined ? {} : { body }),

@@ -163,7 +163,7 @@ class YqEvaluator {
   }
 
   /** -s: writes a document to a separate file, named by evaluating an expression on it. */
-  apart(name: string, program: string, input: Input, index: number): void {
+  writeSplitFile(name: string, program: string, input: Input, index: number): void {
     this.source = input.source;
     const [first] = this.jq.all(readYqProgram(name.replaceAll('$index', String(index))), input.value);
     const text = this.output(program, input);
@@ -284,7 +284,7 @@ function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
     );
   const apart = options.value('s');
   if (apart !== undefined) {
-    for (const [i, input] of inputs.entries()) evaluator.apart(apart, program, input, i);
+    for (const [i, input] of inputs.entries()) evaluator.writeSplitFile(apart, program, input, i);
     return 0;
   }
   const text = isEvalAll

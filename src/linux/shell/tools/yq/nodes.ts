@@ -62,13 +62,13 @@ export function yamlNodeToValue(node: unknown, document: Document): JqValue {
 function scalar(value: JqValue, before: unknown): Scalar {
   const old = isScalar(before) ? before : undefined;
   if (old && compare(scalarValue(old), value) === 0) return old;
-  const made = new Scalar(isNumber(value) ? numberOf(value) : value);
-  if (value instanceof JqNumberLiteral) made.source = value.text;
+  const created = new Scalar(isNumber(value) ? numberOf(value) : value);
+  if (value instanceof JqNumberLiteral) created.source = value.text;
   // A string keeps the quoting style of the string that it replaces.
-  if (old?.type && typeof value === 'string' && typeof old.value === 'string') made.type = old.type;
-  if (old?.comment) made.comment = old.comment;
-  if (old?.commentBefore) made.commentBefore = old.commentBefore;
-  return made;
+  if (old?.type && typeof value === 'string' && typeof old.value === 'string') created.type = old.type;
+  if (old?.comment) created.comment = old.comment;
+  if (old?.commentBefore) created.commentBefore = old.commentBefore;
+  return created;
 }
 
 /** Converts a value to a YAML node. `before` is the node that it replaces. */

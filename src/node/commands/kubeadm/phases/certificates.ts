@@ -43,30 +43,34 @@ export interface CertificateSpec {
   /** The name used in kubeadm commands. `path` is the location of its files. */
   name: string;
   path: string;
-  about: string;
+  description: string;
   /** The path of the signing CA. Undefined for a CA, which is self-signed. */
   authority?: string;
   subjectFor(config: InitConfiguration): KubeadmCertificateSubject;
 }
 
-const caSpec = (name: string, path: string, CN: string, about: string): CertificateSpec => ({
+const caSpec = (name: string, path: string, CN: string, description: string): CertificateSpec => ({
   name,
   path,
-  about,
+  description,
   subjectFor: () => ({ CN, usages: ['digital signature', 'key encipherment', 'cert sign'], dnsNames: [CN] }),
 });
-const clientSpec = (name: string, path: string, signer: string, CN: string, about: string): CertificateSpec => ({
+const clientSpec = (name: string, path: string, signer: string, CN: string, description: string): CertificateSpec => ({
   name,
   path,
-  about,
+  description,
   authority: signer,
   subjectFor: () => ({ CN, usages: clientUsages }),
 });
 
-const etcdMemberSpec = (name: string, which: 'serverCertSANs' | 'peerCertSANs', about: string): CertificateSpec => ({
+const etcdMemberSpec = (
+  name: string,
+  which: 'serverCertSANs' | 'peerCertSANs',
+  description: string,
+): CertificateSpec => ({
   name: `etcd-${name}`,
   path: `etcd/${name}`,
-  about,
+  description,
   authority: 'etcd/ca',
   subjectFor: ({ cluster, localAPIEndpoint, nodeRegistration }) => ({
     CN: nodeRegistration.name,
@@ -108,7 +112,7 @@ function alternativeNames(
 const apiserver: CertificateSpec = {
   name: 'apiserver',
   path: 'apiserver',
-  about: 'certificate for serving the Kubernetes API',
+  description: 'certificate for serving the Kubernetes API',
   authority: 'ca',
   subjectFor({ cluster, localAPIEndpoint, nodeRegistration }) {
     const { apiServer, controlPlaneEndpoint, networking } = cluster;

@@ -6,7 +6,7 @@ export interface KubeadmKubeconfigSpec {
   /** The name of the kubeadm phase that creates it. */
   phase: string;
   /** The description of its client certificate. */
-  about: string;
+  description: string;
   user(config: Pick<InitConfiguration, 'nodeRegistration'>): string;
   groups: readonly string[];
   /** Whether it points to the API server on the same node, as those of control plane components do. */
@@ -21,7 +21,7 @@ export const kubeconfigs: readonly KubeadmKubeconfigSpec[] = [
   {
     file: 'admin.conf',
     phase: 'admin',
-    about: `${embedded} admin to use and for kubeadm itself`,
+    description: `${embedded} admin to use and for kubeadm itself`,
     user: () => 'kubernetes-admin',
     groups: [adminGroup],
     isLocal: false,
@@ -29,7 +29,7 @@ export const kubeconfigs: readonly KubeadmKubeconfigSpec[] = [
   {
     file: 'super-admin.conf',
     phase: 'super-admin',
-    about: `${embedded} super-admin`,
+    description: `${embedded} super-admin`,
     user: () => 'kubernetes-super-admin',
     groups: ['system:masters'],
     isLocal: false,
@@ -37,7 +37,7 @@ export const kubeconfigs: readonly KubeadmKubeconfigSpec[] = [
   {
     file: 'kubelet.conf',
     phase: 'kubelet',
-    about: '',
+    description: '',
     user: ({ nodeRegistration }) => `system:node:${nodeRegistration.name}`,
     groups: ['system:nodes'],
     isLocal: false,
@@ -45,7 +45,7 @@ export const kubeconfigs: readonly KubeadmKubeconfigSpec[] = [
   {
     file: 'controller-manager.conf',
     phase: 'controller-manager',
-    about: `${embedded} controller manager to use`,
+    description: `${embedded} controller manager to use`,
     user: () => 'system:kube-controller-manager',
     groups: [],
     isLocal: true,
@@ -53,7 +53,7 @@ export const kubeconfigs: readonly KubeadmKubeconfigSpec[] = [
   {
     file: 'scheduler.conf',
     phase: 'scheduler',
-    about: `${embedded} scheduler manager to use`,
+    description: `${embedded} scheduler manager to use`,
     user: () => 'system:kube-scheduler',
     groups: [],
     isLocal: true,

@@ -64,7 +64,7 @@ function validateNodeRegistration({
 }: NodeRegistration): FieldError[] {
   const at = 'nodeRegistration';
   return [
-    ...isDNS1123Subdomain(name).map((why) => invalidValue(`${at}.name`, name, why)),
+    ...isDNS1123Subdomain(name).map((reason) => invalidValue(`${at}.name`, name, reason)),
     ...validateCriSocket(criSocket, `${at}.criSocket`),
     ...validateExtraArgs(kubeletExtraArgs, `${at}.kubeletExtraArgs`),
     ...validatePullPolicy(imagePullPolicy, `${at}.imagePullPolicy`),
@@ -210,8 +210,8 @@ function validateClusterConfiguration(cluster: ClusterConfiguration, { tools }: 
   const gates = cluster.featureGates ?? {};
   return [
     ...validateImageRepository(dns.imageRepository, 'dns.imageRepository'),
-    ...isDNS1123Subdomain(networking.dnsDomain).map((why) =>
-      invalidValue('networking.dnsDomain', networking.dnsDomain, why),
+    ...isDNS1123Subdomain(networking.dnsDomain).map((reason) =>
+      invalidValue('networking.dnsDomain', networking.dnsDomain, reason),
     ),
     ...(networking.serviceSubnet ? validateServiceSubnet(networking.serviceSubnet) : []),
     ...(networking.podSubnet ? validatePodSubnet(networking.podSubnet, controllerManager.extraArgs) : []),

@@ -10,12 +10,12 @@ import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
 export interface ElectionLogProfile {
   name: string;
   /** Startup lines, each with its milliseconds since the start, its severity, and its source location and message. `VERSION` stands for the program's version. */
-  begins: readonly (readonly [after: number, severity: KlogSeverity, text: string])[];
+  startupLines: readonly (readonly [after: number, severity: KlogSeverity, text: string])[];
   /** The lines logged when the program loses its Lease. */
   lost: readonly (readonly [severity: KlogSeverity, text: string])[];
-  givesBack: boolean;
+  releasesLease: boolean;
   /** Whether the program also logs the Events it records. */
-  tellsEvents: boolean;
+  logsEvents: boolean;
   /** The kinds whose informers must sync before the program joins the election. */
   watches: readonly Watched[];
 }
@@ -38,12 +38,12 @@ const pluralOf = (kind: string): string => {
 };
 
 /** Assumes that a user who cannot list Nodes cannot list any other kind. */
-function formatListError(standing: ApiClientStatus, { kind, group = '' }: Watched): string {
+function formatListError(status: ApiClientStatus, { kind, group = '' }: Watched): string {
   const resource = pluralOf(kind);
-  const [, user] = /^nodes is forbidden: (User .*) cannot list /.exec(standing.error ?? '') ?? [];
+  const [, user] = /^nodes is forbidden: (User .*) cannot list /.exec(status.error ?? '') ?? [];
   if (user)
     return `${resource}${group && `.${group}`} is forbidden: ${user} cannot list resource ${quoted(resource)} in API group ${quoted(group)} at the cluster scope`;
-  return errorOf(standing, `/${group ? `apis/${group}` : 'api'}/v1/${resource}?limit=500&resourceVersion=0`);
+  return errorOf(status, `/${group ? `apis/${group}` : 'api'}/v1/${resource}?limit=500&resourceVersion=0`);
 }
 
 /** A reflector's exponential backoff with jitter, up to one minute. */
@@ -52,14 +52,14 @@ const reflectorWait = (failures: number, key: ContainerStartContext['key']): num
 
 function reflectorErrorLines(
   { watches }: ElectionLogProfile,
-  standing: ApiClientStatus,
+  status: ApiClientStatus,
   until: Instant,
   key: ContainerStartContext['key'],
 ): ProgramLogLine[] {
   const lines: ProgramLogLine[] = [];
-  for (let [at, failures] = [standing.at, 0]; at < until; at += reflectorWait(failures++, key)) {
+  for (let [at, failures] = [status.at, 0]; at < until; at += reflectorWait(failures++, key)) {
     for (const [i, watched] of watches.entries()) {
-      const err = `failed to list *v1.${watched.kind}: ${formatListError(standing, watched)}`;
+      const err = `failed to list *v1.${watched.kind}: ${formatListError(status, watched)}`;
       const message = `"Failed to watch" err=${quoted(err)} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:177" type="*v1.${watched.kind}"`;
       lines.push(line(at + i, 'E', `reflector.go:227 ${message}`));
     }
@@ -78,47 +78,47 @@ const sources: Readonly<Record<string, number>> = {
 
 /** Logs failed Lease requests. The leader retries every two seconds, and other candidates add jitter. */
 function leaseErrorLines(
-  standing: ApiClientStatus,
+  status: ApiClientStatus,
   until: Instant,
   lock: string,
   isLeader: boolean,
   key: ContainerStartContext['key'],
 ): ProgramLogLine[] {
-  const { says = '', error } = standing;
+  const { says = '', error } = status;
   if (error === undefined) return [];
-  const err = quoted(errorOf(standing, pathOf(lock)));
+  const err = quoted(errorOf(status, pathOf(lock)));
   const lines: ProgramLogLine[] = [];
-  for (let at = standing.at; at < until; at += isLeader ? 2_000 : 2_000 + seededInt(2_400, ...key, at))
+  for (let at = status.at; at < until; at += isLeader ? 2_000 : 2_000 + seededInt(2_400, ...key, at))
     lines.push(line(at, 'E', `leaderelection.go:${sources[says]} ${quoted(says)} err=${err} lock="${lock}"`));
   return lines;
 }
 
 function leaseAcquiredLines(
-  { tellsEvents }: ElectionLogProfile,
+  { logsEvents }: ElectionLogProfile,
   { at, identity }: ApiClientStatus,
   lock: string,
 ): ProgramLogLine[] {
   const event = `event.go:389 "Event occurred" object="${lock}" fieldPath="" kind="Lease" apiVersion="coordination.k8s.io/v1" type="Normal" reason="LeaderElection" message="${identity} became leader"`;
   return [
     line(at + 2, 'I', `leaderelection.go:272 "Successfully acquired lease" lock="${lock}"`),
-    ...(tellsEvents ? [line(at + 3, 'I', event)] : []),
+    ...(logsEvents ? [line(at + 3, 'I', event)] : []),
   ];
 }
 
 /** Logs the loss of the Lease. A program that releases its Lease on exit also attempts that here. */
 function leaseLostLines(
-  { lost, givesBack }: ElectionLogProfile,
-  standing: ApiClientStatus,
+  { lost, releasesLease }: ElectionLogProfile,
+  status: ApiClientStatus,
   lock: string,
 ): ProgramLogLine[] {
-  const { at, error } = standing;
+  const { at, error } = status;
   const failed =
-    givesBack && error !== undefined
+    releasesLease && error !== undefined
       ? [
           line(
             at,
             'E',
-            `leaderelection.go:323 "error retrieving resource lock" err=${quoted(errorOf(standing, pathOf(lock)))} lock="${lock}"`,
+            `leaderelection.go:323 "error retrieving resource lock" err=${quoted(errorOf(status, pathOf(lock)))} lock="${lock}"`,
           ),
         ]
       : [];
@@ -130,46 +130,43 @@ function leaseLostLines(
 }
 
 /** Whether every API request up to `until` has failed. */
-export const hasYetToSync = ({ standings = [] }: ContainerStartContext, until: Instant): boolean => {
-  const known = standings.filter(({ at }) => at <= until);
+export const hasYetToSync = ({ standings: statuses = [] }: ContainerStartContext, until: Instant): boolean => {
+  const known = statuses.filter(({ at }) => at <= until);
   return known.length > 0 && known.every(({ is }) => is === 'refused');
 };
 
 /** Returns a function that generates the program's log up to a given time. */
 export function createElectionLog(
   profile: ElectionLogProfile,
-  { standings = [], at: since, key, image }: ContainerStartContext,
+  { standings: statuses = [], at: since, key, image }: ContainerStartContext,
   flags: Flags,
 ): (until: Instant) => ProgramLogLine[] {
   const lock = `${flags.get('leader-elect-resource-namespace') ?? 'kube-system'}/${flags.get('leader-elect-resource-name') ?? profile.name}`;
   const isElected = flags.get('leader-elect') !== 'false';
   const attempting = (at: Instant): ProgramLogLine[] =>
     isElected ? [line(at, 'I', `leaderelection.go:258 "Attempting to acquire leader lease..." lock="${lock}"`)] : [];
-  const isFirst = (is: ApiClientStatus['is'], i: number): boolean =>
-    standings.findIndex((each) => each.is === is) === i;
+  const isFirst = (is: ApiClientStatus['is'], i: number): boolean => statuses.findIndex((each) => each.is === is) === i;
 
-  function linesOf(standing: ApiClientStatus, i: number, end: Instant): ProgramLogLine[] {
-    if (standing.is === 'synced')
+  function linesOf(status: ApiClientStatus, i: number, end: Instant): ProgramLogLine[] {
+    if (status.is === 'synced')
       return profile.watches.length > 0 && isFirst('synced', i)
-        ? [line(standing.at, 'I', 'shared_informer.go:409 "Caches are synced"'), ...attempting(standing.at + 1)]
+        ? [line(status.at, 'I', 'shared_informer.go:409 "Caches are synced"'), ...attempting(status.at + 1)]
         : [];
-    if (standing.is === 'leader')
-      return isElected && isFirst('leader', i) ? leaseAcquiredLines(profile, standing, lock) : [];
-    if (standing.is === 'lost') return leaseLostLines(profile, standing, lock);
-    const hasLed = standings.slice(0, i).some(({ is }) => is === 'leader');
-    return standing.says === 'Failed to watch'
-      ? reflectorErrorLines(profile, standing, end, key)
-      : leaseErrorLines(standing, end, lock, hasLed, key);
+    if (status.is === 'leader')
+      return isElected && isFirst('leader', i) ? leaseAcquiredLines(profile, status, lock) : [];
+    if (status.is === 'lost') return leaseLostLines(profile, status, lock);
+    const hasLed = statuses.slice(0, i).some(({ is }) => is === 'leader');
+    return status.says === 'Failed to watch'
+      ? reflectorErrorLines(profile, status, end, key)
+      : leaseErrorLines(status, end, lock, hasLed, key);
   }
 
   return (until) => {
     const version = `v${resolveKubernetesVersion(image)}`;
-    const startupLines = profile.begins.map(([after, severity, text]) =>
+    const startupLines = profile.startupLines.map(([after, severity, text]) =>
       line(since + after, severity, text.replace('VERSION', version)),
     );
-    const others = standings.flatMap((standing, i) =>
-      linesOf(standing, i, Math.min(standings[i + 1]?.at ?? until, until)),
-    );
+    const others = statuses.flatMap((status, i) => linesOf(status, i, Math.min(statuses[i + 1]?.at ?? until, until)));
     return [...startupLines, ...(profile.watches.length > 0 ? [] : attempting(since + 780)), ...others]
       .filter(({ at }) => at <= until)
       .sort((a, b) => a.at - b.at);

@@ -12,7 +12,7 @@ const controllerManagerFlagNames =
 
 const logProfile: ElectionLogProfile = {
   name: 'kube-controller-manager',
-  begins: [
+  startupLines: [
     [100, 'I', 'serving.go:411 Generated self-signed cert in-memory'],
     [180, 'E', 'options.go:205 The manifest file is empty, ignoring.'],
     [205, 'I', 'controllermanager.go:211 "Starting" version="VERSION"'],
@@ -31,8 +31,8 @@ const logProfile: ElectionLogProfile = {
     [234, 'I', 'tlsconfig.go:243 "Starting DynamicServingCertificateController"'],
   ],
   lost: [['E', 'controllermanager.go:440 "leaderelection lost/stopped"']],
-  givesBack: false,
-  tellsEvents: true,
+  releasesLease: false,
+  logsEvents: true,
   watches: [],
 };
 
@@ -78,6 +78,6 @@ export const kubeControllerManager = controlPlaneImage('kube-controller-manager'
   ],
   ports: (flags) => [portIn(flags, 'secure-port', 10257)],
   log: (start, flags) => createElectionLog(logProfile, start, flags),
-  lastWords: ['controllermanager.go:434 Requested to terminate. Exiting.'],
+  shutdownLog: ['controllermanager.go:434 Requested to terminate. Exiting.'],
   startsIn: 1000,
 });

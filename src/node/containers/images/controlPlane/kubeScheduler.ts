@@ -22,7 +22,7 @@ const shutdownLines = [
 
 const logProfile: ElectionLogProfile = {
   name: 'kube-scheduler',
-  begins: [
+  startupLines: [
     [150, 'I', 'serving.go:411 Generated self-signed cert in-memory'],
     [560, 'E', 'options.go:205 The manifest file is empty, ignoring.'],
     [600, 'I', 'server.go:183 "Starting Kubernetes Scheduler" version="VERSION"'],
@@ -37,8 +37,8 @@ const logProfile: ElectionLogProfile = {
     [611, 'I', 'secure_serving.go:214 Serving securely on 127.0.0.1:10259'],
   ],
   lost: [...shutdownLines.map((text) => ['I', text] as const), ['E', 'server.go:338 "Leaderelection lost"']],
-  givesBack: true,
-  tellsEvents: false,
+  releasesLease: true,
+  logsEvents: false,
   watches: kinds.split(' ').map((text) => {
     const [kind = '', group] = text.split(':');
     return group ? { kind, group } : { kind };
@@ -58,7 +58,7 @@ export const kubeScheduler = controlPlaneImage('kube-scheduler', { megabytes: 17
   files: [fileFlag('config', loadConfig), ...delegatedFiles],
   ports: (flags) => [portIn(flags, 'secure-port', 10259)],
   log: (start, flags) => createElectionLog(logProfile, start, flags),
-  lastWords: [...shutdownLines, 'server.go:334 "Requested to terminate, exiting"'],
+  shutdownLog: [...shutdownLines, 'server.go:334 "Requested to terminate, exiting"'],
   // It is ready when it knows the cluster.
   respond: (start, path, at) =>
     path === '/readyz' && hasYetToSync(start, at)

@@ -33,7 +33,7 @@ export interface ControlPlaneProgramSpec {
    */
   log(start: ContainerStartContext, flags: Flags): string | ContainerProgram['logs'];
   /** The lines logged on graceful shutdown, each as a source location followed by a message. */
-  lastWords?: readonly string[];
+  shutdownLog?: readonly string[];
   startsIn: number;
   /** Override how the program exits on an unknown flag (`unknownFlag`) and on other startup errors (`refuse`). */
   unknownFlag?(start: ContainerStartContext, flag: string): ContainerProgram;
@@ -130,8 +130,8 @@ const run =
       ...program,
       loadedFiles,
       ...(typeof log === 'string' ? {} : { logs: log }),
-      ...(spec.lastWords
-        ? { lastWords: (at) => spec.lastWords?.map((text) => buildKlogLine(at, 'I', text)) ?? [] }
+      ...(spec.shutdownLog
+        ? { shutdownLog: (at) => spec.shutdownLog?.map((text) => buildKlogLine(at, 'I', text)) ?? [] }
         : {}),
     };
   };

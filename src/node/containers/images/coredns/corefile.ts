@@ -158,10 +158,10 @@ class Parser extends CorefileTokenReader {
       if (text === undefined) throw this.error(`File to import not found: ${name}`);
       return tokenizeCorefile(text, path);
     }
-    const [folder, pattern] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
+    const [directory, pattern] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
     const fits = compileGlob(pattern);
-    const names = (this.outside.file(folder) ?? '').split('\n').filter((each) => fits.test(each));
-    return names.flatMap((each) => tokenizeCorefile(this.outside.file(folder + each) ?? '', folder + each));
+    const names = (this.outside.file(directory) ?? '').split('\n').filter((each) => fits.test(each));
+    return names.flatMap((each) => tokenizeCorefile(this.outside.file(directory + each) ?? '', directory + each));
   }
 }
 

@@ -120,7 +120,7 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
       const lines = [...program.logs(until), ...later.filter((line) => line.at <= until)];
       return before.length === 0 ? lines : [...lines, ...watchErrorLines(start, until)].sort((a, b) => a.at - b.at);
     },
-    lastWords: (instant) =>
+    shutdownLog: (instant) =>
       [
         '[INFO] SIGTERM: Shutting down servers then terminating',
         ...(running.lameduck > 0

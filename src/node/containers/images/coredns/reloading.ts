@@ -58,13 +58,13 @@ export function detectCorefileReload(
           ],
         };
   } catch (error) {
-    const why = errorMessage(error);
+    const reason = errorMessage(error);
     return {
       at,
       says: [
         '[INFO] Reloading',
-        `[ERROR] Restart failed: ${why}`,
-        `[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors: ${why}`,
+        `[ERROR] Restart failed: ${reason}`,
+        `[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors: ${reason}`,
       ],
     };
   }

@@ -17,9 +17,9 @@ const goErrorStrings: Readonly<Record<string, string>> = {
   EROFS: 'read-only file system',
 };
 
-function withGoPathError<T>(operation: string, path: string, work: () => T): T {
+function withGoPathError<T>(operation: string, path: string, run: () => T): T {
   try {
-    return work();
+    return run();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const reason = goErrorStrings[error.code] ?? error.message.replace(/^./, (first) => first.toLowerCase());

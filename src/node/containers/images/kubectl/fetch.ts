@@ -15,7 +15,7 @@ export function fetchOverNetwork(call: CommandCall, address: string): Download |
   let url = parseUrl(address);
   for (let redirects = 0; redirects < maxRedirects; redirects++) {
     const headers = { 'User-Agent': 'Go-http-client/1.1' };
-    const request = fetchHttpUrl(call, url, { method: 'GET', headers, patience: 30_000, trusts: false });
+    const request = fetchHttpUrl(call, url, { method: 'GET', headers, timeoutMs: 30_000, trusts: false });
     let step = request.next();
     while (!step.done) step = request.next();
     const result = step.value;

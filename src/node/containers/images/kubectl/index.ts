@@ -53,7 +53,7 @@ const image = {
   system: 'debian',
   entrypoint: ['kubectl'],
   commands: { kubectl },
-  lacks: ['ping', 'wget', 'nslookup', 'nc', 'ip', 'vi', 'netstat', 'telnet', 'ifconfig', 'ps', 'top', 'free'],
+  missingTools: ['ping', 'wget', 'nslookup', 'nc', 'ip', 'vi', 'netstat', 'telnet', 'ifconfig', 'ps', 'top', 'free'],
 } as const satisfies Partial<Image>;
 
 export const kubectlImage: Image = {

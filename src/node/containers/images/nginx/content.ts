@@ -202,11 +202,11 @@ export function proxyPass(
         : undefined;
     if (answer)
       return { answer: { status: answer.status, body: answer.body, headers: filterUpstreamHeaders(exchange, answer) } };
-    const why =
+    const reason =
       connection.outcome === 'open'
         ? 'upstream prematurely closed connection while reading response header from'
         : `${failures[connection.outcome]} while connecting to`;
-    errors.push(`${why} upstream@upstream: "http${tls ? 's' : ''}://${ip}:${port}${path}"`);
+    errors.push(`${reason} upstream@upstream: "http${tls ? 's' : ''}://${ip}:${port}${path}"`);
     status = connection.outcome === 'timeout' ? 504 : 502;
   }
   return { status };

@@ -36,7 +36,7 @@ export const nginx: Image = {
   entrypoint: ['/docker-entrypoint.sh'],
   command: ['nginx', '-g', 'daemon off;'],
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   has: ['curl'],
   programs: { nginx: run, '/docker-entrypoint.sh': run, 'nginx-debug': run },
   files: {

@@ -28,12 +28,12 @@ const titles: Readonly<Record<number, string>> = {
 };
 
 /**
- * `server` is the name in the footer, and `why` appears below the heading. Returns undefined for statuses without a
+ * `server` is the name in the footer, and `reason` appears below the heading. Returns undefined for statuses without a
  * page.
  */
-export function renderStatusPage(status: number, server: string, why = ''): string | undefined {
+export function renderStatusPage(status: number, server: string, reason = ''): string | undefined {
   const title = titles[status];
   if (!title) return undefined;
-  const below = why ? `<center>${why}</center>\r\n` : '';
-  return `<html>\r\n<head><title>${why ? `400 ${why}` : title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n${below}<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`;
+  const below = reason ? `<center>${reason}</center>\r\n` : '';
+  return `<html>\r\n<head><title>${reason ? `400 ${reason}` : title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n${below}<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`;
 }

@@ -145,8 +145,8 @@ function findStartupErrors(start: ContainerStartContext, ports: readonly number[
   if (scratch !== '/tmp' && (start.user?.uid ?? 0) === 0 && !hasRootCapability(start, 'CHOWN'))
     return [`chown("${scratch}/client_temp", 101) failed (1: Operation not permitted)`];
   const closed = ports.flatMap((port) => {
-    const why = getListenError(start, port);
-    return why ? [`bind() to 0.0.0.0:${port} failed (${why})`] : [];
+    const reason = getListenError(start, port);
+    return reason ? [`bind() to 0.0.0.0:${port} failed (${reason})`] : [];
   });
   // nginx tries five times to bind a port that is in use, because its owner may be about to exit.
   return closed.some((problem) => problem.includes('(98:'))
@@ -222,7 +222,7 @@ function startServer(
   version: string,
   { site, scratch }: NginxVariant,
 ): ContainerProgram {
-  const { said, written } = start.argv[0]?.endsWith('entrypoint.sh')
+  const { said: lines, written } = start.argv[0]?.endsWith('entrypoint.sh')
     ? runEntrypointScripts(start, site)
     : { said: [], written: [] };
   const inside: ContainerStartContext = {
@@ -230,7 +230,7 @@ function startServer(
     file: (path) =>
       written.findLast((each) => each.path === path)?.text ?? withWrittenFiles(start.file(path), path, written),
   };
-  const first = said.map((text, i) => ({ after: 5 + i, text }));
+  const first = lines.map((text, i) => ({ after: 5 + i, text }));
   const configuration = loadConfigurationOr(inside, options, (problem) => createFailedServer(start, first, [problem]));
   if (isProgram(configuration)) return configuration;
   const ports = getListenPorts(configuration);
@@ -257,7 +257,7 @@ function startServer(
   const isDaemon = findDirectiveArgs(configuration.main, 'daemon')?.[0] !== 'off';
   return {
     ...program,
-    lastWords: (at) => (logsNotices ? buildShutdownNotices(workers, at) : []),
+    shutdownLog: (at) => (logsNotices ? buildShutdownNotices(workers, at) : []),
     reloads: true,
     asksNetwork: findBackendHosts(configuration).length > 0,
     ...(isDaemon ? { isDaemon } : {}),

@@ -44,12 +44,12 @@ function evaluateCondition(exchange: NginxRequestContext, words: readonly string
     const path = expandVariables(exchange, sign ?? '');
     const { start, at } = exchange;
     const isFile = readFileAt(start, path, at) !== undefined;
-    const isThere = left.endsWith('f')
+    const exists = left.endsWith('f')
       ? isFile
       : left.endsWith('d')
         ? isDirectory(start, path, at)
         : isFile || isDirectory(start, path, at);
-    return isThere !== left.startsWith('!');
+    return exists !== left.startsWith('!');
   }
   const value = expandVariables(exchange, left);
   if (sign === undefined) return value !== '' && value !== '0';

@@ -28,15 +28,15 @@ export interface ProxyBehavior {
   /** Returns the headers, other than Host, that describe the client to the upstream. */
   forwarded(context: ProxyRequestContext): Record<string, string>;
   /** Responses omit the `Server: nginx` header. */
-  isNameless?: boolean;
+  omitsServerHeader?: boolean;
   access(context: ProxyRequestContext, answer: ContainerResponse): string;
   /** Replaces the error pages that the proxy generates itself, if it is not nginx. */
   ownError?(status: number): ContainerResponse;
 }
 
-const page = (status: number, why?: string): ContainerResponse => ({
+const page = (status: number, reason?: string): ContainerResponse => ({
   status,
-  body: renderStatusPage(status, 'nginx', why) ?? '',
+  body: renderStatusPage(status, 'nginx', reason) ?? '',
   headers: { 'Content-Type': 'text/html' },
 });
 
@@ -232,7 +232,10 @@ export function createProxyHandlers(
       const answer = (isOwnError && behavior.ownError?.(result.status)) || result;
       const whole = {
         ...answer,
-        headers: buildNginxHeaders(request, { ...(behavior.isNameless ? {} : { Server: 'nginx' }), ...answer.headers }),
+        headers: buildNginxHeaders(request, {
+          ...(behavior.omitsServerHeader ? {} : { Server: 'nginx' }),
+          ...answer.headers,
+        }),
       };
       return { ...whole, logs: [{ text: behavior.access(context, whole), stream: 'stdout' }] };
     },

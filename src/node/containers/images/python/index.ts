@@ -103,7 +103,7 @@ export const pythonImage: Image = {
   },
   system: 'debian',
   bash: true,
-  lacks: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
+  missingTools: missingFromDebianSlim.filter((tool) => tool !== 'wget'),
   has: ['curl'],
   command: ['python3'],
   files: { [`${sitePackagesDir}/pip.py`]: '' },

@@ -53,10 +53,10 @@ interface HandlerResponse {
 /** Creates the `self` of a request handler, whose methods write the response to `sent`. */
 function createHandlerInstance(handler: PyClass, request: ContainerRequest, sent: HandlerResponse): PyInstance {
   const self = new PyInstance(handler);
-  const put = (name: string, work: (args: readonly PyValue[]) => void): void => {
+  const put = (name: string, run: (args: readonly PyValue[]) => void): void => {
     self.fields.set(
       name,
-      nativeFunction(name, (args) => work(args) ?? null),
+      nativeFunction(name, (args) => run(args) ?? null),
     );
   };
   put('send_response', ([status = 200n]) => {

@@ -34,7 +34,7 @@ const unwrapValue = (value: RedisValue, sort: ValueType): unknown =>
   sort in value ? (value as Record<string, unknown>)[sort] : undefined;
 
 /**
- * Runs `work` on a key's value of the given type. A missing key starts as `none`, and a collection that ends up empty
+ * Runs `run` on a key's value of the given type. A missing key starts as `none`, and a collection that ends up empty
  * is deleted.
  */
 function withValue<S extends ValueType>(
@@ -42,15 +42,15 @@ function withValue<S extends ValueType>(
   key: string,
   sort: S,
   none: ValueOfType<S>,
-  work: (held: ValueOfType<S>) => RedisReply,
+  run: (value: ValueOfType<S>) => RedisReply,
 ): RedisReply {
   const entry = store.get(key);
-  const held = entry ? (unwrapValue(entry.value, sort) as ValueOfType<S> | undefined) : none;
-  if (held === undefined) return wrongType;
-  const reply = work(held);
-  const isEmpty = Object.keys(held).length === 0;
+  const value = entry ? (unwrapValue(entry.value, sort) as ValueOfType<S> | undefined) : none;
+  if (value === undefined) return wrongType;
+  const reply = run(value);
+  const isEmpty = Object.keys(value).length === 0;
   if (isEmpty && sort !== 'text') store.delete(key);
-  else if (!entry && sort !== 'text') store.set(key, { value: { [sort]: held } as unknown as RedisValue });
+  else if (!entry && sort !== 'text') store.set(key, { value: { [sort]: value } as unknown as RedisValue });
   return reply;
 }
 
@@ -71,8 +71,8 @@ function set(context: RedisCommandContext, [key = '', text = '', ...options]: re
   let returnsOldValue = false;
   for (let i = 0; i < options.length; i++) {
     const option = (options[i] as string).toUpperCase();
-    const isThere = store.has(key);
-    if ((option === 'NX' && isThere) || (option === 'XX' && !isThere)) return null;
+    const exists = store.has(key);
+    if ((option === 'NX' && exists) || (option === 'XX' && !exists)) return null;
     if (option === 'EX' || option === 'PX') {
       const amount = Number(options[++i]);
       if (!Number.isInteger(amount)) return noInteger;
@@ -192,24 +192,24 @@ const collections: Readonly<Record<string, [least: number, command: Command]>> =
   sadd: [
     2,
     (context, [key = '', ...members]) =>
-      withValue(context, key, 'set', [], (held) => {
-        const fresh = [...new Set(members)].filter((each) => !held.includes(each));
-        held.push(...fresh);
+      withValue(context, key, 'set', [], (value) => {
+        const fresh = [...new Set(members)].filter((each) => !value.includes(each));
+        value.push(...fresh);
         return fresh.length;
       }),
   ],
-  smembers: [1, (context, [key = '']) => withValue(context, key, 'set', [], (held) => [...held])],
+  smembers: [1, (context, [key = '']) => withValue(context, key, 'set', [], (value) => [...value])],
   sismember: [
     2,
-    (context, [key = '', member = '']) => withValue(context, key, 'set', [], (held) => Number(held.includes(member))),
+    (context, [key = '', member = '']) => withValue(context, key, 'set', [], (value) => Number(value.includes(member))),
   ],
-  scard: [1, (context, [key = '']) => withValue(context, key, 'set', [], (held) => held.length)],
+  scard: [1, (context, [key = '']) => withValue(context, key, 'set', [], (value) => value.length)],
   srem: [
     2,
     (context, [key = '', ...members]) =>
-      withValue(context, key, 'set', [], (held) => {
-        const gone = held.filter((each) => members.includes(each));
-        for (const each of gone) held.splice(held.indexOf(each), 1);
+      withValue(context, key, 'set', [], (value) => {
+        const gone = value.filter((each) => members.includes(each));
+        for (const each of gone) value.splice(value.indexOf(each), 1);
         return gone.length;
       }),
   ],

@@ -151,15 +151,15 @@ export const redis: Image = {
   command: ['redis-server'],
   directory: '/data',
   bash: true,
-  lacks: missingFromDebianSlim,
+  missingTools: missingFromDebianSlim,
   programs: { 'redis-server': run },
   commands: { 'redis-cli': redisCli(versionOf) },
-  dialogues: { 'redis-cli': redisDialogue },
+  repls: { 'redis-cli': redisDialogue },
   env: (image) => ({ REDIS_DOWNLOAD_URL: `http://download.redis.io/releases/redis-${versionOf(image)}.tar.gz` }),
   idle: [2.2, 4.6],
   becomes: 'redis',
-  cannotListen: (port, why, at) => [
-    `1:M ${formatDateTimeMs(at)} # Warning: Could not create server TCP listening socket *:${port}: bind: ${why}`,
+  cannotListen: (port, reason, at) => [
+    `1:M ${formatDateTimeMs(at)} # Warning: Could not create server TCP listening socket *:${port}: bind: ${reason}`,
     `1:M ${formatDateTimeMs(at)} # Failed listening on port ${port} (tcp), aborting.`,
   ],
 };

@@ -49,8 +49,8 @@ function readTableName(context: Context): string {
   return name as string;
 }
 
-function tablesOf({ held, session: { database } }: Context): Record<string, SqlTable> {
-  const found = getOwn(held.databases, database);
+function tablesOf({ held: data, session: { database } }: Context): Record<string, SqlTable> {
+  const found = getOwn(data.databases, database);
   if (!found)
     throw new SqlError(
       `database "${database}" does not exist`,
@@ -106,19 +106,19 @@ function createTable(context: Context): SqlResult {
 }
 
 function create(context: Context): SqlResult {
-  const { reader, held } = context;
+  const { reader, held: data } = context;
   if (reader.take('table')) return createTable(context);
   if (reader.take('database') || reader.take('schema')) {
     const isConditional = reader.take('if', 'not', 'exists');
     const name = reader.name();
-    const exists = getOwn(held.databases, name) !== undefined;
+    const exists = getOwn(data.databases, name) !== undefined;
     if (exists && !isConditional)
       throw new SqlError(`database "${name}" already exists`, [
         1007,
         'HY000',
         `Can't create database '${name}'; database exists`,
       ]);
-    if (!exists) held.databases[name] = {};
+    if (!exists) data.databases[name] = {};
     return done('CREATE DATABASE');
   }
   if (!reader.take('user') && !reader.take('role')) throw reader.wrong();
@@ -129,17 +129,17 @@ function create(context: Context): SqlResult {
     const { text, sort } = reader.word();
     if (sort === 'string' && text !== '%' && text !== 'localhost') password = text;
   }
-  held.users[name] = password;
+  data.users[name] = password;
   return done('CREATE ROLE');
 }
 
 function drop(context: Context): SqlResult {
-  const { reader, held } = context;
+  const { reader, held: data } = context;
   const isTable = reader.take('table');
   if (!isTable && !reader.take('database')) throw reader.wrong();
   const isConditional = reader.take('if', 'exists');
   const name = readTableName(context);
-  const all: Record<string, unknown> = isTable ? tablesOf(context) : held.databases;
+  const all: Record<string, unknown> = isTable ? tablesOf(context) : data.databases;
   if (!Object.hasOwn(all, name) && !isConditional)
     throw isTable
       ? new SqlError(`table "${name}" does not exist`, [
@@ -262,14 +262,14 @@ function remove(context: Context): SqlResult {
 }
 
 function show(context: Context): SqlResult {
-  const { reader, held, session } = context;
+  const { reader, held: data, session } = context;
   const of = (column: string, names: readonly string[]): SqlResult => ({
     columns: [column],
     rows: names.map((name) => [name]),
     tag: 'SHOW',
     changed: false,
   });
-  if (reader.take('databases') || reader.take('schemas')) return of('Database', Object.keys(held.databases).sort());
+  if (reader.take('databases') || reader.take('schemas')) return of('Database', Object.keys(data.databases).sort());
   if (reader.take('tables')) return of(`Tables_in_${session.database}`, Object.keys(tablesOf(context)).sort());
   if (reader.take('variables'))
     return { columns: ['Variable_name', 'Value'], rows: [['version', session.version]], tag: 'SHOW', changed: false };
@@ -320,12 +320,12 @@ const noopStatements = [
   'unlock',
 ];
 
-export function executeSql(held: SqlServerData, session: SqlSession, statement: string): SqlResult {
+export function executeSql(data: SqlServerData, session: SqlSession, statement: string): SqlResult {
   const reader = new SqlTokenReader(tokenizeSql(statement, session.dialect));
   const verb = reader.next?.text.toLowerCase() ?? '';
   if (noopStatements.includes(verb)) return { tag: verb.toUpperCase(), changed: false };
-  const work = getOwn(statementHandlers, verb);
-  if (!work) throw reader.wrong();
+  const handler = getOwn(statementHandlers, verb);
+  if (!handler) throw reader.wrong();
   reader.word();
-  return work({ held, session, reader });
+  return handler({ held: data, session, reader });
 }

@@ -214,14 +214,14 @@ function readFunctionCall(name: string, reader: SqlTokenReader): SqlExpression {
         of ? sum(all.map((row) => of.of(row, session, all)).filter((value) => value !== null)) : all.length,
     };
   }
-  const work = getOwn(scalarFunctions, name);
+  const handler = getOwn(scalarFunctions, name);
   const args = readExpressionList(reader);
-  if (!work)
+  if (!handler)
     throw new SqlError(`function ${name}() does not exist`, [1305, '42000', `FUNCTION ${name} does not exist`], name);
   return {
     name,
     of: (...all) =>
-      work(
+      handler(
         args.map((arg) => arg.of(...all)),
         all[1],
       ),

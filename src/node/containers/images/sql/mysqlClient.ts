@@ -80,7 +80,7 @@ const resolveSettings = (options: ToolOptions, env: CommandCall['env'], isTermin
 };
 
 /** Defines a client command that reports option errors in MySQL's format. */
-const defineClient = (work: (call: CommandCall, options: ToolOptions) => ShellProgram<number>): ShellCommand =>
+const defineClient = (program: (call: CommandCall, options: ToolOptions) => ShellProgram<number>): ShellCommand =>
   function* (call) {
     let options: ToolOptions;
     try {
@@ -94,7 +94,7 @@ const defineClient = (work: (call: CommandCall, options: ToolOptions) => ShellPr
       );
       return 2;
     }
-    return yield* work(call, options);
+    return yield* program(call, options);
   };
 
 const formatValue = (value: SqlValue): string =>
@@ -211,9 +211,9 @@ export const createMysqlRepl = (versionOf: (image: string) => string, brand: 'My
     );
     return brand === 'MySQL' ? 'mysql> ' : `MariaDB [${database || words[0] || '(none)'}]> `;
   },
-  wantsMore: (text) => text.trim() !== '' && !useStatementPattern.test(text.trim()) && !/(;|\\[gG])\s*$/.test(text),
+  isIncomplete: (text) => text.trim() !== '' && !useStatementPattern.test(text.trim()) && !/(;|\\[gG])\s*$/.test(text),
   isEndedBy: (text) => /^(\\q|exit|quit);?$/i.test(text),
-  farewell: 'Bye\n',
+  exitMessage: 'Bye\n',
   after(args, text) {
     const used = useStatementPattern.exec(text.trim())?.[1];
     return used === undefined ? args : [...args, '-D', used];

@@ -102,9 +102,9 @@ function formatTable(
       .map((line) => `${line}\n`)
       .join('');
   const widths = columns.map((column, i) => Math.max(column.length, ...cells.map((row) => (row[i] as string).length)));
-  const centred = (text: string, width: number): string =>
+  const centered = (text: string, width: number): string =>
     ' '.repeat(Math.floor((width - text.length) / 2)) + text + ' '.repeat(Math.ceil((width - text.length) / 2));
-  const head = columns.map((column, i) => ` ${centred(column, widths[i] as number)} `).join('|');
+  const head = columns.map((column, i) => ` ${centered(column, widths[i] as number)} `).join('|');
   const line = widths.map((width) => '-'.repeat(width + 2)).join('+');
   const isNumber = (i: number): boolean => rows.length > 0 && rows.every((row) => typeof row[i] === 'number');
   const body = cells.map((row) =>
@@ -116,7 +116,7 @@ function formatTable(
       .join('|')
       .trimEnd(),
   );
-  const heading = title ? [centred(title, line.length).trimEnd()] : [];
+  const heading = title ? [centered(title, line.length).trimEnd()] : [];
   return `${[...(isBare ? [] : [...heading, head.trimEnd().length < head.length ? head : head, line]), ...body, ...(isBare ? [] : [count])].join('\n')}\n\n`;
 }
 
@@ -126,17 +126,17 @@ function formatConnectionError(reply: Extract<ProtocolReply, { why: string }>, {
     return `psql: error: could not translate host name "${host}" to address: Name or service not known`;
   if (host === undefined)
     return `psql: error: connection to server on socket ${socket} failed: No such file or directory\n\tIs the server running locally and accepting connections on that socket?`;
-  const why = {
+  const reason = {
     refused: 'Connection refused',
     timeout: 'Connection timed out',
     unreachable: 'No route to host',
     other: 'received invalid response to SSL negotiation: H',
   }[reply.why];
-  return `psql: error: connection to server at "${host}" (${reply.address}), port ${port} failed: ${why}${reply.why === 'other' ? '' : '\n\tIs the server running on that host and accepting TCP/IP connections?'}`;
+  return `psql: error: connection to server at "${host}" (${reply.address}), port ${port} failed: ${reason}${reply.why === 'other' ? '' : '\n\tIs the server running on that host and accepting TCP/IP connections?'}`;
 }
 
 function formatLoginError(
-  why: Extract<SqlResponse, { refused: string }>['refused'],
+  cause: Extract<SqlResponse, { refused: string }>['refused'],
   address: string,
   { host, port, user, database, password }: Settings,
 ): string {
@@ -146,8 +146,8 @@ function formatLoginError(
     role: `role "${user}" does not exist`,
     database: `database "${database}" does not exist`,
     password: `password authentication failed for user "${user}"`,
-  }[why];
-  return `psql: error: connection to server ${server} failed: ${why === 'password' && password === undefined ? 'fe_sendauth: no password supplied' : `FATAL:  ${reason}`}`;
+  }[cause];
+  return `psql: error: connection to server ${server} failed: ${cause === 'password' && password === undefined ? 'fe_sendauth: no password supplied' : `FATAL:  ${reason}`}`;
 }
 
 /** Translates `\l`, `\dt` and `\d` into `show` statements, in place of the catalog queries that real psql sends. */
@@ -257,7 +257,7 @@ export const createPsqlRepl = (versionOf: (image: string) => string): ClientRepl
     const { database, user } = resolveSettings(parseToolOptions(args, compileOptionSpecs(optionSpecs)), start.env);
     return `${database}${isContinuation ? '-' : '='}${user === 'postgres' ? '#' : '>'} `;
   },
-  wantsMore: (text) => text.trim() !== '' && !/^\s*\\|;\s*$/.test(text),
+  isIncomplete: (text) => text.trim() !== '' && !/^\s*\\|;\s*$/.test(text),
   isEndedBy: (text) => /^(\\q|exit|quit);?$/.test(text),
   after(args, text) {
     const chosen = connectCommandPattern.exec(text.trim())?.[1];

@@ -22,7 +22,7 @@ export interface SqlServerConfig extends Pick<SqlSession, 'dialect' | 'version' 
   initial: SqlServerData;
 }
 
-export const serializeSqlData = (held: SqlServerData): string => `${JSON.stringify(held)}\n`;
+export const serializeSqlData = (data: SqlServerData): string => `${JSON.stringify(data)}\n`;
 
 function loadSqlData(start: ContainerStartContext, { path, initial }: SqlServerConfig, at: number): SqlServerData {
   const text = readFileAt(start, path, at);
@@ -46,7 +46,7 @@ export function handleSqlRequest(
 ): ContainerResponse {
   if (method !== kind.dialect) return { status: 0, body: '' };
   const { user = '', password, database = '' } = headers;
-  const held = loadSqlData(start, kind, at);
+  const data = loadSqlData(start, kind, at);
   const respond = (greeting: SqlResponse, changes?: ContainerResponse['changes']): ContainerResponse => ({
     status: 200,
     body: JSON.stringify(greeting),
@@ -54,13 +54,13 @@ export function handleSqlRequest(
   });
   // PostgreSQL trusts all local socket connections; MySQL requires the password there too.
   const isTrusted = kind.dialect === 'postgres' && client === '127.0.0.1';
-  if (!Object.hasOwn(held.users, user) && isTrusted) return respond({ refused: 'role' });
-  if (!Object.hasOwn(held.users, user) || (!isTrusted && held.users[user] !== (password ?? '')))
+  if (!Object.hasOwn(data.users, user) && isTrusted) return respond({ refused: 'role' });
+  if (!Object.hasOwn(data.users, user) || (!isTrusted && data.users[user] !== (password ?? '')))
     return respond({ refused: 'password' });
-  if (headers[replicaHeader]) return { status: 200, body: JSON.stringify({ databases: held.databases }) };
+  if (headers[replicaHeader]) return { status: 200, body: JSON.stringify({ databases: data.databases }) };
   // A health check such as `SELECT 1` reads no data, so it costs no replication.
-  let isChanged = (database !== '' || /\b(from|show|use|desc|describe)\b/i.test(body)) && replicate(start, held, at);
-  if (database && !getOwn(held.databases, database)) return respond({ refused: 'database' });
+  let isChanged = (database !== '' || /\b(from|show|use|desc|describe)\b/i.test(body)) && replicate(start, data, at);
+  if (database && !getOwn(data.databases, database)) return respond({ refused: 'database' });
   const session: SqlSession = {
     user,
     database,
@@ -72,18 +72,18 @@ export function handleSqlRequest(
   const all: SqlStatementOutcome[] = [];
   for (const statement of splitSqlStatements(body)) {
     const used = /^use\s+[`"]?([\w-]+)/i.exec(statement)?.[1];
-    if (used !== undefined && getOwn(held.databases, used)) {
+    if (used !== undefined && getOwn(data.databases, used)) {
       session.database = used;
       continue;
     }
-    if (kind.dialect === 'mysql' && applyReplicationStatement(held, statement)) {
+    if (kind.dialect === 'mysql' && applyReplicationStatement(data, statement)) {
       isChanged = true;
       all.push({ result: { tag: '' } });
       continue;
     }
     try {
       rejectWriteIfReadOnly(kind, statement);
-      const { changed, ...result } = executeSql(held, session, statement);
+      const { changed, ...result } = executeSql(data, session, statement);
       isChanged ||= changed;
       all.push({ result });
     } catch (error) {
@@ -92,5 +92,5 @@ export function handleSqlRequest(
       break;
     }
   }
-  return respond({ said: all }, isChanged ? [{ at, path: kind.path, text: serializeSqlData(held) }] : undefined);
+  return respond({ said: all }, isChanged ? [{ at, path: kind.path, text: serializeSqlData(data) }] : undefined);
 }

@@ -13,18 +13,18 @@ export const chroot: ShellCommand = function* (call) {
       : failWithMessage(call, 'Usage: chroot NEWROOT [PROG ARGS]');
   const root = call.shell.resolve(directory);
   const found = world.files.stat(root);
-  const why =
-    world.person.uid !== 0
+  const reason =
+    world.programUser.uid !== 0
       ? 'Operation not permitted'
       : !found
         ? 'No such file or directory'
         : found.directory
           ? undefined
           : 'Not a directory';
-  if (why)
+  if (reason)
     return failWithMessage(
       call,
-      `chroot: ${isGnu ? 'cannot' : "can't"} change root directory to '${directory}': ${why}`,
+      `chroot: ${isGnu ? 'cannot' : "can't"} change root directory to '${directory}': ${reason}`,
       isGnu ? 125 : 1,
     );
   const shell = new ShellInterpreter(

@@ -43,11 +43,11 @@ export function parsePacketExpression(words: string[], level = 0): PacketExpress
   if (!known) return parseOperand(words);
   let sum = parsePacketExpression(words, level + 1);
   while (Object.hasOwn(known, words[0] ?? '')) {
-    const work = known[words.shift() as string] as Operation;
+    const operation = known[words.shift() as string] as Operation;
     const [left, right] = [sum, parsePacketExpression(words, level + 1)];
     sum = (...packet) => {
       const [a, b] = [left(...packet), right(...packet)];
-      return a === undefined || b === undefined ? undefined : work(a, b);
+      return a === undefined || b === undefined ? undefined : operation(a, b);
     };
   }
   return sum;

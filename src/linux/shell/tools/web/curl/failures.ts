@@ -29,7 +29,7 @@ export const versionAlert = (call: CommandCall): Failure =>
     `${isRecent(call) ? 'TLS connect error' : 'OpenSSL/3.0.13'}: error:0A00042E:SSL routines::tlsv1 alert protocol version`,
   );
 
-const untrusted = (why: string): string => `${why}
+const untrusted = (reason: string): string => `${reason}
 More details here: https://curl.se/docs/sslcerts.html
 
 curl failed to verify the legitimacy of the server and therefore could not
@@ -41,9 +41,9 @@ export function failureOf(
   result: Exclude<HttpFetchResult, { sort: 'answer' }>,
   url: ParsedHttpUrl,
   took: number,
-  patience: number | undefined,
+  timeoutMs: number | undefined,
 ): Failure {
-  if (result.sort === 'unresolved' && patience !== undefined && took >= patience)
+  if (result.sort === 'unresolved' && timeoutMs !== undefined && took >= timeoutMs)
     return new Failure(28, `Resolving timed out after ${took} milliseconds`);
   if (result.sort === 'unresolved') return new Failure(6, `Could not resolve host: ${url.host}`);
   if (result.sort === 'mute')
@@ -65,7 +65,7 @@ export function failureOf(
       ),
     );
   }
-  if (result.why !== 'refused' && patience !== undefined && took >= patience)
+  if (result.why !== 'refused' && timeoutMs !== undefined && took >= timeoutMs)
     return new Failure(28, `Connection timed out after ${took + 1} milliseconds`);
   const cannot = isRecent(call) ? 'Could not' : "Couldn't";
   return new Failure(

@@ -163,7 +163,7 @@ class Transfer {
         result,
         result.sort === 'untrusted' ? url : { ...url, ...peer },
         this.elapsed,
-        request.patience,
+        request.timeoutMs,
       );
     if (result.isLate) throw new Failure(28, `Operation timed out after ${limit} milliseconds with 0 bytes received`);
     this.receive(url, request, result);

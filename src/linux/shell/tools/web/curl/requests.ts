@@ -217,12 +217,12 @@ export function* buildRequest(
   const limits = [millisecondsOf(options, 'connect-timeout'), millisecondsOf(options, 'm')].filter(
     (limit) => limit !== undefined,
   );
-  const patience = limits.length > 0 ? Math.min(...limits) : undefined;
+  const timeoutMs = limits.length > 0 ? Math.min(...limits) : undefined;
   const request: HttpFetchOptions = {
     method: options.value('X') ?? (options.has('I') ? 'HEAD' : (body?.method ?? 'GET')),
     headers: headersOf(call, options, url, body),
-    patience,
-    forNames: patience,
+    timeoutMs,
+    forNames: timeoutMs,
     ...tlsSettings(call, options),
     known: new Map(options.values('resolve').map(parseResolve)),
     ...(options.all.findLast(([name]) => name === '0' || /^http\d/.test(name))?.[0] === '0'

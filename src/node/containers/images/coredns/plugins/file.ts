@@ -85,7 +85,7 @@ function answerFromZone(zone: Zone, { name, type, again }: CoreDnsRequest): DnsM
 
 export const file: CoreDnsPluginSetup = (words, site) => {
   const zones: Zone[] = [];
-  const through: string[] = [];
+  const fallthroughZones: string[] = [];
   while (words.next()) {
     if (!words.nextArgument()) throw words.argumentError();
     const path = words.word;
@@ -101,7 +101,7 @@ export const file: CoreDnsPluginSetup = (words, site) => {
     }
     while (words.nextProperty()) {
       const property = words.word;
-      if (property === 'fallthrough') through.push(...parseFallthroughZones(words));
+      if (property === 'fallthrough') fallthroughZones.push(...parseFallthroughZones(words));
       else if (property === 'reload' || property === 'upstream') words.rest();
       else throw words.error(`unknown property '${property}'`);
     }
@@ -115,7 +115,7 @@ export const file: CoreDnsPluginSetup = (words, site) => {
       const zone = zones.find((each) => each.name === name);
       if (!zone) return next(request);
       const message = answerFromZone(zone, request);
-      return message.status === 'NXDOMAIN' && through.some((each) => isWithinZone(request.name, each))
+      return message.status === 'NXDOMAIN' && fallthroughZones.some((each) => isWithinZone(request.name, each))
         ? next(request)
         : message;
     },

@@ -22,12 +22,12 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
     if (site.file(path) === undefined) site.warn(`plugin/hosts: File does not exist: ${path}`);
   const zones = zonesFrom(args, site);
   const inline: string[] = [];
-  let through: readonly string[] = [];
+  let fallthroughZones: readonly string[] = [];
   let ttl = 3600;
   let hasReverse = true;
   while (reader.nextProperty()) {
     const property = reader.word;
-    if (property === 'fallthrough') through = parseFallthroughZones(reader);
+    if (property === 'fallthrough') fallthroughZones = parseFallthroughZones(reader);
     else if (property === 'no_reverse') hasReverse = false;
     else if (property === 'reload') reader.rest();
     else if (property === 'ttl') {
@@ -36,7 +36,7 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
       if (!/^-?\d+$/.test(text)) throw reader.error('ttl needs a number of second');
       ttl = Number(text);
       if (ttl <= 0 || ttl > 65_535) throw reader.error('ttl provided is invalid');
-    } else if (through.length > 0) throw reader.error(`unknown property '${property}'`);
+    } else if (fallthroughZones.length > 0) throw reader.error(`unknown property '${property}'`);
     else inline.push([property, ...reader.rest()].join(' '));
   }
   if (reader.next()) throw new Error('this plugin can only be used once per Server Block');
@@ -69,7 +69,9 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
       if (addresses.length > 0)
         return found(addresses.filter((address) => typeOfAddress(address) === type).map(record));
       // The plugin has no SOA record for an NXDOMAIN response, so it returns SERVFAIL.
-      return through.some((each) => isWithinZone(name, each)) ? next(request) : { status: 'SERVFAIL', answers: [] };
+      return fallthroughZones.some((each) => isWithinZone(name, each))
+        ? next(request)
+        : { status: 'SERVFAIL', answers: [] };
     },
   };
 };

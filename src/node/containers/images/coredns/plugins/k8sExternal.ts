@@ -16,7 +16,7 @@ interface Options {
   ttl: number;
   apex: string;
   isHeadless: boolean;
-  through: readonly string[];
+  fallthroughZones: readonly string[];
 }
 
 interface Found {
@@ -120,13 +120,13 @@ function recordsFor(
 }
 
 function parseOptions(reader: Parameters<CoreDnsPluginSetup>[0], site: Parameters<CoreDnsPluginSetup>[1]): Options {
-  const options: Options = { zones: site.zones, ttl: 5, apex: 'dns', isHeadless: false, through: [] };
+  const options: Options = { zones: site.zones, ttl: 5, apex: 'dns', isHeadless: false, fallthroughZones: [] };
   while (reader.next()) {
     options.zones = zonesFrom(reader.rest(), site);
     while (reader.nextProperty()) {
       const property = reader.word;
       const [value] = property === 'fallthrough' ? [] : reader.rest();
-      if (property === 'fallthrough') options.through = parseFallthroughZones(reader);
+      if (property === 'fallthrough') options.fallthroughZones = parseFallthroughZones(reader);
       else if (property === 'headless') options.isHeadless = true;
       else if (property !== 'ttl' && property !== 'apex') throw reader.error(`unknown property '${property}'`);
       else if (value === undefined) throw reader.argumentError();
@@ -139,7 +139,7 @@ function parseOptions(reader: Parameters<CoreDnsPluginSetup>[0], site: Parameter
 
 export const k8sExternal: CoreDnsPluginSetup = (reader, site) => {
   const options = parseOptions(reader, site);
-  const { zones, ttl, apex, through } = options;
+  const { zones, ttl, apex, fallthroughZones } = options;
   return {
     fault: () => (site.plugins.includes('kubernetes') ? undefined : 'kubernetes plugin not loaded'),
     answer(request, next) {
@@ -166,7 +166,7 @@ export const k8sExternal: CoreDnsPluginSetup = (reader, site) => {
           : { status: 'NXDOMAIN', authoritative: true, answers, authority: [authority] };
       }
       const found = find(catalog, name.slice(0, -zone.length - 1).split('.'), zone, request, options);
-      if (found === 'NXDOMAIN' && through.some((each) => isWithinZone(name, each))) return next(request);
+      if (found === 'NXDOMAIN' && fallthroughZones.some((each) => isWithinZone(name, each))) return next(request);
       const records = typeof found === 'string' ? { answers: [] } : recordsFor(request, found, ttl);
       const status = found === 'NXDOMAIN' ? found : 'NOERROR';
       return {

@@ -21,7 +21,7 @@ interface Options {
   primary: string;
   pods: 'disabled' | 'insecure' | 'verified';
   namespaces: readonly string[];
-  through: readonly string[];
+  fallthroughZones: readonly string[];
   ttl: number;
   usesPodNames: boolean;
   hasEndpoints: boolean;
@@ -44,7 +44,7 @@ const properties: Readonly<Record<string, (reader: CorefileTokenReader, options:
     options.pods = mode as Options['pods'];
   },
   namespaces: (reader, options) => Object.assign(options, { namespaces: argumentsOf(reader) }),
-  fallthrough: (reader, options) => Object.assign(options, { through: parseFallthroughZones(reader) }),
+  fallthrough: (reader, options) => Object.assign(options, { fallthroughZones: parseFallthroughZones(reader) }),
   ttl: (reader, options) => Object.assign(options, { ttl: reader.ttl(argumentsOf(reader)[0] as string) }),
   endpoint_pod_names(reader, options) {
     if (reader.rest().length > 0) throw reader.argumentError();
@@ -253,7 +253,7 @@ export const kubernetes: CoreDnsPluginSetup = (reader, site) => {
     primary,
     pods: 'disabled',
     namespaces: [],
-    through: [],
+    fallthroughZones: [],
     ttl: 5,
     usesPodNames: false,
     hasEndpoints: true,
@@ -288,8 +288,8 @@ const createPlugin = (options: Options): CoreDnsPlugin => ({
   answer(request, next) {
     const zone = zoneFor(request.name, options.zones);
     if (zone === undefined) return next(request);
-    const catalogue = serviceCatalogOf(request.start);
-    const found = recordsFor(request, new NameResolver(options, catalogue, request.at, zone), zone, options.ttl);
+    const catalog = serviceCatalogOf(request.start);
+    const found = recordsFor(request, new NameResolver(options, catalog, request.at, zone), zone, options.ttl);
     const message = (status: DnsMessage['status'], answers: readonly ResourceRecord[] = []): DnsMessage => ({
       status,
       authoritative: true,
@@ -297,9 +297,9 @@ const createPlugin = (options: Options): CoreDnsPlugin => ({
     });
     if (found && found.answers.length > 0)
       return { ...message('NOERROR', found.answers), ...(found.additional ? { additional: found.additional } : {}) };
-    if (!found && options.through.some((each) => isWithinZone(request.name, each))) return next(request);
+    if (!found && options.fallthroughZones.some((each) => isWithinZone(request.name, each))) return next(request);
     // Before it has synced with the API, the plugin cannot return NXDOMAIN.
-    const status = found ? 'NOERROR' : catalogue ? 'NXDOMAIN' : 'SERVFAIL';
+    const status = found ? 'NOERROR' : catalog ? 'NXDOMAIN' : 'SERVFAIL';
     return { ...message(status), authority: [authorityOf(zone, options.ttl, request.start.at)] };
   },
 });

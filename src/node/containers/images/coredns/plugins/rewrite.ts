@@ -13,7 +13,7 @@ interface Rule {
   /** Returns the rewritten query, or undefined if the rule does not match. */
   rewrite(request: CoreDnsRequest): CoreDnsRequest | undefined;
   back(request: CoreDnsRequest, other: CoreDnsRequest): readonly ResponseRewrite[];
-  goesOn: boolean;
+  continues: boolean;
 }
 
 const fill = (template: string, groups: Readonly<Record<string, string>>): string =>
@@ -104,7 +104,7 @@ const nameRewriters: Readonly<Record<string, (from: string, to: string) => (name
   },
 };
 
-function nameRule(args: readonly string[], goesOn: boolean): Rule {
+function nameRule(args: readonly string[], continues: boolean): Rule {
   if (args.length < 2) throw new Error('too few arguments for a name rule');
   const [matchType = '', from = '', to = '', ...more] =
     args.length === 2 ? ['exact', ...args] : [(args[0] as string).toLowerCase(), ...args.slice(1)];
@@ -117,7 +117,7 @@ function nameRule(args: readonly string[], goesOn: boolean): Rule {
     );
   const auto = (edit: Edit): ResponseRewrite[] => [rewriteRecordName(edit), rewriteRecordValue(edit)];
   return {
-    goesOn,
+    continues,
     rewrite(request) {
       const name = rewritten(request.name);
       return name === undefined ? undefined : { ...request, name };
@@ -129,43 +129,43 @@ function nameRule(args: readonly string[], goesOn: boolean): Rule {
   };
 }
 
-function typeRule([from = '', to = '', ...more]: readonly string[], goesOn: boolean): Rule {
+function typeRule([from = '', to = '', ...more]: readonly string[], continues: boolean): Rule {
   if (to === '' || more.length > 0) throw new Error('type rules must have exactly two arguments');
   return {
-    goesOn,
+    continues,
     rewrite: (request) => (request.type === from.toUpperCase() ? { ...request, type: to.toUpperCase() } : undefined),
     back: () => [],
   };
 }
 
 /** Parses `[exact|prefix|...] NAME SECONDS`. */
-function ttlRule(args: readonly string[], goesOn: boolean): Rule {
+function ttlRule(args: readonly string[], continues: boolean): Rule {
   if (args.length < 2) throw new Error('too few arguments for a ttl rule');
   const [matchType = '', from = '', ttl = ''] = args.length === 2 ? ['exact', ...args] : args;
   const fits = getOwn(nameRewriters, matchType)?.(matchType === 'regex' ? from : toFqdn(from), '');
   const [least = 0, most = least] = ttl.split('-').map((each) => (each === '' ? undefined : Number(each)));
   if (!fits || Number.isNaN(least) || Number.isNaN(most)) throw new Error(`invalid TTL '${ttl}' for ${matchType} rule`);
   return {
-    goesOn,
+    continues,
     rewrite: (request) => (fits(request.name) === undefined ? undefined : request),
     back: () => [(record) => ({ ...record, ttl: Math.min(most, Math.max(least, record.ttl)) })],
   };
 }
 
-const noopRule = (goesOn: boolean): Rule => ({ goesOn, rewrite: () => undefined, back: () => [] });
+const noopRule = (continues: boolean): Rule => ({ continues, rewrite: () => undefined, back: () => [] });
 
 function parseRule(args: readonly string[]): Rule {
   const [first = '', ...rest] = args;
   const isMode = /^(continue|stop)$/i.test(first);
   if (isMode && rest.length === 0) throw new Error(`${first.toLowerCase()} rule must begin with a rule type`);
   const [matchType = '', ...words] = isMode ? rest : args;
-  const goesOn = first.toLowerCase() === 'continue';
+  const continues = first.toLowerCase() === 'continue';
   const kind = matchType.toLowerCase();
-  if (kind === 'name') return nameRule(words, goesOn);
-  if (kind === 'type') return typeRule(words, goesOn);
-  if (kind === 'ttl') return ttlRule(words, goesOn);
+  if (kind === 'name') return nameRule(words, continues);
+  if (kind === 'type') return typeRule(words, continues);
+  if (kind === 'ttl') return ttlRule(words, continues);
   if (kind === 'answer') throw new Error('response rewrites must begin with a name rule');
-  if (/^(class|edns0|cname|rcode)$/.test(kind)) return noopRule(goesOn);
+  if (/^(class|edns0|cname|rcode)$/.test(kind)) return noopRule(continues);
   throw new Error(
     args.length === 0 ? 'no rule type specified for rewrite' : `invalid rule type ${JSON.stringify(first)}`,
   );
@@ -187,7 +187,7 @@ export const rewrite: CoreDnsPluginSetup = (words) => {
         if (!rewritten) continue;
         other = rewritten;
         back.push(...rule.back(request, other));
-        if (!rule.goesOn) break;
+        if (!rule.continues) break;
       }
       const reply = next(other);
       if (back.length === 0) return reply;

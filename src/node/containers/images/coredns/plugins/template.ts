@@ -15,7 +15,7 @@ interface Template {
   additional: GoTemplate[];
   authority: GoTemplate[];
   status: DnsResponseCode;
-  through: readonly string[];
+  fallthroughZones: readonly string[];
 }
 
 const statuses: readonly string[] = [
@@ -63,11 +63,11 @@ function parseTemplateBlock(reader: CorefileTokenReader, site: ServerBlockContex
     additional: [],
     authority: [],
     status: 'NOERROR',
-    through: [],
+    fallthroughZones: [],
   };
   while (reader.nextProperty()) {
     const property = reader.word;
-    if (property === 'fallthrough') template.through = parseFallthroughZones(reader);
+    if (property === 'fallthrough') template.fallthroughZones = parseFallthroughZones(reader);
     else if (property === 'match') template.patterns.push(...compilePatterns(reader, reader.rest()));
     else if (property === 'answer') template.answers.push(...compileTemplates(reader, reader.rest()));
     else if (property === 'additional' || property === 'authority')
@@ -148,7 +148,7 @@ export const template: CoreDnsPluginSetup = (reader, site) => {
           return each.status === 'SERVFAIL'
             ? { status: 'SERVFAIL', answers: [] }
             : renderResponse(request, each, zone, groups);
-        if (!each.through.some((through) => isWithinZone(request.name, through)))
+        if (!each.fallthroughZones.some((fallthroughZones) => isWithinZone(request.name, fallthroughZones)))
           return { status: 'SERVFAIL', answers: [] };
       }
       return next(request);
