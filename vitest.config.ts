@@ -1,6 +1,7 @@
 // Vitest configuration.
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { allShares, longTag, shareTag } from './build/tiers.mjs';
 
 /**
  * The files that use node-pty. Its native code calls fork(), which is unsafe while other test threads in the same
@@ -22,7 +23,7 @@ const shared = {
   maxWorkers: '100%',
   // Cache transformed modules in node_modules for the next run.
   experimental: { fsModuleCache: true },
-  tags: [{ name: 'long', description: 'Runs in `npm run proofs`, or when selected by name' }],
+  tags: [longTag, ...allShares.map(shareTag)].map((name) => ({ name })),
   // Generous enough for slow or busy machines. The timeout is only meant to stop hung tests.
   testTimeout: 300_000,
   hookTimeout: 300_000,

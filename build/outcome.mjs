@@ -23,3 +23,15 @@ export function summarize(modules, isSelected) {
     skipped: testsThat('skipped').filter(isSelected).length,
   };
 }
+
+/** Lists the ten files that took the longest to load and run. */
+export function formatSlowestFiles(modules) {
+  const times = modules.map((module) => {
+    const { collectDuration, duration } = module.diagnostic();
+    return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1000 };
+  });
+  const slowest = times.sort((a, b) => b.seconds - a.seconds).slice(0, 10);
+  return ['Slowest files:', ...slowest.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${file}`)].join(
+    '\n',
+  );
+}

@@ -1,22 +1,29 @@
-// Test sampling: `npm test` runs an even sample of large case sets, and `npm run proofs` runs them all.
-export const runsAllVariants = process.env.EVERY_SET !== undefined;
+// Assigns tests to tiers. Pass a tier as the options of `it` or `describe`: `it(name, ciTier, fn)`. Define every test
+// unconditionally, because the runner selects by tier. A test within a `describe` is in the later of the two tiers.
+import { fnv32 } from '#lib/sim/index.ts';
+import { longTag, shareCount, shareTag } from '../build/tiers.mjs';
+
+export interface Tier {
+  tags: string[];
+}
+
+/** Runs in `npm test`. This is the default. */
+export const quickTier: Tier = { tags: [] };
+
+/** Runs in CI on every commit, and when selected by name. The same as `{ tags: 'long' }`. */
+export const ciTier: Tier = { tags: [longTag] };
 
 /**
- * Whether to run all cases. True when tests are selected explicitly (`npm test -- WORDS`, `npx vitest run FILE`);
- * additional lab variants are still skipped.
+ * Runs in `npm run proofs`, and in CI on the commits that select its share. `key` determines the share: the name of the
+ * case, or its index in a list.
  */
-export const runsAllCases = process.env.EVEN_PART === undefined;
+export const fullTier = (key: string | number): Tier => ({
+  tags: [shareTag(((typeof key === 'number' ? key : fnv32(key)) % shareCount) + 1)],
+});
 
-/** Under `npm test`, returns every `count`th item, starting with the first. Otherwise returns all items. */
-export const sampleEvery = <T>(count: number, all: readonly T[]): T[] =>
-  all.filter((_, i) => runsAllCases || i % count === 0);
+/** For the case at `index` of a list: every `interval`th case is in the quick tier, and the others are in the CI tier. */
+export const sampledTier = (interval: number, index: number): Tier => (index % interval === 0 ? quickTier : ciTier);
 
-/** Like `sampleEvery` for many short lists. The count runs across the lists, so every list position gets sampled. */
-export function sampleAcrossLists<T>(count: number, lists: readonly (readonly T[])[]): T[][] {
-  let before = 0;
-  return lists.map((list) => {
-    const first = before;
-    before += list.length;
-    return list.filter((_, i) => runsAllCases || (first + i) % count === 0);
-  });
-}
+/** Pairs each case with its `sampledTier`. */
+export const sampleCases = <T>(interval: number, cases: readonly T[]): [T, Tier][] =>
+  cases.map((item, index) => [item, sampledTier(interval, index)]);

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { sampleAcrossLists } from '../sampling.ts';
+import { sampledTier } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
 import { User } from './user.ts';
@@ -68,19 +68,13 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
   if (log !== undefined) expectHealthy(user);
 }
 
-const sampled = sampleAcrossLists(
-  23,
-  targets.map(({ format }) => damagesByFormat[format]),
-);
-
-for (const [i, target] of targets.entries()) {
-  const selected = sampled[i] ?? [];
-  if (selected.length === 0) continue;
+let caseIndex = 0;
+for (const target of targets)
   describe(titleOf(target), () => {
     let prepared: ClusterState | undefined;
-    it.each(selected)('%s', (damage) => {
-      prepared ??= prepare(target);
-      damageAndRestore(new User(copyClusterState(prepared)), target, damage);
-    });
+    for (const damage of damagesByFormat[target.format])
+      it(damage, sampledTier(23, caseIndex++), () => {
+        prepared ??= prepare(target);
+        damageAndRestore(new User(copyClusterState(prepared)), target, damage);
+      });
   });
-}

@@ -1,25 +1,33 @@
-// Fuzzes with 100,000 random inputs in `npm run proofs`, and one in 80 of them in `npm test`. Each must succeed or fail
+// Fuzzes with 100,000 random inputs in the full tier, and one in 80 of them in the quick tier. Each must succeed or fail
 // with a kubectl-style error; none may throw, and no rejection may change the cluster.
 import fc, { type Arbitrary } from 'fast-check';
 import { describe, it } from 'vitest';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
-import { runsAllVariants } from '../sampling.ts';
+import { allShares } from '../../build/tiers.mjs';
+import { fullTier } from '../sampling.ts';
 import { mutatedManifest, manifestText } from './documents.ts';
 import { FuzzTarget } from './subject.ts';
 import { joinedTokens, json, name, noise, resource, seed } from './words.ts';
 
-function assertProperty<T>(
+/** Defines a quick test, and divides `count` inputs among the shares of the full tier. Each part has its own seed. */
+function testProperty<T>(
+  title: string,
   count: number,
   arbitrary: Arbitrary<T>,
-  done: (subject: FuzzTarget, value: T) => void,
+  run: (target: FuzzTarget, value: T) => void,
 ): void {
-  const subject = new FuzzTarget();
-  fc.assert(
-    fc.property(arbitrary, (value) => done(subject, value)),
-    { seed, numRuns: runsAllVariants ? count : Math.ceil(count / 80), endOnFailure: true },
-  );
+  const assertInputs = (part: number, numRuns: number) => (): void => {
+    const target = new FuzzTarget();
+    fc.assert(
+      fc.property(arbitrary, (value) => run(target, value)),
+      { seed: seed + part, numRuns, endOnFailure: true },
+    );
+  };
+  it(title, assertInputs(0, Math.ceil(count / 80)));
+  for (const part of allShares)
+    it(`${title}, part ${part}`, fullTier(part), assertInputs(part, count / allShares.length));
 }
 
 const pair: Arbitrary<string> = fc.tuple(resource, name).map(([kind, object]) => `${kind}/${object}`);
@@ -96,12 +104,12 @@ const line: Arbitrary<string[]> = fc.constantFrom(...Object.entries(commands)).c
 });
 
 describe('handles random', () => {
-  it('command lines', () =>
-    assertProperty(
-      15_000,
-      fc.tuple(line, manifestText),
-      (subject, [argv, input]) => void subject.kubectl(argv, input),
-    ));
+  testProperty(
+    'command lines',
+    15_000,
+    fc.tuple(line, manifestText),
+    (subject, [argv, input]) => void subject.kubectl(argv, input),
+  );
 
   const reading = fc.constantFrom(
     ['create', '-f', '-'],
@@ -113,12 +121,12 @@ describe('handles random', () => {
     ['diff', '-f', '-'],
     ['delete', '--wait=false', '-f', '-'],
   );
-  it('manifests passed to kubectl', () =>
-    assertProperty(
-      8_000,
-      fc.tuple(reading, manifestText),
-      (subject, [argv, input]) => void subject.kubectl(argv, input),
-    ));
+  testProperty(
+    'manifests passed to kubectl',
+    8_000,
+    fc.tuple(reading, manifestText),
+    (subject, [argv, input]) => void subject.kubectl(argv, input),
+  );
 
   const request = fc.tuple(
     mutatedManifest,
@@ -127,21 +135,20 @@ describe('handles random', () => {
     fc.constantFrom(...builtInResources),
     fc.boolean(),
   );
-  it('manifests sent to the API server', () =>
-    assertProperty(15_000, request, (subject, [body, method, query, other, astray]) => {
-      const info = (!astray && builtInResources.find(({ kind }) => kind === body?.kind)) || other;
-      const root = info.group ? `/apis/${info.group}/${info.version}` : `/api/${info.version}`;
-      const within = info.namespaced
-        ? `/namespaces/${typeof body?.metadata?.namespace === 'string' && body.metadata.namespace ? encodeURIComponent(body.metadata.namespace) : 'default'}`
-        : '';
-      const one = method === 'PUT' ? `/${encodeURIComponent(String(body?.metadata?.name ?? 'x') || 'x')}` : '';
-      subject.request({
-        method: method as 'POST',
-        path: `${root}${within}/${info.resource}${one}`,
-        query: query as Record<string, string>,
-        body,
-      });
-    }));
+  testProperty('manifests sent to the API server', 15_000, request, (subject, [body, method, query, other, astray]) => {
+    const info = (!astray && builtInResources.find(({ kind }) => kind === body?.kind)) || other;
+    const root = info.group ? `/apis/${info.group}/${info.version}` : `/api/${info.version}`;
+    const within = info.namespaced
+      ? `/namespaces/${typeof body?.metadata?.namespace === 'string' && body.metadata.namespace ? encodeURIComponent(body.metadata.namespace) : 'default'}`
+      : '';
+    const one = method === 'PUT' ? `/${encodeURIComponent(String(body?.metadata?.name ?? 'x') || 'x')}` : '';
+    subject.request({
+      method: method as 'POST',
+      path: `${root}${within}/${info.resource}${one}`,
+      query: query as Record<string, string>,
+      body,
+    });
+  });
 
   const target = fc.constantFrom(
     ...[
@@ -253,37 +260,36 @@ describe('handles random', () => {
       )
       .map(([type, body]) => ({ type, body: body as unknown })),
   );
-  it('patches', () =>
-    assertProperty(
-      20_000,
-      fc.tuple(
-        target,
-        patch,
-        fc.constantFrom({}, { fieldManager: 'x' }, { fieldManager: 'x', force: 'true' }, { dryRun: 'All' }),
-      ),
-      (subject, [path, { type, body }, query]) => {
-        subject.request({
-          method: 'PATCH',
-          path,
-          body: body as never,
-          query: query as Record<string, string>,
-          headers: { contentType: type as 'application/json-patch+json' },
-        });
-      },
-    ));
+  testProperty(
+    'patches',
+    20_000,
+    fc.tuple(
+      target,
+      patch,
+      fc.constantFrom({}, { fieldManager: 'x' }, { fieldManager: 'x', force: 'true' }, { dryRun: 'All' }),
+    ),
+    (subject, [path, { type, body }, query]) => {
+      subject.request({
+        method: 'PATCH',
+        path,
+        body: body as never,
+        query: query as Record<string, string>,
+        headers: { contentType: type as 'application/json-patch+json' },
+      });
+    },
+  );
 
   const selector = joinedTokens(
     ['app', 'tier', 'a/b', '=', '==', '!=', '!', ' in ', ' notin ', '(', ')', ',', ' ', 'web', '>', '<', '1', 'exists'],
     8,
   );
-  it('selectors', () =>
-    assertProperty(21_000, fc.tuple(selector, fc.boolean()), (subject, [text, labels]) => {
-      subject.request({
-        method: 'GET',
-        path: '/api/v1/namespaces/default/pods',
-        query: { [labels ? 'labelSelector' : 'fieldSelector']: text },
-      });
-    }));
+  testProperty('selectors', 21_000, fc.tuple(selector, fc.boolean()), (subject, [text, labels]) => {
+    subject.request({
+      method: 'GET',
+      path: '/api/v1/namespaces/default/pods',
+      query: { [labels ? 'labelSelector' : 'fieldSelector']: text },
+    });
+  });
 
   const jsonPath = joinedTokens(
     [
@@ -364,10 +370,10 @@ describe('handles random', () => {
     { weight: 1, arbitrary: columns.map((text) => `custom-columns=${text}`) },
     { weight: 1, arbitrary: jsonPath.map((text) => `jsonpath-as-json=${text}`) },
   );
-  it('templates', () =>
-    assertProperty(
-      21_000,
-      fc.tuple(template, fc.constantFrom('pods', 'deploy/web', 'nodes')),
-      (subject, [output, what]) => void subject.kubectl(['get', what, '-o', output]),
-    ));
+  testProperty(
+    'templates',
+    21_000,
+    fc.tuple(template, fc.constantFrom('pods', 'deploy/web', 'nodes')),
+    (subject, [output, what]) => void subject.kubectl(['get', what, '-o', output]),
+  );
 });

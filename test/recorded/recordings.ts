@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { sampleEvery } from '../sampling.ts';
 import { mask } from './mask.mjs';
 import { SimulatedUser, type UserCommandResult } from './user.ts';
 import { loadSession, type Step } from './session.mjs';
@@ -119,11 +118,11 @@ export function expectRecorded(session: string, verdicts: readonly Verdict[]): v
   for (const { number, recorded, here } of verdicts) if (!known.includes(number)) expect(here).toBe(recorded);
 }
 
-/** Defines the tests for one topic. `npm test` runs only a sample of the sessions. */
+/** Defines the tests for one topic. */
 export function testTopic(topic: string): void {
   const failing = readKnownFailures();
   describe(topic, () => {
-    for (const session of sampleEvery(8, sessionsOf(topic))) {
+    for (const session of sessionsOf(topic)) {
       it(session, async () => {
         const verdicts = await replay(session);
         const known = failing[session] ?? [];

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Lab, listOfferedLabs } from '#practice/labs/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
-import { runsAllVariants } from '../sampling.ts';
+import { fullTier } from '../sampling.ts';
 import { shippedPackageDir } from './package.ts';
 import { ShippedUser } from './user.ts';
 
@@ -41,14 +41,13 @@ describe('the built programs', () => {
     expect(user.type('cka-lab check').stdout).toMatch(/\n100 of 100 points: solved \(time /);
   });
 
-  // Covers every variant, so it runs only under `npm run proofs`.
-  const hostLabs = runsAllVariants ? each(2, readLabs().filter(usesHosts)) : [];
-  it.each(hostLabs)('%s passes verification', (id, { domain }) => {
-    const { stdout, stderr, status } = user.type(`cka-lab lab test '${join(shippedPackageDir, 'labs', domain, id)}'`);
-    expect({ stdout, stderr, status }).toEqual({
-      stdout: expect.stringMatching(/^(PASS {2}.*\n)+All tests passed\.\n$/),
-      stderr: '',
-      status: 0,
+  for (const [id, { domain }] of each(2, readLabs().filter(usesHosts)))
+    it(`${id} passes verification`, fullTier(id), () => {
+      const { stdout, stderr, status } = user.type(`cka-lab lab test '${join(shippedPackageDir, 'labs', domain, id)}'`);
+      expect({ stdout, stderr, status }).toEqual({
+        stdout: expect.stringMatching(/^(PASS {2}.*\n)+All tests passed\.\n$/),
+        stderr: '',
+        status: 0,
+      });
     });
-  });
 });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
 import { getLab } from '../../practice/labs/labText.ts';
-import { sampleEvery } from '../../sampling.ts';
+import { quickTier, sampledTier } from '../../sampling.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'conventions-'));
@@ -47,11 +47,13 @@ describe('help', () => {
 
   // kubectl and helm print their own help for --help.
   const ownCommands = names.filter((name) => !['kubectl', 'helm'].includes(name));
-  it.each([...new Set([...sampleEvery(10, ownCommands), 'ssh', 'scp', 'exam start'])])('help %s', (name) => {
-    const text = run(`help ${name}`);
-    expect(text).toMatch(new RegExp(`^Usage: cka-lab ${name}\\b`));
-    expect(run(`${name} --help`)).toBe(text);
-  });
+  const specialCommands = ['ssh', 'scp', 'exam start'];
+  for (const [i, name] of [...new Set([...ownCommands, ...specialCommands])].entries())
+    it(`help ${name}`, specialCommands.includes(name) ? quickTier : sampledTier(10, i), () => {
+      const text = run(`help ${name}`);
+      expect(text).toMatch(new RegExp(`^Usage: cka-lab ${name}\\b`));
+      expect(run(`${name} --help`)).toBe(text);
+    });
 
   it('leaves --help after the host to the remote command', () => {
     expect(run('ssh -q node01 echo --help')).toBe('--help\n');

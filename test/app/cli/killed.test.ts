@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runsAllVariants } from '../../sampling.ts';
+import { ciTier, fullTier } from '../../sampling.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'killed-'));
@@ -40,24 +40,31 @@ function runAndKill(argv: readonly string[], after?: number): Promise<KilledProc
   );
 }
 
-/** `npm run proofs` runs 300 iterations. */
-const times = runsAllVariants ? 300 : 8;
+const times = 30;
 
-it(`kubectl create, killed ${times} times: what it said is there`, async () => {
-  const began = performance.now();
-  kubectl('create', 'configmap', 'whole');
-  const took = performance.now() - began;
-  const said: string[] = [];
-  for (let i = 0; i < times; i += 1) {
-    const end = await runAndKill(['create', 'configmap', `c${i}`], i % 2 === 0 ? undefined : Math.random() * took);
-    if (end.said !== '') said.push(`configmap/c${i}`);
-  }
-  expect(said.length).toBeGreaterThanOrEqual(times / 2);
-  const left = kubectl('get', 'configmaps', '-o', 'name');
-  expect({ status: left.status, stderr: left.stderr }).toEqual({ status: 0, stderr: '' });
-  expect(left.stdout.split('\n')).toEqual(expect.arrayContaining(said));
-  expect(kubectl('create', 'configmap', 'last').stdout).toBe('configmap/last created\n');
-});
+for (let round = 0; round < 10; round += 1)
+  it(
+    `kubectl create, killed ${times} times: reported changes persist, round ${round + 1}`,
+    round === 0 ? ciTier : fullTier(round),
+    async () => {
+      const began = performance.now();
+      kubectl('create', 'configmap', `whole-${round}`);
+      const took = performance.now() - began;
+      const said: string[] = [];
+      for (let i = 0; i < times; i += 1) {
+        const end = await runAndKill(
+          ['create', 'configmap', `c${round}-${i}`],
+          i % 2 === 0 ? undefined : Math.random() * took,
+        );
+        if (end.said !== '') said.push(`configmap/c${round}-${i}`);
+      }
+      expect(said.length).toBeGreaterThanOrEqual(times / 2);
+      const left = kubectl('get', 'configmaps', '-o', 'name');
+      expect({ status: left.status, stderr: left.stderr }).toEqual({ status: 0, stderr: '' });
+      expect(left.stdout.split('\n')).toEqual(expect.arrayContaining(said));
+      expect(kubectl('create', 'configmap', `last-${round}`).stdout).toBe(`configmap/last-${round} created\n`);
+    },
+  );
 
 it('output before a wait is flushed immediately, and the change is saved', async () => {
   kubectl('create', 'configmap', 'held');

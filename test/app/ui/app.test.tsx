@@ -1,6 +1,6 @@
 // Tests full frames of the app's screens, at the smallest standard size and in wide windows.
 import { expect, it } from 'vitest';
-import { sampleEvery } from '../../sampling.ts';
+import { sampleCases } from '../../sampling.ts';
 import { keys, openTestApp, waitForStableFrame, sizes } from './window.tsx';
 
 it.each(sizes)('is at home at %dx%d', async (columns, rows) => {
@@ -157,9 +157,8 @@ it('redraws on resize and reports a window that is too small', async () => {
   expect(frame().split('\n')).toHaveLength(30);
 });
 
-it.each(sampleEvery(5, ['', '2', '2\r', '3', '3\ry', '3\ry\r', '4', '4\r', '5', '6']))(
-  'shows the keys of a screen with F1, and goes back to it: %j',
-  async (way) => {
+for (const [way, tier] of sampleCases(5, ['', '2', '2\r', '3', '3\ry', '3\ry\r', '4', '4\r', '5', '6']))
+  it(`shows the keys of a screen with F1, and goes back to it: ${JSON.stringify(way)}`, tier, async () => {
     const { frame, type } = openTestApp(80, 24);
     await type(...way);
     await waitForStableFrame();
@@ -169,8 +168,7 @@ it.each(sampleEvery(5, ['', '2', '2\r', '3', '3\ry', '3\ry\r', '4', '4\r', '5', 
     expect(frame()).toMatch(/^ Keyboard shortcuts\b.*\n\n Shortcut +Action\n/);
     await type(keys.f1);
     expect(frame()).toBe(before);
-  },
-);
+  });
 
 it('cycles names from the task into the prompt and the clipboard', { tags: 'long' }, async () => {
   const { frame, type, copied } = openTestApp(80, 24);

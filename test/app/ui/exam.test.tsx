@@ -1,13 +1,12 @@
 // Tests full frames of the exam screens: exam list, task list, task, notes, warnings and result.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
-const sizes = sampleEvery(2, [
+const sizes = [
   [80, 24],
   [140, 45],
-] as const);
+] as const;
 
 it.each(sizes)('shows every screen of an exam without a function key at %dx%d', async (columns, rows) => {
   const { frame, type } = openTestApp(columns, rows);

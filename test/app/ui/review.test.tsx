@@ -4,7 +4,6 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
-import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: offers\n';
@@ -74,7 +73,7 @@ function openApp(columns: number, rows: number, language = 'en') {
   return { ...window, retry, recordDocsVisit, openLab };
 }
 
-it.each(sampleEvery(2, sizes))('reviews a lab and retries from a command at %dx%d', async (columns, rows) => {
+it.each(sizes)('reviews a lab and retries from a command at %dx%d', async (columns, rows) => {
   const { frame, type, openLab, retry } = openApp(columns, rows);
   openLab();
   await type(keys.menu, 'u');

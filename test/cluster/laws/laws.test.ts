@@ -6,7 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { sampleEvery } from '../../sampling.ts';
+import { sampleCases } from '../../sampling.ts';
 import {
   type AdvanceStrategy,
   createAdminClient,
@@ -65,56 +65,60 @@ function outcome(state: ClusterState): string[] {
     .sort();
 }
 
-describe.each(sampleEvery(2, profiles))('invariants, profile %s', (profile) => {
-  const baseline = runScenario(profile, atOnce);
+for (const [profile, tier] of sampleCases(2, profiles))
+  describe(`invariants, profile ${profile}`, tier, () => {
+    let baseline: ReturnType<typeof runScenario>;
+    beforeAll(() => {
+      baseline = runScenario(profile, atOnce);
+    });
 
-  it('the same seed produces the same state', () => {
-    expect(runScenario(profile, atOnce)).toEqual(baseline);
-  });
+    it('the same seed produces the same state', () => {
+      expect(runScenario(profile, atOnce)).toEqual(baseline);
+    });
 
-  it('a different seed produces different names and the same outcome', { tags: 'long' }, () => {
-    const other = runScenario(profile, atOnce, 'another');
-    expect(Object.keys(other.etcd.keys)).not.toEqual(Object.keys(baseline.etcd.keys));
-    expect(outcome(other)).toEqual(outcome(baseline));
-  });
+    it('a different seed produces different names and the same outcome', { tags: 'long' }, () => {
+      const other = runScenario(profile, atOnce, 'another');
+      expect(Object.keys(other.etcd.keys)).not.toEqual(Object.keys(baseline.etcd.keys));
+      expect(outcome(other)).toEqual(outcome(baseline));
+    });
 
-  it('advancing second by second produces the same state', { tags: 'long' }, () => {
-    expect(runScenario(profile, bySeconds)).toEqual(baseline);
-  });
+    it('advancing second by second produces the same state', { tags: 'long' }, () => {
+      expect(runScenario(profile, bySeconds)).toEqual(baseline);
+    });
 
-  it('saving and loading between any two queue entries produces the same state', () => {
-    expect(runScenario(profile, saving)).toEqual(JSON.parse(JSON.stringify(baseline)));
-  });
+    it('saving and loading between any two queue entries produces the same state', () => {
+      expect(runScenario(profile, saving)).toEqual(JSON.parse(JSON.stringify(baseline)));
+    });
 
-  it('a full resync of an idle cluster causes no writes', () => {
-    const cluster = new Cluster(deepCopy(baseline));
-    cluster.advance(cluster.now + 600_000);
-    const { revision } = cluster.state.etcd;
-    cluster.relist();
-    cluster.settle();
-    const written = cluster.state.etcd.events.filter((event) => event.revision > revision);
-    expect(written.map((event) => `${event.type} ${event.kv.key}`)).toEqual([]);
-  });
+    it('a full resync of an idle cluster causes no writes', () => {
+      const cluster = new Cluster(deepCopy(baseline));
+      cluster.advance(cluster.now + 600_000);
+      const { revision } = cluster.state.etcd;
+      cluster.relist();
+      cluster.settle();
+      const written = cluster.state.etcd.events.filter((event) => event.revision > revision);
+      expect(written.map((event) => `${event.type} ${event.kv.key}`)).toEqual([]);
+    });
 
-  it('every stored object passes the validation of its kind', () => {
-    const wrong: string[] = [];
-    for (const resource of builtInResources.filter((r) => !r.storedAs)) {
-      for (const [key, kv] of Object.entries(baseline.etcd.keys)) {
-        if (!key.startsWith(resource.prefix)) continue;
-        const object = deepCopy(kv.value as KubeObject);
-        const errors = [
-          ...validateMetadata(object, {
-            nameRule: resource.logic.nameRule ?? 'dns1123subdomain',
-            namespaced: resource.namespaced,
-          }),
-          ...(resource.logic.validate?.(object) ?? []),
-        ];
-        wrong.push(...errors.map((error) => `${key}: ${error.field}: ${error.detail}`));
+    it('every stored object passes the validation of its kind', () => {
+      const wrong: string[] = [];
+      for (const resource of builtInResources.filter((r) => !r.storedAs)) {
+        for (const [key, kv] of Object.entries(baseline.etcd.keys)) {
+          if (!key.startsWith(resource.prefix)) continue;
+          const object = deepCopy(kv.value as KubeObject);
+          const errors = [
+            ...validateMetadata(object, {
+              nameRule: resource.logic.nameRule ?? 'dns1123subdomain',
+              namespaced: resource.namespaced,
+            }),
+            ...(resource.logic.validate?.(object) ?? []),
+          ];
+          wrong.push(...errors.map((error) => `${key}: ${error.field}: ${error.detail}`));
+        }
       }
-    }
-    expect(wrong).toEqual([]);
+      expect(wrong).toEqual([]);
+    });
   });
-});
 
 const programs = ['kube-scheduler', 'kube-controller-manager'] as const;
 

@@ -8,5 +8,6 @@ import { labVariants } from './drawn.ts';
 const labs = readLabs().filter(({ anywhere }) => anywhere);
 
 describe('leaves existing cluster objects unchanged', () => {
-  it.each(labs.flatMap(labVariants))('%s', async (_, lab) => expect(await findModifiedObjects(lab)).toEqual([]));
+  for (const [name, lab, , tier] of labs.flatMap(labVariants))
+    it(name, tier, async () => expect(await findModifiedObjects(lab)).toEqual([]));
 });

@@ -15,7 +15,7 @@ import { prepareDrill } from '#practice/session/drills/index.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { createTerminal } from '#app/proofs/script.ts';
-import { sampleEvery } from '../../sampling.ts';
+import { sampleCases } from '../../sampling.ts';
 import { labVariants } from './drawn.ts';
 import { prepareLabCached } from './learner.ts';
 import { runLineForOutput } from '../../terminalScreen.ts';
@@ -70,7 +70,7 @@ it('every target time allows for reading the goal and typing the solution', () =
   expect(tooShort).toEqual([]);
 });
 
-describe.each(sampleEvery(20, readDrills()).map(drillToLab).flatMap(labVariants))('%s', (_, lab) => {
+function proveDrill(lab: Lab): void {
   it('is incomplete at the start', async () => {
     expect((await screenAfter(lab, [])).missing).not.toEqual([]);
   });
@@ -88,4 +88,8 @@ describe.each(sampleEvery(20, readDrills()).map(drillToLab).flatMap(labVariants)
     expect(missing).not.toEqual([]);
     expect(missing.join('\n')).not.toContain(conditionNotMet);
   });
-});
+}
+
+for (const [drill, firstTier] of sampleCases(20, readDrills()))
+  for (const [name, lab, first, tier] of labVariants(drillToLab(drill)))
+    describe(name, first ? firstTier : tier, () => proveDrill(lab));

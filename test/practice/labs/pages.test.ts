@@ -13,7 +13,7 @@ import {
 } from '#practice/labs/index.ts';
 import { readPages, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
-import { sampleEvery } from '../../sampling.ts';
+import { sampleCases } from '../../sampling.ts';
 import { bornOnce } from './learner.ts';
 import { getChosenRelease } from '#app/cluster/release.ts';
 
@@ -49,22 +49,23 @@ const partsWithPrerequisites = (page: DocsPage): PagePart[] => [
   ...splitPageParts(page),
 ];
 
-describe.each(sampleEvery(15, pages))('$id', (page) => {
-  it('works as written', async () => {
-    const cluster = new Cluster(bornOnce(page.profile, getChosenRelease()), false);
-    for (const part of partsWithPrerequisites(page)) {
-      const script = scriptFor(page, part);
-      if (script === undefined) continue;
-      const { status, stdout, stderr } = await runScript(cluster, script);
-      expect({ status, stderr: stderr.replace(harmless, '') }, `${part.text}\n${stdout}`).toEqual({
-        status: 0,
-        stderr: '',
-      });
-      if (part.fence === 'yaml') expect(stdout).toMatch(/^(\S+ (created|configured|unchanged)\n)+$/);
-      cluster.advance(cluster.now + readingTimeMs);
-    }
+for (const [page, tier] of sampleCases(15, pages))
+  describe(`'${page.id}'`, tier, () => {
+    it('works as written', async () => {
+      const cluster = new Cluster(bornOnce(page.profile, getChosenRelease()), false);
+      for (const part of partsWithPrerequisites(page)) {
+        const script = scriptFor(page, part);
+        if (script === undefined) continue;
+        const { status, stdout, stderr } = await runScript(cluster, script);
+        expect({ status, stderr: stderr.replace(harmless, '') }, `${part.text}\n${stdout}`).toEqual({
+          status: 0,
+          stderr: '',
+        });
+        if (part.fence === 'yaml') expect(stdout).toMatch(/^(\S+ (created|configured|unchanged)\n)+$/);
+        cluster.advance(cluster.now + readingTimeMs);
+      }
+    });
   });
-});
 
 it('covers every competency, and labs list their pages when a competency has several', () => {
   const labs = readLabs();

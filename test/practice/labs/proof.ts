@@ -1,5 +1,5 @@
 // Verifies the labs of a domain in every variant: untouched scores 0, solutions score 100, and wrong answers score
-// less. Scripts run in the simulated shell; `npm run proofs` also runs solutions in bash. `npm test` runs every lab's
+// less. Scripts run in the simulated shell, and solutions also in bash. The quick tier has every lab's
 // solution and an even sample of the rest. The first variant's runs are recorded, to verify their review and retry.
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
@@ -7,7 +7,7 @@ import { type ExamDomain, givenFilesOf, type Lab, type LabScore } from '#practic
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
-import { runsAllVariants, runsAllCases, sampleAcrossLists } from '../../sampling.ts';
+import { ciTier, sampledTier } from '../../sampling.ts';
 import { labVariants } from './drawn.ts';
 import { createLearner, prepareLabCached } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';
@@ -61,20 +61,13 @@ const readOnlyKinds = new Set(['absent', 'authz', 'file', 'object', 'unchanged']
 const readOnlyChecks = ({ checks }: Lab): Lab['checks'] => checks.filter(({ kind }) => readOnlyKinds.has(kind));
 
 /**
- * Returns the checks to run on an untouched lab: all of them, or under `npm test` only the read-only ones, if there are
- * any.
- */
-const checksForUntouchedLab = (lab: Lab): Lab['checks'] =>
-  runsAllCases || readOnlyChecks(lab).length === 0 ? lab.checks : readOnlyChecks(lab);
-
-/**
  * Whether any check fails after the script. One failure is enough, so slow checks run only if the read-only ones pass.
  */
 async function fallsShort(lab: Lab, script: string, isRecorded: boolean): Promise<boolean> {
   const { score, recorded } = await after(lab, script, isRecorded);
   const missing = ({ findings }: LabScore['results'][number]): boolean => findings.length > 0;
-  const quick = runsAllVariants ? undefined : score(readOnlyChecks(lab));
-  const { points, results } = quick?.results.some(missing) ? quick : score();
+  const quick = score(readOnlyChecks(lab));
+  const { points, results } = quick.results.some(missing) ? quick : score();
   const failing = lab.checks.filter((check) => results.some((result) => result.id === check.id && missing(result)));
   // A review grades every change, so it gets a slow check only if no other one fails.
   const failingReadOnly = readOnlyChecks({ ...lab, checks: failing });
@@ -100,29 +93,24 @@ export function proveDomain(domain: ExamDomain): void {
   const labs = readLabs()
     .filter((lab) => lab.domain === domain)
     .flatMap(labVariants);
-  const scripts = (count: number, kind: 'also' | 'wrong') =>
-    sampleAcrossLists(
-      count,
-      labs.map(([, lab]) => Object.entries(lab[kind])),
-    );
-  const also = scripts(16, 'also');
-  const wrong = scripts(30, 'wrong');
-  describe.each(labs.map((drawing, i) => [...drawing, i] as const))('%s', (_, lab, first, i) => {
-    const isRecorded = first && (runsAllCases || i % 12 === 0);
-    if (runsAllCases || i % 4 === 0)
-      it('untouched scores 0', async () =>
-        expect((await gradeInSimulatedShell(lab, '', checksForUntouchedLab(lab))).points).toBe(0));
-    it('solution.sh scores 100', async () =>
-      expect(await gradeInSimulatedShell(lab, lab.solution, lab.checks, isRecorded)).toEqual(perfectScore));
-    it.each(also[i] ?? [])('also/%s scores 100', async (_, script) =>
-      expect(await gradeInSimulatedShell(lab, script)).toEqual(perfectScore),
-    );
-    // `npm test` runs some labs in bash against the built programs, in a separate test.
-    if (runsAllVariants && first && !needsHost(lab))
-      it('solution.sh scores 100 in bash', async () =>
-        expect(await gradeInBash(lab, lab.solution)).toEqual(perfectScore));
-    it.each(wrong[i] ?? [])('wrong/%s scores less', async (_, script) =>
-      expect(await fallsShort(lab, script, isRecorded)).toBe(true),
-    );
-  });
+  let scriptIndex = 0;
+  for (const [name, lab, first, tier] of labs)
+    describe(name, tier, () => {
+      const nextTier = () => (first ? sampledTier(30, scriptIndex++) : tier);
+      it('untouched scores 0', nextTier(), async () => expect((await gradeInSimulatedShell(lab, '')).points).toBe(0));
+      it('solution.sh scores 100', async () =>
+        expect(await gradeInSimulatedShell(lab, lab.solution, lab.checks, first)).toEqual(perfectScore));
+      for (const [file, script] of Object.entries(lab.also))
+        it(`also/${file} scores 100`, nextTier(), async () =>
+          expect(await gradeInSimulatedShell(lab, script)).toEqual(perfectScore),
+        );
+      if (first && !needsHost(lab))
+        it('solution.sh scores 100 in bash', ciTier, async () =>
+          expect(await gradeInBash(lab, lab.solution)).toEqual(perfectScore),
+        );
+      for (const [file, script] of Object.entries(lab.wrong))
+        it(`wrong/${file} scores less`, nextTier(), async () =>
+          expect(await fallsShort(lab, script, first)).toBe(true),
+        );
+    });
 }

@@ -7,7 +7,7 @@ import examples from '#clients/kubectl/help/examples.json' with { type: 'json' }
 import { copyClusterState } from '#practice/session/world.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
-import { sampleEvery } from '../../../sampling.ts';
+import { sampleCases } from '../../../sampling.ts';
 
 const here = import.meta.dirname;
 /** Matches commands that run until interrupted. */
@@ -29,9 +29,8 @@ beforeAll(async () => {
   initialState = typist.cluster.state;
 }, 120_000);
 
-test.each(sampleEvery(8, Object.entries(examples)))(
-  'kubectl %s --help',
-  async (_, paragraphs) => {
+for (const [[command, paragraphs], tier] of sampleCases(8, Object.entries(examples)))
+  test(`kubectl ${command} --help`, tier, async () => {
     for (const lines of Object.values(paragraphs)) {
       const typist = new TerminalDriver(copyClusterState(initialState));
       const isEndless = endless.test(lines);
@@ -42,6 +41,4 @@ test.each(sampleEvery(8, Object.entries(examples)))(
       const status = await statusOf(typist);
       expect.soft(isEndless && status === '130' ? '0' : status, screen).toBe('0');
     }
-  },
-  60_000,
-);
+  });
