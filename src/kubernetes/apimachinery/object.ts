@@ -19,6 +19,11 @@ export interface ObjectMeta {
   managedFields?: Json[];
 }
 
+/** The metadata of an object that the API server has accepted, or of a static Pod that the kubelet has loaded. */
+export interface StoredObjectMeta extends ObjectMeta {
+  uid: string;
+}
+
 export interface OwnerReference {
   apiVersion: string;
   kind: string;
@@ -34,6 +39,11 @@ export interface KubeObject {
   kind: string;
   metadata: ObjectMeta;
   [field: string]: Json;
+}
+
+/** Any API object that was read from the API server. */
+export interface StoredObject extends KubeObject {
+  metadata: StoredObjectMeta;
 }
 
 export interface KubeList<T extends KubeObject = KubeObject> {

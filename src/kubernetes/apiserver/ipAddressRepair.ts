@@ -1,7 +1,7 @@
 // Keeps one IPAddress for each cluster IP, like upstream's allocator and its repair loop
 // (pkg/registry/core/service/ipallocator/controller). On start, it also adds the IPAddresses that a cluster lacks.
 import { ipAllocatorName, ipManagedByLabel, isManagedByAllocator } from '../apis/networking/servicecidr/ranges.ts';
-import type { IPAddress, ParentReference, Service } from '../apis/types.ts';
+import type { IPAddress, ParentReference, Service, NewObject } from '../apis/types.ts';
 import { type Client, type Component, watchResource } from '../client/index.ts';
 
 const ipAddresses = 'ipaddresses.networking.k8s.io';
@@ -15,7 +15,7 @@ function keysOfService(service: Service | undefined): string[] {
 const hasClusterIp = (client: Client, { namespace, name }: ParentReference, ip: string): boolean =>
   client.find('services', name, namespace)?.spec?.clusterIP === ip;
 
-const buildIpAddress = (ip: string, parentRef: ParentReference): IPAddress => ({
+const buildIpAddress = (ip: string, parentRef: ParentReference): NewObject<IPAddress> => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'IPAddress',
   metadata: { name: ip, labels: { 'ipaddress.kubernetes.io/ip-family': 'IPv4', [ipManagedByLabel]: ipAllocatorName } },

@@ -3,7 +3,7 @@ import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { copyMetadata, copyObject, type KubeList } from '../apimachinery/object.ts';
 import { ApiError, createApiError, notFound, noSuchPath, noSuchResource } from '../apimachinery/status.ts';
 import { findBuiltInByName, formatGroupVersion, type ResourceDefinition } from '../apis/resources.ts';
-import type { ObjectFor, ObjectOf, ResourceName } from '../apis/types.ts';
+import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
 import type {
   ApiRequest,
   Client,
@@ -99,7 +99,11 @@ export class ApiClient implements Client {
     return this.send('GET', this.path(resource, namespace), { query, credential: this.informer ?? this.credential });
   }
 
-  create<R extends string>(resource: ResourceName<R>, object: Json, subresource?: string): ObjectOf<R> {
+  create<R extends string>(
+    resource: ResourceName<R>,
+    object: NoInfer<CreateBody<R>>,
+    subresource?: string,
+  ): ObjectOf<R> {
     const name = subresource ? object.metadata.name : undefined;
     return this.send('POST', this.path(resource, object.metadata.namespace, name, subresource), { body: object });
   }
@@ -137,7 +141,7 @@ export class ApiClient implements Client {
     resource: ResourceName<R>,
     name: string,
     namespace: string | undefined,
-    patch: Json,
+    patch: NoInfer<PatchBody<R>>,
     options: PatchOptions = {},
   ): ObjectOf<R> {
     return this.send('PATCH', this.path(resource, namespace, name, options.subresource), {

@@ -2,7 +2,7 @@
 // operations.
 import type { Json } from '#lib/json.ts';
 import type { KubeList, KubeObject } from '../apimachinery/object.ts';
-import type { ObjectFor, ObjectOf, ResourceName } from '../apis/types.ts';
+import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
 import type { Release } from '#releases/index.ts';
 
 /** The credential that a client presents. The API server authenticates it. */
@@ -120,7 +120,11 @@ export interface Client {
   find<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R> | undefined;
   list<R extends string>(resource: ResourceName<R>, options?: ListOptions): ObjectOf<R>[];
   listWithMeta<R extends string>(resource: ResourceName<R>, options?: ListOptions): KubeList<ObjectOf<R>>;
-  create<R extends string>(resource: ResourceName<R>, object: Json, subresource?: string): ObjectOf<R>;
+  create<R extends string>(
+    resource: ResourceName<R>,
+    object: NoInfer<CreateBody<R>>,
+    subresource?: string,
+  ): ObjectOf<R>;
   replace<R extends string>(resource: ResourceName<R>, object: Json, subresource?: string): ObjectOf<R>;
   /** Applies `change` to a copy of the object and writes it if it differs. Returns the resulting object. */
   update<R extends string, T extends ObjectFor<R>>(
@@ -139,7 +143,7 @@ export interface Client {
     resource: ResourceName<R>,
     name: string,
     namespace: string | undefined,
-    patch: Json,
+    patch: NoInfer<PatchBody<R>>,
     options?: PatchOptions,
   ): ObjectOf<R>;
   delete<R extends string>(

@@ -1,6 +1,6 @@
 // A cache of the API objects that the network depends on, read once per cluster state and queried as of a given time.
 import { type Json, parseTime } from '#lib/json.ts';
-import type { KubeObject } from '../apimachinery/object.ts';
+import type { StoredObject } from '../apimachinery/object.ts';
 import { isReason } from '../apimachinery/status.ts';
 import type { Client } from '../client/index.ts';
 
@@ -22,8 +22,8 @@ const resources = {
 
 export class NetworkObjectCache {
   private version = -1;
-  private lists = new Map<string, KubeObject[]>();
-  private ips = new Map<string, KubeObject>();
+  private lists = new Map<string, StoredObject[]>();
+  private ips = new Map<string, StoredObject>();
   private cache = new Map<string, unknown>();
 
   constructor(readonly source: NetworkObjectSource) {}
@@ -44,7 +44,7 @@ export class NetworkObjectCache {
     return this.cache.get(name) as Made;
   }
 
-  private all(resource: string): KubeObject[] {
+  private all(resource: string): StoredObject[] {
     this.refresh();
     const known = this.lists.get(resource) ?? this.listReadable(resource);
     this.lists.set(resource, known);
@@ -52,7 +52,7 @@ export class NetworkObjectCache {
   }
 
   /** Objects that the API server cannot decrypt have no effect on the network. */
-  private listReadable(resource: string): KubeObject[] {
+  private listReadable(resource: string): StoredObject[] {
     try {
       return this.source.client.list(resource);
     } catch (error) {
@@ -61,19 +61,19 @@ export class NetworkObjectCache {
     }
   }
 
-  services(): KubeObject[] {
+  services(): StoredObject[] {
     return this.all(resources.services);
   }
 
-  policies(): KubeObject[] {
+  policies(): StoredObject[] {
     return this.all(resources.policies);
   }
 
-  nodes(): KubeObject[] {
+  nodes(): StoredObject[] {
     return this.all(resources.nodes);
   }
 
-  pods(): KubeObject[] {
+  pods(): StoredObject[] {
     return this.all(resources.pods);
   }
 
@@ -85,7 +85,7 @@ export class NetworkObjectCache {
     return this.all(resources.namespaces).find(({ metadata }) => metadata.name === name)?.metadata.labels ?? {};
   }
 
-  service(namespace: string, name: string, at: number): KubeObject | undefined {
+  service(namespace: string, name: string, at: number): StoredObject | undefined {
     return this.services().find(
       ({ metadata }) =>
         metadata.namespace === namespace && metadata.name === name && parseTime(metadata.creationTimestamp) <= at,
@@ -93,7 +93,7 @@ export class NetworkObjectCache {
   }
 
   /** Finds the Pod that owns an IP. Excludes hostNetwork Pods, which use the node's IP. */
-  podAt(ip: string): KubeObject | undefined {
+  podAt(ip: string): StoredObject | undefined {
     const pods = this.pods();
     if (this.ips.size === 0)
       for (const pod of pods)
@@ -101,7 +101,7 @@ export class NetworkObjectCache {
     return this.ips.get(ip);
   }
 
-  slicesOf({ metadata }: KubeObject): KubeObject[] {
+  slicesOf({ metadata }: StoredObject): StoredObject[] {
     return this.all(resources.slices).filter(
       (slice) =>
         slice.metadata.namespace === metadata.namespace &&
@@ -110,7 +110,7 @@ export class NetworkObjectCache {
   }
 
   /** Returns the endpoints of an EndpointSlice that were receiving traffic at time `at`. */
-  endpointsIn({ endpoints }: KubeObject, { metadata, spec }: KubeObject, at: number): Json[] {
+  endpointsIn({ endpoints }: StoredObject, { metadata, spec }: StoredObject, at: number): Json[] {
     return ((endpoints ?? []) as Json[]).filter(
       (each) => spec.publishNotReadyAddresses || this.wasReady(each, metadata.namespace as string, at),
     );
@@ -127,4 +127,4 @@ export class NetworkObjectCache {
   }
 }
 
-const isDone = ({ status }: KubeObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+const isDone = ({ status }: StoredObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';

@@ -1,6 +1,6 @@
 // Services as kube-proxy programs them on a node: one rule per port, with its addresses and endpoints.
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '../apimachinery/object.ts';
+import type { StoredObject } from '../apimachinery/object.ts';
 import type { NetworkObjectCache } from './objectCache.ts';
 
 export interface ProxyEndpoint {
@@ -33,12 +33,12 @@ export interface ServiceProxyRule extends ServicePortInfo {
 
 interface ServicePortEntry {
   head: ServicePortInfo;
-  service: KubeObject;
+  service: StoredObject;
   port: Json;
 }
 
-const toServicePortInfo = ({ metadata, spec, status }: KubeObject, port: Json): ServicePortInfo => ({
-  uid: metadata.uid as string,
+const toServicePortInfo = ({ metadata, spec, status }: StoredObject, port: Json): ServicePortInfo => ({
+  uid: metadata.uid,
   name: `${metadata.namespace}/${metadata.name}${port.name ? `:${port.name}` : ''}`,
   protocol: (port.protocol ?? 'TCP').toLowerCase(),
   clusterIP: spec.clusterIP,

@@ -1,6 +1,6 @@
 // Services, endpoints and Pods as seen by a client that watches the API.
 import { type Json, parseTime } from '#lib/json.ts';
-import type { KubeObject } from '../apimachinery/object.ts';
+import type { StoredObject } from '../apimachinery/object.ts';
 import type { ServiceCatalog, CatalogEndpoint, CatalogService, NamedPort } from '#lib/wire/index.ts';
 import type { NetworkObjectCache } from './objectCache.ts';
 
@@ -9,7 +9,7 @@ const isHeadless = (address: string | undefined): boolean => !address || address
 const toNamedPorts = (ports: Json[] | null | undefined): NamedPort[] =>
   (ports ?? []).map(({ name, protocol = 'TCP', port }) => ({ ...(name ? { name } : {}), protocol, port }));
 
-const toKnownService = ({ metadata, spec, status }: KubeObject): CatalogService => ({
+const toKnownService = ({ metadata, spec, status }: StoredObject): CatalogService => ({
   name: metadata.name,
   namespace: metadata.namespace as string,
   clusterIPs: (spec.clusterIPs ?? [spec.clusterIP]).filter((address: string | undefined) => !isHeadless(address)),
@@ -21,7 +21,7 @@ const toKnownService = ({ metadata, spec, status }: KubeObject): CatalogService 
   ports: toNamedPorts(spec.ports),
 });
 
-const endpointsIn = (view: NetworkObjectCache, service: KubeObject, at: number): CatalogEndpoint[] =>
+const endpointsIn = (view: NetworkObjectCache, service: StoredObject, at: number): CatalogEndpoint[] =>
   view.slicesOf(service).flatMap((slice) => {
     const ports = toNamedPorts(slice.ports);
     return view.endpointsIn(slice, service, at).flatMap(({ addresses, hostname, targetRef }) =>

@@ -71,9 +71,9 @@ export function forwardToPodPort(
   context: KubeletContext,
 ): string {
   const found = findListener(host, pod, port, context);
-  const sandbox = host.pods[pod.metadata.uid as string]?.sandbox?.id ?? '';
+  const sandbox = host.pods[pod.metadata.uid]?.sandbox?.id ?? '';
   if (!found) {
-    const space = `/var/run/netns/cni-${(pod.metadata.uid as string).replace(/^(.{8}-.{4}-.{4}-.{4}-.{12}).*/, '$1')}`;
+    const space = `/var/run/netns/cni-${(pod.metadata.uid).replace(/^(.{8}-.{4}-.{4}-.{4}-.{12}).*/, '$1')}`;
     const dial = (version: 4 | 6, address: string): string =>
       `dial tcp${version} ${address}:${port}: connect: connection refused`;
     throw createApiError(

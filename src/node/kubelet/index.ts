@@ -36,7 +36,7 @@ export function kubelet(host: HostState, network?: PodNetworkFactory): Component
     watches: [
       watchResource('pods', ({ object }) => {
         if (!isOnThisNode(object)) return [];
-        return isMemoryIntensive(host.pods[object.metadata.uid as string]) ? [keyOf(object), hostKey] : [keyOf(object)];
+        return isMemoryIntensive(host.pods[object.metadata.uid]) ? [keyOf(object), hostKey] : [keyOf(object)];
       }),
       watchResource('nodes', (change) =>
         change.object.metadata.name === nodeNameOf(host) && isRelevantNodeChange(change) ? [hostKey] : [],

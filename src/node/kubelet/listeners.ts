@@ -82,7 +82,7 @@ export function findPodListener(
   at: number,
   context: KubeletContext,
 ): PortListener | undefined {
-  const record = host.pods[pod.metadata.uid as string];
+  const record = host.pods[pod.metadata.uid];
   if (!record) return undefined;
   const work = createPodSyncContext(host, pod, record, context);
   // Hollow nodes run no programs, so every declared container port counts as listening.

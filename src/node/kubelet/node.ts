@@ -1,5 +1,5 @@
 // Maintains the kubelet's Node object: registration, capacity, conditions and the node Lease.
-import type { Node, NodeCondition, NodeStatus, Taint } from '#kubernetes/apis/types.ts';
+import type { Node, NodeCondition, NodeStatus, Taint, NewObject } from '#kubernetes/apis/types.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { formatMicroTime, formatTime } from '#kubernetes/apimachinery/object.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
@@ -197,7 +197,7 @@ function register(host: HostState, { client }: ComponentContext): Node | undefin
   if (String(getKubeletSetting(host, 'register-node', 'registerNode') ?? true) === 'false') return undefined;
   const taints = registrationTaints(host);
   const labels = { ...labelsOf(host), ...getKubeletMapSetting(host, 'node-labels', 'nodeLabels') };
-  const metadata: Node['metadata'] = {
+  const metadata: NewObject<Node>['metadata'] = {
     name: nodeNameOf(host),
     labels,
     annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
@@ -283,7 +283,7 @@ function findOrRegisterNode(host: HostState, context: ComponentContext): Node | 
   return node;
 }
 
-/** The kubelet's view of its Node: the object in the API, or else the one that it would register. */
+/** The kubelet's view of its Node: the object in the API, or else the one that it would register, with no UID. */
 export function getNodeAnyWay(host: HostState, { client, now }: ComponentContext): Node {
   const found = tryApiRequest(() => client.find('nodes', nodeNameOf(host)));
   return found && found !== 'away'
@@ -291,7 +291,7 @@ export function getNodeAnyWay(host: HostState, { client, now }: ComponentContext
     : {
         apiVersion: 'v1',
         kind: 'Node',
-        metadata: { name: nodeNameOf(host), labels: labelsOf(host) },
+        metadata: { name: nodeNameOf(host), uid: '', labels: labelsOf(host) },
         spec: {},
         status: statusOf(host, {}, now),
       };

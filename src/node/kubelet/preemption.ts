@@ -65,7 +65,7 @@ function pickVictimsByDistance(pods: readonly Pod[], needs: readonly AdmissionRe
 const preemptionMessage = 'Preempted in order to admit critical pod';
 
 function preemptPod({ host, context }: PodAdmitAttributes, victim: Pod): void {
-  const record = host.pods[victim.metadata.uid as string];
+  const record = host.pods[victim.metadata.uid];
   if (!record) return;
   const work = createPodSyncContext(host, victim, record, context);
   recordPodEvent(work, { type: 'Warning', reason: 'Preempting', message: preemptionMessage });
@@ -103,9 +103,7 @@ export function preemptForCriticalPod(
   const { pod, host } = applicant;
   const isLess = (spec: PodSpec): boolean =>
     !isSystemCritical(spec) && (spec.priority ?? 0) < (pod.spec.priority ?? Number.POSITIVE_INFINITY);
-  const preemptable = others.filter(
-    (other) => !host.pods[other.metadata.uid as string]?.manifest && isLess(other.spec),
-  );
+  const preemptable = others.filter((other) => !host.pods[other.metadata.uid]?.manifest && isLess(other.spec));
   const needs = shortages.map(({ resource, requested, used, capacity }) => ({
     resource,
     amount: requested - (capacity - used),

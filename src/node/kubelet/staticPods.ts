@@ -126,7 +126,7 @@ function ensureMirror(host: HostState, pod: Pod, { client, now }: ComponentConte
     'kubernetes.io/config.seen': `${new Date(now).toISOString().slice(0, 23)}000000Z`,
   };
   metadata.ownerReferences = [
-    { apiVersion: 'v1', kind: 'Node', name: nodeNameOf(host), uid: node.metadata.uid as string, controller: true },
+    { apiVersion: 'v1', kind: 'Node', name: nodeNameOf(host), uid: node.metadata.uid, controller: true },
   ];
   return client.create('pods', { ...deepCopy(pod), metadata });
 }

@@ -108,7 +108,7 @@ function syncPodOrRetry(host: HostState, key: string, context: KubeletContext): 
 }
 
 function ensurePodRecord(host: HostState, pod: Pod, now: Instant, manifest?: string): HostPod {
-  const uid = pod.metadata.uid as string;
+  const uid = pod.metadata.uid;
   const known = host.pods[uid];
   if (known) return known;
   const record: HostPod = {
@@ -182,10 +182,10 @@ function removePodRecord({ host, runtime, record }: PodSyncContext): void {
 /** Returns undefined if the Pod is or was already admitted; otherwise when to requeue it. */
 function checkAdmission(applicant: PodAdmitAttributes, shown: () => Pod | undefined): { look: RequeueAt } | undefined {
   const { host, pod, context } = applicant;
-  const known = host.pods[pod.metadata.uid as string];
+  const known = host.pods[pod.metadata.uid];
   if (known && readmitPod(applicant, known)) return undefined;
   const look = known && cleanUpOrphanedPod(host, known, context);
-  return host.pods[pod.metadata.uid as string] ? { look } : rejectIfInadmissible(applicant, shown());
+  return host.pods[pod.metadata.uid] ? { look } : rejectIfInadmissible(applicant, shown());
 }
 
 function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContext): RequeueAt {
@@ -202,7 +202,7 @@ function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContex
 }
 
 function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): RequeueAt {
-  const known = host.pods[pod.metadata.uid as string];
+  const known = host.pods[pod.metadata.uid];
   const done = isTerminated(pod);
   if (done && !known) {
     if (pod.metadata.deletionTimestamp) deletePodObject(pod, context);

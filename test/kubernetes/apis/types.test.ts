@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, expectTypeOf, test } from 'vitest';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { KubeObject, StoredObject } from '#kubernetes/apimachinery/object.ts';
 import type { BuiltInResources, Deployment, Pod } from '#kubernetes/apis/types.ts';
 import { type Client, watchResource } from '#kubernetes/client/index.ts';
 
@@ -20,8 +20,8 @@ function _checkClientTypes(
 ): KubeObject {
   expectTypeOf(client.get('pods', 'web')).toEqualTypeOf<Pod>();
   expectTypeOf(client.list('deployments.apps')).toEqualTypeOf<Deployment[]>();
-  expectTypeOf(client.get(resource, 'web')).toEqualTypeOf<KubeObject>();
-  expectTypeOf(client.get('gateways.gateway.networking.k8s.io', 'web')).toEqualTypeOf<KubeObject>();
+  expectTypeOf(client.get(resource, 'web')).toEqualTypeOf<StoredObject>();
+  expectTypeOf(client.get('gateways.gateway.networking.k8s.io', 'web')).toEqualTypeOf<StoredObject>();
   // @ts-expect-error: misspelled resource
   client.list('podz');
   // @ts-expect-error: misspelled resource in a built-in group
@@ -32,6 +32,12 @@ function _checkClientTypes(
   client.update('pods', client.get('deployments.apps', 'web'), () => {});
   // @ts-expect-error: misspelled resource
   watchResource('podz');
+  // @ts-expect-error: misspelled field
+  client.create('pods', { metadata: { name: 'web' }, spec: { container: [] } });
+  // @ts-expect-error: field of the wrong type
+  client.patch('deployments.apps', 'web', 'default', { spec: { replicas: '2' } });
+  client.patch('deployments.apps', 'web', 'default', { spec: { replicas: null } });
+  expectTypeOf(client.get('pods', 'web').metadata.uid).toEqualTypeOf<string>();
   watchResource('pods', ({ object }) => {
     expectTypeOf(object).toEqualTypeOf<Pod>();
     return [];

@@ -2,7 +2,7 @@
 // order.
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
 import type { Deployment, PersistentVolume, PersistentVolumeClaim, ReplicaSet } from '#kubernetes/apis/types.ts';
 import { formatQuotaUsage, findMissingResourcesError, computeQuotaUsage } from '#kubernetes/apis/quota.ts';
 import { getMissedSchedules, createCronJobSchedule } from '#kubernetes/controllers/cronjob/schedule.ts';
@@ -21,7 +21,7 @@ import {
 } from '#kubernetes/controllers/shared/endpointPorts.ts';
 import { secondsTolerated } from '#kubernetes/controllers/shared/taints.ts';
 
-const object = (name: string, spec: Json, more: Json = {}): KubeObject & { spec: Json } => ({
+const object = (name: string, spec: Json, more: Json = {}): StoredObject & { spec: Json } => ({
   apiVersion: 'v1',
   kind: 'Any',
   metadata: { name, uid: name, namespace: 'default', ...more.metadata },

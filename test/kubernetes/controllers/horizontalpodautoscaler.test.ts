@@ -157,7 +157,7 @@ describe('behavior', () => {
   const rules = (up: Json, down: Json): HorizontalPodAutoscaler => ({
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
-    metadata: { name: 'web' },
+    metadata: { name: 'web', uid: 'web' },
     spec: {
       scaleTargetRef: { kind: 'Deployment', name: 'web' },
       minReplicas: 1,

@@ -15,7 +15,7 @@ import { baselineRelease } from '#releases/index.ts';
 const node = (name: string, more: Json = {}): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name, labels: { 'kubernetes.io/hostname': name, ...more.labels } },
+  metadata: { name, uid: name, labels: { 'kubernetes.io/hostname': name, ...more.labels } },
   spec: { taints: more.taints, unschedulable: more.unschedulable },
   status: { allocatable: { cpu: '1', memory: '3840Mi', pods: '110' }, images: more.images },
 });

@@ -1,7 +1,7 @@
 // Tests the Pod lifecycle on the nodes of a full cluster, from creation to deletion.
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
+import type { Container, Pod, PodSpec, NewObject } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 
@@ -31,7 +31,7 @@ function cluster(profile: 'plain' | 'standard'): {
   };
 }
 
-const pod = (name: string, container: Partial<Container>, spec: Partial<PodSpec> = {}): Pod => ({
+const pod = (name: string, container: Partial<Container>, spec: Partial<PodSpec> = {}): NewObject<Pod> => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name, namespace: 'default' },

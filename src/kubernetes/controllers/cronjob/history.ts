@@ -49,7 +49,7 @@ export function syncActiveJobs(cronJob: CronJob, jobs: readonly Job[], context: 
   const known = cronJob.status?.active ?? [];
   let lastSuccessfulTime: string | undefined = cronJob.status?.lastSuccessfulTime;
   const active = known.filter((ref) => {
-    const job = byUid.get(ref.uid);
+    const job = ref.uid && byUid.get(ref.uid);
     if (!job) recordCronJobEvent(cronJob, 'Normal', 'MissingJob', `Active job went missing: ${ref.name}`, context);
     else if (getJobOutcome(job))
       recordCronJobEvent(

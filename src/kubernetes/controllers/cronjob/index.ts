@@ -2,7 +2,7 @@
 import { deepCopy, parseTime } from '#lib/json.ts';
 import { controllerReference, formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
-import type { CronJob, Job } from '../../apis/types.ts';
+import type { CronJob, Job, NewObject } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { Instant, RequeueAt, PeriodicResync } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
@@ -172,7 +172,7 @@ function startScheduledJob(object: CronJob, due: ScheduledRun, jobs: readonly Jo
 
 function createJob(object: CronJob, { at, text }: ScheduledRun, context: ComponentContext): Job | undefined {
   const { metadata, spec } = object.spec.jobTemplate;
-  const draft: Job = {
+  const draft: NewObject<Job> = {
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: {

@@ -2,16 +2,16 @@
 // pkg/controller/deployment/util/deployment_util.go.
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { parseTime } from '#lib/json.ts';
-import type { Deployment, DeploymentStrategy, ReplicaSet } from '../../apis/types.ts';
+import type { Deployment, DeploymentStrategy, ReplicaSet, NewObject } from '../../apis/types.ts';
 
 export const desiredReplicasAnnotation = 'deployment.kubernetes.io/desired-replicas';
 export const maxReplicasAnnotation = 'deployment.kubernetes.io/max-replicas';
 
 export const isRolling = (deployment: Deployment): boolean => deployment.spec.strategy?.type === 'RollingUpdate';
-export const replicasOf = (object: Deployment | ReplicaSet): number => object.spec.replicas ?? 0;
-export const sumReplicaSets = (sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number | undefined): number =>
+export const replicasOf = (object: Deployment | NewObject<ReplicaSet>): number => object.spec.replicas ?? 0;
+export const sumReplicaSets = <T>(sets: readonly T[], of: (set: T) => number | undefined): number =>
   sets.reduce((total, set) => total + (of(set) ?? 0), 0);
-export const totalReplicas = (sets: readonly ReplicaSet[]): number => sumReplicaSets(sets, replicasOf);
+export const totalReplicas = (sets: readonly NewObject<ReplicaSet>[]): number => sumReplicaSets(sets, replicasOf);
 export const totalAvailable = (sets: readonly ReplicaSet[]): number =>
   sumReplicaSets(sets, (set) => set.status?.availableReplicas);
 
@@ -40,8 +40,8 @@ export function maxUnavailable(deployment: Deployment): number {
 /** Returns the replica count that the new ReplicaSet should have now, given `all` ReplicaSets. */
 export function computeNewReplicaSetSize(
   deployment: Deployment,
-  all: readonly ReplicaSet[],
-  newSet: ReplicaSet,
+  all: readonly NewObject<ReplicaSet>[],
+  newSet: NewObject<ReplicaSet>,
 ): number {
   const wanted = replicasOf(deployment);
   if (!isRolling(deployment)) return wanted;

@@ -4,7 +4,7 @@ import { hashText } from '../../apimachinery/hash.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
-import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../apis/types.ts';
+import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
 import { toCanonicalJson } from '../shared/canonical.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
@@ -85,7 +85,11 @@ function updateExistingReplicaSet(rollout: DeploymentRollout, existing: ReplicaS
   writeRevision(rollout, String(revisionOf(set)), missing ? found : undefined);
 }
 
-function buildReplicaSetAnnotations(deployment: Deployment, set: ReplicaSet, revision: number): Record<string, string> {
+function buildReplicaSetAnnotations(
+  deployment: Deployment,
+  set: NewObject<ReplicaSet>,
+  revision: number,
+): Record<string, string> {
   const annotations: Record<string, string> = { ...set.metadata.annotations };
   for (const [name, value] of Object.entries(deployment.metadata.annotations ?? {}))
     if (!notCopied.has(name)) annotations[name] = value;
@@ -153,14 +157,14 @@ function createNewReplicaSet(rollout: DeploymentRollout, revision: number): void
   writeRevision(rollout, String(revision), hasProgressDeadline(deployment) ? created : undefined);
 }
 
-function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): ReplicaSet {
+function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): NewObject<ReplicaSet> {
   const { deployment } = rollout;
   const hash = hashText(toCanonicalJson(deployment.spec.template) + (deployment.status?.collisionCount ?? ''));
   const template = deepCopy(deployment.spec.template);
   template.metadata = { ...template.metadata, labels: { ...template.metadata?.labels, [hashLabel]: hash } };
   const selector = deepCopy(deployment.spec.selector);
   selector.matchLabels = { ...selector.matchLabels, [hashLabel]: hash };
-  const draft: ReplicaSet = {
+  const draft: NewObject<ReplicaSet> = {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: {
@@ -190,7 +194,7 @@ function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): Repli
  * Handles AlreadyExists: reuses the ReplicaSet if it has this owner and template, and otherwise counts a hash collision
  * and rethrows.
  */
-function handleNameCollision(rollout: DeploymentRollout, draft: ReplicaSet, error: unknown): void {
+function handleNameCollision(rollout: DeploymentRollout, draft: NewObject<ReplicaSet>, error: unknown): void {
   const { deployment, context } = rollout;
   const there = context.client.find('replicasets.apps', draft.metadata.name, draft.metadata.namespace);
   if (there && isControlledBy(there, deployment) && sameTemplate(there.spec.template, deployment.spec.template)) {

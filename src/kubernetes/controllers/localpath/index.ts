@@ -2,7 +2,7 @@
 // once released.
 import { splitKey } from '../../apimachinery/object.ts';
 import { internalError, isReason } from '../../apimachinery/status.ts';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../apis/types.ts';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass, NewObject } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import {
@@ -97,7 +97,11 @@ function validateClaim({ spec }: PersistentVolumeClaim): string | undefined {
   return undefined;
 }
 
-function buildVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, node: string): PersistentVolume {
+function buildVolume(
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  node: string,
+): NewObject<PersistentVolume> {
   const { uid, namespace, name } = claim.metadata;
   return {
     apiVersion: 'v1',

@@ -1,6 +1,6 @@
 // The Recycle reclaim policy: a recycler Pod empties the volume so that it can be bound again.
 import { parseQuantity } from '../../apimachinery/quantity.ts';
-import type { PersistentVolume, Pod } from '../../apis/types.ts';
+import type { PersistentVolume, Pod, NewObject } from '../../apis/types.ts';
 import type { ObjectChange, ComponentContext } from '../../client/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
@@ -20,7 +20,7 @@ export const keysOfRecycler = ({ object }: ObjectChange<Pod>): string[] =>
     ? [`volume ${object.metadata.name.slice(prefix.length)}`]
     : [];
 
-function buildRecyclerPod({ metadata, spec }: PersistentVolume): Pod {
+function buildRecyclerPod({ metadata, spec }: PersistentVolume): NewObject<Pod> {
   const gi = Math.floor(parseQuantity(spec.capacity!.storage!).value() / 2 ** 30);
   return {
     apiVersion: 'v1',

@@ -76,7 +76,7 @@ export function patchMetadata<T extends KubeObject>(
   const draft = deepCopy(object);
   edit(draft);
   const { uid, resourceVersion, name, namespace } = object.metadata;
-  const listed = (list: readonly unknown[] | undefined): readonly unknown[] | null =>
+  const listed = <Item>(list: readonly Item[] | undefined): readonly Item[] | null =>
     list && list.length > 0 ? list : null;
   const metadata = {
     uid,

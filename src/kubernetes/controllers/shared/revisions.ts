@@ -4,7 +4,7 @@ import { controllerReference } from '../../apimachinery/object.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { isReason } from '../../apimachinery/status.ts';
-import type { ControllerRevision, DaemonSet, StatefulSet } from '../../apis/types.ts';
+import type { ControllerRevision, DaemonSet, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 import { toCanonicalJson } from './canonical.ts';
 import { claimObjects, ignoreNotFound } from './owners.ts';
@@ -58,7 +58,7 @@ export function ensureCurrentRevision(
   const collisions = owner.status?.collisionCount ?? 0;
   const hash = hashText(toCanonicalJson(data) + (collisions || ''));
   const { name, namespace, annotations } = owner.metadata;
-  const draft: ControllerRevision = {
+  const draft: NewObject<ControllerRevision> = {
     apiVersion: 'apps/v1',
     kind: 'ControllerRevision',
     metadata: {

@@ -1,7 +1,7 @@
 // The stable identity of a StatefulSet's Pods: ordinal, name, PVCs and revision.
 import { deepCopy } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
-import type { ControllerRevision, PersistentVolumeClaim, Pod, StatefulSet } from '../../apis/types.ts';
+import type { ControllerRevision, PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
 import { podFromTemplate } from '../shared/pods.ts';
 import { revisionLabel } from '../shared/revisions.ts';
 
@@ -11,7 +11,7 @@ export const podName = (set: StatefulSet, ordinal: number): string => `${set.met
 export const revisionOfPod = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ?? '';
 
 /** Returns the ordinal in a Pod's name, or -1 if the name does not belong to this StatefulSet. */
-export function ordinalOf(set: StatefulSet, pod: Pod): number {
+export function ordinalOf(set: StatefulSet, pod: NewObject<Pod>): number {
   const parts = /^(.*)-(\d+)$/.exec(pod.metadata.name);
   return parts && parts[1] === set.metadata.name ? Number(parts[2]) : -1;
 }
@@ -20,7 +20,7 @@ const claimName = (set: StatefulSet, template: PersistentVolumeClaim, ordinal: n
   `${template.metadata.name}-${set.metadata.name}-${ordinal}`;
 
 /** Builds the PVCs of an ordinal from the volumeClaimTemplates. */
-export function buildClaims(set: StatefulSet, ordinal: number): PersistentVolumeClaim[] {
+export function buildClaims(set: StatefulSet, ordinal: number): NewObject<PersistentVolumeClaim>[] {
   return (set.spec.volumeClaimTemplates ?? []).map((template) => ({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -40,11 +40,11 @@ export function buildStatefulSetPod(
   ordinal: number,
   revision: ControllerRevision,
   hash: string,
-): Pod {
+): NewObject<Pod> {
   const { $patch: _, ...template } = revision.data.spec.template;
   const name = podName(set, ordinal);
   const draft = podFromTemplate(template, set, controllerReference(set), name);
-  const pod: Pod = { ...draft, metadata: { ...draft.metadata, name } };
+  const pod: NewObject<Pod> = { ...draft, metadata: { ...draft.metadata, name } };
   pod.metadata.labels = {
     ...pod.metadata.labels,
     'statefulset.kubernetes.io/pod-name': pod.metadata.name,

@@ -3,7 +3,7 @@
 import { deepEqual } from '#lib/json.ts';
 import type { OwnerReference } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
-import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../apis/types.ts';
+import type { PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
@@ -20,7 +20,7 @@ const recordStatefulSetEvent = (
   context: ComponentContext,
 ): void => tryRecordEvent(context, statefulSetControllerName, { about: set, type, reason, message });
 
-export function createPod(set: StatefulSet, draft: Pod, context: ComponentContext): void {
+export function createPod(set: StatefulSet, draft: NewObject<Pod>, context: ComponentContext): void {
   const { name } = set.metadata;
   createClaims(set, ordinalOf(set, draft), draft.metadata.name, context);
   try {

@@ -197,6 +197,6 @@ export class RealLabs {
 function deleteIfOwned(client: Client, { resource, name }: ClusterObjectRef, attempt: string): boolean {
   const found = client.find(resource, name);
   if (found?.metadata.labels?.[attemptLabel] !== attempt) return false;
-  client.delete(resource, name, undefined, { preconditions: { uid: found.metadata.uid as string } });
+  client.delete(resource, name, undefined, { preconditions: { uid: found.metadata.uid } });
   return true;
 }

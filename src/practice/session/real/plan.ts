@@ -59,7 +59,7 @@ function assertPermissions(client: Client, made: readonly ClusterObjectRef[], us
   }
 }
 
-export const getClusterUid = (client: Client): string => client.get('namespaces', 'kube-system').metadata.uid as string;
+export const getClusterUid = (client: Client): string => client.get('namespaces', 'kube-system').metadata.uid;
 
 export function planRealLab(
   lab: Lab,

@@ -1,14 +1,14 @@
 // Tests how a Gateway's nginx applies HTTPRoutes: which rule matches a request, and how filters modify it.
 import { expect, it } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
 import type { EndpointSlice } from '#kubernetes/apis/types.ts';
 import { createProxyHandlers } from '#node/containers/images/proxy/index.ts';
 import type { ContainerRequest, ContainerStartContext } from '#node/containers/program.ts';
 import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
 import { type GraphGateway, buildGatewayGraph } from '#kubernetes/addons/controllers/gateway/graph.ts';
 
-const object = (kind: string, name: string, spec: Json, namespace = 'mill'): KubeObject & { spec: Json } => ({
+const object = (kind: string, name: string, spec: Json, namespace = 'mill'): StoredObject & { spec: Json } => ({
   apiVersion: 'v1',
   kind,
   metadata: { name, namespace, uid: `${kind} ${name}`, creationTimestamp: '2026-11-21T01:00:00Z' },
@@ -24,12 +24,12 @@ const known = {
       apiVersion: 'discovery.k8s.io/v1',
       kind: 'EndpointSlice',
       addressType: 'IPv4',
-      metadata: { name, namespace: 'mill', labels: { 'kubernetes.io/service-name': name } },
+      metadata: { name, uid: name, namespace: 'mill', labels: { 'kubernetes.io/service-name': name } },
       ports: [{ port: 8080 }],
       endpoints: [{ addresses: [addresses[name]!], conditions: { ready: true } }],
     }),
   ),
-  namespaces: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'mill' }, spec: {} }],
+  namespaces: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'mill', uid: 'namespace' }, spec: {} }],
   grants: [],
   secrets: [],
 };

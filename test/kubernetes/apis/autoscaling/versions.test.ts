@@ -33,7 +33,7 @@ describe('HorizontalPodAutoscalers', () => {
       formatMetricTargets({
         apiVersion: 'autoscaling/v2',
         kind: 'HorizontalPodAutoscaler',
-        metadata: { name: 'h' },
+        metadata: { name: 'h', uid: 'h' },
         spec: { maxReplicas: 5, scaleTargetRef: { kind: 'Deployment', name: 'web' }, metrics },
         status: currentMetrics && { desiredReplicas: 1, currentMetrics },
       });

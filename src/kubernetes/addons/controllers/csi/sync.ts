@@ -2,7 +2,7 @@
 // released volumes.
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../apis/types.ts';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass, NewObject } from '../../../apis/types.ts';
 import {
   claimReference,
   classOf,
@@ -140,8 +140,8 @@ function buildPersistentVolume(
   claim: PersistentVolumeClaim,
   storageClass: StorageClass,
   { driver, instance }: ProvisionerContext,
-): PersistentVolume {
-  const { uid = '' } = claim.metadata;
+): NewObject<PersistentVolume> {
+  const { uid } = claim.metadata;
   const secret = 'volume.kubernetes.io/provisioner-deletion-secret';
   const identity = `${instance.since}-${(instance.since % 9_000) + 1_000}-${driver.name}${isNodeDeployment(instance) ? `-${driver.node}` : ''}`;
   return {

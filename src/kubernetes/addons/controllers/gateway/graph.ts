@@ -1,6 +1,6 @@
 // Builds the graph of a GatewayClass's Gateways and their attached routes, with the status conditions of each.
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '../../../apimachinery/object.ts';
+import type { StoredObject } from '../../../apimachinery/object.ts';
 import type { Namespace, Secret } from '../../../apis/types.ts';
 import { type ResolvedBackend, resolveBackendRef, type BackendResources as KnownServices } from './backends.ts';
 import { type GatewayCondition, falseCondition, trueCondition } from './conditions.ts';
@@ -8,14 +8,14 @@ import { intersectHostnames } from './hostnames.ts';
 import { type GraphListener, buildListeners, allowsRoutesFrom } from './listeners.ts';
 
 export interface GatewayResources extends KnownServices {
-  gateways: readonly KubeObject[];
-  routes: readonly KubeObject[];
+  gateways: readonly StoredObject[];
+  routes: readonly StoredObject[];
   secrets: readonly Secret[];
   namespaces: readonly Namespace[];
 }
 
 export interface GraphGateway {
-  object: KubeObject;
+  object: StoredObject;
   listeners: readonly GraphListener[];
 }
 
@@ -29,7 +29,7 @@ interface GraphParentRef {
 }
 
 export interface GraphRoute {
-  object: KubeObject;
+  object: StoredObject;
   parents: readonly GraphParentRef[];
   /** The backends of each rule. */
   backends: readonly (readonly ResolvedBackend[])[];
@@ -48,7 +48,7 @@ const group = 'gateway.networking.k8s.io';
 const notAccepted = (reason: string, message: string): GatewayCondition => falseCondition('Accepted', reason, message);
 
 /** Attaches a route to every eligible listener that the parentRef selects. */
-function attach(route: KubeObject, ref: Json, gateway: GraphGateway, routeNamespace: Namespace): GraphParentRef {
+function attach(route: StoredObject, ref: Json, gateway: GraphGateway, routeNamespace: Namespace): GraphParentRef {
   const selected = gateway.listeners.filter(
     ({ spec }) => (ref.sectionName ?? spec.name) === spec.name && (ref.port ?? spec.port) === spec.port,
   );
@@ -77,7 +77,7 @@ function attach(route: KubeObject, ref: Json, gateway: GraphGateway, routeNamesp
     return parent([
       notAccepted('NoMatchingListenerHostname', 'The Listener hostname does not match the Route hostnames'),
     ]);
-  for (const { listener } of found) listener.attached.add(route.metadata.uid as string);
+  for (const { listener } of found) listener.attached.add(route.metadata.uid);
   return parent(
     found.some(({ listener }) => listener.isValid)
       ? []
@@ -87,7 +87,7 @@ function attach(route: KubeObject, ref: Json, gateway: GraphGateway, routeNamesp
 }
 
 function buildRoute(
-  object: KubeObject,
+  object: StoredObject,
   gateways: readonly GraphGateway[],
   resources: GatewayResources,
 ): GraphRoute | undefined {
@@ -130,7 +130,7 @@ function buildRoute(
 }
 
 /** Orders by creation time, oldest first, then by namespace and name. */
-const byAge = (a: KubeObject, b: KubeObject): number => {
+const byAge = (a: StoredObject, b: StoredObject): number => {
   const [one, other] = [a, b].map(
     ({ metadata }) => `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`,
   ) as [string, string];

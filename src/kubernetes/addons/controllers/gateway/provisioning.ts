@@ -12,6 +12,7 @@ import type {
   ServiceAccount,
   ServicePort,
   ServiceSpec,
+  NewObject,
 } from '../../../apis/types.ts';
 import type { Client } from '../../../client/index.ts';
 
@@ -165,7 +166,7 @@ type SecretData = Secret['data'];
 
 interface DesiredObject {
   resource: string;
-  object: ConfigMap | Deployment | Secret | Service | ServiceAccount;
+  object: NewObject<ConfigMap | Deployment | Secret | Service | ServiceAccount>;
 }
 
 /**

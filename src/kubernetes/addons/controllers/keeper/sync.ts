@@ -3,7 +3,7 @@
 import { deepEqual, type Json } from '#lib/json.ts';
 import { controllerReference, formatTime, type KubeObject } from '../../../apimachinery/object.ts';
 import { ApiError } from '../../../apimachinery/status.ts';
-import type { StatefulSet } from '../../../apis/types.ts';
+import type { StatefulSet, NewObject } from '../../../apis/types.ts';
 import { type ComponentContext, type ComponentInstance, recordEvent } from '../../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
@@ -89,7 +89,7 @@ function reconcileVaultlet(
     client.updateStatus('vaultlets.keeper.example.com', vaultlet, (draft) => Object.assign(draft, { status }));
 }
 
-function statefulSetFor(vaultlet: KubeObject): StatefulSet {
+function statefulSetFor(vaultlet: KubeObject): NewObject<StatefulSet> {
   const { metadata, spec } = vaultlet;
   const labels = {
     'app.kubernetes.io/name': 'vaultlet',

@@ -158,7 +158,7 @@ describe("a Pod's table row", () => {
     const pod: Pod = {
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { name: 'p', creationTimestamp: ago(90) },
+      metadata: { name: 'p', uid: 'p', creationTimestamp: ago(90) },
       spec: {
         containers: [{ name: 'c' }],
         nodeName: 'node01',
