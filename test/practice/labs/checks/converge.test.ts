@@ -1,6 +1,6 @@
-// converge: how a failed `first` command is reported.
+// converge: conditions that must become true and stay true, and how a failed `first` command is reported.
 import { expect, it } from 'vitest';
-import { gradeScript } from './fixture.ts';
+import { clusterAfter, findingsOf, gradeScript } from './fixture.ts';
 
 const steps = [
   'kubectl exec web -- cat /lost',
@@ -33,4 +33,19 @@ it("reports a failed command without showing the grader's command line", async (
     'check-2': ['the file /lost: it is missing'],
     'check-3': 'passed',
   });
+});
+
+const world = clusterAfter(['kubectl run brief --image=busybox:1.37 --restart=Never -- sleep 30']);
+
+it.each([
+  ['Running', { within: 20, hold: 5 }, []],
+  ['Running', { within: 20, hold: 60 }, ['Running | Succeeded']],
+  ['Succeeded', { within: 60 }, []],
+  ['Succeeded', { within: 20 }, ['Succeeded | Running']],
+])('waits for the phase %s with %j, on a copy of the cluster', (phase, times, findings) => {
+  const { now } = world;
+  const conditions = [{ that: `object.status.phase == "${phase}"`, expect: phase }];
+  const spec = { resource: 'pods', namespace: 'default', name: 'brief', conditions, ...times };
+  expect(findingsOf(world, 'converge', spec)).toEqual(findings);
+  expect(world.now).toBe(now);
 });

@@ -1,9 +1,29 @@
-// Helpers that grade a minimal lab, consisting only of checks, after running a script.
+// Helpers that evaluate one check directly, or grade a minimal lab, consisting only of checks, after running a script.
 import { Cluster } from '#cluster/index.ts';
 import { type CheckResult, loadLab, checkStatusOf } from '#practice/labs/index.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { runScript } from '#app/proofs/script.ts';
-import { prepareLabCached } from '../learner.ts';
+import { getCheckKind } from '#practice/labs/checks/index.ts';
+import type { CheckContext } from '#practice/labs/checks/kind.ts';
+import type { LabCluster } from '#practice/labs/labCluster.ts';
+import { runSetupStep } from '#practice/labs/prepare.ts';
+import { createLabWorld } from '#practice/session/world.ts';
+import { bornOnce, prepareLabCached } from '../learner.ts';
+
+/** Runs setup steps on a copy of `base`, or on a new cluster. */
+export function clusterAfter(steps: readonly string[], base?: LabCluster): LabCluster {
+  const world = base?.fork() ?? createLabWorld(new Cluster(bornOnce('standard')));
+  for (const step of steps) runSetupStep(step, world, {});
+  return world;
+}
+
+/** Evaluates one check, and returns each finding as `EXPECTED | FOUND`. */
+export function findingsOf(world: LabCluster, kind: string, fields: object, context?: Partial<CheckContext>): string[] {
+  const spec = { id: 'x', kind, title: 'x', weight: 100, ...fields };
+  return getCheckKind(kind)
+    .run(spec, { world, before: { objects: {}, files: {} }, files: {}, readFile: () => undefined, ...context })
+    .map(({ expected, found }) => `${expected} | ${found}`);
+}
 
 export interface CheckFixture {
   /** The checks in lab.yaml syntax. The first one gets the remaining weight. */

@@ -1,14 +1,9 @@
-// Tests the host and reboot checks, which grade a host's state now and after a reboot.
+// host: the state that conditions can read, and how a failure is reported.
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '#cluster/index.ts';
-import { getCheckKind } from '#practice/labs/checks/index.ts';
 import { PreparationError, runSetupStep } from '#practice/labs/prepare.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { classifyMistakes } from '#practice/labs/index.ts';
-import { gradeScript, resultsAfter } from './fixture.ts';
-import { bornOnce } from '../learner.ts';
+import { clusterAfter, findingsOf } from './fixture.ts';
 
-const world = createLabWorld(new Cluster(bornOnce('standard'), false));
+const world = clusterAfter([]);
 
 describe('host state available to conditions', () => {
   it.each([
@@ -81,22 +76,11 @@ describe('host state available to conditions', () => {
     ['node02', 'asked.status == 0 && asked.stdout == "node02 root\\n"'],
   ])('%s: %s', (host, that) => {
     const spec = {
-      id: 'x',
-      kind: 'host',
-      title: 'x',
-      weight: 100,
       host,
       run: { asked: 'echo $(hostname) $(whoami)' },
       conditions: [{ that, expect: 'it' }],
     };
-    expect(
-      getCheckKind('host').run(spec, {
-        world,
-        before: { objects: {}, files: {} },
-        files: {},
-        readFile: () => undefined,
-      }),
-    ).toEqual([]);
+    expect(findingsOf(world, 'host', spec)).toEqual([]);
   });
 });
 
@@ -104,147 +88,23 @@ it.each(['!("kubelet" in host.units)', 'host.name == "node01" && !(("kubelet" in
   'reports the condition as not met when %s fails',
   (that) => {
     const spec = {
-      id: 'x',
-      kind: 'host',
-      title: 'x',
-      weight: 100,
       host: 'node01',
       conditions: [{ that, expect: 'it' }],
     };
-    expect(
-      getCheckKind('host').run(spec, {
-        world,
-        before: { objects: {}, files: {} },
-        files: {},
-        readFile: () => undefined,
-      }),
-    ).toEqual([{ expected: 'it', found: 'this condition is not met' }]);
+    expect(findingsOf(world, 'host', spec)).toEqual(['it | this condition is not met']);
   },
 );
 
 describe('commands that need a terminal', () => {
   it.each([['tail -f /etc/hostname', 'the command never exits']])('%s', (line, why) => {
     const spec = {
-      id: 'x',
-      kind: 'host',
-      title: 'x',
-      weight: 100,
       host: 'node01',
       run: { asked: line },
       conditions: [{ that: 'true', expect: 'it' }],
     };
-    expect(
-      getCheckKind('host').run(spec, {
-        world,
-        before: { objects: {}, files: {} },
-        files: {},
-        readFile: () => undefined,
-      }),
-    ).toEqual([{ expected: 'x', found: why }]);
+    expect(findingsOf(world, 'host', spec)).toEqual([`x | ${why}`]);
     expect(() => runSetupStep(`ssh node01 "${line}"`, world.fork(), {})).toThrow(
       new PreparationError(`ssh node01 "${line}"`, why),
     );
   });
 });
-
-const checks = `
-  - id: forwarding
-    kind: host
-    title: Forwarding
-    weight: 20
-    host: node02
-    conditions:
-      - that: host.files[?"/etc/sysctl.d/90-forward.conf"].?lines.orValue([]).exists(l, l == "net.ipv4.ip_forward=1")
-        expect: forwarding in a file
-        found: '"none"'
-  - id: kept
-    kind: reboot
-    title: Kept
-    weight: 30
-    host: node02
-    conditions:
-      - that: host.parameters["net.ipv4.ip_forward"] == "1"
-        expect: forwarding
-  - id: ready
-    kind: reboot
-    title: Ready
-    weight: 30
-    host: node02
-    resource: nodes
-    name: node02
-    conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
-        expect: a node that is ready
-        found: object.status.conditions.filter(c, c.type == "Ready").map(c, c.status)
-      - that: host.units.kubelet.active == "active"
-        expect: a kubelet that runs
-    kept: true
-  - id: running
-    kind: host
-    title: Running
-    weight: 20
-    host: node02
-    kept: true
-    conditions:
-      - {that: host.units.kubelet.active == "active", expect: a kubelet that runs}
-`;
-const prepare = ['ssh node02 rm /etc/sysctl.d/k8s.conf', 'ssh node02 reboot', 'rest'];
-const notScored = 'not scored';
-
-it.each([
-  [
-    'nothing',
-    '',
-    {
-      forwarding: ['forwarding in a file: none'],
-      kept: ['forwarding (after rebooting node02): 0'],
-      ready: notScored,
-      running: notScored,
-    },
-  ],
-  [
-    'in a file',
-    'ssh node02 "echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/90-forward.conf"',
-    { forwarding: 'passed', kept: 'passed', ready: 'passed', running: 'passed' },
-  ],
-  [
-    'on another machine',
-    'ssh node01 "echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/90-forward.conf"',
-    {
-      forwarding: ['forwarding in a file: this was done on node01 instead of node02'],
-      kept: ['forwarding (after rebooting node02): 0'],
-      ready: notScored,
-      running: notScored,
-    },
-  ],
-  [
-    'on a machine that restarts at this moment',
-    'ssh node02 "echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/90-forward.conf; sudo reboot"',
-    { forwarding: 'passed', kept: 'passed', ready: 'passed', running: 'passed' },
-  ],
-  [
-    'with a kubelet that does not start with the machine',
-    `ssh node02 "echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/90-forward.conf"
-ssh node02 sudo rm /etc/systemd/system/multi-user.target.wants/kubelet.service`,
-    {
-      forwarding: 'passed',
-      kept: 'passed',
-      ready: [
-        'a node that is ready (after rebooting node02): Unknown',
-        'a kubelet that runs (after rebooting node02): inactive',
-      ],
-      running: 'passed',
-    },
-  ],
-])('%s', async (_, script, expected) => expect(await gradeScript({ checks, prepare }, script)).toEqual(expected));
-
-it.each([
-  ['right until the next reboot', 'ssh node02 sudo sysctl -w net.ipv4.ip_forward=1', ['check/host', 'reboot']],
-  [
-    'right on another machine',
-    'ssh node01 "echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/90-forward.conf"',
-    ['machine', 'check/reboot'],
-  ],
-])('classifies %s as a careless mistake', async (_, script, faults) =>
-  expect(classifyMistakes(await resultsAfter({ checks, prepare }, script))).toEqual(faults),
-);

@@ -1,20 +1,14 @@
-// Tests the probe and dns checks, which run clients in Pods on a copy of the cluster.
+// probe: connections from client Pods on a copy of the cluster.
 import { expect, it } from 'vitest';
-import { Cluster } from '#cluster/index.ts';
-import { getCheckKind } from '#practice/labs/checks/index.ts';
-import { createLabWorld } from '#practice/session/world.ts';
-import { bornOnce } from '../learner.ts';
+import { clusterAfter, findingsOf } from './fixture.ts';
 
-const cluster = new Cluster(bornOnce('standard'));
-const world = createLabWorld(cluster);
-for (const line of [
-  'create namespace mill',
-  'run web -n mill --image=nginx:1.29 --labels=app=web --port=80 --expose',
-  'run client -n mill --image=busybox:1.37 -- sleep 1d',
-  'label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite',
-])
-  expect(world.kubectl(line.split(' '), {})).toMatchObject({ status: 0 });
-world.rest(world.now + 120_000);
+const world = clusterAfter([
+  'kubectl create namespace mill',
+  'kubectl run web -n mill --image=nginx:1.29 --labels=app=web --port=80 --expose',
+  'kubectl run client -n mill --image=busybox:1.37 -- sleep 1d',
+  'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite',
+  'rest',
+]);
 const policy = {
   apiVersion: 'networking.k8s.io/v1',
   kind: 'NetworkPolicy',
@@ -26,41 +20,34 @@ const policy = {
 };
 world.client.create('networkpolicies.networking.k8s.io', policy);
 
-function findings(kind: string, fields: object): string[] {
-  const spec = { id: 'x', kind, title: 'x', weight: 100, within: 0, ...fields };
-  return getCheckKind(kind)
-    .run(spec, { world, before: { objects: {}, files: {} }, files: {}, readFile: () => undefined })
-    .map(({ expected, found }) => `${expected} | ${found}`);
-}
-
 const client = { namespace: 'mill', pod: 'client' };
 const stranger = { namespace: 'default', labels: { job: 'none' } };
 
 it.each([
-  ['a service answers', { from: client, to: { host: 'web', port: 80, status: 200, body: 'Welcome to nginx' } }, []],
+  ['a Service responds', { from: client, to: { host: 'web', port: 80, status: 200, body: 'Welcome to nginx' } }, []],
   ['a policy keeps others out', { from: stranger, to: { host: 'web.mill', port: 80 }, answers: false }, []],
   [
-    'who is kept out',
+    'a required connection is denied',
     { from: stranger, to: { namespace: 'mill', selector: 'app=web', port: 80 } },
     ['a Pod labeled job=none in namespace default can connect to Pod web port 80 | the connection timed out'],
   ],
   [
-    'who gets through',
+    'a forbidden connection succeeds',
     { from: client, to: { host: 'web', port: 80 }, answers: false },
     ['Pod client in namespace mill cannot connect to web port 80 | the connection succeeds'],
   ],
   [
-    'another page',
+    'a wrong status',
     { from: client, to: { host: 'web', port: 80, path: '/no', status: 200 } },
     ['Pod client in namespace mill can connect to web port 80 at /no and gets status 200 | status 404'],
   ],
   [
-    'a name that nobody has',
+    'an unknown name',
     { from: client, to: { host: 'wep', port: 80 } },
     ['Pod client in namespace mill can connect to wep port 80 | the name does not resolve'],
   ],
   [
-    'nobody listens',
+    'a closed port',
     { from: client, to: { nodes: true, port: 30999 } },
     ['controlplane', 'node01', 'node02'].map(
       (node) => `Pod client in namespace mill can connect to node ${node} port 30999 | connection refused`,
@@ -71,29 +58,8 @@ it.each([
     { from: { namespace: 'mill', selector: 'app=no' }, to: { host: 'web', port: 80 } },
     ['a Pod labeled app=no in namespace mill is running | there is no such running Pod'],
   ],
-])('probe: %s', (_, each, expected) => {
-  expect(findings('probe', { tries: [each] })).toEqual(expected);
-});
-
-const others = { web: { resource: 'services', namespace: 'mill', name: 'web' } };
-
-it.each([
-  ['a short name at home', { from: client, name: 'web', addresses: '[web.spec.clusterIP]' }, []],
-  ['not elsewhere', { from: stranger, name: 'web', resolves: false }, []],
-  [
-    'unknown',
-    { from: stranger, name: 'web' },
-    ['web resolves from a Pod labeled job=none in namespace default | the name does not resolve'],
-  ],
-  [
-    'another address',
-    { from: client, name: 'web', addresses: '["10.0.0.1"]' },
-    [
-      `web resolves to 10.0.0.1 from Pod client in namespace mill | ${world.client.get('services', 'web', 'mill').spec.clusterIP}`,
-    ],
-  ],
-])('dns: %s', (_, each, expected) => {
-  expect(findings('dns', { lookups: [each], with: others })).toEqual(expected);
+])('%s', (_, each, expected) => {
+  expect(findingsOf(world, 'probe', { tries: [each], within: 0 })).toEqual(expected);
 });
 
 it('leaves no Pods in the original cluster', () => {
