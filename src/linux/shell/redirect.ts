@@ -213,7 +213,7 @@ function openForWriting(
 }
 
 /**
- * Runs `run` with the redirections applied, or prints the error and returns 1. With `isPermanent`, they stay in effect
+ * Runs `program` with the redirections applied, or prints the error and returns 1. With `isPermanent`, they stay in effect
  * afterward.
  */
 export function* withRedirections(

@@ -104,7 +104,7 @@ function syncPodOrRetry(host: HostState, key: string, context: KubeletContext): 
 }
 
 function ensurePodRecord(host: HostState, pod: Pod, now: Instant, manifest?: string): HostPod {
-  const uid = pod.metadata.uid as string;
+  const uid = pod.metadata.uid;
   const known = host.pods[uid];
   if (known) return known;
   const record: HostPod = {
@@ -181,10 +181,10 @@ function checkAdmission(
   shown: () => Pod | undefined,
 ): { requeueAt: RequeueAt } | undefined {
   const { host, pod, context } = candidate;
-  const known = host.pods[pod.metadata.uid as string];
+  const known = host.pods[pod.metadata.uid];
   if (known && readmitPod(candidate, known)) return undefined;
   const requeueAt = known && cleanUpOrphanedPod(host, known, context);
-  return host.pods[pod.metadata.uid as string] ? { requeueAt } : rejectIfInadmissible(candidate, shown());
+  return host.pods[pod.metadata.uid] ? { requeueAt } : rejectIfInadmissible(candidate, shown());
 }
 
 function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContext): RequeueAt {
@@ -201,7 +201,7 @@ function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContex
 }
 
 function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): RequeueAt {
-  const known = host.pods[pod.metadata.uid as string];
+  const known = host.pods[pod.metadata.uid];
   const done = isPodTerminal(pod);
   if (done && !known) {
     if (pod.metadata.deletionTimestamp) deletePodObject(pod, context);

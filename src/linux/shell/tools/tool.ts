@@ -22,7 +22,7 @@ interface ToolConfig {
   inOrder?: boolean;
 }
 
-/** Defines a command that parses the given options and then runs `run`. */
+/** Defines a command that parses the given options and then runs `program`. */
 export function defineTool(
   optionSpec: readonly string[],
   program: (call: CommandCall, options: ToolOptions) => ShellProgram<number>,

@@ -93,7 +93,7 @@ function restartOne(context: SystemctlContext, unit: string): number {
   return startOne(context, unit, context.verb);
 }
 
-/** Builds a subcommand that runs `run` on each unit independently. The last failure determines the exit status. */
+/** Builds a subcommand that calls `run` on each unit independently. The last failure determines the exit status. */
 const perUnitVerb = (run: (context: SystemctlContext, unit: string) => number): SystemctlVerb =>
   function* (context) {
     let status = 0;

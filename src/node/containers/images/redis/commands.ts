@@ -34,7 +34,7 @@ const unwrapValue = (value: RedisValue, sort: ValueType): unknown =>
   sort in value ? (value as Record<string, unknown>)[sort] : undefined;
 
 /**
- * Runs `run` on a key's value of the given type. A missing key starts as `none`, and a collection that ends up empty
+ * Calls `run` on a key's value of the given type. A missing key starts as `none`, and a collection that ends up empty
  * is deleted.
  */
 function withValue<S extends ValueType>(
