@@ -24,7 +24,7 @@ export const progressDelay = 1000;
 /**
  * The minimum intervals between progress reports and between saves, in milliseconds. Saving a large cluster is slow.
  */
-const minIntervals = { told: 200, saved: 1000 };
+const minIntervals = { report: 200, save: 1000 };
 /** How long a process that handles keys and signals may simulate at a time, in milliseconds. */
 const sliceDuration = 25;
 const maxSaveTimeFraction = 0.1;
@@ -50,7 +50,7 @@ export class CheckpointSchedule {
 
   /** Saves if enough work would be lost without it, and returns whether it did. */
   saveIfDue(save: () => void): boolean {
-    if (this.unsaved < Math.max(minIntervals.saved, this.saveDuration / maxSaveTimeFraction)) return false;
+    if (this.unsaved < Math.max(minIntervals.save, this.saveDuration / maxSaveTimeFraction)) return false;
     const before = monotonicNow();
     save();
     this.saveDuration = monotonicNow() - before;
@@ -75,11 +75,11 @@ export function advanceWithProgress(
   let reportedAt = 0;
   for (let stepSize = minute; ; ) {
     const before = monotonicNow();
-    if (advanceBriefly(cluster, Math.min(until, cluster.now + stepSize), minIntervals.told) && cluster.now >= until)
+    if (advanceBriefly(cluster, Math.min(until, cluster.now + stepSize), minIntervals.report) && cluster.now >= until)
       break;
     const now = monotonicNow();
-    stepSize = now - before < minIntervals.told / 4 ? stepSize * 2 : Math.max(1000, stepSize / 2);
-    if (now - startedAt >= progressDelay && now - reportedAt > minIntervals.told) {
+    stepSize = now - before < minIntervals.report / 4 ? stepSize * 2 : Math.max(1000, stepSize / 2);
+    if (now - startedAt >= progressDelay && now - reportedAt > minIntervals.report) {
       reportedAt = now;
       onProgress?.({ from, now: cluster.now, until });
     }

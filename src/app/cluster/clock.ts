@@ -80,7 +80,7 @@ export class ClusterClock {
   }
 
   /** The cluster time at which the hosts go to sleep without further access. Never earlier than the deadline. */
-  get bedtime(): number {
+  get sleepsAt(): number {
     return this.at(Math.max(this.note.wall + idleTimeout, this.note.end?.wall ?? 0));
   }
 

@@ -16,7 +16,7 @@ interface ObservedState {
   revision: number;
   programs: string;
   /** The most recently captured network exchange. */
-  heard: unknown;
+  lastFlow: unknown;
 }
 
 export class ClusterPoller {
@@ -24,7 +24,7 @@ export class ClusterPoller {
   private timer: NodeJS.Timeout | undefined;
   /** Whether to capture network traffic as well. */
   listens = false;
-  private glances = 0;
+  private pollCount = 0;
 
   constructor(private readonly lease: LabLease) {}
 
@@ -52,10 +52,10 @@ export class ClusterPoller {
   private poll(): boolean {
     if (this.lease.isStale()) catchUpQuietly(this.lease);
     else catchUpIfDue(this.lease);
-    if (this.listens && this.glances++ % pollsPerSecond === 0) this.listen();
+    if (this.listens && this.pollCount++ % pollsPerSecond === 0) this.listen();
     const { cluster, seen } = this;
     const { etcd, programs, overheard } = cluster.state;
-    const now = { cluster, revision: etcd.revision, programs, heard: overheard?.talks.at(-1) };
+    const now = { cluster, revision: etcd.revision, programs, lastFlow: overheard?.talks.at(-1) };
     const isNew = !seen || Object.entries(now).some(([name, value]) => seen[name as keyof ObservedState] !== value);
     if (isNew) this.seen = now;
     return isNew;

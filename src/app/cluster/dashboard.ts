@@ -17,17 +17,17 @@ const administrator = { kind: 'component', user: 'kubernetes-admin', groups: ['s
 export class Dashboard {
   overview: ClusterOverview | undefined;
   /** The reason that the last refresh failed. */
-  trouble: string | undefined;
+  error: string | undefined;
   private readonly observer = new ClusterOverviewReader();
-  private readonly onlooker: ClusterPoller;
+  private readonly poller: ClusterPoller;
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly lease: LabLease,
     private readonly changed: () => void,
   ) {
-    this.onlooker = new ClusterPoller(lease);
-    this.onlooker.watch(() => this.refresh());
+    this.poller = new ClusterPoller(lease);
+    this.poller.watch(() => this.refresh());
     this.refresh();
     this.measureIn(initialMetricsInterval);
   }
@@ -46,9 +46,9 @@ export class Dashboard {
 
   private refresh(measures = false): void {
     try {
-      this.trouble = withLease(this.lease, () => this.read(measures));
+      this.error = withLease(this.lease, () => this.read(measures));
     } catch (error) {
-      this.trouble = errorMessage(error);
+      this.error = errorMessage(error);
     }
     this.changed();
   }
@@ -57,9 +57,9 @@ export class Dashboard {
   private read(measures: boolean): string | undefined {
     const { transport } = this.lease.cluster;
     if (!transport) return 'the API server is not responding';
-    const ask = createApiGetter(transport, administrator);
-    if (measures) this.observer.measure(ask);
-    this.overview = this.observer.read(ask);
+    const get = createApiGetter(transport, administrator);
+    if (measures) this.observer.measure(get);
+    this.overview = this.observer.read(get);
     return undefined;
   }
 
@@ -73,6 +73,6 @@ export class Dashboard {
 
   close(): void {
     clearTimeout(this.timer);
-    this.onlooker.close();
+    this.poller.close();
   }
 }

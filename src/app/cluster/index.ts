@@ -86,7 +86,7 @@ export function createSandbox(profile: LabProfile, release: Release): { state: C
 export function resetCluster(lease: LabLease, profile: LabProfile, release?: Release): void {
   lease.replaceCluster(() => {
     const state = createClusterState(profile, Date.now(), release);
-    installKubeconfig(lease.folder, adminKubeconfig(state));
+    installKubeconfig(lease.directory, adminKubeconfig(state));
     return state;
   });
 }
@@ -126,16 +126,16 @@ export function installKubeconfig(home: string, text: string): void {
 }
 
 /** The file in which `cka-lab serve` records its port while it is listening. */
-export const servePortPath = (folder: string): string => join(folder, 'serve.port');
+export const servePortPath = (directory: string): string => join(directory, 'serve.port');
 
 /**
  * Maps the address of `cka-lab serve` to the API server's default address, so that kubectl reaches it without using the
  * network.
  */
-function canonicalOrigin(folder: string, origin: string): string {
+function canonicalOrigin(directory: string, origin: string): string {
   const port = /^https:\/\/(?:127\.0\.0\.1|localhost):(\d+)$/.exec(origin)?.[1];
   if (port === undefined || port === '6443') return origin;
-  const note = servePortPath(folder);
+  const note = servePortPath(directory);
   return existsSync(note) && readFileSync(note, 'utf8') === port ? 'https://127.0.0.1:6443' : origin;
 }
 
@@ -145,7 +145,7 @@ function canonicalOrigin(folder: string, origin: string): string {
  */
 export function connectThroughLease(lease: LabLease): (origin: string) => Transport | undefined {
   return (address) => {
-    const origin = canonicalOrigin(lease.folder, address);
+    const origin = canonicalOrigin(lease.directory, address);
     const transport = connectToApiServer(lease.cluster, origin);
     if (!transport) return undefined;
     return {

@@ -45,12 +45,12 @@ export class ClusterReplacedError extends Error {
  * Older versions saved the absolute path of a suspended cluster's directory, which is wrong once the lab home has
  * moved.
  */
-const withRelativeFolder = (end: SnapshotDeadline): SnapshotDeadline => ({
+const withRelativeDirectory = (end: SnapshotDeadline): SnapshotDeadline => ({
   ...end,
   folder: end.folder.replaceAll('\\', '/').replace(/^.*\/(?=shelf\/exam\/\d+$)/, ''),
 });
 
-export class ClusterLease<State extends TimedState, Being extends LeasedCluster<State>> {
+export class ClusterLease<State extends TimedState, Instance extends LeasedCluster<State>> {
   private readonly lock: FileLock;
   private readonly file: SaveFile;
   private generation = '';
@@ -58,7 +58,7 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   private saved: JsonLines = [];
   /** Called after the cluster is saved and the lock is released. */
   whenSaved: () => void = () => {};
-  private being: Being | undefined;
+  private instance: Instance | undefined;
   private isHeld = false;
   /** Set while the lease is held without the lock, because the lab home is full or read-only. */
   private lockFailure: DiskError | undefined;
@@ -70,19 +70,19 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   passing: OnAdvanceProgress | undefined;
 
   constructor(
-    readonly folder: string,
-    private readonly life: ClusterLifecycle<State, Being>,
+    readonly directory: string,
+    private readonly life: ClusterLifecycle<State, Instance>,
     wall: () => number = Date.now,
   ) {
-    ensureDirectory(folder);
+    ensureDirectory(directory);
     this.clock = new ClusterClock(wall);
-    this.lock = new FileLock(folder);
-    this.file = new SaveFile(folder, 'cluster');
+    this.lock = new FileLock(directory);
+    this.file = new SaveFile(directory, 'cluster');
   }
 
-  get cluster(): Being {
-    if (!this.being) throw new Error('internal error: the cluster is not loaded');
-    return this.being;
+  get cluster(): Instance {
+    if (!this.instance) throw new Error('internal error: the cluster is not loaded');
+    return this.instance;
   }
 
   /** Whether the cluster belongs to a lab or an exam task, rather than being the user's sandbox. */
@@ -112,7 +112,7 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   resumeBriefly(): void {
     this.acquire(() => {
       if (this.advanceSlice() || this.clock.ended) this.pass();
-      else this.unchanged?.intervals.push({ due: this.cluster.now, bedtime: this.cluster.now });
+      else this.unchanged?.intervals.push({ due: this.cluster.now, sleepsAt: this.cluster.now });
     });
   }
 
@@ -134,25 +134,25 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   private advanceSlice(): boolean {
     const { cluster, clock } = this;
     const due = clock.ended?.now ?? this.due();
-    const sleeps = cluster.sleep && due > clock.bedtime;
+    const sleeps = cluster.sleep && due > clock.sleepsAt;
     if (sleeps) cluster.postponeResyncs?.(due);
-    return advanceBriefly(cluster, sleeps ? clock.bedtime : due);
+    return advanceBriefly(cluster, sleeps ? clock.sleepsAt : due);
   }
 
-  private acquire(work: () => void): void {
+  private acquire(action: () => void): void {
     this.lockFailure = this.lock.acquireIfWritable();
     this.isHeld = true;
     try {
       this.loadLatest();
-      work();
+      action();
     } catch (error) {
       this.abandon();
       throw error;
     }
   }
 
-  private whileLocked(work: () => void): void {
-    this.acquire(work);
+  private whileLocked(action: () => void): void {
+    this.acquire(action);
     this.release();
   }
 
@@ -161,7 +161,7 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
       this.replace(state);
       this.save(true);
     });
-    if (!this.being || this.generation !== this.file.generation()) this.load();
+    if (!this.instance || this.generation !== this.file.generation()) this.load();
   }
 
   /** Saves any changes and releases the lock. */
@@ -195,7 +195,7 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
 
   /** Releases the lock and discards all changes since the last save. */
   abandon(): void {
-    this.being = undefined;
+    this.instance = undefined;
     this.release();
   }
 
@@ -213,7 +213,7 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   /** Simulates the time since the last access. After the idle timeout, the hosts sleep for the rest of it. */
   private pass(): void {
     this.saveDeadlineState();
-    const interval = { due: this.due(), bedtime: this.clock.bedtime };
+    const interval = { due: this.due(), sleepsAt: this.clock.sleepsAt };
     passInterval(this.cluster, interval, (until) => this.advance(until));
     this.unchanged?.intervals.push(interval);
   }
@@ -240,15 +240,15 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
     if (!ended) return;
     this.advance(ended.now);
     if (this.lockFailure) throw this.lockFailure;
-    const folder = resolve(this.folder, ended.folder);
-    ensureDirectory(folder);
-    new SaveFile(folder, 'cluster').write(this.life.pack(this.cluster.state));
+    const directory = resolve(this.directory, ended.folder);
+    ensureDirectory(directory);
+    new SaveFile(directory, 'cluster').write(this.life.pack(this.cluster.state));
     this.clock.forgetEnd();
   }
 
   /** Whether another process has written since the last read. Does not require the lock. */
   isStale(): boolean {
-    return !this.being || this.generation !== this.file.generation();
+    return !this.instance || this.generation !== this.file.generation();
   }
 
   /** Advances the cluster clock ahead of wall-clock time. */
@@ -262,28 +262,28 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   }
 
   /** Replaces the saved cluster without reading it. The caller must not hold the lease. */
-  replaceCluster(make: () => State, entry?: ClusterReplaceOptions): void {
+  replaceCluster(create: () => State, entry?: ClusterReplaceOptions): void {
     this.lock.acquire();
-    this.exchange(make, entry);
+    this.exchange(create, entry);
   }
 
   /**
-   * Like `startAnew`, but loads the old cluster first and keeps it if `make` returns undefined. A lab's or task's
+   * Like `startOver`, but loads the old cluster first and keeps it if `create` returns undefined. A lab's or task's
    * cluster is not advanced, since it is about to be discarded.
    */
-  replaceBy(make: () => State | undefined, entry?: ClusterReplaceOptions): void {
+  replaceBy(create: () => State | undefined, entry?: ClusterReplaceOptions): void {
     this.lock.acquire();
     this.exchange(() => {
       this.loadLatest();
       if (!this.isGuest) this.pass();
-      return make();
+      return create();
     }, entry);
   }
 
-  private exchange(make: () => State | undefined, entry?: ClusterReplaceOptions): void {
+  private exchange(create: () => State | undefined, entry?: ClusterReplaceOptions): void {
     let isSaved = false;
     try {
-      const state = make();
+      const state = create();
       if (state) this.replace(state, entry);
       this.save(state !== undefined);
       isSaved = true;
@@ -300,12 +300,12 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   }
 
   private replace(state: State, { end, guest = false }: ClusterReplaceOptions = {}): void {
-    this.being = this.life.instantiate(state);
+    this.instance = this.life.instantiate(state);
     // A stored cluster was asleep for the time that it was stored.
-    this.being.sleep?.(this.clock.wall());
+    this.instance.sleep?.(this.clock.wall());
     const id = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
-    this.clock.set(this.being.now, {
-      end: end && { ...end, folder: relative(this.folder, end.folder).replaceAll(sep, '/') },
+    this.clock.set(this.instance.now, {
+      end: end && { ...end, folder: relative(this.directory, end.folder).replaceAll(sep, '/') },
       guest,
       id,
     });
@@ -325,30 +325,30 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
     this.unchanged = { lines: packed, now: clock.now, intervals: [] };
     this.clock.read({
       ...clock,
-      end: clock.end && withRelativeFolder(clock.end),
+      end: clock.end && withRelativeDirectory(clock.end),
       guest: clock.guest ?? this.life.isGuest?.() ?? false,
     });
     const state = this.life.unpack(packed);
     state.sim.now = clock.now;
     const isFromOthers = !isCurrentVersion(saved.by);
-    this.being = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
+    this.instance = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
     if (isFromOthers) this.clock.isMoved = true;
   }
 
-  private pack({ state }: Being): JsonLines {
+  private pack({ state }: Instance): JsonLines {
     return this.life.pack({ ...state, sim: { ...state.sim, now: 0 } });
   }
 
   /** A command that only reads succeeds even if the lab home is full or read-only. */
   private save(isAnother = false): void {
-    if (!this.being) return;
-    const packed = this.pack(this.being);
+    if (!this.instance) return;
+    const packed = this.pack(this.instance);
     try {
       if (this.clock.isOld || !isSame(packed, this.saved)) this.write(packed, isAnother);
     } catch (error) {
       if (!isUnwritable(error) || !this.hasOnlyTimePassed(packed)) throw error;
     }
-    this.unchanged = { lines: packed, now: this.being.now, intervals: [] };
+    this.unchanged = { lines: packed, now: this.instance.now, intervals: [] };
   }
 
   private write(packed: JsonLines, isAnother = false): void {
@@ -376,15 +376,15 @@ export class ClusterLease<State extends TimedState, Being extends LeasedCluster<
   }
 }
 
-/** Runs `work` while holding the lease. Its changes are saved unless it throws. */
+/** Runs `action` while holding the lease. Its changes are saved unless it throws. */
 export function withLease<Result>(
   lease: Pick<ClusterLease<TimedState, LeasedCluster<TimedState>>, 'resume' | 'suspend' | 'abandon'>,
-  work: () => Result,
+  action: () => Result,
 ): Result {
   lease.resume();
   let result: Result;
   try {
-    result = work();
+    result = action();
   } catch (error) {
     lease.abandon();
     throw error;

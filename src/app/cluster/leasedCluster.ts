@@ -19,10 +19,10 @@ export interface TimedState {
   sim: { now: number };
 }
 
-export interface ClusterLifecycle<State, Being extends LeasedCluster<State>> {
+export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> {
   /** Creates the initial state when there is no save file yet. */
   createState(now: number): State;
-  instantiate(state: State): Being;
+  instantiate(state: State): Instance;
   /** Serializes the state as JSON lines. */
   pack(state: State): string[];
   unpack(lines: JsonLines): State;
@@ -34,18 +34,18 @@ export interface ClusterLifecycle<State, Being extends LeasedCluster<State>> {
   isGuest?(): boolean;
 }
 
-/** The time covered by one call of `resume`: the cluster ran until `bedtime` at most, and then slept until `due`. */
+/** The time covered by one call of `resume`: the cluster ran until `sleepsAt` at most, and then slept until `due`. */
 export interface Interval {
-  bedtime: number;
+  sleepsAt: number;
   due: number;
 }
 
 export function passInterval(
   cluster: LeasedCluster<unknown>,
-  { bedtime, due }: Interval,
+  { sleepsAt, due }: Interval,
   advance: (until: number) => void,
 ): void {
-  if (cluster.sleep && due > bedtime) cluster.postponeResyncs?.(due);
-  advance(cluster.sleep ? Math.min(due, bedtime) : due);
+  if (cluster.sleep && due > sleepsAt) cluster.postponeResyncs?.(due);
+  advance(cluster.sleep ? Math.min(due, sleepsAt) : due);
   cluster.sleep?.(due);
 }

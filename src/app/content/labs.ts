@@ -25,11 +25,11 @@ import {
   pinRelease,
   withReleaseValues,
 } from '#practice/session/labs/index.ts';
-import { getPrebuiltContent, packageFolder, createContentReader } from './packageFolder.ts';
+import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
 import { getChosenRelease } from '../cluster/release.ts';
 import type { Release } from '#releases/index.ts';
 
-const labsFolder = (): string => join(packageFolder(), 'labs');
+const labsDirectory = (): string => join(packageDirectory(), 'labs');
 
 const listSubdirectories = (path: string): string[] =>
   readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [join(path, entry.name)] : []));
@@ -41,53 +41,59 @@ const listSubdirectories = (path: string): string[] =>
 const readLabText = (path: string): string => decodeStrictly(readFileSync(path)).replace(/\r\n?/g, '\n');
 
 /** Reads all files under a directory, keyed by relative path. */
-export function readFilesRecursively(folder: string): Record<string, string> {
-  const paths = readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+export function readFilesRecursively(directory: string): Record<string, string> {
+  const paths = readdirSync(directory, { recursive: true, withFileTypes: true }).flatMap((entry) =>
     entry.isFile() ? [join(entry.parentPath ?? entry.path, entry.name)] : [],
   );
   return Object.fromEntries(
-    paths.sort().map((path) => [relative(folder, path).replaceAll(sep, '/'), readLabText(path)]),
+    paths.sort().map((path) => [relative(directory, path).replaceAll(sep, '/'), readLabText(path)]),
   );
 }
 
-const pagesFolder = (root: string): string => join(root, 'pages');
+const pagesDirectory = (root: string): string => join(root, 'pages');
 
-const incidentsFolder = (root: string): string => join(root, 'incidents');
+const incidentsDirectory = (root: string): string => join(root, 'incidents');
 
-const skillsFile = (): string => join(labsFolder(), 'skills.yaml');
+const skillsFile = (): string => join(labsDirectory(), 'skills.yaml');
 
 export const loadSkillList = (): readonly Skill[] => loadSkills('labs/skills.yaml', readLabText(skillsFile()));
 
 /** Loads the documentation pages, sorted by group order and then by title. */
-export const loadPages = (root: string = labsFolder()): readonly DocsPage[] => {
+export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] => {
   const order = Object.keys(pageGroups);
-  const pages = Object.entries(readFilesRecursively(pagesFolder(root))).map(([path, text]) =>
+  const pages = Object.entries(readFilesRecursively(pagesDirectory(root))).map(([path, text]) =>
     loadPage(`labs/pages/${path}`, text, readSkills()),
   );
   return pages.sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group) || a.title.localeCompare(b.title, 'en'));
 };
 
 /** Loads every lab from its directory, ordered by domain and then by directory name. */
-export const loadLabs = (root: string = labsFolder()): readonly Lab[] => {
+export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
   const pages = loadPages(root).map(({ id }) => id);
   return listSubdirectories(root)
-    .filter((folder) => folder !== pagesFolder(root) && folder !== incidentsFolder(root))
+    .filter((directory) => directory !== pagesDirectory(root) && directory !== incidentsDirectory(root))
     .flatMap(listSubdirectories)
-    .map((folder) =>
-      loadLab(relative(dirname(root), folder).replaceAll('\\', '/'), readFilesRecursively(folder), pages, readSkills()),
+    .map((directory) =>
+      loadLab(
+        relative(dirname(root), directory).replaceAll('\\', '/'),
+        readFilesRecursively(directory),
+        pages,
+        readSkills(),
+      ),
     );
 };
 
 /** Loads the YAML files of a directory in name order. */
-function loadFiles<Item>(folder: string, load: (file: string, text: string) => Item): Item[] {
-  const names = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
-  return names.sort().map((name) => load(`labs/${basename(folder)}/${name}`, readLabText(join(folder, name))));
+function loadFiles<Item>(directory: string, load: (file: string, text: string) => Item): Item[] {
+  const names = readdirSync(directory).filter((name) => name.endsWith('.yaml'));
+  return names.sort().map((name) => load(`labs/${basename(directory)}/${name}`, readLabText(join(directory, name))));
 }
 
-export const loadExams = (root: string = labsFolder()): readonly ExamPlan[] => loadFiles(join(root, 'exams'), loadExam);
+export const loadExams = (root: string = labsDirectory()): readonly ExamPlan[] =>
+  loadFiles(join(root, 'exams'), loadExam);
 
 /** Loads the drills, with their groups in teaching order. */
-export const loadDrillGroups = (root: string = labsFolder()): readonly Drill[] => {
+export const loadDrillGroups = (root: string = labsDirectory()): readonly Drill[] => {
   const order = Object.keys(drillGroups);
   return loadFiles(join(root, 'drills'), (file, text) => loadDrills(file, text, readSkills()))
     .flat()
@@ -95,9 +101,9 @@ export const loadDrillGroups = (root: string = labsFolder()): readonly Drill[] =
 };
 
 /** Loads the applications, faults and distractions of incidents, each in path order. */
-export function loadIncidentCatalog(root: string = labsFolder()): IncidentCatalog {
+export function loadIncidentCatalog(root: string = labsDirectory()): IncidentCatalog {
   const load = <Item>(name: string, loadFile: (file: string, text: string) => Item): Item[] =>
-    Object.entries(readFilesRecursively(join(incidentsFolder(root), name)))
+    Object.entries(readFilesRecursively(join(incidentsDirectory(root), name)))
       .filter(([path]) => path.endsWith('.yaml'))
       .map(([path, text]) => loadFile(`labs/incidents/${name}/${path}`, text));
   const applications = load('applications', loadIncidentApplication);
@@ -108,7 +114,7 @@ export function loadIncidentCatalog(root: string = labsFolder()): IncidentCatalo
   };
 }
 
-const tutorialsFolder = (): string => join(labsFolder(), 'tutorials');
+const tutorialsFolder = (): string => join(labsDirectory(), 'tutorials');
 
 /** Loads the tutorials in teaching order. */
 export const loadTutorials = (): readonly Tutorial[] =>
@@ -137,7 +143,7 @@ export const readTutorials = createReleaseReader(
 
 /** All bundled labs. */
 export const readLabs = createReleaseReader(
-  createContentReader('labs', labsFolder, () => loadLabs()),
+  createContentReader('labs', labsDirectory, () => loadLabs()),
   pinRelease,
 );
 
@@ -157,7 +163,7 @@ function findLab(id: string): Lab | undefined {
     .filter((line) => line.includes(`"id":${JSON.stringify(id)}`))
     .map((line): Lab => JSON.parse(line));
   const lab = named?.find(isIt);
-  return lab && built?.isStill(join(labsFolder(), lab.domain, id))
+  return lab && built?.isStill(join(labsDirectory(), lab.domain, id))
     ? pinRelease(lab, getChosenRelease())
     : readLabs().find(isIt);
 }
@@ -166,20 +172,20 @@ export const readSkills = createContentReader('skills', skillsFile, loadSkillLis
 export const readPages = createReleaseReader(
   createContentReader(
     'pages',
-    () => pagesFolder(labsFolder()),
+    () => pagesDirectory(labsDirectory()),
     () => loadPages(),
   ),
   withReleaseValues,
 );
 export const readExams = createContentReader(
   'exams',
-  () => join(labsFolder(), 'exams'),
+  () => join(labsDirectory(), 'exams'),
   () => loadExams(),
 );
 export const readDrills = createReleaseReader(
   createContentReader(
     'drills',
-    () => join(labsFolder(), 'drills'),
+    () => join(labsDirectory(), 'drills'),
     () => loadDrillGroups(),
   ),
   pinRelease,
@@ -188,7 +194,7 @@ export const readDrills = createReleaseReader(
 const readIncidentCatalogs = createReleaseReader(
   createContentReader(
     'incidents',
-    () => incidentsFolder(labsFolder()),
+    () => incidentsDirectory(labsDirectory()),
     () => [loadIncidentCatalog()],
   ),
   (catalog, release) => ({ ...catalog, applications: catalog.applications.map((one) => pinRelease(one, release)) }),

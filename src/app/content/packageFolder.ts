@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** Finds the package root, regardless of where the build placed this module. */
-export function packageFolder(): string {
-  for (let folder = dirname(fileURLToPath(import.meta.url)); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, 'labs', 'lab.schema.json'))) return folder;
-    if (folder === dirname(folder))
+export function packageDirectory(): string {
+  for (let directory = dirname(fileURLToPath(import.meta.url)); ; directory = dirname(directory)) {
+    if (existsSync(join(directory, 'labs', 'lab.schema.json'))) return directory;
+    if (directory === dirname(directory))
       throw new Error('the labs/ directory is missing from this installation. Reinstall cka-lab');
   }
 }
@@ -27,7 +27,7 @@ interface PrebuiltContent {
    * Whether a directory is unchanged since the build. There are about a thousand lab files, so a caller that needs one
    * lab should pass only that lab's directory.
    */
-  isStill(folder: string): boolean;
+  isStill(directory: string): boolean;
 }
 
 const prebuiltCache = new Map<string, PrebuiltContent | undefined>();
@@ -45,24 +45,24 @@ function readPrebuiltContent(name: string): PrebuiltContent | undefined {
   const file = new URL(`./${name}.json`, import.meta.url);
   const instant = statSync(file, { throwIfNoEntry: false })?.mtimeMs;
   if (instant === undefined) return undefined;
-  const isCheckout = existsSync(join(packageFolder(), 'src'));
+  const isCheckout = existsSync(join(packageDirectory(), 'src'));
   return {
     lines: readFileSync(file, 'utf8').split('\n'),
-    isStill: (folder) => !isCheckout || !changedSince(folder, instant),
+    isStill: (directory) => !isCheckout || !changedSince(directory, instant),
   };
 }
 
 /** Returns a lazy, cached reader that uses the prebuilt content if it is current, and otherwise loads the directory. */
 export function createContentReader<Item>(
   name: string,
-  folder: () => string,
+  directory: () => string,
   load: () => readonly Item[],
 ): () => readonly Item[] {
   let items: readonly Item[] | undefined;
   return () => {
     if (items) return items;
     const built = getPrebuiltContent(name);
-    items = built?.isStill(folder()) ? built.lines.map((line) => JSON.parse(line)) : load();
+    items = built?.isStill(directory()) ? built.lines.map((line) => JSON.parse(line)) : load();
     return items;
   };
 }

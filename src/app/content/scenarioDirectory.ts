@@ -15,9 +15,9 @@ const isWithin = (parent: string, path: string): boolean =>
 const formatSize = (bytes: number): string => (bytes < 1024 * 1024 ? `${bytes / 1024} KiB` : formatMebibytes(bytes));
 
 /** Returns undefined if the file does not exist, and converts other errors of the file system. */
-function access<Result>(path: string, work: () => Result): Result | undefined {
+function access<Result>(path: string, action: () => Result): Result | undefined {
   try {
-    return work();
+    return action();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;

@@ -8,9 +8,9 @@ import { type Lab, pinRelease, SessionError } from '#practice/session/labs/index
 import { getChosenRelease } from '../cluster/release.ts';
 import { openScenarioDirectory } from './scenarioDirectory.ts';
 
-function withScenarioErrors<Result>(path: string, work: () => Result): Result {
+function withScenarioErrors<Result>(path: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     throw new SessionError(`Cannot play ${printable(path)}: ${error.message}.`);

@@ -8,9 +8,9 @@ import {
   defaultLanguage,
   Translations,
 } from '#practice/i18n/index.ts';
-import { packageFolder, createContentReader } from './packageFolder.ts';
+import { packageDirectory, createContentReader } from './packageFolder.ts';
 
-const translationsDirectory = (): string => join(packageFolder(), 'locales');
+const translationsDirectory = (): string => join(packageDirectory(), 'locales');
 
 /** Loads the messages of every language that has a translation file. */
 export const loadLanguages = (): readonly (readonly [name: string, sentences: MessageCatalog])[] => {

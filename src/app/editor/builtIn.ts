@@ -45,7 +45,7 @@ export async function editInApp(
   wait: ShellEditorWait,
   names: readonly string[],
   lease: SharedLease,
-  outlet: TerminalWindow,
+  window: TerminalWindow,
 ): Promise<ShellEditorResult> {
   if (names.length === 0) return { status: 1, complaints: ['the built-in editor needs a file name'] };
   const { cwd, machine } = wait;
@@ -62,7 +62,7 @@ export async function editInApp(
       continue;
     }
     lease.suspend();
-    const text = await outlet.edit(posix.basename(path), before);
+    const text = await window.edit(posix.basename(path), before);
     if (text !== undefined) messages.push(...saveFile(wait, lease, clusterId, path, text));
     try {
       lease.resume();

@@ -17,12 +17,12 @@ const shellManagedVariables = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);
 
 /** Runs the `-c` command. Without `-c`, passes the shell to `interact`. */
 export async function runEditorShell(
-  folder: string,
+  directory: string,
   args: readonly string[],
   interact: (shell: InteractiveShell) => Promise<void>,
 ): Promise<number> {
-  const mirror = FileMirror.open(folder);
-  const session = readSession(folder);
+  const mirror = FileMirror.open(directory);
+  const session = readSession(directory);
   const { lab, clusterId, host, user, env } = session;
   const lease = openLab(lab);
   if (withLease(lease, () => lease.clusterId) !== clusterId)
@@ -33,8 +33,8 @@ export async function runEditorShell(
   const shell = new InteractiveShell(lease, { shells: [{ host, user, cwd }], history: [] }, () => {});
   const at = args.findIndex((word) => /^-\w*c$/.test(word));
   // Sync before and after the command, so that the command and the editor see each other's writes.
-  for (const complaint of withLease(lease, () => syncMirror(lease, mirror, session, 'paused')))
-    writeError(`${complaint}\n`);
+  for (const warning of withLease(lease, () => syncMirror(lease, mirror, session, 'paused')))
+    writeError(`${warning}\n`);
   try {
     if (at < 0) {
       await interact(shell);

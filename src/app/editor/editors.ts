@@ -33,7 +33,7 @@ export class EditorManager {
       return refuse(
         `cka-lab does not support the option "${parsed.unsafe}", because the editor runs on your own computer`,
       );
-    if (command === undefined) return editInApp(wait, parsed.files, this.lease, line.outlet);
+    if (command === undefined) return editInApp(wait, parsed.files, this.lease, line.window);
     // The same option can mean something else in a substitute of another family. Only a line number means the same
     // everywhere.
     const options =
@@ -53,9 +53,9 @@ export class EditorManager {
     this.open.set(wait, editing);
     this.lease.suspend();
     showOutput();
-    const { status, complaints, isSuspended } = await editing.run(line.outlet);
+    const { status, complaints: warnings, isSuspended } = await editing.run(line.window);
     // Printed directly: if the cluster cannot be saved, the command line is aborted and its output is discarded.
-    for (const complaint of complaints) line.outlet.write(`${wait.command}: ${complaint}\n`);
+    for (const warning of warnings) line.window.write(`${wait.command}: ${warning}\n`);
     if (isSuspended) {
       line.isSuspended = true;
       line.control.abort();

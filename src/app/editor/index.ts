@@ -45,14 +45,14 @@ export class RunningEditor {
     const opened = request.files.map((word) => resolveShellPath(cwd, word));
     this.mirror = FileMirror.create(machine.files, cwd, opened);
     this.session = {
-      lab: resolveReal(lease.folder),
+      lab: resolveReal(lease.directory),
       clusterId: lease.clusterId,
       host: machine.hostname,
       user: machine.user,
       env: wait.env,
       owner: currentOwner(),
     };
-    writeSession(this.mirror.folder, this.session);
+    writeSession(this.mirror.directory, this.session);
     this.program = new FullScreenProgram(
       prepareLaunch(request, this.mirror, wait, env, (text) => this.messages.add(text)),
     );
@@ -61,7 +61,7 @@ export class RunningEditor {
   /** Starts or resumes the editor, and returns when it exits or is suspended. */
   async run({ handOver, task }: TerminalWindow): Promise<ShellEditorResult & { isSuspended: boolean }> {
     if (this.program.hasStarted) this.sync('paused');
-    writeTaskFile(this.mirror.folder, task?.() ?? []);
+    writeTaskFile(this.mirror.directory, task?.() ?? []);
     this.lastSynced = this.mirror.fingerprint();
     this.generation = this.lease.generation;
     this.timer = setInterval(() => this.poll(), pollInterval);
@@ -95,7 +95,7 @@ export class RunningEditor {
 
   private poll(): void {
     try {
-      const marker = join(this.mirror.folder, 'written');
+      const marker = join(this.mirror.directory, 'written');
       const isReported = existsSync(marker);
       if (isReported) rmSync(marker);
       else if (++this.polls % pollsPerScan !== 0) return;
@@ -152,7 +152,7 @@ export class RunningEditor {
     }
     this.messages.add(this.failure);
     for (const path of unsynced) this.messages.add(`Your copy of ${path} is in ${mirror.path(path)} on your computer.`);
-    releaseSession(mirror.folder, session);
+    releaseSession(mirror.directory, session);
     return false;
   }
 }
@@ -161,9 +161,9 @@ export class RunningEditor {
  * Lets the next terminal retry the sync. If the disk is too full even for this, it does so after this process has
  * exited.
  */
-function releaseSession(folder: string, session: EditingSession): void {
+function releaseSession(directory: string, session: EditingSession): void {
   try {
-    writeSession(folder, { ...session, owner: undefined });
+    writeSession(directory, { ...session, owner: undefined });
   } catch {
     // The previous session file is still in place.
   }

@@ -52,7 +52,7 @@ function settingsEnvironment(
     warn(
       `ignored ${dropped.length === 1 ? 'line' : 'lines'} ${dropped.join(', ')} of ~/${name}: cka-lab supports only basic editor settings`,
     );
-  const settings = join(mirror.folder, 'settings');
+  const settings = join(mirror.directory, 'settings');
   mkdirSync(settings);
   writeFileSync(
     join(settings, name),
@@ -89,9 +89,9 @@ function fileArgument(word: string, mirror: FileMirror, cwd: string, isScriptedV
 }
 
 /** Writes the shell script that the editor uses for `:!`. It runs commands on the simulated host (editorShell.ts). */
-function writeShell(folder: string): string {
-  writeShellScript(folder, 'sh', ...buildWrapperLines(['cka-lab.js', 'inside', realpathSync(folder)]));
-  return join(folder, 'sh');
+function writeShell(directory: string): string {
+  writeShellScript(directory, 'sh', ...buildWrapperLines(['cka-lab.js', 'inside', realpathSync(directory)]));
+  return join(directory, 'sh');
 }
 
 /** The caller holds the lease. */
@@ -113,7 +113,7 @@ export function prepareLaunch(
     program,
     words: [
       ...ownOptions,
-      ...(isScriptedVim ? prepareVimStartup(mirror.folder) : []),
+      ...(isScriptedVim ? prepareVimStartup(mirror.directory) : []),
       ...(family === 'nano' ? ['-o', mirror.root] : []),
       ...(family === 'vim' && request.requested !== name ? (impliedOptions[request.requested] ?? []) : []),
       ...request.options,
@@ -122,11 +122,11 @@ export function prepareLaunch(
     env: {
       ...env,
       ...settingsEnvironment(family, isScriptedVim, mirror, wait, warn),
-      SHELL: writeShell(mirror.folder),
+      SHELL: writeShell(mirror.directory),
     },
     cwd: mirror.path(wait.cwd),
     input: wait.input,
     isApart: family !== 'other',
-    stopNote: join(mirror.folder, 'stopped'),
+    stopNote: join(mirror.directory, 'stopped'),
   };
 }

@@ -56,7 +56,7 @@ export class FileMirror {
   private state!: Omit<MirrorState, 'names'>;
   private names!: MirrorNames;
 
-  private constructor(readonly folder: string) {}
+  private constructor(readonly directory: string) {}
 
   /** `opened` are the absolute paths of the files that the editor starts with. */
   static create(files: ShellFileSystem, cwd: string, opened: readonly string[], rules?: NamingRules): FileMirror {
@@ -64,7 +64,7 @@ export class FileMirror {
     try {
       mkdirSync(mirror.root);
       const detected = {
-        ignoresCase: existsSync(join(mirror.folder, 'ROOT')),
+        ignoresCase: existsSync(join(mirror.directory, 'ROOT')),
         isWindows: process.platform === 'win32',
       };
       mirror.state = {
@@ -84,15 +84,15 @@ export class FileMirror {
   }
 
   /** Opens a mirror that another process created. */
-  static open(folder: string): FileMirror {
-    const mirror = new FileMirror(folder);
+  static open(directory: string): FileMirror {
+    const mirror = new FileMirror(directory);
     mirror.loadState();
     return mirror;
   }
 
   /** The directory that corresponds to the host's `/`. */
   get root(): string {
-    return join(this.folder, 'root');
+    return join(this.directory, 'root');
   }
 
   /** The real path of a file of the host. */
@@ -165,7 +165,7 @@ export class FileMirror {
   }
 
   remove(): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 
   /** Regular files and directories, parents first. Symbolic links are skipped because they can point to real files. */
@@ -208,7 +208,7 @@ export class FileMirror {
   }
 
   private loadState(): void {
-    const { names, ...state }: MirrorState = JSON.parse(readFileSync(join(this.folder, 'mirror.json'), 'utf8'));
+    const { names, ...state }: MirrorState = JSON.parse(readFileSync(join(this.directory, 'mirror.json'), 'utf8'));
     this.state = state;
     this.names = new MirrorNames(state.rules, names);
   }
@@ -216,8 +216,8 @@ export class FileMirror {
   private saveState(): void {
     const { baselines } = this.state;
     const replace = (name: string, text: string): void => {
-      writeFileSync(join(this.folder, 'draft'), text);
-      renameSync(join(this.folder, 'draft'), join(this.folder, name));
+      writeFileSync(join(this.directory, 'draft'), text);
+      renameSync(join(this.directory, 'draft'), join(this.directory, name));
     };
     const listWith = (access: Access): string =>
       Object.keys(baselines)

@@ -10,7 +10,7 @@ import { ownerIsAlive } from '../store/lockOwner.ts';
 import { type EditorStatus, FileMirror } from './mirror.ts';
 import { type EditingSession, findSessions, preserveUnsavedFiles } from './session.ts';
 
-export type HeldLease = Pick<LabLease, 'cluster' | 'clusterId' | 'folder' | 'saveChanges'>;
+export type HeldLease = Pick<LabLease, 'cluster' | 'clusterId' | 'directory' | 'saveChanges'>;
 
 const isAbandoned = ({ owner }: EditingSession): boolean => !owner || !ownerIsAlive(owner, 0);
 
@@ -42,12 +42,12 @@ export function syncMirror(
 
 /** Calls `visit` for each mirror of the lab home. A mirror that is damaged or disappears must not stop the caller. */
 function visitMirrors(lab: string, visit: (mirror: FileMirror, session: EditingSession) => string[]): string[] {
-  return [...findSessions(lab)].flatMap(([folder, session]) => {
+  return [...findSessions(lab)].flatMap(([directory, session]) => {
     try {
-      return visit(FileMirror.open(folder), session);
+      return visit(FileMirror.open(directory), session);
     } catch (error) {
       return isAbandoned(session)
-        ? [`Could not recover the files of an earlier editor from ${folder}: ${errorMessage(error)}`]
+        ? [`Could not recover the files of an earlier editor from ${directory}: ${errorMessage(error)}`]
         : [];
     }
   });
@@ -55,14 +55,14 @@ function visitMirrors(lab: string, visit: (mirror: FileMirror, session: EditingS
 
 /** Call before grading, so that everything an editor has written is on its host. */
 export function syncEditors(lease: HeldLease): void {
-  visitMirrors(lease.folder, (mirror, session) =>
+  visitMirrors(lease.directory, (mirror, session) =>
     syncMirror(lease, mirror, session, isAbandoned(session) ? 'abandoned' : 'open'),
   );
 }
 
 /** Saves what earlier editors wrote but could not sync, and returns messages about it for the user. */
 export function recoverMirrors(lease: HeldLease): string[] {
-  return visitMirrors(lease.folder, (mirror, session) => {
+  return visitMirrors(lease.directory, (mirror, session) => {
     if (!isAbandoned(session)) return [];
     const written = mirror.unsyncedFiles();
     const problems = syncMirror(lease, mirror, session, 'abandoned');

@@ -17,24 +17,25 @@ export interface EditingSession {
   owner?: LockOwner | undefined;
 }
 
-const sessionFile = (folder: string): string => join(folder, 'session.json');
+const sessionFile = (directory: string): string => join(directory, 'session.json');
 
-export function writeSession(folder: string, session: EditingSession): void {
-  const draft = `${sessionFile(folder)}.draft`;
+export function writeSession(directory: string, session: EditingSession): void {
+  const draft = `${sessionFile(directory)}.draft`;
   writeFileSync(draft, JSON.stringify(session));
-  renameSync(draft, sessionFile(folder));
+  renameSync(draft, sessionFile(directory));
 }
 
-export const readSession = (folder: string): EditingSession => JSON.parse(readFileSync(sessionFile(folder), 'utf8'));
+export const readSession = (directory: string): EditingSession =>
+  JSON.parse(readFileSync(sessionFile(directory), 'utf8'));
 
 /** The current user's sessions for a lab home, by the directory of their mirror. */
 export function findSessions(lab: string): Map<string, EditingSession> {
   const sessions = new Map<string, EditingSession>();
   const names = ignoreErrors(() => readdirSync(tmpdir())) ?? [];
-  for (const folder of names.filter((name) => name.startsWith(mirrorPrefix)).map((name) => join(tmpdir(), name))) {
-    const isOwn = !process.getuid || ignoreErrors(() => lstatSync(folder).uid) === process.getuid();
-    const session = isOwn ? ignoreErrors(() => readSession(folder)) : undefined;
-    if (session?.lab === resolve(lab)) sessions.set(folder, session);
+  for (const directory of names.filter((name) => name.startsWith(mirrorPrefix)).map((name) => join(tmpdir(), name))) {
+    const isOwn = !process.getuid || ignoreErrors(() => lstatSync(directory).uid) === process.getuid();
+    const session = isOwn ? ignoreErrors(() => readSession(directory)) : undefined;
+    if (session?.lab === resolve(lab)) sessions.set(directory, session);
   }
   return sessions;
 }
@@ -52,9 +53,9 @@ function ignoreErrors<Result>(read: () => Result): Result | undefined {
 const modifiedFlagOffset = 1007;
 
 /** The swap files that contain changes that were never written with `:w`. */
-export const findModifiedSwapFiles = ({ folder }: FileMirror): string[] =>
-  readdirSync(folder).filter(
-    (name) => /\.sw[a-p]$/.test(name) && readFileSync(join(folder, name))[modifiedFlagOffset] === 0x55,
+export const findModifiedSwapFiles = ({ directory }: FileMirror): string[] =>
+  readdirSync(directory).filter(
+    (name) => /\.sw[a-p]$/.test(name) && readFileSync(join(directory, name))[modifiedFlagOffset] === 0x55,
   );
 
 /**
@@ -62,20 +63,20 @@ export const findModifiedSwapFiles = ({ folder }: FileMirror): string[] =>
  * is.
  */
 export function preserveUnsavedFiles(mirror: FileMirror): string[] {
-  const kept = join(dirname(mirror.folder), basename(mirror.folder).replace(mirrorPrefix, 'cka-lab-unsaved-'));
+  const kept = join(dirname(mirror.directory), basename(mirror.directory).replace(mirrorPrefix, 'cka-lab-unsaved-'));
   const messages = [
     ...mirror
       .unsyncedFiles()
       .map(
         (path) =>
-          `Your copy of ${path} is in ${kept}${mirror.path(path).slice(mirror.folder.length)} on your computer.`,
+          `Your copy of ${path} is in ${kept}${mirror.path(path).slice(mirror.directory.length)} on your computer.`,
       ),
     ...findModifiedSwapFiles(mirror).map(
       (name) =>
         `Vim had unsaved changes. To recover them, run this on your computer and save with :w FILE: vim -r '${join(kept, name)}'`,
     ),
   ];
-  if (messages.length > 0) renameSync(mirror.folder, kept);
+  if (messages.length > 0) renameSync(mirror.directory, kept);
   else mirror.remove();
   return messages;
 }

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 const taskFileName = 'task';
 
 /** Rewritten each time the editor is shown, because more hints may have been revealed. */
-export const writeTaskFile = (folder: string, lines: readonly string[]): void =>
-  writeFileSync(join(folder, taskFileName), lines.map((line) => `${line}\n`).join(''));
+export const writeTaskFile = (directory: string, lines: readonly string[]): void =>
+  writeFileSync(join(directory, taskFileName), lines.map((line) => `${line}\n`).join(''));
 
 /**
  * Requires `s:folder` to be defined. The task window closes with the last file window, so that `:wq` still exits vim.

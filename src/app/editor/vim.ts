@@ -7,12 +7,12 @@ import { taskScript } from './task.ts';
 const quoteVimString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
 /** `\(...\)\@!` is a negative lookahead in a vim pattern. */
-const buildStartupScript = (folder: string): string => `
+const buildStartupScript = (directory: string): string => `
 set noshelltemp nomodeline backupcopy=yes nowritebackup
 " Keep swap files out of the user's real directories. The two slashes make Vim include the full path in their names.
-set directory=${folder.replace(/[ ,\\]/g, '\\$&')}//
+set directory=${directory.replace(/[ ,\\]/g, '\\$&')}//
 if has('eval')
-let s:folder = ${quoteVimString(folder)}
+let s:folder = ${quoteVimString(directory)}
 let s:root = s:folder . '/root'
 
 " Vim starts with a home outside the mirror, so that 'runtimepath' has no directory of the simulated host.
@@ -147,8 +147,8 @@ endif
 `;
 
 /** Writes the startup script and returns the vim arguments that load it. They precede the user's arguments. */
-export function prepareVimStartup(folder: string): string[] {
-  const path = join(folder, 'lab.vim');
-  writeFileSync(path, buildStartupScript(folder));
+export function prepareVimStartup(directory: string): string[] {
+  const path = join(directory, 'lab.vim');
+  writeFileSync(path, buildStartupScript(directory));
   return ['-i', 'NONE', '--cmd', `source ${path.replaceAll(' ', '\\ ')}`];
 }

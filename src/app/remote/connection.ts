@@ -66,7 +66,7 @@ function describeNetworkError(
   { code, message, names }: NetworkFailure,
   { host, hostname }: Pick<URL, 'host' | 'hostname'>,
 ): string | undefined {
-  const certificate = (why: string): string => `tls: failed to verify certificate: x509: ${why}`;
+  const certificate = (reason: string): string => `tls: failed to verify certificate: x509: ${reason}`;
   if (code === 'ECONNREFUSED') return undefined;
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return `dial tcp: lookup ${hostname}: no such host`;
   if (code === 'ECONNRESET') return 'EOF';

@@ -19,8 +19,8 @@ export interface CredentialSource {
 
 const versions = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1'];
 
-const credentialsError = (why: string): SessionError =>
-  new SessionError(`Unable to connect to the server: getting credentials: ${why}`);
+const credentialsError = (reason: string): SessionError =>
+  new SessionError(`Unable to connect to the server: getting credentials: ${reason}`);
 
 function runPlugin(
   { command, args, env, apiVersion, interactiveMode, installHint, provideClusterInfo }: Json,

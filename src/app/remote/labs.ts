@@ -19,8 +19,8 @@ export interface ClusterSelection {
 }
 
 export function openRealLabs(): { session: Session; labs: RealLabs } {
-  const desk = createRealClusterStore(createDiskSessionStore());
-  return { session: new Session(desk), labs: new RealLabs(desk) };
+  const store = createRealClusterStore(createDiskSessionStore());
+  return { session: new Session(store), labs: new RealLabs(store) };
 }
 
 /** Whether the open lab is on a real cluster. A simulated lab or exam takes precedence. */
@@ -32,10 +32,10 @@ export function isRealLabActive(): boolean {
 /** Returns the session of the open lab. */
 export const openActiveSession = (): Session => (isRealLabActive() ? openRealLabs().session : openSession());
 
-/** Runs `work` and rethrows any failure as a one-line SessionError in kubectl's wording. */
-export function withKubectlErrors<Result>(work: () => Result): Result {
+/** Runs `action` and rethrows any failure as a one-line SessionError in kubectl's wording. */
+export function withKubectlErrors<Result>(action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     if (error instanceof SessionError) throw error;
     throw new SessionError(

@@ -44,7 +44,7 @@ export class SyncHttpClient {
   constructor() {
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
-    const data = { port: port2, bell: this.bell, patience: requestTimeout };
+    const data = { port: port2, bell: this.bell, timeoutMs: requestTimeout };
     // The worker must not inherit this process's Node options, such as a debugger or loader.
     new Worker(workerScript, { eval: true, workerData: data, transferList: [port2], execArgv: [] }).unref();
   }

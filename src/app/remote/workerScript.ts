@@ -58,7 +58,7 @@ async function routeThrough(proxy, server, options, signal) {
 }`;
 
 export const workerScript = `
-const { workerData: { port, bell, patience } } = require('node:worker_threads');
+const { workerData: { port, bell, timeoutMs } } = require('node:worker_threads');
 const { once } = require('node:events');
 const net = require('node:net');
 const tls = require('node:tls');
@@ -67,7 +67,7 @@ ${tunnels}
 
 async function send({ url, body, proxy, ...options }) {
   const server = new URL(url);
-  const signal = AbortSignal.timeout(patience);
+  const signal = AbortSignal.timeout(timeoutMs);
   const route = proxy ? await routeThrough(new URL(proxy), server, options, signal) : {};
   const request = modules[server.protocol].request(url, { ...options, ...route, signal });
   request.on('error', () => {}).end(body);

@@ -43,9 +43,9 @@ class PathError extends Error {
   }
 }
 
-function withPathError<Result>(operation: string, path: string, work: () => Result): Result {
+function withPathError<Result>(operation: string, path: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     const { code = 'EIO', syscall } = error as NodeJS.ErrnoException;
     // In Go, opening a directory succeeds and reading it fails.
@@ -143,7 +143,7 @@ export function createLabPathRedirect(
 ): (path: string) => string {
   const defaultKubeconfig = join(homeDirectory, '.kube', 'config');
   const defaultHelmDirectories = listHelmPaths({ env: {}, home: homeDirectory }).map((place) => resolve(place));
-  const folders = [
+  const directories = [
     { from: join(homeDirectory, '.kube', 'cache'), to: join(labHome, 'cache') },
     ...defaultHelmDirectories.map((from) => ({ from, to: join(labHome, 'helm', relative(homeDirectory, from)) })),
     ...listHelmPaths({ env, home: homeDirectory }).map((place) => ({
@@ -156,7 +156,7 @@ export function createLabPathRedirect(
     if (path === dirname(defaultKubeconfig)) return labHome;
     if (path === defaultKubeconfig || path === `${defaultKubeconfig}.lock`)
       return join(labHome, `kubeconfig${path.slice(defaultKubeconfig.length)}`);
-    const folder = folders.find(({ from }) => path === from || path.startsWith(from + sep));
-    return folder ? folder.to + path.slice(folder.from.length) : path;
+    const directory = directories.find(({ from }) => path === from || path.startsWith(from + sep));
+    return directory ? directory.to + path.slice(directory.from.length) : path;
   };
 }

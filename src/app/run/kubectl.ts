@@ -21,11 +21,11 @@ import { selectedReleaseOf } from '#cluster/state.ts';
 const userName = (): string =>
   process.env.USER ?? process.env.USERNAME ?? currentAccount()?.username ?? String(process.getuid?.());
 
-/** Releases the lease while `work` runs, so that other processes can use the cluster. */
-function withoutLease<Result>(lease: LabLease, work: () => Result): Result {
+/** Releases the lease while `action` runs, so that other processes can use the cluster. */
+function withoutLease<Result>(lease: LabLease, action: () => Result): Result {
   lease.suspend();
   try {
-    return work();
+    return action();
   } finally {
     lease.resume();
   }
@@ -43,7 +43,7 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
     stdout: (text) => output.out(restrict(text, () => terminal)),
     stderr: (text) => output.error(restrict(text, isStderrTerminal)),
     // A pipe may be fed by another kubectl, which needs the lease to produce its output.
-    files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.folder, process.env), (read) =>
+    files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.directory, process.env), (read) =>
       withoutLease(lease, read),
     ),
     env: process.env,

@@ -41,9 +41,9 @@ class CommandPorts {
 /** The lease is held on entry and on return. */
 export async function driveListening<Result>(program: Program<Result>, first: Wait, lease: LabLease): Promise<Result> {
   let listening: CommandPorts | undefined;
-  const catcher = new SignalCatcher();
+  const signals = new SignalCatcher();
   const answer = (wait: Wait): WaitResult | Promise<WaitResult> => {
-    if (wait.for === 'change' && wait.catches) return catcher.waitBriefly(wait, lease);
+    if (wait.for === 'change' && wait.catches) return signals.waitBriefly(wait, lease);
     if (wait.for !== 'listen' && wait.for !== 'serve') return performWait(wait, lease);
     listening ??= new CommandPorts(lease);
     return withoutLease(lease, listening.serve.bind(listening, wait));
@@ -56,14 +56,14 @@ export async function driveListening<Result>(program: Program<Result>, first: Wa
     }
   } finally {
     listening?.close();
-    catcher.close();
+    signals.close();
   }
 }
 
-async function withoutLease<Result>(lease: LabLease, work: () => Promise<Result>): Promise<Result> {
+async function withoutLease<Result>(lease: LabLease, action: () => Promise<Result>): Promise<Result> {
   lease.suspend();
   try {
-    return await work();
+    return await action();
   } finally {
     lease.resume();
   }

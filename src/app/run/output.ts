@@ -30,7 +30,7 @@ export class BufferedOutput {
   }
 
   /** Flushes output that has been buffered for too long. For commands that run a long time without waiting. */
-  hurry(): void {
+  flushSoon(): void {
     if (this.length > 0 && monotonicNow() - this.shownAt > flushInterval) this.pause();
   }
 

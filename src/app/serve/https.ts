@@ -61,7 +61,7 @@ class HttpsListener {
   /** Stops listening while no API server runs. A changed certificate is used from the next connection on. */
   private reconcile(cluster: Cluster): (() => void) | undefined {
     const isUp = cluster.transport !== undefined;
-    if (!isUp) return this.server ? () => this.shut() : undefined;
+    if (!isUp) return this.server ? () => this.stopListening() : undefined;
     const identity = tlsOptionsOf(cluster);
     if (!this.server && !this.opening) return () => void this.open(identity).catch(() => {});
     if (this.server && this.identity?.cert !== identity.cert) return () => this.show(identity);
@@ -94,7 +94,7 @@ class HttpsListener {
         this.port = (server.address() as AddressInfo).port;
         this.server = server;
         this.identity = identity;
-        if (this.isClosed) this.shut();
+        if (this.isClosed) this.stopListening();
         resolve();
       });
     }).finally(() => {
@@ -110,7 +110,7 @@ class HttpsListener {
   }
 
   /** Drops all connections, as when a server process exits. */
-  private shut(): void {
+  private stopListening(): void {
     this.server?.close();
     this.server = undefined;
     for (const socket of this.sockets) socket.destroy();
@@ -118,7 +118,7 @@ class HttpsListener {
 
   private async close(): Promise<void> {
     this.isClosed = true;
-    this.shut();
+    this.stopListening();
     this.turns.close();
   }
 }

@@ -16,7 +16,7 @@ export interface ClusterLeaseHolder {
 }
 
 interface Job {
-  work(cluster: Cluster): void;
+  run(cluster: Cluster): void;
   /** Called after the turn is saved. */
   done(): void;
   failed(error: unknown): void;
@@ -64,13 +64,13 @@ export class ClusterTurnQueue {
     return this.holder.due();
   }
 
-  /** Runs `work` in the next turn. Resolves with its result after the turn is saved. */
-  enqueue<Result>(work: (cluster: Cluster) => Result): Promise<Result> {
+  /** Runs `action` in the next turn. Resolves with its result after the turn is saved. */
+  enqueue<Result>(action: (cluster: Cluster) => Result): Promise<Result> {
     return new Promise((resolve, reject) => {
       let result: Result;
       this.jobs.push({
-        work: (cluster) => {
-          result = work(cluster);
+        run: (cluster) => {
+          result = action(cluster);
         },
         done: () => resolve(result),
         failed: reject,
@@ -140,7 +140,7 @@ export class ClusterTurnQueue {
 
   private do(job: Job): () => void {
     try {
-      job.work(this.holder.cluster);
+      job.run(this.holder.cluster);
       return job.done;
     } catch (error) {
       return () => job.failed(error);

@@ -20,7 +20,7 @@ export class LineInputBuffer {
     this.text = '';
   }
 
-  rest(): string {
+  takeUnread(): string {
     return this.text;
   }
 

@@ -36,7 +36,7 @@ function* trackProgram<Result>(
   tracker: StepRecorder | undefined,
   around: (wait: DriverWait) => (result: unknown) => void = () => () => {},
 ): DriverProgram<Result> {
-  const track = <Value>(work: () => Value): Value => (tracker ? tracker.track(work) : work());
+  const track = <Value>(action: () => Value): Value => (tracker ? tracker.track(action) : action());
   try {
     let step = track(() => program.next());
     while (!step.done) {

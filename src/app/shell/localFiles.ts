@@ -29,9 +29,9 @@ const mappedErrorCodes = new Set([
 ]);
 
 /** Converts real file system errors to the simulated file system's FileError. */
-function withFileErrors<Result>(work: () => Result): Result {
+function withFileErrors<Result>(action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     throw mappedErrorCodes.has(code) ? new FileError(code as FileError['code']) : error;
@@ -40,9 +40,9 @@ function withFileErrors<Result>(work: () => Result): Result {
 
 const isMissing = (error: unknown): boolean => error instanceof FileError && error.code === 'ENOENT';
 
-function unlessMissing<Result>(work: () => Result): Result | undefined {
+function unlessMissing<Result>(action: () => Result): Result | undefined {
   try {
-    return withFileErrors(work);
+    return withFileErrors(action);
   } catch (error) {
     if (isMissing(error)) return undefined;
     throw error;

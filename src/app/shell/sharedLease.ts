@@ -11,8 +11,8 @@ export class SharedLease {
     return this.lease.cluster;
   }
 
-  get folder(): string {
-    return this.lease.folder;
+  get directory(): string {
+    return this.lease.directory;
   }
 
   get clusterId(): string {

@@ -60,8 +60,8 @@ export class InteractiveShell {
   readonly services: TerminalPorts;
   private running: RunningCommandLine | undefined;
   /** The driver of background jobs while no foreground command is running. */
-  private resting: { end(): void; ended: Promise<void> } | undefined;
-  private unkept: NodeJS.Timeout | undefined;
+  private idling: { end(): void; ended: Promise<void> } | undefined;
+  private saveTimer: NodeJS.Timeout | undefined;
   private isClosed = false;
   /** The number of outer shells that were opened internally and do not belong to the user. */
   outermost = 0;
@@ -119,7 +119,7 @@ export class InteractiveShell {
       isClosed: () => this.isClosed,
       onStart: () => this.scheduleSave(),
       onResume: (line) => {
-        this.window = line.outlet;
+        this.window = line.window;
       },
       onEnd: () => this.note(),
     });
@@ -155,9 +155,9 @@ export class InteractiveShell {
     return this.lease.clusterId !== this.attachedTo;
   }
 
-  /** Runs `work` on the current host's files while holding the lease, then notifies the kubelets of any changes. */
-  withFiles<Result>(work: (files: ShellFileSystem) => Result): Result {
-    return this.held(() => this.terminal.changing(() => work(this.terminal.machine.files)));
+  /** Runs `action` on the current host's files while holding the lease, then notifies the kubelets of any changes. */
+  withFiles<Result>(action: (files: ShellFileSystem) => Result): Result {
+    return this.held(() => this.terminal.changing(() => action(this.terminal.machine.files)));
   }
 
   /**
@@ -180,10 +180,10 @@ export class InteractiveShell {
     });
   }
 
-  private held<Result>(work: () => Result): Result {
+  private held<Result>(action: () => Result): Result {
     this.lease.resumeBriefly();
     try {
-      return work();
+      return action();
     } finally {
       this.lease.suspend();
     }
@@ -209,20 +209,20 @@ export class InteractiveShell {
 
   private scheduleSave(): void {
     // Do not save after closing: a command that ends late may find that another cluster is in use.
-    if (!this.isClosed) this.unkept ??= setTimeout(() => this.saveNow(), saveDelay);
+    if (!this.isClosed) this.saveTimer ??= setTimeout(() => this.saveNow(), saveDelay);
   }
 
   private saveNow(): void {
-    clearTimeout(this.unkept);
+    clearTimeout(this.saveTimer);
     try {
       // After a replacement, the saved terminal state belongs to the other window's lab or task.
-      if (this.unkept && !this.isReplaced) this.kept(this.terminal.state);
+      if (this.saveTimer && !this.isReplaced) this.kept(this.terminal.state);
     } catch (error) {
       // The shell history is saved again after the next command. A full disk must not close the terminal and its
       // editors.
       if (!isUnwritable(error)) throw error;
     }
-    this.unkept = undefined;
+    this.saveTimer = undefined;
   }
 
   get status(): number {
@@ -266,12 +266,12 @@ export class InteractiveShell {
     });
   }
 
-  run(text: string, outlet: TerminalWindow, recorded: RecordedLine = { line: text }): RunningCommandLine {
-    this.window = outlet;
+  run(text: string, window: TerminalWindow, recorded: RecordedLine = { line: text }): RunningCommandLine {
+    this.window = window;
     this.typed = text;
     const input = new LineInputBuffer();
     const line: CommandLineContext = {
-      outlet,
+      window,
       input,
       control: new AbortController(),
       isSuspended: false,
@@ -279,7 +279,7 @@ export class InteractiveShell {
       isInteractive: true,
     };
     const run = (): Promise<number> =>
-      this.drive(recorded, line, (emit) => this.terminal.run(text, (more) => emit(outlet.write, more)));
+      this.drive(recorded, line, (emit) => this.terminal.run(text, (more) => emit(window.write, more)));
     const child: RunningCommandLine = {
       input: (more) => input.add(more),
       endInput: () => input.end(),
@@ -291,16 +291,16 @@ export class InteractiveShell {
         line.isSuspended = true;
         line.control.abort();
       },
-      done: (this.resting ? this.quiet().then(run) : run())
+      done: (this.idling ? this.quiet().then(run) : run())
         .catch((error): number => {
           if (error instanceof ShellInterrupted) return 130;
-          outlet.write(`${errorMessage(error)}\n`);
+          window.write(`${errorMessage(error)}\n`);
           return 1;
         })
         .then((status) => {
           this.running = undefined;
-          this.rest(outlet);
-          return { status, unread: input.rest() };
+          this.startIdling(window);
+          return { status, unread: input.takeUnread() };
         }),
     };
     this.running = child;
@@ -311,11 +311,11 @@ export class InteractiveShell {
   script(
     text: string,
     write: { out(text: string): void; err(text: string): void },
-    outlet: TerminalWindow,
+    window: TerminalWindow,
     recorded: RecordedLine = { line: text },
   ): Promise<number> {
     const line: CommandLineContext = {
-      outlet,
+      window,
       input: stdinChunks,
       control: new AbortController(),
       isSuspended: false,
@@ -349,10 +349,10 @@ export class InteractiveShell {
   }
 
   /** Runs background jobs while the prompt is idle. */
-  private rest(outlet: TerminalWindow): void {
+  private startIdling(window: TerminalWindow): void {
     if (this.isClosed || this.hasExited || !this.terminal.hasBackground) return;
     const line: CommandLineContext = {
-      outlet,
+      window,
       input: new LineInputBuffer(),
       control: new AbortController(),
       isSuspended: false,
@@ -361,13 +361,13 @@ export class InteractiveShell {
     };
     const ended = this.driver
       .drive(() => recordBackgroundJobs(this.lease, this.terminal), line)
-      .catch((error) => outlet.write(`${errorMessage(error)}\n`));
-    this.resting = { end: () => line.control.abort(), ended };
+      .catch((error) => window.write(`${errorMessage(error)}\n`));
+    this.idling = { end: () => line.control.abort(), ended };
   }
 
   private async quiet(): Promise<void> {
-    const { resting } = this;
-    this.resting = undefined;
+    const { idling: resting } = this;
+    this.idling = undefined;
     resting?.end();
     await resting?.ended;
   }
@@ -381,10 +381,10 @@ export class InteractiveShell {
   close(screen?: string): void {
     this.isClosed = true;
     this.running?.interrupt();
-    this.resting?.end();
+    this.idling?.end();
     if (screen !== undefined && !this.hasExited) {
       this.terminal.state.screen = screen + this.terminal.endJobs();
-      this.unkept ??= setTimeout(() => {});
+      this.saveTimer ??= setTimeout(() => {});
     } else delete this.terminal.state.screen;
     this.services.close();
     for (const message of this.editors.close()) warn(message);

@@ -8,8 +8,8 @@ export interface TerminalWindow extends ShellWindowSize {
   write(text: string): void;
   /** Turns input echo off or back on. */
   conceal?(isHidden: boolean): void;
-  /** Hands the terminal to another program while `work` runs. */
-  handOver<Result>(work: () => Result | Promise<Result>): Promise<Result>;
+  /** Hands the terminal to another program while `action` runs. */
+  handOver<Result>(action: () => Result | Promise<Result>): Promise<Result>;
   /**
    * Opens the built-in editor, for computers with no editor installed. Resolves to undefined if the user exits without
    * saving.
@@ -24,6 +24,6 @@ export const stdioWindow: TerminalWindow = {
   columns: 80,
   rows: 24,
   write: writeOut,
-  handOver: async (work) => work(),
+  handOver: async (action) => action(),
   edit: async () => undefined,
 };

@@ -60,7 +60,7 @@ export function chooseEditor(command: string, env: ProcessEnvironment): EditorCh
 /** Edits the text of `kubectl edit` in an editor that the simulated host does not have. */
 export async function editInUserEditor(
   wait: EditorWait,
-  outlet: TerminalWindow,
+  window: TerminalWindow,
   env: ProcessEnvironment,
   isInteractive: boolean,
 ): Promise<EditorResult> {
@@ -74,11 +74,11 @@ export async function editInUserEditor(
     return { text: wait.text, path, error: `unable to launch the editor ${JSON.stringify(wait.command)}` };
   if (choice.command === undefined)
     return {
-      text: (await outlet.edit(`${wait.prefix.replace(/-$/, '')}${wait.extension}`, wait.text)) ?? wait.text,
+      text: (await window.edit(`${wait.prefix.replace(/-$/, '')}${wait.extension}`, wait.text)) ?? wait.text,
       path,
     };
   const command = [choice.command, ...choice.args].join(' ');
-  const edited = await outlet.handOver(() => editInRealEditor({ ...wait, command }, { env, cwd: process.cwd() }));
+  const edited = await window.handOver(() => editInRealEditor({ ...wait, command }, { env, cwd: process.cwd() }));
   unlinkSync(edited.path);
   return { ...edited, path };
 }

@@ -18,18 +18,18 @@ const truncateLine = (line: string, columns: number): string =>
 const rowsOf = (line: string, columns: number): number => Math.max(1, Math.ceil(line.length / columns));
 
 /** Resolves to false if less is unavailable. The text is piped to its stdin, and it reads keys from the terminal. */
-export async function showInPager(wait: PagerWait, outlet: TerminalWindow, env: ProcessEnvironment): Promise<boolean> {
+export async function showInPager(wait: PagerWait, window: TerminalWindow, env: ProcessEnvironment): Promise<boolean> {
   const less = findOnPath('less', env);
   if (less === undefined) return false;
-  const lines = wait.text.split('\n').map((line) => (hasOption(wait, 'S') ? truncateLine(line, outlet.columns) : line));
+  const lines = wait.text.split('\n').map((line) => (hasOption(wait, 'S') ? truncateLine(line, window.columns) : line));
   // With -F, text that fits on the screen is printed without paging.
-  if (hasOption(wait, 'F') && lines.reduce((rows, line) => rows + rowsOf(line, outlet.columns), 0) <= outlet.rows) {
-    outlet.write(lines.join('\n'));
+  if (hasOption(wait, 'F') && lines.reduce((rows, line) => rows + rowsOf(line, window.columns), 0) <= window.rows) {
+    window.write(lines.join('\n'));
     return true;
   }
   // Drop -F: less gets the whole window, where the text may fit, and would exit before the user could read it.
   const args = wait.args.map((arg) => arg.replace(/^(-\w*)F/, '$1')).filter((arg) => displayOption.test(arg));
-  const { error } = await outlet.handOver(() =>
+  const { error } = await window.handOver(() =>
     spawnSync(less, args, {
       input: wait.text,
       stdio: ['pipe', 'inherit', 'inherit'],

@@ -25,24 +25,24 @@ interface ShellLaunch {
   env?: Record<string, string | undefined>;
 }
 
-function writeRcFile(folder: string, name: string, lines: readonly string[]): string {
-  mkdirSync(folder, { recursive: true });
-  const path = join(folder, name);
+function writeRcFile(directory: string, name: string, lines: readonly string[]): string {
+  mkdirSync(directory, { recursive: true });
+  const path = join(directory, name);
   writeFileSync(path, `${lines.join('\n')}\n`);
   return path;
 }
 
-const posixShellLaunch = (folder: string, config: LabShellConfig): ShellLaunch => ({
+const posixShellLaunch = (directory: string, config: LabShellConfig): ShellLaunch => ({
   words: ['-i'],
-  env: { ENV: writeRcFile(folder, 'shrc', shLines(config)), CKA_LAB_ENV: process.env.ENV },
+  env: { ENV: writeRcFile(directory, 'shrc', shLines(config)), CKA_LAB_ENV: process.env.ENV },
 });
 
 /** How to configure each supported shell. Other shells get only PATH and a prompt through the environment. */
-const launchers: Readonly<Record<string, (folder: string, config: LabShellConfig) => ShellLaunch>> = {
-  bash: (folder, config) => ({ words: ['--rcfile', writeRcFile(folder, 'bashrc', bashLines(config)), '-i'] }),
-  zsh: (folder, config) => {
-    writeRcFile(folder, '.zshrc', zshLines(config));
-    return { words: ['-i'], env: { ZDOTDIR: folder, CKA_LAB_ZDOTDIR: process.env.ZDOTDIR } };
+const launchers: Readonly<Record<string, (directory: string, config: LabShellConfig) => ShellLaunch>> = {
+  bash: (directory, config) => ({ words: ['--rcfile', writeRcFile(directory, 'bashrc', bashLines(config)), '-i'] }),
+  zsh: (directory, config) => {
+    writeRcFile(directory, '.zshrc', zshLines(config));
+    return { words: ['-i'], env: { ZDOTDIR: directory, CKA_LAB_ZDOTDIR: process.env.ZDOTDIR } };
   },
   fish: (_folder, config) => ({ words: ['-i', '-C', fishLines(config).join('\n')] }),
   sh: posixShellLaunch,
@@ -51,12 +51,12 @@ const launchers: Readonly<Record<string, (folder: string, config: LabShellConfig
   powershell: (_folder, config) => ({ words: ['-NoExit', '-Command', powershellLines(config).join('; ')] }),
 };
 
-function prepareShellLaunch(shell: string, folder: string, config: LabShellConfig): ShellLaunch {
+function prepareShellLaunch(shell: string, directory: string, config: LabShellConfig): ShellLaunch {
   const kind = basename(shell.replaceAll('\\', '/'))
     .replace(/\.exe$/i, '')
     .replace(/^pwsh$/, 'powershell');
   return (
-    launchers[kind]?.(folder, config) ?? {
+    launchers[kind]?.(directory, config) ?? {
       words: process.platform === 'win32' ? [] : ['-i'],
       env: { PS1: `(${config.label}) \\$ `, PROMPT: `(${config.label}) $P$G` },
     }
@@ -69,13 +69,13 @@ export async function runUserShell(
   location: LabLocation | undefined,
   visit: () => void,
 ): Promise<number> {
-  const folder = join(resolve(home), 'shell');
-  const programs = join(folder, 'bin');
+  const directory = join(resolve(home), 'shell');
+  const programs = join(directory, 'bin');
   writeWrapperScripts(programs);
   const label = location?.lab ?? 'cka-lab';
   const kubeconfig = join(resolve(home), 'kubeconfig');
   const program = process.env.SHELL || (process.platform === 'win32' ? (process.env.ComSpec ?? 'cmd.exe') : '/bin/sh');
-  const { words, env } = prepareShellLaunch(program, folder, { programs, names: wrapperNames, kubeconfig, label });
+  const { words, env } = prepareShellLaunch(program, directory, { programs, names: wrapperNames, kubeconfig, label });
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
   const options: SpawnOptions = {
     stdio: 'inherit',

@@ -12,7 +12,7 @@ import type { LineInputBuffer } from './lineInputBuffer.ts';
 
 /** The context of a running command line, or of the background jobs between two command lines. */
 export interface CommandLineContext {
-  outlet: TerminalWindow;
+  window: TerminalWindow;
   input: Pick<LineInputBuffer, 'next'>;
   /** Aborted on Ctrl-C or Ctrl-Z. */
   control: AbortController;
@@ -38,7 +38,7 @@ const pollInterval = 50;
 export async function performTerminalWait(
   wait: DriverWait,
   next: number,
-  { outlet, input, isInteractive, control: { signal } }: CommandLineContext,
+  { window, input, isInteractive, control: { signal } }: CommandLineContext,
   { lease, services, env }: TerminalWaitDeps,
 ): Promise<unknown> {
   switch (wait.for) {
@@ -47,12 +47,12 @@ export async function performTerminalWait(
     case 'instant':
       return waitUntil(wait.at, false, lease, signal);
     case 'editor':
-      return editInUserEditor(wait, outlet, env, isInteractive);
+      return editInUserEditor(wait, window, env, isInteractive);
     case 'pager':
-      return isInteractive && showInPager(wait, outlet, env);
+      return isInteractive && showInPager(wait, window, env);
     case 'line':
-      outlet.conceal?.(wait.silent === true);
-      return input.next(signal).finally(() => outlet.conceal?.(false));
+      window.conceal?.(wait.silent === true);
+      return input.next(signal).finally(() => window.conceal?.(false));
     case 'input': {
       let text = '';
       for (let line = await input.next(signal); line !== undefined; line = await input.next(signal))
@@ -90,7 +90,7 @@ async function waitUntil(
  */
 export async function catchUp(
   lease: SharedLease,
-  { outlet, isInteractive, control: { signal } }: CommandLineContext,
+  { window, isInteractive, control: { signal } }: CommandLineContext,
 ): Promise<boolean> {
   const startedAt = monotonicNow();
   let from: number | undefined;
@@ -101,13 +101,13 @@ export async function catchUp(
       from ??= now;
       if (isInteractive && monotonicNow() - startedAt > progressDelay) {
         const text = formatAdvanceProgress({ from, now, until: lease.due() });
-        if (text !== shown) outlet.write(`\r\x1b[K${text}`);
+        if (text !== shown) window.write(`\r\x1b[K${text}`);
         shown = text;
       }
       await pause(0, signal);
     }
   } finally {
-    if (shown) outlet.write('\r\x1b[K');
+    if (shown) window.write('\r\x1b[K');
   }
   return !signal.aborted;
 }

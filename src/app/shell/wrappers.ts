@@ -3,10 +3,10 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { packageFolder } from '../content/packageFolder.ts';
+import { packageDirectory } from '../content/packageFolder.ts';
 
-export function writeShellScript(folder: string, name: string, ...lines: string[]): void {
-  const path = join(folder, name);
+export function writeShellScript(directory: string, name: string, ...lines: string[]): void {
+  const path = join(directory, name);
   writeFileSync(path, ['#!/bin/sh', ...lines, ''].join('\n'));
   chmodSync(path, 0o755);
 }
@@ -17,7 +17,7 @@ export function writeShellScript(folder: string, name: string, ...lines: string[
  */
 export const buildWrapperLines = ([program, ...args]: readonly string[]): string[] => [
   'unset NODE_EXTRA_CA_CERTS',
-  `exec ${[process.execPath, join(packageFolder(), 'bin', program as string), ...args].map(singleQuoted).join(' ')} "$@"`,
+  `exec ${[process.execPath, join(packageDirectory(), 'bin', program as string), ...args].map(singleQuoted).join(' ')} "$@"`,
 ];
 
 /** The script and arguments for each command name. */
@@ -32,16 +32,16 @@ const programs: Readonly<Record<string, readonly string[]>> = {
 export const wrapperNames = Object.keys(programs);
 
 /** Writes a wrapper script for each command. */
-export function writeWrapperScripts(folder: string): void {
-  mkdirSync(folder, { recursive: true });
+export function writeWrapperScripts(directory: string): void {
+  mkdirSync(directory, { recursive: true });
   for (const [name, program] of Object.entries(programs)) {
-    writeShellScript(folder, name, ...buildWrapperLines(program));
+    writeShellScript(directory, name, ...buildWrapperLines(program));
     // cmd and PowerShell look for a .cmd file; POSIX shells on Windows use the sh script.
     const [script, ...args] = program as [string, ...string[]];
     if (process.platform === 'win32')
       writeFileSync(
-        join(folder, `${name}.cmd`),
-        `@"${process.execPath}" "${join(packageFolder(), 'bin', script)}" ${[...args, '%*'].join(' ')}\r\n`,
+        join(directory, `${name}.cmd`),
+        `@"${process.execPath}" "${join(packageDirectory(), 'bin', script)}" ${[...args, '%*'].join(' ')}\r\n`,
       );
   }
 }

@@ -52,10 +52,10 @@ export function writeDurably(path: string, parts: readonly Uint8Array[], written
 
 /** Removes temporary files left by processes that died before renaming them. */
 function removeDrafts(path: string): void {
-  const [folder, start] = [dirname(path), `${basename(path)}.`];
-  for (const name of readdirSync(folder)) {
+  const [directory, start] = [dirname(path), `${basename(path)}.`];
+  for (const name of readdirSync(directory)) {
     const pid = name.startsWith(start) ? /^(\d+)\.draft$/.exec(name.slice(start.length))?.[1] : undefined;
-    if (pid !== undefined && !processExists(Number(pid))) rmSync(join(folder, name), { force: true });
+    if (pid !== undefined && !processExists(Number(pid))) rmSync(join(directory, name), { force: true });
   }
 }
 
@@ -76,9 +76,9 @@ export function writeFileAtomically(path: string, text: string): void {
 export function fsyncDirectory(path: string): void {
   if (process.platform === 'win32') return;
   try {
-    const folder = openSync(path, 'r');
-    fsyncSync(folder);
-    closeSync(folder);
+    const directory = openSync(path, 'r');
+    fsyncSync(directory);
+    closeSync(directory);
   } catch {
     // A file system that cannot fsync a directory persists its entries by other means.
   }

@@ -58,31 +58,31 @@ const cache = new Map<string, { value: unknown; generation: string }>();
 export class DatabaseFile<Kind extends keyof SavedKinds> {
   private readonly lock: FileLock;
   private readonly file: SaveFile;
-  private readonly folder: string;
+  private readonly directory: string;
 
   constructor(
     home: string,
     private readonly kind: Kind,
   ) {
-    this.folder = join(home, kind);
-    this.lock = new FileLock(this.folder);
-    this.file = new SaveFile(this.folder, kind);
+    this.directory = join(home, kind);
+    this.lock = new FileLock(this.directory);
+    this.file = new SaveFile(this.directory, kind);
   }
 
   /** Returns undefined if nothing has been saved. The value is frozen, and is cached until the file is replaced. */
   read(): SavedKinds[Kind] | undefined {
-    let last = cache.get(this.folder);
+    let last = cache.get(this.directory);
     if (last?.generation !== this.file.generation()) {
-      if (!existsSync(this.folder)) return undefined;
+      if (!existsSync(this.directory)) return undefined;
       last = this.withDatabase(({ data }) => ({ value: deepFreeze(data.value), generation: this.file.generation() }));
-      cache.set(this.folder, last);
+      cache.set(this.directory, last);
     }
     return last?.value as SavedKinds[Kind] | undefined;
   }
 
   /** Reads the value, and saves the result of `change` in its place, all under the lock. */
   change(change: (value: SavedKinds[Kind] | undefined) => SavedKinds[Kind] | undefined): void {
-    ensureDirectory(this.folder);
+    ensureDirectory(this.directory);
     this.withDatabase((database) =>
       database.update((data) => {
         data.value = change(data.value);
@@ -90,14 +90,14 @@ export class DatabaseFile<Kind extends keyof SavedKinds> {
     );
   }
 
-  private withDatabase<Result>(work: (database: LowSync<Database<SavedKinds[Kind]>>) => Result): Result {
+  private withDatabase<Result>(action: (database: LowSync<Database<SavedKinds[Kind]>>) => Result): Result {
     const lockFailure = this.lock.acquireIfWritable();
     try {
       const database = new LowSync<Database<SavedKinds[Kind]>>(new SaveFileAdapter(this.file, this.kind, lockFailure), {
         value: undefined,
       });
       database.read();
-      return work(database);
+      return action(database);
     } finally {
       this.lock.release();
     }

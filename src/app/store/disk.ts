@@ -19,10 +19,10 @@ export const isUnwritable = (error: unknown): error is DiskError =>
  * current user. A command run with sudo leaves such files.
  */
 function findDirectoryLeftBySudo(path: string): string | undefined {
-  const me = process.getuid?.();
+  const uid = process.getuid?.();
   for (let at = path; at !== dirname(at); at = dirname(at)) {
     const owner = ownerOf(at);
-    if (owner !== undefined && owner !== me && ownerOf(dirname(at)) === me)
+    if (owner !== undefined && owner !== uid && ownerOf(dirname(at)) === uid)
       return statSync(at).isDirectory() ? at : dirname(at);
   }
   return undefined;
@@ -38,10 +38,10 @@ function ownerOf(path: string): number | undefined {
 }
 
 function permissionDeniedMessage(path: string): string {
-  const folder = findDirectoryLeftBySudo(path);
-  return folder === undefined
+  const directory = findDirectoryLeftBySudo(path);
+  return directory === undefined
     ? `permission denied: ${path}. Check its permissions, or set CKA_LAB_HOME to another directory`
-    : `${path} is owned by another user, possibly because a command was run with sudo. To fix this, run \`sudo chown -R "$(id -un)" ${quoteShellArgument(folder)}\``;
+    : `${path} is owned by another user, possibly because a command was run with sudo. To fix this, run \`sudo chown -R "$(id -un)" ${quoteShellArgument(directory)}\``;
 }
 
 const diskFullMessage = (path: string): string =>
@@ -74,9 +74,9 @@ export function toDiskError(error: unknown, path?: string): unknown {
 }
 
 /** Runs a file operation and reports failures under `path`, the name that the user knows. */
-export function withDiskErrors<Result>(path: string, work: () => Result): Result {
+export function withDiskErrors<Result>(path: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     throw toDiskError(error, path);
   }

@@ -53,7 +53,7 @@ type State = ReturnType<SessionStore['createCluster']>;
 /** The kubeconfig is written before the state, because it is never read without the state. */
 function replaceCluster(lease: LabLease, state: State, kubeconfig: string): void {
   lease.replaceCluster(() => {
-    installKubeconfig(lease.folder, kubeconfig);
+    installKubeconfig(lease.directory, kubeconfig);
     return state;
   });
 }
@@ -68,24 +68,24 @@ function switchToCluster(
   const attempts = new DiskAttemptStore(home);
   let failed = (): void => {};
   let leaveAttempt = (): void => {};
-  const make = (): State => {
+  const create = (): State => {
     const { isGuest } = lease;
     const { state: before } = lease.cluster;
-    const kubeconfig = readText(join(lease.folder, 'kubeconfig')) ?? adminKubeconfig(before);
+    const kubeconfig = readText(join(lease.directory, 'kubeconfig')) ?? adminKubeconfig(before);
     if (!isGuest) {
       lease.saveChanges();
       backUpSandbox(home, { state: before, kubeconfig });
     }
     markSwitchStarted(home);
     failed = () => {
-      installKubeconfig(lease.folder, kubeconfig);
+      installKubeconfig(lease.directory, kubeconfig);
       markSwitchFinished(home);
       if (!isGuest) deleteSandboxBackup(home);
     };
     leaveAttempt = attempts.prepareToLeave(before);
     // Do the slow work only after the sandbox is backed up.
     const state = typeof given === 'function' ? given() : given;
-    installKubeconfig(lease.folder, adminKubeconfig(state));
+    installKubeconfig(lease.directory, adminKubeconfig(state));
     return state;
   };
   const done = (): void => {
@@ -95,7 +95,7 @@ function switchToCluster(
     const { attempt } = lease.cluster.state;
     if (attempt) attempts.append(attempt.id, { type: 'enter' });
   };
-  lease.replaceBy(make, { guest: true, note: done, failed: () => failed(), ...(end ? { end } : {}) });
+  lease.replaceBy(create, { guest: true, note: done, failed: () => failed(), ...(end ? { end } : {}) });
 }
 
 /** Advances the restored sandbox through the time that it would have stayed awake while unattended. */
@@ -112,16 +112,16 @@ function advanceWhileIdle(state: State): State {
 function restoreSandbox(lease: LabLease, home: string, isOver = (): boolean => true): boolean {
   let isLeft = false;
   let leaveAttempt = (): void => {};
-  const make = (): State | undefined => {
+  const create = (): State | undefined => {
     isLeft = isOver();
     if (!isLeft || !lease.isGuest) return undefined;
     leaveAttempt = new DiskAttemptStore(home).prepareToLeave(lease.cluster.state);
     const { state, kubeconfig } =
       loadSandboxBackup(home) ?? createSandbox(lease.cluster.state.profile, selectedReleaseOf(lease.cluster.state));
-    installKubeconfig(lease.folder, kubeconfig);
+    installKubeconfig(lease.directory, kubeconfig);
     return advanceWhileIdle(state);
   };
-  lease.replaceBy(make, { note: () => leaveAttempt() });
+  lease.replaceBy(create, { note: () => leaveAttempt() });
   if (isLeft) deleteSandboxBackup(home);
   return isLeft;
 }
@@ -138,24 +138,24 @@ export function closeOrphanedCluster(home: string = labHome(), lease: () => LabL
 }
 
 /** Resolves a lab's file name, rejecting paths outside its working directory. */
-function resolveWithin(folder: string, name: string): string {
-  const path = join(folder, name);
-  if (!path.startsWith(folder + sep))
+function resolveWithin(directory: string, name: string): string {
+  const path = join(directory, name);
+  if (!path.startsWith(directory + sep))
     throw new SessionError(
       `The lab refers to the file ${JSON.stringify(name)}, which is outside its working directory.`,
     );
   return path;
 }
 
-function recreateDirectory(folder: string, files: Readonly<Record<string, string>>): void {
-  const paths = Object.keys(files).map((name) => resolveWithin(folder, name));
-  withDiskErrors(folder, () => {
+function recreateDirectory(directory: string, files: Readonly<Record<string, string>>): void {
+  const paths = Object.keys(files).map((name) => resolveWithin(directory, name));
+  withDiskErrors(directory, () => {
     // The directory itself stays, because the user's shell may be in it.
-    const isDirectory = lstatSync(folder, { throwIfNoEntry: false })?.isDirectory();
-    for (const name of isDirectory ? readdirSync(folder) : [''])
-      rmSync(join(folder, name), { recursive: true, force: true });
+    const isDirectory = lstatSync(directory, { throwIfNoEntry: false })?.isDirectory();
+    for (const name of isDirectory ? readdirSync(directory) : [''])
+      rmSync(join(directory, name), { recursive: true, force: true });
   });
-  ensureDirectory(folder);
+  ensureDirectory(directory);
   for (const [i, text] of Object.values(files).entries()) {
     const path = paths[i] as string;
     ensureDirectory(dirname(path));
@@ -172,18 +172,20 @@ function readText(path: string, until = Number.POSITIVE_INFINITY): string | unde
 }
 
 /** Stores suspended clusters by name, one directory each. */
-function createSuspendedClusterStore(folder: string): Pick<SessionStore, 'shelve' | 'shelved' | 'clearShelf'> {
-  const file = (name: string): SaveFile => new SaveFile(join(folder, name), 'cluster');
+function createSuspendedClusterStore(
+  directory: string,
+): Pick<SessionStore, 'suspend' | 'loadSuspended' | 'clearSuspended'> {
+  const file = (name: string): SaveFile => new SaveFile(join(directory, name), 'cluster');
   return {
-    shelve: (name, state) => {
-      ensureDirectory(join(folder, name));
+    suspend: (name, state) => {
+      ensureDirectory(join(directory, name));
       file(name).write(packCluster(state));
     },
-    shelved: (name) => {
+    loadSuspended: (name) => {
       const saved = file(name).read();
       return saved && decodeSavedCluster(saved);
     },
-    clearShelf: () => rmSync(folder, { recursive: true, force: true }),
+    clearSuspended: () => rmSync(directory, { recursive: true, force: true }),
   };
 }
 
@@ -191,17 +193,17 @@ function createSuspendedClusterStore(folder: string): Pick<SessionStore, 'shelve
 export const openDrillLab = (): LabLease => openLab(mkdtempSync(join(tmpdir(), 'cka-lab-drill-')), 'plain');
 
 /** Creates the drill cluster slot. Its lease is opened when the first drill starts. */
-function createDrillSlot(open: () => LabLease): SessionStore['drillRoom'] {
+function createDrillSlot(open: () => LabLease): SessionStore['drillSlot'] {
   let lease: LabLease | undefined;
   const held = (): LabLease => {
     lease ??= open();
-    ensureDirectory(lease.folder);
+    ensureDirectory(lease.directory);
     return lease;
   };
   return {
     enter: (state) => replaceCluster(held(), state, adminKubeconfig(state)),
-    withCluster: (work) => withLease(held(), () => work(held().cluster)),
-    leave: () => rmSync(held().folder, { recursive: true, force: true }),
+    withCluster: (action) => withLease(held(), () => action(held().cluster)),
+    leave: () => rmSync(held().directory, { recursive: true, force: true }),
   };
 }
 
@@ -214,8 +216,8 @@ export function createDiskSessionStore(
   const progress = new ProgressFile(home);
   const exam = new ExamFile(home);
   const kept = new LabsFile(home);
-  const shelf = join(home, 'shelf');
-  const directoryOf = (place: string): string => join(resolve(home), 'work', place);
+  const suspendedDirectory = join(home, 'shelf');
+  const directoryOf = (directory: string): string => join(resolve(home), 'work', directory);
   return {
     labs: () => readOfferedLabs(home),
     findLab: readLab,
@@ -232,25 +234,25 @@ export function createDiskSessionStore(
     changeProgress: (change) => progress.change(change),
     readExam: () => exam.read(),
     changeExam: (change) => exam.change(change),
-    ...createSuspendedClusterStore(shelf),
+    ...createSuspendedClusterStore(suspendedDirectory),
     attempts: new DiskAttemptStore(home),
-    drillRoom: createDrillSlot(drills),
+    drillSlot: createDrillSlot(drills),
     createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
     loadDeployedCluster,
     enter: (state, note, end) =>
       switchToCluster(lease, home, state, {
         ...(note ? { note } : {}),
-        ...(end ? { end: { wall: end.at, folder: join(shelf, end.name) } } : {}),
+        ...(end ? { end: { wall: end.at, folder: join(suspendedDirectory, end.name) } } : {}),
       }),
     leave: () => void restoreSandbox(lease, home),
-    withCluster: (work) =>
+    withCluster: (action) =>
       withLease(lease, () => {
-        if (findSessions(lease.folder).size > 0) syncEditors(lease);
-        return work(lease.cluster);
+        if (findSessions(lease.directory).size > 0) syncEditors(lease);
+        return action(lease.cluster);
       }),
     directoryOf,
-    writeWorkDirectory: (place, files) => recreateDirectory(directoryOf(place), files),
-    readFile: (place, path, until) => readText(resolveWithin(directoryOf(place), path), until),
+    writeWorkDirectory: (directory, files) => recreateDirectory(directoryOf(directory), files),
+    readFile: (directory, path, until) => readText(resolveWithin(directoryOf(directory), path), until),
     now: () => Date.now(),
     day: (at) => Math.floor((at - new Date(at).getTimezoneOffset() * 60_000) / (24 * 3600_000)),
   };

@@ -101,13 +101,13 @@ export class FileLock {
   private readonly firstSeenAt = new Map<string, number>();
 
   constructor(
-    private readonly folder: string,
+    private readonly directory: string,
     private readonly time: { monotonic(): number; sleep(milliseconds: number): void } = {
       monotonic: monotonicNow,
       sleep,
     },
   ) {
-    this.path = join(folder, 'lock');
+    this.path = join(directory, 'lock');
   }
 
   /** Blocks until the lock is acquired. */
@@ -127,7 +127,7 @@ export class FileLock {
     }
     this.held = self;
     this.firstSeenAt.clear();
-    this.tidy();
+    this.removeLeftovers();
   }
 
   /**
@@ -192,14 +192,14 @@ export class FileLock {
   }
 
   /** Removes the draft and claim files left by dead holders and waiters. Only the holder calls this. */
-  private tidy(): void {
-    for (const name of readdirSync(this.folder)) {
+  private removeLeftovers(): void {
+    for (const name of readdirSync(this.directory)) {
       const token = /^lock\.([^.]+)/.exec(name)?.[1];
       if (!token) continue;
-      const owner = readLockOwner(join(this.folder, name));
+      const owner = readLockOwner(join(this.directory, name));
       // A process on another host cannot be checked, so it is presumed dead after ten minutes.
       const isOld = owner?.isTorn || (owner && Date.now() - owner.at > 600_000);
-      if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) remove(join(this.folder, name));
+      if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) remove(join(this.directory, name));
     }
   }
 }

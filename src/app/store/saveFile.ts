@@ -116,13 +116,13 @@ export class SaveFile {
   private readonly previous: string;
 
   constructor(
-    private readonly folder: string,
+    private readonly directory: string,
     private readonly name: string,
     /** The directory that corrupted files are moved to. */
-    private readonly damagedTo = folder,
+    private readonly damagedTo = directory,
   ) {
-    this.path = join(folder, `${name}.json`);
-    this.previous = join(folder, `${name}.previous.json`);
+    this.path = join(directory, `${name}.json`);
+    this.previous = join(directory, `${name}.previous.json`);
   }
 
   /**
@@ -148,7 +148,7 @@ export class SaveFile {
   write(lines: JsonLines, isAnother = false): void {
     const at = Date.now();
     const parts = encode(lines, at);
-    const draft = join(this.folder, `${this.name}.${process.pid}-${Math.random().toString(36).slice(2)}.draft`);
+    const draft = join(this.directory, `${this.name}.${process.pid}-${Math.random().toString(36).slice(2)}.draft`);
     withDiskErrors(this.path, () => {
       this.removeLeftovers();
       try {
@@ -161,7 +161,7 @@ export class SaveFile {
         throw error;
       }
       if (isAnother) this.replaceBackup(parts);
-      fsyncDirectory(this.folder);
+      fsyncDirectory(this.directory);
     });
   }
 
@@ -177,10 +177,10 @@ export class SaveFile {
   }
 
   /** Restores the previous generation, if there is one. */
-  private recover(what: string): SaveFileContent | undefined {
+  private recover(description: string): SaveFileContent | undefined {
     const found = this.readPrevious();
     if (!found) return undefined;
-    warn(`${this.path} ${what}. The backup was restored, so the most recent change is lost`);
+    warn(`${this.path} ${description}. The backup was restored, so the most recent change is lost`);
     for (const put of [linkSync, copyFileSync]) {
       try {
         put(this.previous, this.path);
@@ -241,8 +241,9 @@ export class SaveFile {
 
   /** Removes the drafts of dead processes. No other process writes while the lock is held. */
   private removeLeftovers(): void {
-    for (const name of readdirSync(this.folder)) {
-      if (name.startsWith(`${this.name}.`) && name.endsWith('.draft')) rmSync(join(this.folder, name), { force: true });
+    for (const name of readdirSync(this.directory)) {
+      if (name.startsWith(`${this.name}.`) && name.endsWith('.draft'))
+        rmSync(join(this.directory, name), { force: true });
     }
   }
 }

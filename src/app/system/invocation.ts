@@ -43,15 +43,15 @@ export function detectInvocation(
 ): string {
   // `cka-lab shell` has put it on the PATH.
   if (env.CKA_LAB_SHELL) return 'cka-lab';
-  const folder = script.replaceAll('\\', '/').replace(/\/[^/]*$/, '');
-  const npxCache = /^.*\/_npx\/[^/]+/.exec(folder)?.[0];
+  const directory = script.replaceAll('\\', '/').replace(/\/[^/]*$/, '');
+  const npxCache = /^.*\/_npx\/[^/]+/.exec(directory)?.[0];
   if (npxCache !== undefined) return npxCommand(npxCache) ?? `node ${quoteShellArgument(script)}`;
   // Outside the project, npx would look the name up in the registry.
-  const project = /^(.*)\/node_modules\/\.bin$/.exec(folder)?.[1];
+  const project = /^(.*)\/node_modules\/\.bin$/.exec(directory)?.[1];
   if (project !== undefined)
     return relative(project, cwd).startsWith('..') ? `node ${quoteShellArgument(script)}` : 'npx cka-lab';
   // An installed package is invoked by name, and a checkout by its script path.
-  if (!basename(script).endsWith('.js') || folder.endsWith('/node_modules/cka-lab/bin')) return 'cka-lab';
+  if (!basename(script).endsWith('.js') || directory.endsWith('/node_modules/cka-lab/bin')) return 'cka-lab';
   const near = relative(cwd, script);
   return `node ${quoteShellArgument(near.startsWith('..') || isAbsolute(near) ? script : near)}`;
 }

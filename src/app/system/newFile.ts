@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { userHomeDirectory } from '../store/home.ts';
 
 /** Writes to an unused file name, so that existing files are never overwritten. */
-function writeNew(folder: string, name: string, extension: string, text: string): string {
+function writeNew(directory: string, name: string, extension: string, text: string): string {
   for (let n = 1; ; n++) {
-    const path = join(folder, `${name}${n === 1 ? '' : `-${n}`}${extension}`);
+    const path = join(directory, `${name}${n === 1 ? '' : `-${n}`}${extension}`);
     try {
       writeFileSync(path, text, { flag: 'wx' });
       return path;

@@ -21,7 +21,7 @@ import type { Theme } from './text/theme.ts';
 import { alignLeftRight } from './text/width.ts';
 
 export interface AppOptions {
-  machine: AppDeps;
+  deps: AppDeps;
   theme: Theme;
   size: TerminalSize;
   /** The initial screen. Defaults to the home screen. */
@@ -74,7 +74,7 @@ export class AppController implements App {
   private waiting: NodeJS.Timeout | undefined;
 
   constructor(private readonly options: AppOptions) {
-    this.deps = options.machine;
+    this.deps = options.deps;
     this.theme = options.theme;
     this.size = options.size;
     this.hasMouse = this.deps.readPreferences().mouse;
@@ -146,7 +146,7 @@ export class AppController implements App {
       return {
         acceptsText: true,
         actions: () => [...editor.actions(), docsAction(() => docs.open())],
-        claims: () => editor.isAsking,
+        claims: () => editor.isConfirming,
         press: (key) => editor.press(key),
       };
     return page ? pagerScope(page, () => this.closePage()) : this.screen;
@@ -175,7 +175,7 @@ export class AppController implements App {
   }
 
   translate(key: string, params?: MessageParams): string {
-    return this.deps.words.format(key, params);
+    return this.deps.translations.format(key, params);
   }
 
   /** Discards what the views registered for the previous frame. */
@@ -227,10 +227,10 @@ export class AppController implements App {
     return true;
   }
 
-  leaveExam(to: ScreenName, why: string): void {
+  leaveExam(to: ScreenName, reason: string): void {
     if (this.working?.screen.isOfExam) this.closeWork();
     if (this.screen.isOfExam) this.navigate(to);
-    this.showMessage(why);
+    this.showMessage(reason);
   }
 
   show(screen: AppScreen): void {
@@ -316,13 +316,13 @@ export class AppController implements App {
     this.changed();
   }
 
-  busy(message: string, work: () => void): void {
+  busy(message: string, action: () => void): void {
     this.message = message;
     if (message !== '') this.draw();
     setTimeout(() => {
       this.message = '';
       try {
-        work();
+        action();
       } catch (error) {
         this.message = errorMessage(error);
       }

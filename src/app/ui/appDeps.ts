@@ -43,7 +43,7 @@ export interface AppShell {
   notices(write: (text: string) => void): void;
   /** Ctrl-D at an empty prompt. */
   endOfInput(write: (text: string) => void): void;
-  run(line: string, outlet: TerminalWindow): Running;
+  run(line: string, window: TerminalWindow): Running;
   /**
    * Writes a new file to the user's home directory on the current host and returns its location, such as `~/web.yaml on
    * node01`.
@@ -84,7 +84,7 @@ export interface AppDeps {
   /** Opens a new shell on the drill cluster. */
   openDrillShell(): AppShell;
   /** Watches the current cluster until closed. `changed` is called on each update. */
-  openDashboard(changed: () => void): Pick<Dashboard, 'overview' | 'trouble' | 'now' | 'describe' | 'close'>;
+  openDashboard(changed: () => void): Pick<Dashboard, 'overview' | 'error' | 'now' | 'describe' | 'close'>;
   /** Replaces the user's cluster with a new one. */
   newCluster(): void;
   /** Watches the tutorial until closed. `changed` is called when the step's status changes. */
@@ -96,5 +96,5 @@ export interface AppDeps {
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;
   /** The explanatory messages, in the user's language. */
-  readonly words: Translations;
+  readonly translations: Translations;
 }

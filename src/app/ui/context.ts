@@ -109,7 +109,7 @@ export interface App {
   /** Closes the work screen and its terminals. */
   closeWork(): void;
   /** Closes the exam's screen after another window changed the exam, since its terminal is on a different cluster. */
-  leaveExam(to: ScreenName, why: string): void;
+  leaveExam(to: ScreenName, reason: string): void;
   /** Call when a terminal has closed. Keys that the user is still typing were meant for it and are ignored. */
   terminalLeft(): void;
   /** Shows a page over the current screen. */
@@ -122,7 +122,7 @@ export interface App {
   /** Shows a notice to a user who is in a full-screen editor. */
   showNotice(text: string): void;
   /** Shows a status message, then runs slow work. An error is shown in the footer instead of being thrown. */
-  busy(message: string, work: () => void): void;
+  busy(message: string, action: () => void): void;
   copy(text: string): void;
   quit(): void;
   /** Renders the first row, including the clock of an exam in progress. */

@@ -42,9 +42,9 @@ function inkStreams(size: () => TerminalSize, show: (frame: string) => void) {
 }
 
 /** Renders the first frame as text, for benchmarks. The app keeps running. */
-export function firstFrame(machine: AppDeps): string {
+export function firstFrame(deps: AppDeps): string {
   const app = new AppController({
-    machine,
+    deps,
     theme: themeFromEnv(process.env),
     size: { columns: 80, rows: 24 },
     handOver: () => Promise.reject(new Error('there is no terminal')),
@@ -66,8 +66,8 @@ export function firstFrame(machine: AppDeps): string {
 }
 
 /** Runs the app, starting at the home screen or at `first`, and then goes to `entry`. Resolves when the user quits. */
-export const runApp = (machine: AppDeps, first?: ScreenName, entry?: EntryPoint, id?: EntrySubject): Promise<void> =>
-  new Promise((resolve, reject) => new AppWindow(machine, resolve, reject, first).open(entry, id));
+export const runApp = (deps: AppDeps, first?: ScreenName, entry?: EntryPoint, id?: EntrySubject): Promise<void> =>
+  new Promise((resolve, reject) => new AppWindow(deps, resolve, reject, first).open(entry, id));
 
 /** Sends OSC 52, which copies the text to the clipboard of the computer that displays the terminal. */
 const copy = (text: string): void => void process.stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`);
@@ -90,14 +90,14 @@ class AppWindow {
   private endJobControl: (() => void) | undefined;
 
   constructor(
-    machine: AppDeps,
+    deps: AppDeps,
     private readonly closed: () => void,
     private readonly failed: (error: unknown) => void,
     first?: ScreenName,
   ) {
     const handOver: TerminalWindow['handOver'] = (work) => this.handOver(work);
     this.app = new AppController({
-      machine,
+      deps,
       theme: themeFromEnv(process.env),
       size: this.size,
       first,
@@ -169,10 +169,10 @@ class AppWindow {
     process.stdin.setRawMode(false);
   }
 
-  private async handOver<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+  private async handOver<Result>(action: () => Result | Promise<Result>): Promise<Result> {
     this.releaseTerminal();
     try {
-      return await work();
+      return await action();
     } finally {
       this.retake();
     }

@@ -27,7 +27,7 @@ export interface DashboardNodeSummary {
 export interface ClusterOverview {
   nodes: DashboardNodeSummary[];
   /** Pods without a node. */
-  homeless: DashboardPodSummary[];
+  unscheduled: DashboardPodSummary[];
   /** Names of missing control plane Pods and of workloads with too few Pods. */
   missing: string[];
 }
@@ -77,7 +77,7 @@ export class ClusterOverviewReader {
         const own = pods.filter(({ object }) => object.spec.nodeName === node.object.metadata.name);
         return summarizeNode(node, own, this.loadOf(node, own));
       }),
-      homeless: sortByHealth(pods.filter(({ object }) => !names.includes(object.spec.nodeName)).map(summarizePod)),
+      unscheduled: sortByHealth(pods.filter(({ object }) => !names.includes(object.spec.nodeName)).map(summarizePod)),
       missing: findMissingPods(
         apiGet,
         pods.map(({ object }) => object),

@@ -9,9 +9,9 @@ function findMissingComponents(pods: readonly Json[]): string[] {
   const names = new Set(
     pods.filter(({ metadata }) => metadata.namespace === 'kube-system').map(({ metadata }) => metadata.name as string),
   );
-  const machines = [...names].flatMap((name) => /^kube-apiserver-(.+)/.exec(name)?.[1] ?? []);
-  return machines
-    .flatMap((machine) => expectedComponents.map((program) => `${program}-${machine}`))
+  const hosts = [...names].flatMap((name) => /^kube-apiserver-(.+)/.exec(name)?.[1] ?? []);
+  return hosts
+    .flatMap((host) => expectedComponents.map((program) => `${program}-${host}`))
     .filter((name) => !names.has(name));
 }
 

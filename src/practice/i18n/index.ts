@@ -48,10 +48,10 @@ export class Translations {
    * Formats a message with its placeholders filled in. The `count` parameter selects between plural forms such as `one`
    * and `other`.
    */
-  format(name: string, places: MessageParams = {}): string {
-    const sentence = this.find(name, Number(places.count ?? 0));
+  format(name: string, params: MessageParams = {}): string {
+    const sentence = this.find(name, Number(params.count ?? 0));
     if (sentence === undefined) throw new Error(`unknown message key ${name}`);
-    return sentence.replace(/\{(\w+)\}/g, (place, key) => String(places[key] ?? place));
+    return sentence.replace(/\{(\w+)\}/g, (place, key) => String(params[key] ?? place));
   }
 
   private find(name: string, count: number): string | undefined {

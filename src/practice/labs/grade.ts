@@ -19,7 +19,7 @@ export function gradeLab(
 ): LabScore {
   world.advance(world.now);
   const outputs = new Map<string, string>();
-  const scene: CheckContext = {
+  const context: CheckContext = {
     world,
     before,
     files: lab.files,
@@ -28,12 +28,13 @@ export function gradeLab(
   };
   // Checks that only observe the cluster share one copy, so that the time they wait for is simulated once.
   const observers = lab.checks.filter((spec) => isWaiting(spec) && canGradeOnRealCluster(spec));
-  const followed = observers.length > 0 ? pollChecksTogether(observers, { ...scene, world: world.fork() }) : undefined;
+  const followed =
+    observers.length > 0 ? pollChecksTogether(observers, { ...context, world: world.fork() }) : undefined;
   return computeScore(
     toCheckResults(
       lab.checks.map((spec) => ({
         spec,
-        findings: followed?.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, scene)),
+        findings: followed?.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
       })),
     ).map((result) => {
       const output = outputs.get(result.id);
@@ -61,16 +62,21 @@ export function gradeOnRealCluster(
   readUserFile: (path: string) => string | undefined,
   onWaiting: (titles: readonly string[]) => void,
 ): LabScore {
-  const scene: CheckContext = { world, before, files: lab.files, readFile: createCheckFileReader(world, readUserFile) };
+  const context: CheckContext = {
+    world,
+    before,
+    files: lab.files,
+    readFile: createCheckFileReader(world, readUserFile),
+  };
   const specs = lab.checks.filter(canGradeOnRealCluster);
   const titles = specs.filter(isWaiting).map(({ title }) => title);
   if (titles.length > 0) onWaiting(titles);
   const startedAt = world.now;
-  const followed = pollChecksTogether(specs, scene, () => world.now > startedAt + grace && !world.isMoving());
+  const followed = pollChecksTogether(specs, context, () => world.now > startedAt + grace && !world.isMoving());
   // Checks that do not wait run last, so that they see any state that became true in the meantime.
   const found = specs.map((spec) => ({
     spec,
-    findings: followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, scene)),
+    findings: followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
   }));
   const left = lab.checks
     .filter((spec) => !canGradeOnRealCluster(spec))
@@ -84,25 +90,25 @@ const grace = 5_000;
 /** Polls all waiting checks together, and gives up on the failing ones once `isSettled` returns true. */
 function pollChecksTogether(
   specs: readonly CheckSpec[],
-  scene: CheckContext,
+  context: CheckContext,
   isSettled = (): boolean => false,
 ): Map<CheckSpec, readonly Finding[]> {
   const found = new Map<CheckSpec, readonly Finding[]>();
   let waiting = specs.flatMap((spec) => {
-    const looks = getCheckKind(spec.kind).follow?.(spec, scene);
-    return looks ? [{ spec, looks }] : [];
+    const observer = getCheckKind(spec.kind).follow?.(spec, context);
+    return observer ? [{ spec, looks: observer }] : [];
   });
   while (waiting.length > 0) {
     const hasSettled = isSettled();
     const times: Instant[] = [];
-    waiting = waiting.filter(({ spec, looks }) => {
-      const { done, value } = looks.next();
+    waiting = waiting.filter(({ spec, looks: observer }) => {
+      const { done, value } = observer.next();
       const isOver = done || (hasSettled && value.findings.length > 0);
       if (isOver) found.set(spec, done ? value : value.findings);
       else times.push(value.again);
       return !isOver;
     });
-    if (times.length > 0) scene.world.advance(Math.min(...times));
+    if (times.length > 0) context.world.advance(Math.min(...times));
   }
   return found;
 }

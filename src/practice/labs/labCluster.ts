@@ -38,7 +38,7 @@ export interface LabCluster {
   record(watched: readonly ObjectSelection[]): void;
   advance(until: Instant): void;
   /** Advances the clock until only periodic renewals remain, or until `limit`. */
-  rest(limit: Instant): void;
+  settle(limit: Instant): void;
   /** Runs kubectl as the administrator, with `files` as the files it can read. */
   kubectl(argv: readonly string[], files: Readonly<Record<string, string>>): LabCommandResult;
   /** Runs a command line on a host as root. */
@@ -56,7 +56,7 @@ export const listLabHosts = ({ base, hosts }: LabCluster): readonly HostState[] 
 
 /** Finds a host by the name used in checks, including the alias `base`. */
 export const findLabHost = (world: LabCluster, name: string): HostState | undefined =>
-  name === 'base' ? world.base : listLabHosts(world).find((machine) => machine.name === name);
+  name === 'base' ? world.base : listLabHosts(world).find((host) => host.name === name);
 
 export const isHostDown = (world: LabCluster, name: string): boolean =>
   findLabHost(world, name)?.awayUntil !== undefined;

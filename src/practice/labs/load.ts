@@ -20,27 +20,27 @@ import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf,
 export type LabFiles = Readonly<Record<string, string>>;
 
 /**
- * `folder` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs of the documentation
+ * `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs of the documentation
  * pages, and `skills` the skills, if available.
  */
-export function loadLab(folder: string, texts: LabFiles, pages?: readonly string[], skills?: readonly Skill[]): Lab {
+export function loadLab(directory: string, texts: LabFiles, pages?: readonly string[], skills?: readonly Skill[]): Lab {
   const text = texts['lab.yaml'];
-  if (text === undefined) throw new LabError([`${folder}: lab.yaml is missing`]);
-  const document = new PositionedYaml(`${folder}/lab.yaml`, text);
+  if (text === undefined) throw new LabError([`${directory}: lab.yaml is missing`]);
+  const document = new PositionedYaml(`${directory}/lab.yaml`, text);
   const own = [
-    ...validateLab(document.value, folder, texts),
+    ...validateLab(document.value, directory, texts),
     ...validatePageIds(document.value, pages),
     ...validateSkillIds(document.value, skills),
   ].map((fault) => document.describeViolation(fault));
   const errors = [
-    ...(own.length > 0 ? own : validatePlaceholders(document.value, folder, texts, document)),
-    ...(hasSteps(document.value) ? [] : validateLabFiles(folder, texts)),
+    ...(own.length > 0 ? own : validatePlaceholders(document.value, directory, texts, document)),
+    ...(hasSteps(document.value) ? [] : validateLabFiles(directory, texts)),
   ];
   if (errors.length > 0) throw new LabError(errors);
   if (hasSteps(document.value))
     return {
       profile: 'standard',
-      ...defaultsForFolder(folder),
+      ...defaultsForFolder(directory),
       ...document.value,
       steps: document.value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
       files: filesUnder(texts, 'files/'),
@@ -73,19 +73,21 @@ const validatePageIds = (value: Json, known: readonly string[] | undefined): Sch
       )
     : [];
 
-function validateLabFiles(folder: string, texts: LabFiles): string[] {
+function validateLabFiles(directory: string, texts: LabFiles): string[] {
   const errors: string[] = [];
   const solution = texts['solution.sh'];
   if (!solution?.trim())
     errors.push(
-      solution === undefined ? `${folder}: solution.sh is missing` : `${folder}/solution.sh:1:1: the file is empty`,
+      solution === undefined
+        ? `${directory}: solution.sh is missing`
+        : `${directory}/solution.sh:1:1: the file is empty`,
     );
   if (Object.keys(filesUnder(texts, 'wrong/')).filter((name) => name.endsWith('.sh')).length < 2)
-    errors.push(`${folder}: wrong/ must contain at least two wrong answers`);
+    errors.push(`${directory}: wrong/ must contain at least two wrong answers`);
   return errors;
 }
 
-function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
+function validateLab(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {
   const outside = validateAgainstSchema(outerLabSchema(hasSteps(value)), value);
   if (outside.length > 0) return outside;
   const pages = listRawPages(value);
@@ -100,7 +102,7 @@ function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolat
     : [
         ...validateAnywhere(value),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
-        ...validateNames(value, folder, texts),
+        ...validateNames(value, directory, texts),
         ...validateReferences(value, texts),
         ...validateSetupSteps(value.prepare, ['prepare']),
         ...pages.flatMap(([page, path]) => validateSetupSteps(page.prepare, [...path, 'prepare'])),
@@ -163,12 +165,12 @@ function pathTo(value: Json, text: string): SchemaValuePath {
 
 function validateAnywhere({ checks, anywhere, host, login, hostFiles, prepare = [] }: Json): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
-  const needsMachine =
+  const needsHost =
     (host ?? login ?? hostFiles) !== undefined || prepare.some((line: string) => line.startsWith('ssh '));
-  if (anywhere && (needsMachine || !checks.some(canGradeOnRealCluster)))
+  if (anywhere && (needsHost || !checks.some(canGradeOnRealCluster)))
     errors.push({
       path: ['anywhere'],
-      message: `the lab cannot run on a real cluster: ${needsMachine ? 'it needs access to a host' : 'none of its checks can be graded there'}`,
+      message: `the lab cannot run on a real cluster: ${needsHost ? 'it needs access to a host' : 'none of its checks can be graded there'}`,
     });
   return errors;
 }
@@ -185,13 +187,13 @@ function validateCheckList(checks: readonly Json[], path: SchemaValuePath): Sche
 }
 
 /** Every placeholder must be defined in `values`, and every value must be used. */
-function validatePlaceholders(value: Json, folder: string, texts: LabFiles, document: PositionedYaml): string[] {
+function validatePlaceholders(value: Json, directory: string, texts: LabFiles, document: PositionedYaml): string[] {
   const known = [...definedPlaceholders(value.values).map(({ name }) => name), ...releasePlaceholdersOf(value)];
   const unknown = Object.entries(texts).flatMap(([file, text]) =>
     findPlaceholders(text).flatMap(({ name, at }) =>
       known.includes(name)
         ? []
-        : [`${folder}/${file}:${formatPosition(text, at)}: ${describeUndefinedPlaceholder(name)}`],
+        : [`${directory}/${file}:${formatPosition(text, at)}: ${describeUndefinedPlaceholder(name)}`],
     ),
   );
   const used = new Set(Object.values(texts).flatMap(placeholderNamesIn));
@@ -207,9 +209,9 @@ function formatPosition(text: string, at: number): string {
   return `${lines.length}:${(lines.at(-1) as string).length + 1}`;
 }
 
-function validateNames(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
+function validateNames(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
-  const [domain, id] = folder.split('/').slice(-2);
+  const [domain, id] = directory.split('/').slice(-2);
   if ((value.id ?? id) !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
   if ((value.domain ?? domain) !== domain)
     errors.push({ path: ['domain'], message: `must match the parent directory name "${domain}"` });
@@ -236,9 +238,9 @@ export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaVa
 /** Formats the error of a failed setup step with its position in lab.yaml. */
 export function formatSetupError(
   { index, owner = [], message }: PreparationError,
-  folder: string,
+  directory: string,
   texts: LabFiles,
 ): string {
-  const document = new PositionedYaml(`${folder}/lab.yaml`, texts['lab.yaml'] as string);
+  const document = new PositionedYaml(`${directory}/lab.yaml`, texts['lab.yaml'] as string);
   return document.describeViolation({ path: [...owner, 'prepare', ...(index === undefined ? [] : [index])], message });
 }

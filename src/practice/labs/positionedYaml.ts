@@ -34,8 +34,8 @@ export class PositionedYaml {
   ) {
     this.document = parseDocument(text, { lineCounter: this.counter });
     const { errors } = this.document;
-    const strange = this.strangeLetters(text);
-    if (strange.length > 0) throw new LabError(strange);
+    const invalid = this.findInvalidCharacters(text);
+    if (invalid.length > 0) throw new LabError(invalid);
     const faults = [
       ...errors.map(({ pos, message, code }) =>
         this.formatError(
@@ -43,7 +43,7 @@ export class PositionedYaml {
           friendlyMessages[code] ?? (message.split('\n')[0] as string).replace(/ at line \d+, column \d+:?$/, ''),
         ),
       ),
-      ...this.lostAliases(),
+      ...this.findUndefinedAliases(),
     ];
     if (faults.length > 0) throw new LabError(faults);
     this.value = this.document.toJS();
@@ -53,7 +53,7 @@ export class PositionedYaml {
    * Finds characters that look right but are parsed differently or not at all: bytes in another encoding, and spaces
    * that YAML does not treat as whitespace.
    */
-  private strangeLetters(text: string): string[] {
+  private findInvalidCharacters(text: string): string[] {
     const byte = indexOfInvalidByte(text);
     const other = byte >= 0 ? byte : text.indexOf('\0');
     if (other >= 0) return [this.formatError(other, 'invalid UTF-8; save the file as UTF-8')];
@@ -80,7 +80,7 @@ export class PositionedYaml {
   }
 
   /** Finds aliases whose anchor is not defined. */
-  private lostAliases(): string[] {
+  private findUndefinedAliases(): string[] {
     const lost: string[] = [];
     visit(this.document, {
       Alias: (_, alias) => {
@@ -97,22 +97,22 @@ export class PositionedYaml {
   }
 
   /** Throws a LabError if there are any errors. */
-  demand(faults: readonly SchemaViolation[]): void {
+  throwIfInvalid(faults: readonly SchemaViolation[]): void {
     if (faults.length > 0) throw new LabError(faults.map((fault) => this.describeViolation(fault)));
   }
 
   /** Requires the value of this key to match the file name. */
-  demandName(key: string): void {
+  requireFileName(key: string): void {
     const name = (this.file.split('/').at(-1) as string).replace(/\.yaml$/, '');
-    if (this.value[key] !== name) this.demand([{ path: [key], message: `must match the file name "${name}"` }]);
+    if (this.value[key] !== name) this.throwIfInvalid([{ path: [key], message: `must match the file name "${name}"` }]);
   }
 
-  /** Requires the IDs in a list to be unique. `what` is the noun for one entry in the error message. */
-  demandOwnIds(list: string, what: string): void {
+  /** Requires the IDs in a list to be unique. `noun` is the noun for one entry in the error message. */
+  requireUniqueIds(list: string, noun: string): void {
     const ids: string[] = this.value[list].map(({ id }: Json) => id);
-    this.demand(
+    this.throwIfInvalid(
       ids.flatMap((id, i): SchemaViolation[] =>
-        ids.indexOf(id) === i ? [] : [{ path: [list, i, 'id'], message: `duplicate ${what} id "${id}"` }],
+        ids.indexOf(id) === i ? [] : [{ path: [list, i, 'id'], message: `duplicate ${noun} id "${id}"` }],
       ),
     );
   }

@@ -29,7 +29,7 @@ export class PreparationError extends Error {
 }
 
 export function prepareLab(lab: Pick<Lab, 'prepare' | 'files'>, world: LabCluster): void {
-  world.rest(world.now + maxSettleMs);
+  world.settle(world.now + maxSettleMs);
   for (const [index, line] of lab.prepare.entries()) {
     try {
       runSetupStep(line, world, lab.files);
@@ -37,7 +37,7 @@ export function prepareLab(lab: Pick<Lab, 'prepare' | 'files'>, world: LabCluste
       throw error instanceof PreparationError ? Object.assign(error, { index }) : error;
     }
   }
-  world.rest(world.now + maxSettleMs);
+  world.settle(world.now + maxSettleMs);
 }
 
 /** Drops kubectl's exit code line if the command printed an error message itself. */
@@ -55,7 +55,7 @@ export function runSetupStep(line: string, world: LabCluster, files: Readonly<Re
     return;
   }
   if (command === 'rest') {
-    world.rest(world.now + maxSettleMs);
+    world.settle(world.now + maxSettleMs);
     return;
   }
   if (command !== 'kubectl' && command !== 'ssh') throw new PreparationError(line, invalidSetupStepMessage);

@@ -34,13 +34,13 @@ const schema: JsonSchema = {
 
 export function loadSkills(file: string, source: string): Skill[] {
   const document = new PositionedYaml(file, source);
-  document.demand(validateAgainstSchema(schema, document.value));
+  document.throwIfInvalid(validateAgainstSchema(schema, document.value));
   const skills = (Object.keys(document.value) as ExamDomain[]).flatMap((domain) =>
     Object.entries<Record<string, string>>(document.value[domain]).flatMap(([competency, titles]) =>
       Object.entries(titles).map(([id, title]): Skill => ({ id, title, domain, competency })),
     ),
   );
-  document.demand(
+  document.throwIfInvalid(
     skills
       .filter(({ id }, i) => skills.findIndex((other) => other.id === id) < i)
       .map(({ id, domain, competency }) => ({

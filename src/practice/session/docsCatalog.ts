@@ -3,10 +3,10 @@ import { type DocsPage, type FoundPage, type Lab, relatedPagesFor, searchPages }
 import type { SessionStore } from './sessionStore.ts';
 
 export class DocsCatalog {
-  constructor(private readonly desk: Pick<SessionStore, 'pages'>) {}
+  constructor(private readonly store: Pick<SessionStore, 'pages'>) {}
 
   all(): readonly DocsPage[] {
-    return this.desk.pages();
+    return this.store.pages();
   }
 
   search(query: string): FoundPage[] {

@@ -33,9 +33,9 @@ export interface MemoryStoreContent {
 const noIncidents: IncidentCatalog = { applications: [], faults: [], distractions: [] };
 
 function createClusterSlot(
-  born: SessionStore['createCluster'],
+  createCluster: SessionStore['createCluster'],
   isOver: (end: ClusterDeadline) => boolean = () => false,
-  shelve: SessionStore['shelve'] = () => {},
+  suspend: SessionStore['suspend'] = () => {},
 ): Pick<SessionStore, 'enter' | 'withCluster' | 'leave'> {
   let cluster: Cluster | undefined;
   let end: ClusterDeadline | undefined;
@@ -45,13 +45,13 @@ function createClusterSlot(
       end = until;
       note?.();
     },
-    withCluster: (work) => {
-      cluster ??= new Cluster(born('standard', currentRelease), false);
+    withCluster: (action) => {
+      cluster ??= new Cluster(createCluster('standard', currentRelease), false);
       if (end && isOver(end)) {
-        shelve(end.name, cluster.state);
+        suspend(end.name, cluster.state);
         end = undefined;
       }
-      return work(cluster);
+      return action(cluster);
     },
     leave: () => {
       cluster = undefined;
@@ -62,7 +62,7 @@ function createClusterSlot(
 
 export function createMemorySessionStore(
   labs: readonly Lab[],
-  born: SessionStore['createCluster'],
+  createCluster: SessionStore['createCluster'],
   now: () => number,
   {
     exams = [],
@@ -76,9 +76,9 @@ export function createMemorySessionStore(
   const progress = createEmptyProgress();
   let exam: RunningExam | undefined;
   let inUse: readonly Lab[] = [];
-  const shelf = new Map<string, ClusterState>();
-  const shelve: SessionStore['shelve'] = (name, state) => void shelf.set(name, structuredClone(state));
-  const desk: MemorySessionStore = {
+  const suspended = new Map<string, ClusterState>();
+  const suspend: SessionStore['suspend'] = (name, state) => void suspended.set(name, structuredClone(state));
+  const store: MemorySessionStore = {
     files: {},
     labs: () => listOfferedLabs(labs, exams, progress),
     findLab: (id) => labs.find((lab) => lab.id === id),
@@ -98,19 +98,19 @@ export function createMemorySessionStore(
     changeExam: (change) => {
       exam = change(exam);
     },
-    createCluster: born,
-    ...createClusterSlot(born, ({ at }) => now() >= at, shelve),
-    shelve,
-    shelved: (name) => structuredClone(shelf.get(name)),
-    clearShelf: () => shelf.clear(),
-    drillRoom: createClusterSlot(born),
+    createCluster,
+    ...createClusterSlot(createCluster, ({ at }) => now() >= at, suspend),
+    suspend,
+    loadSuspended: (name) => structuredClone(suspended.get(name)),
+    clearSuspended: () => suspended.clear(),
+    drillSlot: createClusterSlot(createCluster),
     directoryOf: (place) => `work/${place}`,
     writeWorkDirectory: (_, files) => {
-      desk.files = { ...files };
+      store.files = { ...files };
     },
-    readFile: (_, path) => desk.files[path],
+    readFile: (_, path) => store.files[path],
     now,
     day: (at) => Math.floor(at / (24 * 3600_000)),
   };
-  return desk;
+  return store;
 }

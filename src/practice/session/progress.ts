@@ -149,19 +149,19 @@ interface ProgressExportFile {
 }
 
 export class ProgressTracker {
-  constructor(private readonly desk: SessionStore) {}
+  constructor(private readonly store: SessionStore) {}
 
   view(): ProgressView {
-    const { desk } = this;
-    const labs = desk.labs();
-    const model = new StudyModel(desk);
+    const { store } = this;
+    const labs = store.labs();
+    const model = new StudyModel(store);
     const { progress, now } = model;
-    const days = [...progress.attempts, ...progress.drills, ...progress.exams].map(({ at }) => desk.day(at));
+    const days = [...progress.attempts, ...progress.drills, ...progress.exams].map(({ at }) => store.day(at));
     const { next } = buildStudyPlan(model);
     return {
       total: computeTotals(labs, model),
       domains: this.domains(labs, model),
-      streak: computeStreak(days, desk.day(now)),
+      streak: computeStreak(days, store.day(now)),
       bests: Object.entries(progress.labs).map(([lab, { best, fastest }]) => ({
         lab,
         best,
@@ -169,7 +169,7 @@ export class ProgressTracker {
       })),
       attempts: [...progress.attempts].reverse(),
       exams: [...progress.exams].reverse(),
-      drills: desk.drills().map(({ id, par }) => ({
+      drills: store.drills().map(({ id, par }) => ({
         drill: id,
         par,
         ...computeDrillStanding(
@@ -205,11 +205,11 @@ export class ProgressTracker {
   }
 
   readiness(): Readiness {
-    return computeReadiness(new StudyModel(this.desk));
+    return computeReadiness(new StudyModel(this.store));
   }
 
   plan(): StudyPlan {
-    return buildStudyPlan(new StudyModel(this.desk));
+    return buildStudyPlan(new StudyModel(this.store));
   }
 
   /** Returns the recommended lab with a one-line reason. */
@@ -221,15 +221,15 @@ export class ProgressTracker {
 
   /** Whether the user has neither practiced nor set a goal. */
   get isNewUser(): boolean {
-    const { labs, attempts, drills, exams, goal, walk, tutorials } = this.desk.readProgress();
+    const { labs, attempts, drills, exams, goal, walk, tutorials } = this.store.readProgress();
     const hasPracticed = Object.keys(labs).length + attempts.length + drills.length + exams.length > 0;
-    return !hasPracticed && !goal && !walk && !tutorials && !this.desk.readExam();
+    return !hasPracticed && !goal && !walk && !tutorials && !this.store.readExam();
   }
 
   /** Saves the given parts of the goal and keeps the others. An `examDate` of `none` removes the date. */
   setGoal(goal: StudyGoal): void {
-    validateGoal(goal, this.desk.day(this.desk.now()));
-    this.desk.changeProgress((draft) => {
+    validateGoal(goal, this.store.day(this.store.now()));
+    this.store.changeProgress((draft) => {
       draft.goal = { ...draft.goal, ...goal };
       if (goal.examDate === 'none') delete draft.goal.examDate;
     });
@@ -237,7 +237,7 @@ export class ProgressTracker {
 
   /** Serializes all progress for export, except for what only applies to this computer, such as the open lab. */
   exported(): string {
-    const { opened: _, openedReal: __, terminal: ___, played: ____, ...progress } = this.desk.readProgress();
+    const { opened: _, openedReal: __, terminal: ___, played: ____, ...progress } = this.store.readProgress();
     const file: ProgressExportFile = {
       'cka-lab': 'progress',
       format: exportFormatVersion,
@@ -254,7 +254,7 @@ export class ProgressTracker {
   imported(text: string, name: string): { attempts: number; drills: number; exams: number } {
     const other = parseProgressExport(text, name);
     let added = { attempts: 0, drills: 0, exams: 0 };
-    this.desk.changeProgress((draft) => {
+    this.store.changeProgress((draft) => {
       const both = mergeProgress(draft, other);
       added = {
         attempts: both.attempts.length - draft.attempts.length,

@@ -26,7 +26,7 @@ export interface ClusterDeadline {
 /** Holds one cluster that is isolated from all others. */
 interface ClusterSlot {
   enter(state: ClusterState): void;
-  withCluster<Result>(work: (cluster: Cluster) => Result): Result;
+  withCluster<Result>(action: (cluster: Cluster) => Result): Result;
   leave(): void;
 }
 
@@ -70,16 +70,16 @@ export interface SessionStore {
   enter(state: ClusterState | (() => ClusterState), note?: () => void, end?: ClusterDeadline): void;
   /** Restores the user's own cluster. */
   leave(): void;
-  /** Runs `work` on the current cluster and saves its changes. */
-  withCluster<Result>(work: (cluster: Cluster) => Result): Result;
+  /** Runs `action` on the current cluster and saves its changes. */
+  withCluster<Result>(action: (cluster: Cluster) => Result): Result;
   /** Saves a suspended cluster under a name while another cluster is in use. */
-  shelve(name: string, state: ClusterState): void;
-  shelved(name: string): ClusterState | undefined;
-  clearShelf(): void;
+  suspend(name: string, state: ClusterState): void;
+  loadSuspended(name: string): ClusterState | undefined;
+  clearSuspended(): void;
   /** The records of attempts. Undefined if attempts are not recorded. */
   attempts?: AttemptStore;
   /** The isolated cluster that drills run in. */
-  drillRoom: ClusterSlot;
+  drillSlot: ClusterSlot;
   /** Returns the working directory of a lab or an exam task. */
   directoryOf(place: string): string;
   /** Recreates the working directory with these files. */

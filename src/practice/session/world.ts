@@ -56,7 +56,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     },
     record: (watched) => cluster.record(watched),
     advance: (until) => cluster.advance(until),
-    rest: (limit) => rest(cluster, limit),
+    settle: (limit) => settle(cluster, limit),
     kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),
     shell: (host, text) => runScriptOnHost(cluster, host, text),
     script: (script, timeout) => runCheckScript(cluster, script, timeout),
@@ -65,7 +65,7 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
   };
 }
 
-function rest(cluster: Cluster, limit: Instant): void {
+function settle(cluster: Cluster, limit: Instant): void {
   let revision = -1;
   for (let still = 0; still < quietPeriod && cluster.now < limit; still += settleStep) {
     cluster.advance(Math.min(cluster.now + settleStep, limit));

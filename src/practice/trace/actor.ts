@@ -11,7 +11,7 @@ type ActorComponent =
   | `kubelet/${string}`;
 
 export interface WriteActor {
-  part: ActorComponent;
+  component: ActorComponent;
   /** The name of the controller, node, ServiceAccount or user. */
   name: string;
 }
@@ -26,16 +26,16 @@ const controllerName = (account: string): string => account.replace(/^generic-/,
 export function identifyWriteActor({ by, with: program }: WriteRecord): WriteActor {
   if (by.startsWith('system:node:')) {
     const name = by.slice('system:node:'.length);
-    return { part: `kubelet/${name}`, name };
+    return { component: `kubelet/${name}`, name };
   }
-  if (by === 'system:kube-scheduler') return { part: 'kube-scheduler', name: '' };
-  if (by === 'system:apiserver') return { part: 'kube-apiserver', name: '' };
+  if (by === 'system:kube-scheduler') return { component: 'kube-scheduler', name: '' };
+  if (by === 'system:apiserver') return { component: 'kube-apiserver', name: '' };
   if (program === 'kube-controller-manager')
     return {
-      part: 'kube-controller-manager',
+      component: 'kube-controller-manager',
       name: controllerName(by.replace(`${serviceAccountPrefix}kube-system:`, '').replace(/^system:kube-/, '')),
     };
   if (by.startsWith(serviceAccountPrefix) && program !== 'kubectl')
-    return { part: 'containers', name: by.slice(serviceAccountPrefix.length).replace(':', '/') };
-  return { part: 'you', name: administrators.has(by) ? '' : by };
+    return { component: 'containers', name: by.slice(serviceAccountPrefix.length).replace(':', '/') };
+  return { component: 'you', name: administrators.has(by) ? '' : by };
 }

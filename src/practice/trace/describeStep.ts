@@ -2,24 +2,25 @@
 import type { MessageParams, Translations } from '../i18n/index.ts';
 import { abbreviateObjectName, type TraceStep } from './steps.ts';
 
-const placeholdersOf = ({ resource, change: { object }, who, places }: TraceStep): MessageParams => ({
+const placeholdersOf = ({ resource, change: { object }, actor, params }: TraceStep): MessageParams => ({
   // A request for a whole collection has no object name, so the plural is used.
   kind: (object.metadata.name && resource.singular) || resource.resource,
   name: abbreviateObjectName(object),
-  node: object.spec?.nodeName ?? who.name,
-  controller: who.name,
-  ...places,
+  node: object.spec?.nodeName ?? actor.name,
+  controller: actor.name,
+  ...params,
 });
 
-export function describeStepActor({ who: { part, name } }: TraceStep, words: Translations): string {
-  if (part === 'you') return name === '' ? words.format('parts.who.you') : words.format('parts.who.person', { name });
-  if (part === 'kube-apiserver') return words.format('parts.who.server');
-  if (part === 'kube-scheduler') return words.format('parts.who.scheduler');
-  return part.startsWith('kubelet/') ? words.format('parts.who.kubelet', { name }) : name;
+export function describeStepActor({ actor: { component, name } }: TraceStep, translations: Translations): string {
+  if (component === 'you')
+    return name === '' ? translations.format('parts.who.you') : translations.format('parts.who.person', { name });
+  if (component === 'kube-apiserver') return translations.format('parts.who.server');
+  if (component === 'kube-scheduler') return translations.format('parts.who.scheduler');
+  return component.startsWith('kubelet/') ? translations.format('parts.who.kubelet', { name }) : name;
 }
 
-export const describeStepAction = (step: TraceStep, words: Translations): string =>
-  words.format(`parts.what.${step.kind}`, placeholdersOf(step)).trim();
+export const describeStepAction = (step: TraceStep, translations: Translations): string =>
+  translations.format(`parts.what.${step.kind}`, placeholdersOf(step)).trim();
 
-export const describeStepReason = (step: TraceStep, words: Translations): string =>
-  words.format(`parts.why.${step.why}`, placeholdersOf(step));
+export const describeStepReason = (step: TraceStep, translations: Translations): string =>
+  translations.format(`parts.why.${step.why}`, placeholdersOf(step));

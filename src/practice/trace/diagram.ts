@@ -13,18 +13,18 @@ import { filterUnscheduledPods, countBacklog } from './backlog.ts';
 
 export interface ComponentBox {
   /** The component to stop when this box is selected; undefined for the user's box. */
-  station?: ClusterComponent;
+  component?: ClusterComponent;
   title: string;
   /** The most informative line comes first. */
   lines: readonly string[];
   isOff?: boolean;
-  /** `acts`: the component made the step's write. `isTold`: it is notified of the write. */
-  acts?: boolean;
-  isTold?: boolean;
+  /** `acts`: the component made the step's write. `isNotified`: it is notified of the write. */
+  isActive?: boolean;
+  isNotified?: boolean;
 }
 
 export interface ClusterDiagram {
-  you: ComponentBox;
+  client: ComponentBox;
   server: ComponentBox;
   etcd: ComponentBox;
   /** The components that watch the API server: the controller manager, the scheduler and each node. */
@@ -36,8 +36,8 @@ interface DiagramContext {
   /** All steps up to and including the selected one. */
   past: readonly TraceStep[];
   step: TraceStep | undefined;
-  words: Translations;
-  told: NotifiedWatchers;
+  translations: Translations;
+  notified: NotifiedWatchers;
   /** The Pods as of the selected step. */
   pods: readonly KubeObject[];
 }
@@ -80,51 +80,51 @@ const objectsAt = ({ cluster, step }: Pick<DiagramContext, 'cluster' | 'step'>, 
 
 /** Returns the steps since the user's last action. */
 function stepsSinceUserAction({ past }: DiagramContext): readonly TraceStep[] {
-  const from = past.findLastIndex(({ who }) => who.part === 'you');
+  const from = past.findLastIndex(({ actor }) => actor.component === 'you');
   return past.slice(Math.max(0, from));
 }
 
-function buildUserBox({ step, words }: DiagramContext): ComponentBox {
-  const acts = step?.who.part === 'you';
+function buildUserBox({ step, translations }: DiagramContext): ComponentBox {
+  const isActive = step?.actor.component === 'you';
   return {
-    title: words.format('parts.box.you'),
-    lines: acts ? [step.write.with, step.who.name].filter(Boolean) : [words.format('parts.box.done')],
-    acts,
+    title: translations.format('parts.box.you'),
+    lines: isActive ? [step.write.with, step.actor.name].filter(Boolean) : [translations.format('parts.box.done')],
+    isActive,
   };
 }
 
-function buildApiServerBox({ cluster, step, words }: DiagramContext): ComponentBox {
+function buildApiServerBox({ cluster, step, translations }: DiagramContext): ComponentBox {
   const box = {
-    station: 'kube-apiserver',
+    component: 'kube-apiserver',
     title: 'kube-apiserver',
-    acts: step?.who.part === 'kube-apiserver',
+    isActive: step?.actor.component === 'kube-apiserver',
   } as const;
   if (!isComponentRunning(cluster, 'kube-apiserver'))
-    return { ...box, isOff: true, lines: [words.format('parts.box.refused')] };
-  if (!isServing(cluster.state.hosts)) return { ...box, lines: [words.format('parts.box.mute')] };
+    return { ...box, isOff: true, lines: [translations.format('parts.box.refused')] };
+  if (!isServing(cluster.state.hosts)) return { ...box, lines: [translations.format('parts.box.mute')] };
   const refused = step?.write.refused;
   return {
     ...box,
-    lines: step ? [words.format(refused ? `parts.box.${refused.by}` : 'parts.box.checked'), step.request] : [],
+    lines: step ? [translations.format(refused ? `parts.box.${refused.by}` : 'parts.box.checked'), step.request] : [],
   };
 }
 
-function etcd({ cluster, step, words }: DiagramContext): ComponentBox {
-  const box = { station: 'etcd', title: 'etcd' } as const;
+function etcd({ cluster, step, translations }: DiagramContext): ComponentBox {
+  const box = { component: 'etcd', title: 'etcd' } as const;
   const revision = step ? Math.floor(step.revision) : cluster.server.etcd.revision;
   return {
     ...box,
     isOff: !isComponentRunning(cluster, 'etcd'),
-    lines: [words.format('parts.box.revision', { revision }), ...(step?.key ? [step.key] : [])],
+    lines: [translations.format('parts.box.revision', { revision }), ...(step?.key ? [step.key] : [])],
   };
 }
 
 /** Summarizes how many objects of each resource each controller created. */
 function summarizeCreations(steps: readonly TraceStep[]): string[] {
   const made = new Map<string, { name: string; resource: ResourceDefinition; count: number }>();
-  for (const { who, change, resource } of steps) {
-    if (who.part !== 'kube-controller-manager' || change.type !== 'ADDED') continue;
-    const name = who.name.replace(/ controller$/, '');
+  for (const { actor, change, resource } of steps) {
+    if (actor.component !== 'kube-controller-manager' || change.type !== 'ADDED') continue;
+    const name = actor.name.replace(/ controller$/, '');
     const key = `${name}/${resource.resource}`;
     made.set(key, { name, resource, count: (made.get(key)?.count ?? 0) + 1 });
   }
@@ -134,50 +134,52 @@ function summarizeCreations(steps: readonly TraceStep[]): string[] {
 }
 
 function buildControllerManagerBox(context: DiagramContext): ComponentBox {
-  const { cluster, step, words, told } = context;
-  const station = 'kube-controller-manager';
-  const box = { station, title: 'controller-manager' } as const;
-  if (!isComponentRunning(cluster, station))
+  const { cluster, step, translations, notified } = context;
+  const component = 'kube-controller-manager';
+  const box = { component, title: 'controller-manager' } as const;
+  if (!isComponentRunning(cluster, component))
     return {
       ...box,
       isOff: true,
-      lines: [words.format('parts.box.untended', { count: countBacklog(cluster, station) ?? 0 })],
+      lines: [translations.format('parts.box.untended', { count: countBacklog(cluster, component) ?? 0 })],
     };
-  const notifiedLines = told.controllers.length > 0 ? [`▼ ${told.controllers.join(', ')}`] : [];
+  const notifiedLines = notified.controllers.length > 0 ? [`▼ ${notified.controllers.join(', ')}`] : [];
   return {
     ...box,
-    acts: step?.who.part === station,
-    isTold: told.controllers.length > 0,
+    isActive: step?.actor.component === component,
+    isNotified: notified.controllers.length > 0,
     lines: [...summarizeCreations(stepsSinceUserAction(context)).reverse().slice(0, 2), ...notifiedLines],
   };
 }
 
 function buildSchedulerBox(context: DiagramContext): ComponentBox {
-  const { cluster, step, words, told } = context;
-  const station = 'kube-scheduler';
-  const box = { station, title: 'scheduler' } as const;
-  if (!isComponentRunning(cluster, station))
+  const { cluster, step, translations, notified } = context;
+  const component = 'kube-scheduler';
+  const box = { component, title: 'scheduler' } as const;
+  if (!isComponentRunning(cluster, component))
     return {
       ...box,
-      title: words.format('parts.box.off', { program: box.title }),
+      title: translations.format('parts.box.off', { program: box.title }),
       isOff: true,
-      lines: [words.format('parts.box.homeless', { count: countBacklog(cluster, station) ?? 0 })],
+      lines: [translations.format('parts.box.homeless', { count: countBacklog(cluster, component) ?? 0 })],
     };
   const last = (pod: KubeObject): string => pod.metadata.name.split('-').at(-1) as string;
-  const bound = stepsSinceUserAction(context).flatMap(({ kind, change, places }) =>
-    kind === 'bind' ? [`${last(change.object)} → ${places.node}`] : [],
+  const bound = stepsSinceUserAction(context).flatMap(({ kind, change, params }) =>
+    kind === 'bind' ? [`${last(change.object)} → ${params.node}`] : [],
   );
-  const waits = filterUnscheduledPods(context.pods).map((pod) => words.format('parts.box.waits', { pod: last(pod) }));
+  const waits = filterUnscheduledPods(context.pods).map((pod) =>
+    translations.format('parts.box.waits', { pod: last(pod) }),
+  );
   return {
     ...box,
-    acts: step?.who.part === station,
-    isTold: told.scheduler,
+    isActive: step?.actor.component === component,
+    isNotified: notified.scheduler,
     lines: [...bound.reverse().slice(0, 1), ...waits, ...bound.slice(1)],
   };
 }
 
 function buildNodeBoxes(context: DiagramContext): ComponentBox[] {
-  const { cluster, step, words, told, pods } = context;
+  const { cluster, step, translations, notified, pods } = context;
   const services = objectsAt(context, 'services').filter(({ spec }) => spec.clusterIP !== 'None').length;
   return cluster.state.hosts.map((host) => {
     const name = nodeNameOf(host);
@@ -185,35 +187,39 @@ function buildNodeBoxes(context: DiagramContext): ComponentBox[] {
     const runs = isActive(host, 'kubelet');
     const proxy = findCommandLine(host, 'kube-proxy') !== undefined;
     return {
-      station: `kubelet/${name}` as const,
+      component: `kubelet/${name}` as const,
       title: name,
       isOff: !runs,
-      acts: step?.who.part === `kubelet/${name}`,
-      isTold: told.kubelets.includes(host) || (told.proxies && proxy),
+      isActive: step?.actor.component === `kubelet/${name}`,
+      isNotified: notified.kubelets.includes(host) || (notified.proxies && proxy),
       lines: [
-        runs ? 'kubelet' : words.format('parts.box.off', { program: 'kubelet' }),
-        words.format('parts.box.pods', { count: running }),
+        runs ? 'kubelet' : translations.format('parts.box.off', { program: 'kubelet' }),
+        translations.format('parts.box.pods', { count: running }),
         proxy
-          ? words.format('parts.box.services', { count: services })
-          : words.format('parts.box.off', { program: 'kube-proxy' }),
+          ? translations.format('parts.box.services', { count: services })
+          : translations.format('parts.box.off', { program: 'kube-proxy' }),
       ],
     };
   });
 }
 
 /** Builds the diagram for the last step in `past`. */
-export function buildClusterDiagram(cluster: Cluster, past: readonly TraceStep[], words: Translations): ClusterDiagram {
+export function buildClusterDiagram(
+  cluster: Cluster,
+  past: readonly TraceStep[],
+  translations: Translations,
+): ClusterDiagram {
   const step = past.at(-1);
   const context: DiagramContext = {
     cluster,
     past,
     step,
-    words,
-    told: findNotifiedWatchers(cluster, step),
+    translations,
+    notified: findNotifiedWatchers(cluster, step),
     pods: objectsAt({ cluster, step }, 'pods'),
   };
   return {
-    you: buildUserBox(context),
+    client: buildUserBox(context),
     server: buildApiServerBox(context),
     etcd: etcd(context),
     watchers: [buildControllerManagerBox(context), buildSchedulerBox(context), ...buildNodeBoxes(context)],

@@ -35,7 +35,7 @@ interface ClusterLookup {
   pods: ReadonlyMap<string, KubeObject>;
   services: readonly KubeObject[];
   policies: readonly KubeObject[];
-  machines: ReadonlyMap<string, string>;
+  hostNames: ReadonlyMap<string, string>;
 }
 
 const buildLookup = (cluster: Cluster): ClusterLookup => ({
@@ -46,7 +46,7 @@ const buildLookup = (cluster: Cluster): ClusterLookup => ({
   ),
   services: listStoredObjects(cluster, 'services'),
   policies: listStoredObjects(cluster, 'networkpolicies.networking.k8s.io'),
-  machines: new Map([cluster.state.base, ...cluster.state.hosts].map(({ name, facts }) => [facts.address, name])),
+  hostNames: new Map([cluster.state.base, ...cluster.state.hosts].map(({ name, facts }) => [facts.address, name])),
 });
 
 interface ServiceTarget {
@@ -56,14 +56,14 @@ interface ServiceTarget {
 }
 
 function findServiceTarget(
-  { services, machines }: ClusterLookup,
+  { services, hostNames }: ClusterLookup,
   { asked: { ip, port }, protocol }: NetworkFlow,
 ): ServiceTarget | undefined {
   for (const service of services) {
     const { clusterIP, externalIPs = [], ports = [] } = service.spec;
     const isOwn = [clusterIP, ...externalIPs].includes(ip);
     for (const each of ports) {
-      const matchesPort = (isOwn && each.port === port) || (machines.has(ip) && each.nodePort === port);
+      const matchesPort = (isOwn && each.port === port) || (hostNames.has(ip) && each.nodePort === port);
       if (matchesPort && (each.protocol ?? 'TCP') === protocol)
         return {
           service,
@@ -99,52 +99,52 @@ function classifyRequest(
   return service ? 'service' : server ? 'direct' : 'outside';
 }
 
-function toTracedRequest(lookup: ClusterLookup, talk: NetworkFlow): TracedRequest {
+function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedRequest {
   const nameOf = (ip: string): string => {
     const pod = lookup.pods.get(ip);
-    return pod ? abbreviateObjectName(pod) : (lookup.machines.get(ip) ?? ip);
+    return pod ? abbreviateObjectName(pod) : (lookup.hostNames.get(ip) ?? ip);
   };
-  const service = findServiceTarget(lookup, talk);
-  const to = talk.server ?? (service ? undefined : talk.asked);
-  const [from, server] = [lookup.pods.get(talk.client), to && lookup.pods.get(to.ip)];
+  const service = findServiceTarget(lookup, flow);
+  const to = flow.server ?? (service ? undefined : flow.asked);
+  const [from, server] = [lookup.pods.get(flow.client), to && lookup.pods.get(to.ip)];
   const policies = [
     ...(from ? findSelectingPolicies(lookup.policies, 'Egress', from) : []),
     ...(server ? findSelectingPolicies(lookup.policies, 'Ingress', server) : []),
   ];
-  const { said, answer } = summarizeExchange(talk.exchanges.at(-1));
-  const protocol = talk.protocol.toLowerCase() as 'tcp' | 'udp';
+  const { said, answer } = summarizeExchange(flow.exchanges.at(-1));
+  const protocol = flow.protocol.toLowerCase() as 'tcp' | 'udp';
   return {
-    at: talk.at,
-    client: nameOf(talk.client),
-    asked: `${service ? `${service.service.metadata.name}.${service.service.metadata.namespace}` : nameOf(talk.asked.ip)}${talk.asked.port > 0 ? `:${talk.asked.port}` : ''}`,
+    at: flow.at,
+    client: nameOf(flow.client),
+    asked: `${service ? `${service.service.metadata.name}.${service.service.metadata.namespace}` : nameOf(flow.asked.ip)}${flow.asked.port > 0 ? `:${flow.asked.port}` : ''}`,
     server: to && `${nameOf(to.ip)}${to.port > 0 ? `:${to.port}` : ''}`,
     rule: service && serviceChainNamesOf({ name: service.port, protocol }).service,
     policies: policies.map(({ metadata }) => metadata.name),
-    said: said || talk.protocol,
-    answer: answer ?? (talk.outcome === 'open' ? '✓' : talk.outcome),
-    isAnswered: talk.outcome === 'open',
-    kind: classifyRequest(talk, service, server),
+    said: said || flow.protocol,
+    answer: answer ?? (flow.outcome === 'open' ? '✓' : flow.outcome),
+    isAnswered: flow.outcome === 'open',
+    kind: classifyRequest(flow, service, server),
   };
 }
 
 /** Detects kubelet probes, which are hidden because they recur every few seconds and involve no other component. */
-const isProbe = ({ machines }: ClusterLookup, { client, asked, server }: NetworkFlow): boolean =>
-  machines.has(client) && server === undefined && !machines.has(asked.ip);
+const isProbe = ({ hostNames }: ClusterLookup, { client, asked, server }: NetworkFlow): boolean =>
+  hostNames.has(client) && server === undefined && !hostNames.has(asked.ip);
 
 export function listTracedRequests(cluster: Cluster): TracedRequest[] {
   const { talks = [] } = cluster.state.overheard ?? {};
   if (talks.length === 0) return [];
   const lookup = buildLookup(cluster);
   return talks
-    .filter((talk) => !isProbe(lookup, talk))
+    .filter((flow) => !isProbe(lookup, flow))
     .sort((a, b) => a.at - b.at)
-    .map((talk) => toTracedRequest(lookup, talk));
+    .map((flow) => toTracedRequest(lookup, flow));
 }
 
 export const describeRequestOutcome = (
   { kind, client, asked, server = '', rule = '', policies }: TracedRequest,
-  words: Translations,
+  translations: Translations,
 ): string => {
-  const places: MessageParams = { client, asked, server, rule, policies: policies.join(', ') };
-  return words.format(`parts.request.${kind}`, places);
+  const params: MessageParams = { client, asked, server, rule, policies: policies.join(', ') };
+  return translations.format(`parts.request.${kind}`, params);
 };

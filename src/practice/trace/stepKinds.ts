@@ -8,7 +8,7 @@ import type { MessageParams } from '../i18n/index.ts';
 import type { WriteActor } from './actor.ts';
 
 export interface AttributedChange extends ObjectChange {
-  who: WriteActor;
+  actor: WriteActor;
   /** The resource name with its group, such as `pods` or `deployments.apps`. */
   resource: string;
 }
@@ -24,9 +24,9 @@ interface StepKind {
 }
 
 const none: MessageParams = {};
-const isByKubelet = ({ who }: AttributedChange): boolean => who.part.startsWith('kubelet/');
-const isByController = ({ who }: AttributedChange, name?: string): boolean =>
-  who.part === 'kube-controller-manager' && (name === undefined || who.name === name);
+const isByKubelet = ({ actor }: AttributedChange): boolean => actor.component.startsWith('kubelet/');
+const isByController = ({ actor }: AttributedChange, name?: string): boolean =>
+  actor.component === 'kube-controller-manager' && (name === undefined || actor.name === name);
 const isPodChange = ({ resource }: AttributedChange): boolean => resource === 'pods';
 const isDeletion = ({ type, object, old }: AttributedChange): boolean =>
   type === 'DELETED' ||
@@ -192,7 +192,7 @@ const controllerKinds: readonly StepKind[] = [
     of: (change) => isPodChange(change) && isByController(change, 'node controller') && isDeletion(change) && none,
   },
   { name: 'unready', of: (change) => isPodChange(change) && isByController(change, 'node controller') && none },
-  { name: 'garbage', of: (change) => /garbage/.test(change.who.name) && isDeletion(change) && none },
+  { name: 'garbage', of: (change) => /garbage/.test(change.actor.name) && isDeletion(change) && none },
   { name: 'replicaset', of: ({ resource, type }) => resource === 'replicasets.apps' && type === 'ADDED' && none },
   {
     name: 'resized',
@@ -250,22 +250,22 @@ const fallbackKinds: readonly StepKind[] = [
 ];
 
 const kindsFor = (change: AttributedChange): readonly StepKind[] => {
-  if (change.who.part === 'you') return userKinds;
-  if (change.who.part === 'kube-scheduler') return [...schedulerKinds, ...fallbackKinds];
+  if (change.actor.component === 'you') return userKinds;
+  if (change.actor.component === 'kube-scheduler') return [...schedulerKinds, ...fallbackKinds];
   return [...(isByKubelet(change) ? kubeletKinds : isByController(change) ? controllerKinds : []), ...fallbackKinds];
 };
 
 export interface StepClassification {
   kind: string;
   why: string;
-  places: MessageParams;
+  params: MessageParams;
   isMinor: boolean;
 }
 
 export function classifyStep(change: AttributedChange): StepClassification {
   for (const { name, why = name, isMinor = false, of } of kindsFor(change)) {
-    const places = of(change);
-    if (places) return { kind: name, why, places, isMinor };
+    const params = of(change);
+    if (params) return { kind: name, why, params, isMinor };
   }
-  throw new Error(`no message is defined for a write by ${change.who.part}`);
+  throw new Error(`no message is defined for a write by ${change.actor.component}`);
 }

@@ -12,7 +12,7 @@ export interface TraceStep extends StepClassification {
   /** The etcd revision. A rejected request has none, so it gets a fractional value between two revisions. */
   revision: number;
   write: WriteRecord;
-  who: WriteActor;
+  actor: WriteActor;
   /** A summary of the API request, such as `POST pods/web/binding`. */
   request: string;
   /** The key in etcd. */
@@ -33,7 +33,7 @@ function buildWriteStep({
   resource,
   change,
 }: ReturnType<Cluster['server']['writesAfter']>[number]): TraceStep {
-  const who = identifyWriteActor(write);
+  const actor = identifyWriteActor(write);
   const { namespace, name } = change.object.metadata;
   const isNew = write.method === 'POST' && !write.subresource;
   const path = [
@@ -41,12 +41,12 @@ function buildWriteStep({
     ...(isNew ? [] : [abbreviateObjectName(change.object)]),
     ...(write.subresource ? [write.subresource] : []),
   ];
-  const classification = classifyStep({ ...change, who, resource: formatGroupResource(resource) });
+  const classification = classifyStep({ ...change, actor, resource: formatGroupResource(resource) });
   return {
     ...classification,
     revision,
     write,
-    who,
+    actor,
     request: `${write.method} ${path.join('/')}`,
     key: storageKeyOf(resource, namespace, name),
     resource,
@@ -62,13 +62,13 @@ function buildRejectionStep({ server }: Cluster, write: WriteRecord, order: numb
   const { namespace, name, verb, by, message } = refused;
   const object = { apiVersion: '', kind: resource.kind, metadata: { name, ...(namespace ? { namespace } : {}) } };
   const request = [`${method} ${resource.resource}`, ...[name, subresource].filter(Boolean)].join('/');
-  const classification = { kind: 'refused', why: by, places: { verb, message }, isMinor: false };
+  const classification = { kind: 'refused', why: by, params: { verb, message }, isMinor: false };
   return [
     {
       ...classification,
       revision: revisions[1] + order / 1000,
       write,
-      who: identifyWriteActor(write),
+      actor: identifyWriteActor(write),
       request,
       key: '',
       resource,

@@ -57,7 +57,7 @@ function leaveMirror(terminal: TerminalFixture, written: Readonly<Record<string,
   const lease = terminal.openLease();
   return withLease(lease, () => {
     const mirror = FileMirror.create(baseFiles(lease), '/home/candidate', []);
-    writeSession(mirror.folder, {
+    writeSession(mirror.directory, {
       lab: terminal.home,
       clusterId: lease.clusterId,
       host: 'base',
@@ -129,7 +129,7 @@ vi: Your copy of /home/candidate/x is in DIR/tmp/cka-lab-files-X/root/home/candi
   it('recovers a leftover mirror without overwriting newer files, and keeps a modified swap file', async () => {
     const terminal = new TerminalFixture();
     const mirror = leaveMirror(terminal, { '/home/candidate/a': 'old\n', '/home/candidate/b': 'recovered\n' });
-    writeFileSync(join(mirror.folder, 'b.swp'), 'U'.repeat(1024));
+    writeFileSync(join(mirror.directory, 'b.swp'), 'U'.repeat(1024));
     await terminal.script('echo new > a');
     expect(terminal.normalize(terminal.openShell().screen)).toBe(`An earlier editing session on base did not finish.
 Recovered /home/candidate/b.
@@ -230,7 +230,7 @@ describe('a lab home that is moved during an exam', () => {
     renameSync(terminal.home, moved);
     const after = createDiskSessionStore(moved, openLab(moved, 'plain'));
     after.withCluster(() => {});
-    expect(after.shelved('exam/01')?.profile).toBe('plain');
+    expect(after.loadSuspended('exam/01')?.profile).toBe('plain');
   });
 });
 

@@ -27,7 +27,7 @@ it.each<ScreenName>([
   expect(letters).toEqual([...new Set(letters)]);
   const unreachable = actions.filter((action) => action.run && directKeys(action).every(isFunctionKey));
   expect(unreachable.map((action) => action.name)).toEqual([]);
-  for (const action of actions) expect(actionHelp(action, machine.words)).not.toMatch(/\{\w+\}/);
+  for (const action of actions) expect(actionHelp(action, machine.translations)).not.toMatch(/\{\w+\}/);
 });
 
 it.each(sizes)('opens the help with ? at %dx%d', { tags: 'long' }, async (columns, rows) => {
@@ -39,7 +39,7 @@ it.each(sizes)('opens the help with ? at %dx%d', { tags: 'long' }, async (column
 });
 
 it('shows the home screen, footer, menu and help in Korean', async () => {
-  const { frame, type } = openTestApp(80, 24, { words: loadTranslations('ko') });
+  const { frame, type } = openTestApp(80, 24, { translations: loadTranslations('ko') });
   await type('');
   expect(frame()).toMatchSnapshot('home');
   await type('l', '\r', keys.menu);

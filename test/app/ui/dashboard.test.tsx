@@ -51,7 +51,7 @@ const silent: Partial<DashboardNodeSummary> = {
 
 const small: ClusterOverview = {
   missing: [],
-  homeless: [pending],
+  unscheduled: [pending],
   nodes: [
     node('controlplane', [
       pod('etcd-controlplane'),
@@ -71,7 +71,7 @@ const many = (from: string, count: number): DashboardPodSummary[] =>
   Array.from({ length: count }, (_, index) => pod(`${from}-7957885594-${(index + 46_700).toString(36)}`));
 const large: ClusterOverview = {
   missing: ['kube-scheduler-controlplane'],
-  homeless: [],
+  unscheduled: [],
   nodes: [
     node('controlplane', many('system', 20)),
     node('node01', [crashing, ...many('web', 89)], {
@@ -130,7 +130,7 @@ it('selects with the arrow keys, describes with Enter, and stops watching on exi
 
 it('reports an unreachable API server and shows the last known state', async () => {
   const { frame, type, machine } = openTestApp(80, 24);
-  Object.assign(machine.dashboard, { overview: small, trouble: 'connection refused' });
+  Object.assign(machine.dashboard, { overview: small, error: 'connection refused' });
   await type('6', keys.f2);
   await waitForStableFrame();
   expect(frame()).toContain(' Showing the last known state. Error: connection refused.\n');

@@ -21,14 +21,14 @@ const sizes = [
 const stopTyping = () => new Promise((resolve) => setTimeout(resolve, 750));
 
 async function openDrillList(columns: number, rows: number, language = 'en') {
-  const window = openTestApp(columns, rows, { words: loadTranslations(language) });
+  const window = openTestApp(columns, rows, { translations: loadTranslations(language) });
   const { app, machine } = window;
   const drills = readDrills().filter(({ id }) => ids.includes(id));
   const store = createMemorySessionStore([], bornOnce, () => machine.clock.now, { drills });
   const runner = new DrillRunner(store);
   Object.assign(machine.session, { drills: runner });
   const run: AppShell['run'] = (line, outlet) => {
-    const { stdout, stderr } = store.drillRoom.withCluster((cluster) =>
+    const { stdout, stderr } = store.drillSlot.withCluster((cluster) =>
       createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}),
     );
     outlet.write(stdout + stderr);

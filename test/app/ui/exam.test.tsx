@@ -70,7 +70,7 @@ it('shortens and then hides the documentation links before any of the task when 
 });
 
 it('translates the footers, menus, questions and help, but not the task', async () => {
-  const { frame, type } = openTestApp(80, 24, { words: loadTranslations('ko') });
+  const { frame, type } = openTestApp(80, 24, { translations: loadTranslations('ko') });
   await type('3', '\r');
   expect(frame()).toMatchSnapshot('exams');
   await type('y', keys.menu);

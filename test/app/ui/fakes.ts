@@ -222,7 +222,7 @@ export class FakeShell implements AppShell {
 /** Dashboard data that a test can set. */
 class FakeDashboard {
   overview: ClusterOverview | undefined;
-  trouble: string | undefined;
+  error: string | undefined;
   now = Date.parse('2026-11-21T09:14:17Z');
   isClosed = false;
 
@@ -284,7 +284,7 @@ export function fakeMachine(): AppDeps & {
     savePreferences: (changed) => Object.assign(preferences, changed),
     tutorial,
     now,
-    words: loadTranslations('en'),
+    translations: loadTranslations('en'),
     saveReport: async () => '/home/me/report.md',
   };
 }

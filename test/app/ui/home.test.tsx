@@ -5,7 +5,7 @@ import { Student } from '../../practice/study/student.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 async function openHome(student: Student, columns: number, rows: number, language = 'en') {
-  const window = openTestApp(columns, rows, { session: student.session, words: loadTranslations(language) });
+  const window = openTestApp(columns, rows, { session: student.session, translations: loadTranslations(language) });
   await waitForStableFrame();
   return window;
 }

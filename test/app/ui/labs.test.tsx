@@ -16,7 +16,7 @@ ${Array.from({ length: 7 }, (_, index) => `${index + 1}. Allow traffic to port \
 
 /** Opens the list with three labs: a solved one, a new one, and a tried one whose solution uses a short name. */
 async function openLabList(columns: number, rows: number, language = 'en') {
-  const window = openTestApp(columns, rows, { words: loadTranslations(language) });
+  const window = openTestApp(columns, rows, { translations: loadTranslations(language) });
   const { session } = window.app;
   const [web, claim, role] = session.labs().map(({ lab }) => lab) as [Lab, Lab, Lab];
   const record = { attempts: 1, checks: 2, hints: 0, solutionSeen: false };

@@ -55,7 +55,7 @@ const review: AttemptReview = {
 };
 
 function openApp(columns: number, rows: number, language = 'en') {
-  const window = openTestApp(columns, rows, { words: loadTranslations(language) });
+  const window = openTestApp(columns, rows, { translations: loadTranslations(language) });
   const { session } = window.machine;
   const retry = vi.fn(() => void session.start('web'));
   const findExamTask = vi.fn((_: number, task: number) => (task === 1 ? 7 : undefined));

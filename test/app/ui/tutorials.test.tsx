@@ -19,7 +19,7 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
   const runner = new TutorialRunner(store);
   const recheck = (): void => void store.withCluster((cluster) => runner.recheck(cluster));
   const opened = openTestApp(columns, rows, {
-    words: loadTranslations(language),
+    translations: loadTranslations(language),
     watchTutorial: () => ({ recheck, skip: () => {}, close: () => {} }),
     observeCluster: () => ({
       cluster: store.withCluster((cluster) => cluster),

@@ -29,7 +29,7 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
   let left = false;
   let copied = '';
   const app = new AppController({
-    machine,
+    deps: machine,
     theme: createTheme(0),
     size: { columns, rows },
     handOver: async (work) => work(),

@@ -12,7 +12,7 @@ import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const administrator = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 
-const podsOf = ({ homeless, nodes }: ClusterOverview): DashboardPodSummary[] => [
+const podsOf = ({ unscheduled: homeless, nodes }: ClusterOverview): DashboardPodSummary[] => [
   ...homeless,
   ...nodes.flatMap(({ pods }) => pods),
 ];

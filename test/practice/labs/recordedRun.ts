@@ -80,7 +80,7 @@ export async function runRecorded(
   let stderr = '';
   for (const line of splitScript(script, (text) => terminal.wantsMore(text))) {
     statesBefore.push(packCluster(state));
-    const program = recordLine({ folder: home, cluster }, terminal, { line }, (show) =>
+    const program = recordLine({ directory: home, cluster }, terminal, { line }, (show) =>
       terminal.script(line, {
         out: show,
         err: (text) => {

@@ -65,7 +65,7 @@ it('shows rejected requests and the stage that rejected them', () => {
     ['authn ✓  authz ✗', 'POST deployments/web'],
     [`revision ${cluster.state.etcd.revision}`],
   ]);
-  expect(watchers.some(({ isTold }) => isTold)).toBe(false);
+  expect(watchers.some(({ isNotified }) => isNotified)).toBe(false);
   expect(steps.map((step) => describeStepReason(step, words).split(': ').slice(0, 2).join(': '))).toEqual([
     'The user is authenticated, but no RBAC rule allows this request: deployments.apps is forbidden',
     'The user is authenticated, but no RBAC rule allows this request: secrets is forbidden',
@@ -78,14 +78,18 @@ it('draws the acting component, the notified watchers, and pending work', () => 
   type('create deployment hello --image=nginx --replicas=2');
   const steps = new TraceStepCache().of(cluster);
   const bind = steps.findIndex(({ kind }) => kind === 'bind');
-  const { you, server, etcd, watchers } = buildClusterDiagram(cluster, steps.slice(0, bind + 1), words);
+  const { client: you, server, etcd, watchers } = buildClusterDiagram(cluster, steps.slice(0, bind + 1), words);
   expect([you.lines, server.lines, etcd.lines]).toEqual([
     ['(done)'],
     ['authn ✓  authz ✓  admission ✓', 'POST pods/hello-…-f8rp9/binding'],
     [`revision ${steps[bind]?.revision}`, '/registry/pods/default/hello-7df5d97f8d-f8rp9'],
   ]);
   expect(
-    watchers.map(({ title, acts, isTold, lines }) => [title, acts ? 'acts' : isTold ? 'is told' : '', ...lines]),
+    watchers.map(({ title, isActive: acts, isNotified: isTold, lines }) => [
+      title,
+      acts ? 'acts' : isTold ? 'is told' : '',
+      ...lines,
+    ]),
   ).toEqual([
     [
       'controller-manager',

@@ -55,11 +55,11 @@ export function createAppEnvironment(language?: string): AppDeps {
   const lease = openUserLab(reconcilesPerWrite);
   let drills: LabLease | undefined;
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
-  let words: Translations | undefined = language === undefined ? undefined : loadTranslations(language);
+  let translations: Translations | undefined = language === undefined ? undefined : loadTranslations(language);
   const drillLease = (): LabLease => {
     if (drills) return drills;
     const opened = openDrillLab();
-    process.once('exit', () => rmSync(opened.folder, { recursive: true, force: true }));
+    process.once('exit', () => rmSync(opened.directory, { recursive: true, force: true }));
     drills = opened;
     return opened;
   };
@@ -91,9 +91,9 @@ export function createAppEnvironment(language?: string): AppDeps {
         reportMarkdown(report),
       );
     },
-    get words() {
-      words ??= loadTranslations();
-      return words;
+    get translations() {
+      translations ??= loadTranslations();
+      return translations;
     },
   };
 }

@@ -21,24 +21,24 @@ interface CheckOptions extends ClusterSelection {
 }
 
 function printScore(session: Session, score: LabScore, { json }: CheckOptions): void {
-  const look = detectOutputStyle();
+  const style = detectOutputStyle();
   const open = session.opened();
   if (json) writeOut(scoreJson(score, open));
   else
     writeOut(
-      formatLabScore(score, open, look) + (score.passed ? '' : formatRelatedPages(session.pages.for(open.lab), look)),
+      formatLabScore(score, open, style) + (score.passed ? '' : formatRelatedPages(session.pages.for(open.lab), style)),
     );
   process.exitCode = score.passed ? 0 : 1;
 }
 
 function checkStep(session: Session, { json }: CheckOptions): void {
-  const look = detectOutputStyle();
+  const style = detectOutputStyle();
   const setup = session.leaveIntro();
-  if (!json) writeOut(formatSetupReport(setup, look));
+  if (!json) writeOut(formatSetupReport(setup, style));
   const before = session.opened();
   const score = session.check();
   const after = session.opened();
-  writeOut(json ? scoreJson(score, before, after) : formatStepCheck(score, before, after, look));
+  writeOut(json ? scoreJson(score, before, after) : formatStepCheck(score, before, after, style));
   process.exitCode = score.passed ? 0 : 1;
 }
 

@@ -37,12 +37,12 @@ function typeLine(line: string, { theme }: OutputStyle): void {
 
 function runDemo(): void {
   const style = detectOutputStyle();
-  const desk = createMemorySessionStore(
+  const store = createMemorySessionStore(
     readLabs(),
     (profile, release) => createClusterState(profile, Date.now(), release),
     Date.now,
   );
-  const session = new Session(desk);
+  const session = new Session(store);
   typeLine(`cka-lab start ${lab}`, style);
   const open = session.start(lab);
   writeOut(`${formatLabTask(open, style)}\n`);
@@ -50,8 +50,8 @@ function runDemo(): void {
   pause(pace.read);
   for (const line of [...open.lab.solution.split('\n').filter((text) => text.startsWith('kubectl ')), verifyCommand]) {
     typeLine(line, style);
-    const { stdout, stderr } = desk.withCluster((cluster) =>
-      createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), desk.files),
+    const { stdout, stderr } = store.withCluster((cluster) =>
+      createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), store.files),
     );
     writeOut(stdout + stderr);
   }

@@ -24,16 +24,16 @@ export const docs: AddCommand = (program) => {
       const { pages } = openSession();
       const query = words.join(' ');
       const found = pages.search(query);
-      const look = detectOutputStyle();
+      const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
       if (json) writeOut(`${JSON.stringify(named ? [named.page] : found.map(({ page }) => page), undefined, 2)}\n`);
-      else if (query === '') writeOut(formatPageList(pages.all(), look));
+      else if (query === '') writeOut(formatPageList(pages.all(), style));
       else if (selected)
-        writeOut(formatDocsPage(selected.page, look) + (named ? '' : formatOtherMatches(found.slice(1))));
+        writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
       else if (found.length > 0)
         writeOut(
-          `${formatSearchResults(found, look)}\n${substituteInvocation('Run `cka-lab docs PAGE` to read a page.')}\n`,
+          `${formatSearchResults(found, style)}\n${substituteInvocation('Run `cka-lab docs PAGE` to read a page.')}\n`,
         );
       else {
         writeOut(formatUserMessage(`No page matches "${query}". Run \`cka-lab docs\` to list all pages.\n`));

@@ -39,7 +39,7 @@ async function runLine(shell: DrillShell, line: string): Promise<void> {
     columns: process.stdout.columns || 80,
     rows: process.stdout.rows || 24,
     write: writeOut,
-    handOver: async (work) => work(),
+    handOver: async (action) => action(),
     edit: async () => undefined,
   });
   child.endInput();
@@ -93,7 +93,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
     lease ??= openDrillLab();
     return lease;
   };
-  process.once('exit', () => lease && rmSync(lease.folder, { recursive: true, force: true }));
+  process.once('exit', () => lease && rmSync(lease.directory, { recursive: true, force: true }));
   const { drills } = new Session(createDiskSessionStore(undefined, openUserLab(), openLease));
   const first = drills.start(name, seed);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));

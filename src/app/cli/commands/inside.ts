@@ -10,8 +10,8 @@ export const inside: AddCommand = (program) =>
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
-    .action(async (folder: string, words: string[]) => {
-      process.exitCode = await run(folder, words, async (shell) =>
+    .action(async (directory: string, words: string[]) => {
+      process.exitCode = await run(directory, words, async (shell) =>
         (await import('../../ui/inline/index.ts')).runInline(shell),
       );
     });

@@ -17,9 +17,9 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** Runs a file operation and converts any failure to a one-line SessionError. */
-function withFileErrors<Result>(verb: string, file: string, work: () => Result): Result {
+function withFileErrors<Result>(verb: string, file: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     if (error instanceof SessionError) throw error;
     const { code, message } = error as NodeJS.ErrnoException;

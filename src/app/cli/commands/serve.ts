@@ -73,17 +73,17 @@ export const serve: AddCommand = (program) =>
       const lease = openUserLab();
       const terminated = waitForTerminationSignal();
       const served = await listen(lease, port);
-      const file = resolve(kubeconfig ?? join(lease.folder, 'serve.kubeconfig'));
+      const file = resolve(kubeconfig ?? join(lease.directory, 'serve.kubeconfig'));
       const labKubeconfig = withLease(lease, () =>
         buildLocalKubeconfig(adminKubeconfig(lease.cluster.state), served.port),
       );
       writeKubeconfig(file, labKubeconfig, kubeconfig !== undefined);
-      writeFileSync(servePortPath(lease.folder), String(served.port));
+      writeFileSync(servePortPath(lease.directory), String(served.port));
       writeOut(
         `The API server is listening on https://127.0.0.1:${served.port}. Press Ctrl-C to stop it.\nTo connect from another terminal, run:\n\n    ${formatEnvAssignment('KUBECONFIG', file)}\n`,
       );
       await terminated;
       await served.close();
-      rmSync(servePortPath(lease.folder), { force: true });
+      rmSync(servePortPath(lease.directory), { force: true });
       process.exit();
     });

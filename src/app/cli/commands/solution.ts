@@ -24,10 +24,10 @@ export const solution: AddCommand = (program) => {
       const { script, explanation } = session.solution();
       if (options.script) return writeOut(toPipeableScript(script));
       const { lab } = session.opened();
-      const look = detectOutputStyle();
-      const { theme, width } = look;
+      const style = detectOutputStyle();
+      const { theme, width } = style;
       writeOut(
-        `${script.trimEnd()}\n\n${renderMarkdown(withLocalPaths(explanation, lab), width, theme).join('\n')}\n${formatRelatedPages(session.pages.for(lab), look)}`,
+        `${script.trimEnd()}\n\n${renderMarkdown(withLocalPaths(explanation, lab), width, theme).join('\n')}\n${formatRelatedPages(session.pages.for(lab), style)}`,
       );
     });
 };

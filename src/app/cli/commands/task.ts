@@ -15,7 +15,7 @@ export const task: AddCommand = (program) => {
     .option('--unfold', 'in a scenario, also show the folded hints and solutions')
     .action(({ json, unfold }: { json?: boolean; unfold?: boolean }) => {
       const session = openActiveSession();
-      const look = detectOutputStyle();
+      const style = detectOutputStyle();
       const setup = session.leaveIntro();
       while (unfold && session.opened().steps && session.opened().hintsLeft > 0) session.hint();
       const open = session.opened();
@@ -23,8 +23,8 @@ export const task: AddCommand = (program) => {
       else
         writeOut(
           open.steps
-            ? formatSetupReport(setup, look) + formatCurrentPage(open, look, unfold)
-            : formatLabTask(open, look),
+            ? formatSetupReport(setup, style) + formatCurrentPage(open, style, unfold)
+            : formatLabTask(open, style),
         );
       session.taskShown();
     });

@@ -34,19 +34,19 @@ function formatPageRows(
   return `${trimLineEnds(table.toString())}\n`;
 }
 
-export const formatPageList = (pages: readonly DocsPage[], look: OutputStyle): string =>
+export const formatPageList = (pages: readonly DocsPage[], style: OutputStyle): string =>
   Object.entries(pageGroups)
     .flatMap(([group, title]) => {
       const own = pages.filter((page) => page.group === group).map((page) => ({ page }));
-      return own.length === 0 ? [] : [`${look.theme.title(title)}\n${formatPageRows(own, pages, look)}`];
+      return own.length === 0 ? [] : [`${style.theme.title(title)}\n${formatPageRows(own, pages, style)}`];
     })
     .join('\n');
 
-export const formatSearchResults = (found: readonly FoundPage[], look: OutputStyle): string =>
+export const formatSearchResults = (found: readonly FoundPage[], style: OutputStyle): string =>
   formatPageRows(
     found,
     found.map(({ page }) => page),
-    look,
+    style,
   );
 
 /** Formats the list of other matching pages, printed below a page. */

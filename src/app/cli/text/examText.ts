@@ -42,18 +42,18 @@ export function formatExamClock({ state, remaining, practice, warning }: ExamVie
   return warning === undefined ? words : theme.warning(`${words}. Less than ${warning} minutes remaining.`);
 }
 
-export function formatExamStatus(view: ExamView, look: OutputStyle): string {
-  const { head, rows } = formatTaskTable(view.tasks, ({ time }) => time, look.width, look.theme);
-  return `${formatExamClock(view, look)}\n\n${look.theme.quiet(head.toUpperCase())}\n${rows.map((row) => `${row}\n`).join('')}`;
+export function formatExamStatus(view: ExamView, style: OutputStyle): string {
+  const { head, rows } = formatTaskTable(view.tasks, ({ time }) => time, style.width, style.theme);
+  return `${formatExamClock(view, style)}\n\n${style.theme.quiet(head.toUpperCase())}\n${rows.map((row) => `${row}\n`).join('')}`;
 }
 
-export function formatExamTask(task: ExamTask, view: ExamView, look: OutputStyle): string {
-  const { theme, width } = look;
+export function formatExamTask(task: ExamTask, view: ExamView, style: OutputStyle): string {
+  const { theme, width } = style;
   const text = withLocalPaths(task.lab.task, task.lab);
   const body = renderExamTask({ ...task, lab: { ...task.lab, task: text } }, width, theme);
   return [
     theme.title(formatTaskHeading(task, view.tasks)),
-    formatExamClock(view, look),
+    formatExamClock(view, style),
     '',
     ...body,
     '',

@@ -89,20 +89,20 @@ function nextText({ next }: ExamReport, { width }: OutputStyle): string {
   return next.map(row).join('');
 }
 
-export function formatExamReport(report: ExamReport, look: OutputStyle): string {
-  const { theme } = look;
+export function formatExamReport(report: ExamReport, style: OutputStyle): string {
+  const { theme } = style;
   const { title, passed, practice, time, duration: all, advice, next, earlier, notes = [], notepad } = report;
   const parts = [
     `${theme.title(`${title}${practice ? ' (practice)' : ''}`)}\n${theme.strong((passed ? theme.success : theme.warning)(verdictOf(report)))}, time ${formatClockDuration(time)} of ${formatClockDuration(all)}${trendOf(report)}\n`,
-    sharesText('DOMAIN', report.domains, look),
-    sharesText('COMPETENCY', report.competencies, look),
-    `${report.tasks.map((task) => taskText(task, look)).join('\n\n')}\n`,
-    ...bulletSection('Changes to this exam', notes, look),
+    sharesText('DOMAIN', report.domains, style),
+    sharesText('COMPETENCY', report.competencies, style),
+    `${report.tasks.map((task) => taskText(task, style)).join('\n\n')}\n`,
+    ...bulletSection('Changes to this exam', notes, style),
     ...(notepad ? [`${theme.title('Your notes')}\n${notepad}`] : []),
-    ...(earlier.length > 0 ? [formatPreviousExams(report, look)] : []),
-    ...bulletSection('Analysis', advice, look),
-    ...bulletSection('Mistakes to avoid', faultTexts(report), look),
-    ...(next.length > 0 ? [`${theme.title('Practice next')}\n${nextText(report, look)}`] : []),
+    ...(earlier.length > 0 ? [formatPreviousExams(report, style)] : []),
+    ...bulletSection('Analysis', advice, style),
+    ...bulletSection('Mistakes to avoid', faultTexts(report), style),
+    ...(next.length > 0 ? [`${theme.title('Practice next')}\n${nextText(report, style)}`] : []),
   ];
   return parts.join('\n');
 }

@@ -49,22 +49,22 @@ const formatStepStatus = (open: OpenLab, { theme }: OutputStyle): string =>
       : 'Run `cka-lab task` to show the step, or `cka-lab check` to check your work.',
   );
 
-function formatExamSummary(exam: ExamView, look: OutputStyle): string {
+function formatExamSummary(exam: ExamView, style: OutputStyle): string {
   const open = exam.current === undefined ? '' : `, task ${exam.current} is open`;
   return formatFields(
     {
-      Exam: `${look.theme.strong(exam.exam)} (${exam.title})`,
-      Time: formatExamClock(exam, look),
+      Exam: `${style.theme.strong(exam.exam)} (${exam.title})`,
+      Time: formatExamClock(exam, style),
       Tasks: `${countDoneTasks(exam)} of ${exam.tasks.length} marked as done${open}`,
     },
     'Run `cka-lab exam status` to list the tasks, or `cka-lab open` to continue in the app.',
   );
 }
 
-export function formatStatus(status: PracticeStatus, look: OutputStyle): string {
-  if (status.mode === 'lab' && status.open.steps) return formatStepStatus(status.open, look);
-  if (status.mode === 'lab') return formatLabStatus(status.open, status.isReal, look);
-  if (status.mode === 'exam') return formatExamSummary(status.exam, look);
+export function formatStatus(status: PracticeStatus, style: OutputStyle): string {
+  if (status.mode === 'lab' && status.open.steps) return formatStepStatus(status.open, style);
+  if (status.mode === 'lab') return formatLabStatus(status.open, status.isReal, style);
+  if (status.mode === 'exam') return formatExamSummary(status.exam, style);
   return formatUserMessage(
     'No lab or exam is in progress. You are on the sandbox cluster.\nRun `cka-lab start` to start the recommended lab.\n',
   );

@@ -63,14 +63,14 @@ function formatNextCommands({ lab, steps }: OpenLab): string {
 }
 
 /** A page that has just opened, after the result of its setup. */
-export const formatOpenedPage = (open: OpenLab, look: OutputStyle): string =>
-  `${formatSetupReport(open.steps?.setup, look)}${formatCurrentPage(open, look)}\n${formatUserMessage(formatNextCommands(open))}`;
+export const formatOpenedPage = (open: OpenLab, style: OutputStyle): string =>
+  `${formatSetupReport(open.steps?.setup, style)}${formatCurrentPage(open, style)}\n${formatUserMessage(formatNextCommands(open))}`;
 
 /** `before` is the lab at the step that was checked, and `after` the lab afterward. */
-export function formatStepCheck(score: LabScore, before: OpenLab, after: OpenLab, look: OutputStyle): string {
+export function formatStepCheck(score: LabScore, before: OpenLab, after: OpenLab, style: OutputStyle): string {
   if (before.steps?.isFinished) return `There are no more steps.\n${formatUserMessage(formatNextCommands(before))}`;
-  const result = joinLines(renderStepScore(score, before, look.width, look.theme));
-  if (score.passed) return `${result}\n${formatOpenedPage(after, look)}`;
+  const result = joinLines(renderStepScore(score, before, style.width, style.theme));
+  if (score.passed) return `${result}\n${formatOpenedPage(after, style)}`;
   const isLimited = formatCheckLimits(before.lab.source, checkScriptsOf(before.lab)).length > 0;
   return result + (isLimited ? formatUserMessage('Run `cka-lab skip` to continue with the next step.\n') : '');
 }

@@ -42,9 +42,9 @@ export class RemoteCommandSession {
   private connection: ChannelConnection | undefined;
   private timer: NodeJS.Timeout | undefined;
   private isClosed = false;
-  private patience = stdinIdleTimeoutsMs.before;
+  private idleTimeoutMs = stdinIdleTimeoutsMs.before;
   private wantsAll = false;
-  private manner: Json = {};
+  private options: Json = {};
 
   constructor(
     private readonly front: ServerContext,
@@ -64,7 +64,7 @@ export class RemoteCommandSession {
       closed: () => this.dispose(),
     });
     this.connection.ready
-      .then(() => this.work())
+      .then(() => this.run())
       .then(
         (status) => this.send(remoteCommandChannels.error, JSON.stringify(status)),
         (error) => this.send(remoteCommandChannels.error, JSON.stringify(toErrorResponse(error).body as ApiStatus)),
@@ -80,14 +80,14 @@ export class RemoteCommandSession {
 
   private receive(channel: number, bytes: Buffer): void {
     if (channel === remoteCommandChannels.stdin) this.input.add(bytes);
-    this.patience = stdinIdleTimeoutsMs.after;
+    this.idleTimeoutMs = stdinIdleTimeoutsMs.after;
     if (this.wantsAll) this.wait();
   }
 
   private wait(): void {
     clearTimeout(this.timer);
     if (!this.hasCloseSignal && !this.isTerminal && !this.isClosed)
-      this.timer = setTimeout(() => this.input.end(), this.patience);
+      this.timer = setTimeout(() => this.input.end(), this.idleTimeoutMs);
   }
 
   private all(): Promise<string> {
@@ -99,7 +99,7 @@ export class RemoteCommandSession {
   private async sendStep(body: Json): Promise<ExecStepResult> {
     const request = buildUpgradeApiRequest(this.front, this.incoming, 'POST', this.target.path, {
       query: this.target.query,
-      body: { ...this.manner, ...body },
+      body: { ...this.options, ...body },
     });
     const { code, body: result } = await this.front.turns.enqueue((cluster) =>
       requireTransport(this.front, cluster).request(request),
@@ -127,11 +127,11 @@ export class RemoteCommandSession {
   private async begin(): Promise<ExecStepResult> {
     const result = await this.sendStep({});
     if (result.wants !== 'input' || this.hasCloseSignal) return result;
-    this.manner = { byLines: true };
+    this.options = { byLines: true };
     return this.sendStep({});
   }
 
-  private async work(): Promise<Json> {
+  private async run(): Promise<Json> {
     let result = await this.begin();
     if (result.follow) return this.follow();
     while (result.exitCode === undefined && !this.isClosed) {

@@ -37,9 +37,9 @@ export function appendEvent(directory: string, event: AttemptEvent): number {
 }
 
 /** Recording must never fail the user's command, so any error only leaves the record incomplete. */
-export function ignoreErrors<Result>(work: () => Result): Result | undefined {
+export function ignoreErrors<Result>(action: () => Result): Result | undefined {
   try {
-    return work();
+    return action();
   } catch {
     return undefined;
   }

@@ -12,7 +12,7 @@ import { recordWorkFiles } from './workFiles.ts';
 
 /** A lease that is held whenever a recorder is created or tracks work. */
 export interface RecordedLease {
-  readonly folder: string;
+  readonly directory: string;
   readonly cluster: Cluster;
 }
 
@@ -36,7 +36,7 @@ export class StepRecorder {
   private output = '';
   private hasNewOutput = false;
   private readonly shownFaults = new Set<number>();
-  private inputRoom = maxTextLength;
+  private remainingInputLength = maxTextLength;
 
   /** A step that is not a command is recorded only if it changes something. */
   constructor(
@@ -44,13 +44,15 @@ export class StepRecorder {
     private readonly tag: AttemptTag,
     private readonly origin: StepOrigin,
   ) {
-    this.directory = attemptDirectory(lease.folder, tag.id);
+    this.directory = attemptDirectory(lease.directory, tag.id);
     if (origin.kind === 'command') this.start();
   }
 
   private start(): void {
     this.isStarted = true;
-    const files = ignoreErrors(() => recordWorkFiles(this.directory, join(this.lease.folder, 'work', this.tag.place)));
+    const files = ignoreErrors(() =>
+      recordWorkFiles(this.directory, join(this.lease.directory, 'work', this.tag.place)),
+    );
     if (files) this.append({ type: 'files', files, isSettled: false });
     this.add({ type: 'start', ...this.origin, line: truncate(this.origin.line, maxTextLength) });
   }
@@ -67,7 +69,7 @@ export class StepRecorder {
    * Runs synchronous work, and saves the state before it if it changes the cluster. One state covers all changes of the
    * step until another step comes in between.
    */
-  track<Result>(work: () => Result, watch: (state: ClusterState) => () => boolean = watchClusterState): Result {
+  track<Result>(action: () => Result, watch: (state: ClusterState) => () => boolean = watchClusterState): Result {
     const hasChanged = ignoreErrors(() => {
       const { state } = this.lease.cluster;
       if (state.attempt?.id !== this.tag.id) return undefined;
@@ -79,7 +81,7 @@ export class StepRecorder {
       return watch(state);
     });
     try {
-      return work();
+      return action();
     } finally {
       if (hasChanged && ignoreErrors(hasChanged)) this.recordChange();
     }
@@ -104,9 +106,9 @@ export class StepRecorder {
   }
 
   recordInput(name: string, text: string): void {
-    if (this.inputRoom <= 0) return;
-    this.add({ type: 'input', name, text: truncate(text, this.inputRoom) });
-    this.inputRoom -= text.length + name.length;
+    if (this.remainingInputLength <= 0) return;
+    this.add({ type: 'input', name, text: truncate(text, this.remainingInputLength) });
+    this.remainingInputLength -= text.length + name.length;
   }
 
   recordEditor(from: number): void {

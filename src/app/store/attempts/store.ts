@@ -68,7 +68,7 @@ export class DiskAttemptStore implements AttemptStore {
     return ignoreErrors(() => decodeLine<Value>(readFileSync(path, 'utf8')));
   }
 
-  create(about: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined {
+  create(about: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, directory: string): number | undefined {
     return ignoreErrors(() => {
       ensureDirectory(attemptsDirectory(this.home));
       // A number is never reused, because a cluster may still be tagged with that of a deleted record.
@@ -88,7 +88,7 @@ export class DiskAttemptStore implements AttemptStore {
         this.remove(id);
         throw error;
       }
-      this.recordFiles(id, place);
+      this.recordFiles(id, directory);
       return id;
     });
   }
@@ -110,8 +110,8 @@ export class DiskAttemptStore implements AttemptStore {
     ignoreErrors(() => appendEvent(this.pathOf(id), { ...event, at }));
   }
 
-  recordFiles(id: number, place: string, until?: number): void {
-    const files = ignoreErrors(() => recordWorkFiles(this.pathOf(id), join(this.home, 'work', place), until));
+  recordFiles(id: number, directory: string, until?: number): void {
+    const files = ignoreErrors(() => recordWorkFiles(this.pathOf(id), join(this.home, 'work', directory), until));
     if (files) this.append(id, { type: 'files', files, isSettled: true }, until);
   }
 

@@ -83,10 +83,10 @@ export function directKeys({ keys = [], letter }: Action, acceptsText = false): 
   return [...new Set([...keys.filter((key) => !isFunctionKey(key)), ...letters, ...keys.filter(isFunctionKey)])];
 }
 
-export const actionLabel = ({ name, params }: Action, words: Translations): string =>
-  words.format(`actions.${name}.label`, params);
+export const actionLabel = ({ name, params }: Action, translations: Translations): string =>
+  translations.format(`actions.${name}.label`, params);
 
-export const actionHelp = (action: Action, words: Translations): string =>
-  words.has(`actions.${action.name}.help`)
-    ? words.format(`actions.${action.name}.help`, action.params)
-    : actionLabel(action, words);
+export const actionHelp = (action: Action, translations: Translations): string =>
+  translations.has(`actions.${action.name}.help`)
+    ? translations.format(`actions.${action.name}.help`, action.params)
+    : actionLabel(action, translations);

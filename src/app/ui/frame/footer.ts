@@ -22,7 +22,7 @@ export function footerItems(app: App, actions: readonly Action[], acceptsText = 
     if (priority === undefined) return [];
     const [direct] = directKeys(action, acceptsText);
     const key = keyLabel ?? (direct === undefined ? `^G ${letter}` : formatKey(direct).replace(/^Ctrl-(?=.$)/, '^'));
-    return [{ key, label: actionLabel(action, app.deps.words), priority, run }];
+    return [{ key, label: actionLabel(action, app.deps.translations), priority, run }];
   });
 }
 

@@ -104,8 +104,8 @@ export class InputRouter {
       { key: 'y', label: app.translate('app.yes') },
       { key: 'n', label: app.translate('app.no') },
     ].map((item) => ({ ...item, run: () => this.answer({ name: 'text', text: item.key }) }));
-    const room = app.size.columns - widthOf(answers.map(({ key, label }) => `  ${key} ${label}`).join('')) - 2;
-    const start = ` ${app.theme.warning(truncateQuotedName(text, room))}  `;
+    const available = app.size.columns - widthOf(answers.map(({ key, label }) => `  ${key} ${label}`).join('')) - 2;
+    const start = ` ${app.theme.warning(truncateQuotedName(text, available))}  `;
     app.pointer.clear();
     return `${start}${renderFooterItems(app, answers, widthOf(start))}`;
   }

@@ -65,7 +65,7 @@ export class ActionMenu {
 
   private renderEntry(action: Action, width: number, isSelected: boolean): string {
     const { theme, deps } = this.app;
-    const label = ` ${theme.key(action.letter ?? '')}  ${actionLabel(action, deps.words)}`;
+    const label = ` ${theme.key(action.letter ?? '')}  ${actionLabel(action, deps.translations)}`;
     const [direct = ''] = directKeys(action, true).filter((key) => key !== action.letter);
     const key = `${theme.quiet(formatKey(direct))} `;
     const fits = widthOf(label) + widthOf(key) < width - 1;
@@ -79,7 +79,7 @@ export class ActionMenu {
     const label = app.translate('app.close');
     const x = app.size.columns - widthOf(`Esc ${label} `);
     return alignLeftRight(
-      ` ${app.theme.quiet(action ? actionHelp(action, app.deps.words).replaceAll('`', '') : '')}`,
+      ` ${app.theme.quiet(action ? actionHelp(action, app.deps.translations).replaceAll('`', '') : '')}`,
       `${renderFooterItems(app, [{ key: 'Esc', label, run: this.close }], x)} `,
       app.size.columns,
     );

@@ -19,15 +19,15 @@ interface PanelProps<Item> {
   head?: readonly string[];
   list: SelectableList<Item>;
   /** Lines below the list. */
-  foot?: readonly string[];
+  footer?: readonly string[];
   /** The cursor position. */
   cursor?: CursorPosition;
 }
 
-export function Panel<Item>({ app, title, note = '', head = [], list, foot = [], cursor }: PanelProps<Item>) {
+export function Panel<Item>({ app, title, note = '', head = [], list, footer = [], cursor }: PanelProps<Item>) {
   const { size, theme } = app;
   const width = panelWidth(size.columns);
-  const height = Math.max(1, size.rows - 2 - head.length - foot.length);
+  const height = Math.max(1, size.rows - 2 - head.length - footer.length);
   list.fit(width - 2);
   const rows = list.window(height).map(({ text, isChosen, isHeading, select }, index) => {
     // The first click selects a row, and the second one opens it.
@@ -45,7 +45,7 @@ export function Panel<Item>({ app, title, note = '', head = [], list, foot = [],
         ...head.map((line) => ` ${line}`),
         ...rows,
         ...Array<string>(Math.max(0, height - rows.length)).fill(''),
-        ...foot.map((line) => ` ${line}`),
+        ...footer.map((line) => ` ${line}`),
         app.footer(),
       ]}
     />

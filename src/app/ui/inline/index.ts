@@ -24,7 +24,7 @@ export const plainOutlet: TerminalWindow = {
     return process.stdout.rows || 24;
   },
   write: (text) => void process.stdout.write(text),
-  handOver: async (work) => work(),
+  handOver: async (action) => action(),
   edit: () => Promise.reject(new Error(noEditor)),
 };
 
@@ -41,10 +41,10 @@ class InlineSession {
     private readonly left: () => void,
     listener?: CommandLineListener,
   ) {
-    const handOver: TerminalWindow['handOver'] = async (work) => {
+    const handOver: TerminalWindow['handOver'] = async (action) => {
       this.releaseTerminal();
       try {
-        return await work();
+        return await action();
       } finally {
         this.retake();
       }
@@ -56,7 +56,7 @@ class InlineSession {
         handOver,
         edit: plainOutlet.edit,
         onExit: () => this.close(),
-        ran: (line, keys) => listener?.(line, keys, (text) => this.terminal.printMessage(text)),
+        onCommand: (line, keys) => listener?.(line, keys, (text) => this.terminal.printMessage(text)),
       },
       this.display,
     );

@@ -37,10 +37,10 @@ function appendDescriptions(words: readonly string[], descriptions: readonly str
   const longest = Math.max(...names.map(widthOf));
   const aligned = width - longest - 4 > 8;
   return names.map((name, index) => {
-    const room = width - (aligned ? longest : widthOf(name)) - 4;
+    const available = width - (aligned ? longest : widthOf(name)) - 4;
     const description = descriptions[index] ?? '';
-    if (description === '' || room <= 0) return name;
-    return `${aligned ? name + ' '.repeat(longest - widthOf(name)) : name}  (${truncateToWidth(description, room)})`;
+    if (description === '' || available <= 0) return name;
+    return `${aligned ? name + ' '.repeat(longest - widthOf(name)) : name}  (${truncateToWidth(description, available)})`;
   });
 }
 
@@ -69,7 +69,7 @@ export class TabCompletion {
   private offered: LineCompletions | undefined;
 
   /** Resets the state when another key is pressed. */
-  rest(): void {
+  reset(): void {
     this.isIdle = false;
   }
 

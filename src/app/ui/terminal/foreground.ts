@@ -22,7 +22,7 @@ export class ForegroundCommand {
   constructor(
     private readonly shell: AppShell,
     private readonly display: TerminalDisplay,
-    private readonly outlet: Pick<TerminalWindow, 'write' | 'handOver' | 'edit' | 'task'>,
+    private readonly window: Pick<TerminalWindow, 'write' | 'handOver' | 'edit' | 'task'>,
   ) {}
 
   get isRunning(): boolean {
@@ -34,7 +34,7 @@ export class ForegroundCommand {
     const { display } = this;
     display.printed.commandBegins();
     this.running = this.shell.run(command, {
-      ...this.outlet,
+      ...this.window,
       conceal: (isHidden) => {
         this.isConcealed = isHidden;
       },

@@ -17,7 +17,7 @@ export class HistoryNavigator {
   constructor(private readonly lines: () => readonly string[]) {}
 
   /** Returns to the line being typed and discards the drafts. */
-  rest(): void {
+  reset(): void {
     this.back = 0;
     this.drafts.clear();
   }

@@ -14,7 +14,7 @@ export interface EditedLine extends LineSnapshot {
   /** The state before each change, for undo with Ctrl-_. */
   undo: readonly LineSnapshot[];
   /** The effect of the previous key, used to merge consecutive kills and consecutive insertions. */
-  last: { did: 'insert' | 'kill' | 'yank'; from: number } | undefined;
+  last: { lastEdit: 'insert' | 'kill' | 'yank'; from: number } | undefined;
 }
 
 export const emptyLine: EditedLine = { text: '', cursor: 0, mark: 0, kills: [], undo: [], last: undefined };
@@ -50,13 +50,13 @@ export const insertText = (line: EditedLine, text: string): EditedLine =>
 /** Inserts typed characters, grouping consecutive ones into a single undo step. */
 export function typeText(line: EditedLine, text: string): EditedLine {
   const { last, undo } = line;
-  const room = last?.did === 'insert' ? maxUndoGroupLength - (line.cursor - last.from) : 0;
+  const room = last?.lastEdit === 'insert' ? maxUndoGroupLength - (line.cursor - last.from) : 0;
   const goesOn = room > 0;
   const piece = text.slice(0, goesOn ? room : maxUndoGroupLength);
   const longer = insertText(line, piece);
   const now: EditedLine = {
     ...longer,
-    last: { did: 'insert', from: goesOn && last ? last.from : line.cursor },
+    last: { lastEdit: 'insert', from: goesOn && last ? last.from : line.cursor },
     undo: goesOn ? undo : longer.undo,
   };
   return piece.length < text.length ? typeText(now, text.slice(piece.length)) : now;
@@ -76,11 +76,11 @@ function eraseRange(line: EditedLine, from: number, to: number): EditedLine {
 function killRange(line: EditedLine, from: number, to: number): EditedLine {
   const text = line.text.slice(from, to);
   const ring = line.kills;
-  const before = line.last?.did === 'kill' ? ring.at(-1) : undefined;
+  const before = line.last?.lastEdit === 'kill' ? ring.at(-1) : undefined;
   const gathered = before === undefined ? text : from < line.cursor ? text + before : before + text;
   const kills =
     text === '' ? ring : [...(before === undefined ? ring : ring.slice(0, -1)), gathered].slice(-longestRing);
-  return { ...eraseRange(line, from, to), kills, last: { did: 'kill', from } };
+  return { ...eraseRange(line, from, to), kills, last: { lastEdit: 'kill', from } };
 }
 
 /** The length of the pattern's match before (`back`) or after (`ahead`) the cursor. */
@@ -188,13 +188,13 @@ export function applyEditKey(line: EditedLine, key: string): EditedLine | undefi
 }
 
 function yank(line: EditedLine, text: string): EditedLine {
-  return { ...insertText(line, text), mark: line.cursor, last: { did: 'yank', from: line.cursor } };
+  return { ...insertText(line, text), mark: line.cursor, last: { lastEdit: 'yank', from: line.cursor } };
 }
 
 /** Replaces the text that was just yanked with the previous kill ring entry (readline's yank-pop). */
 function yankPop(line: EditedLine): EditedLine {
   const { last, kills } = line;
-  if (last?.did !== 'yank') return line;
+  if (last?.lastEdit !== 'yank') return line;
   const turned = [...kills.slice(-1), ...kills.slice(0, -1)];
   return yank({ ...eraseRange(line, last.from, line.cursor), kills: turned }, turned.at(-1) ?? '');
 }

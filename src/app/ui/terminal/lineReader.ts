@@ -53,7 +53,7 @@ export class PromptLineReader {
   /** Discards the line, as Ctrl-C does. */
   reset(): void {
     this.endSearch();
-    this.history.rest();
+    this.history.reset();
     this.line = startNewLine(this.line);
   }
 
@@ -186,7 +186,7 @@ export class PromptLineReader {
       return true;
     }
     if (search.handleKey(key)) {
-      const { line, at } = search.place;
+      const { line, at } = search.position;
       this.line = startNewLine(this.line, line, at);
       return true;
     }
@@ -200,7 +200,7 @@ export class PromptLineReader {
     this.search = undefined;
     if (!search) return;
     this.searched = search.text || this.searched;
-    if (search.place.index !== this.history.index) this.history.goTo(search.place.index, search.typed);
+    if (search.position.index !== this.history.index) this.history.goTo(search.position.index, search.typed);
   }
 }
 

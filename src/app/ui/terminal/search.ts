@@ -23,7 +23,7 @@ export class IncrementalSearch {
     return `(${this.failed ? 'failed ' : ''}${this.direction < 0 ? 'reverse-' : ''}i-search)\`${this.text}': `;
   }
 
-  get place(): HistoryMatch {
+  get position(): HistoryMatch {
     return this.found;
   }
 
@@ -31,12 +31,12 @@ export class IncrementalSearch {
   handleKey({ name, text }: KeyPress): boolean {
     if (name === 'text') for (const char of text) this.find(this.text + char, 0);
     else if (name === 'backspace' || name === 'ctrl-h') this.find(this.text.slice(0, -1), 0);
-    else if (name === 'ctrl-r' || name === 'ctrl-s') this.again(name === 'ctrl-r' ? -1 : 1);
+    else if (name === 'ctrl-r' || name === 'ctrl-s') this.repeat(name === 'ctrl-r' ? -1 : 1);
     else return false;
     return true;
   }
 
-  private again(direction: -1 | 1): void {
+  private repeat(direction: -1 | 1): void {
     const turned = direction !== this.direction;
     this.direction = direction;
     if (this.text === '') this.find(this.last, 0);

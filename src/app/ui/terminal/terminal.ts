@@ -20,7 +20,7 @@ export interface TerminalOptions {
    * Called after a command line finishes. `keys` is the number of keystrokes used to type it, and `output` is the
    * end of what it printed.
    */
-  ran?(line: string, keys: number, output: string): void;
+  onCommand?(line: string, keys: number, output: string): void;
 }
 
 /** A line queued until the running command exits. `isShown` is true if it has already been echoed. */
@@ -38,11 +38,11 @@ const keptOutput = 20_000;
 export class Terminal {
   /** Returns the task text, wrapped to the full window width. */
   task: () => readonly string[] = () => [];
-  private readonly prompted: PromptLineReader;
+  private readonly promptReader: PromptLineReader;
   private readonly completion = new TabCompletion();
   private readonly foreground: ForegroundCommand;
   /** Lines that were entered while a command ran and that it did not read. */
-  private ahead: TypeaheadLine[] = [];
+  private typeahead: TypeaheadLine[] = [];
   /** Lines of a command that is still incomplete. */
   private pendingLines: string[] = [];
   /** Keystrokes since the last command line started running. */
@@ -57,7 +57,7 @@ export class Terminal {
     const { shell, handOver, edit } = options;
     this.display.printed.isRestricted = shell.isUntrusted === true;
     this.display.printed.write(shell.screen ?? '');
-    this.prompted = new PromptLineReader(() => shell.history);
+    this.promptReader = new PromptLineReader(() => shell.history);
     this.foreground = new ForegroundCommand(shell, this.display, {
       write: (text) => {
         this.output = (this.output + text).slice(-keptOutput);
@@ -88,7 +88,7 @@ export class Terminal {
   }
 
   private get reader(): PromptLineReader {
-    return this.foreground.reader ?? this.prompted;
+    return this.foreground.reader ?? this.promptReader;
   }
 
   private get prompt(): string {
@@ -110,7 +110,7 @@ export class Terminal {
   /** Inserts a word at the cursor. An immediately following call replaces it. */
   insertWord(word: string): void {
     this.display.toNewest();
-    this.completion.rest();
+    this.completion.reset();
     this.reader.insertWord(word);
     this.typedKeys += 1;
     this.options.changed();
@@ -121,7 +121,7 @@ export class Terminal {
     this.display.toNewest();
     if (action === 'interrupt' && this.isBusy) this.interrupt();
     // After an interrupt, the text waits at the prompt until the command has exited.
-    const reader = action === 'interrupt' ? this.prompted : this.reader;
+    const reader = action === 'interrupt' ? this.promptReader : this.reader;
     reader.endSearch();
     if (reader.text === this.typedBlock) reader.reset();
     else if (action !== 'copy') for (const name of ['ctrl-e', 'ctrl-u']) reader.press({ name, text: '' });
@@ -157,7 +157,7 @@ export class Terminal {
       this.list(this.completion.handleConfirmationKey(key));
       return true;
     }
-    if (key.name !== 'tab') this.completion.rest();
+    if (key.name !== 'tab') this.completion.reset();
     if (key.name === 'paste') return this.paste(sanitizePaste(key.text));
     if (this.reader.prefixed === 'ctrl-x' && key.name === 'ctrl-e' && !this.isBusy) return this.editLine();
     const act = this.reader.wantsKey ? undefined : this.keys[key.name];
@@ -226,7 +226,7 @@ export class Terminal {
   }
 
   private interrupt(): void {
-    this.ahead = [];
+    this.typeahead = [];
     this.reader.endSearch();
     this.display.echo(this.prompt, `${this.reader.text}^C`);
     this.foreground.interrupt();
@@ -267,18 +267,18 @@ export class Terminal {
     if (lines.length > 1 && lines.at(-1) === '') lines.pop();
     if (this.isBusy) this.foreground.answer(lines);
     else {
-      this.ahead.push(...lines.map((text) => ({ text, isShown: true })));
+      this.typeahead.push(...lines.map((text) => ({ text, isShown: true })));
       this.next();
     }
   }
 
   private next(): void {
     this.options.changed();
-    const [first, ...rest] = this.ahead;
-    this.ahead = rest;
+    const [first, ...rest] = this.typeahead;
+    this.typeahead = rest;
     if (first && !first.isShown) this.display.echo(this.prompt, first.text);
     if (first) this.submit(first.text);
-    else this.prompted.resume();
+    else this.promptReader.resume();
   }
 
   /** Submits a line at the prompt and runs the command once it is complete. */
@@ -315,13 +315,13 @@ export class Terminal {
     const keys = this.typedKeys + 1;
     this.typedKeys = -1;
     // Lines pasted at the prompt stay queued for the prompt instead of going to the command.
-    const early = this.ahead.filter(({ isShown }) => !isShown).map(({ text }) => text);
-    this.ahead = this.ahead.filter(({ isShown }) => isShown);
+    const early = this.typeahead.filter(({ isShown }) => !isShown).map(({ text }) => text);
+    this.typeahead = this.typeahead.filter(({ isShown }) => isShown);
     this.output = '';
     const { lines, begun } = await this.foreground.run(command, early);
-    if (begun.text !== '') this.prompted.line = startNewLine(this.prompted.line, begun.text, begun.cursor);
-    this.ahead.push(...lines.map((text) => ({ text, isShown: false })));
-    this.options.ran?.(command, keys, this.output);
+    if (begun.text !== '') this.promptReader.line = startNewLine(this.promptReader.line, begun.text, begun.cursor);
+    this.typeahead.push(...lines.map((text) => ({ text, isShown: false })));
+    this.options.onCommand?.(command, keys, this.output);
     this.next();
     this.checkExited();
   }

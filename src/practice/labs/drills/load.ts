@@ -115,17 +115,17 @@ function validateDrill(drill: Json, ownValues: ValueLists | undefined, i: number
 export function loadDrills(file: string, source: string, skills?: readonly Skill[]): Drill[] {
   const document = new PositionedYaml(file, source);
   const { value } = document;
-  document.demand(validateAgainstSchema(schema, value));
-  document.demandName('group');
-  document.demandOwnIds('drills', 'drill');
-  document.demand(validateValues(value.values, new Set(placeholderNamesIn(source)), ['values']));
-  document.demand([
+  document.throwIfInvalid(validateAgainstSchema(schema, value));
+  document.requireFileName('group');
+  document.requireUniqueIds('drills', 'drill');
+  document.throwIfInvalid(validateValues(value.values, new Set(placeholderNamesIn(source)), ['values']));
+  document.throwIfInvalid([
     ...validateSkillIds(value, skills),
     ...value.drills.flatMap((drill: Json, i: number) => validateSkillIds(drill, skills, ['drills', i])),
   ]);
   const shared = value.kubernetes === undefined ? {} : { kubernetes: value.kubernetes };
   const drills = value.drills.map((drill: Json) => withSharedValues({ ...shared, ...drill }, value.values));
-  document.demand(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));
+  document.throwIfInvalid(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));
   return drills.map(
     ({ par_seconds, checks, ...rest }: Json): Drill => ({
       title: rest.id.replace('dr-', ''),

@@ -61,7 +61,7 @@ function validateExam({ id, tasks }: Json, file: string): SchemaViolation[] {
 /** `file` is the name used in error messages, such as `labs/exams/mock-a.yaml`. */
 export function loadExam(file: string, text: string): ExamPlan {
   const document = new PositionedYaml(file, text);
-  document.demand(validateAgainstSchema(schema, document.value));
-  document.demand(validateExam(document.value, file));
+  document.throwIfInvalid(validateAgainstSchema(schema, document.value));
+  document.throwIfInvalid(validateExam(document.value, file));
   return document.value;
 }

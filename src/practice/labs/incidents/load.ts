@@ -14,8 +14,8 @@ import { releasePlaceholdersOf } from '../release.ts';
 
 function parseFile(file: string, source: string, schema: JsonSchema): PositionedYaml {
   const document = new PositionedYaml(file, source);
-  document.demand(validateAgainstSchema(schema, document.value));
-  document.demandName('id');
+  document.throwIfInvalid(validateAgainstSchema(schema, document.value));
+  document.requireFileName('id');
   return document;
 }
 
@@ -46,7 +46,7 @@ function validatePlaceholders(value: Json, applications: readonly IncidentApplic
 export function loadIncidentApplication(file: string, source: string): IncidentApplication {
   const document = parseFile(file, source, applicationSchema);
   const application: IncidentApplication = { isolated: [], ...document.value };
-  document.demand([
+  document.throwIfInvalid([
     ...validatePattern(application, 'request'),
     ...validatePattern(application, 'data'),
     ...validatePlaceholders(application, [application]),
@@ -64,7 +64,7 @@ export function loadFault(
   const skills = layerSkills[document.value.layer as FaultLayer];
   const fault: Fault = { skills, needs: [], changes: [], keep: [], also: [], wrong: [], ...document.value };
   const suitable = applications.filter((application) => supportsFault(application, fault));
-  document.demand([
+  document.throwIfInvalid([
     ...(suitable.length === 0 ? [{ path: ['needs'], message: 'no application has all of these features' }] : []),
     ...validateSkillIds(document.value, knownSkills),
     ...validatePattern(fault, 'evidence'),
@@ -79,6 +79,6 @@ export function loadDistraction(
   applications: readonly IncidentApplication[],
 ): Distraction {
   const document = parseFile(file, source, distractionSchema);
-  document.demand(validatePlaceholders(document.value, applications));
+  document.throwIfInvalid(validatePlaceholders(document.value, applications));
   return document.value;
 }

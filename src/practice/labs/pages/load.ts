@@ -43,8 +43,8 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
     throw new LabError([`${file}:1:1: a page must start with YAML front matter between two lines of three dashes`]);
   // A blank line replaces the opening dashes, so that line numbers match the file.
   const document = new PositionedYaml(file, `\n${front}`);
-  document.demand(validateAgainstSchema(frontMatterSchema, document.value));
-  document.demand(validateSkillIds(document.value, skills));
+  document.throwIfInvalid(validateAgainstSchema(frontMatterSchema, document.value));
+  document.throwIfInvalid(validateSkillIds(document.value, skills));
   const [group = '', name = ''] = file.split('/').slice(-2);
   if (!Object.hasOwn(pageGroups, group))
     throw new LabError([`${file}: the directory must be one of ${Object.keys(pageGroups).join(', ')}`]);

@@ -49,8 +49,8 @@ export const codeBlockHost = ({ fence = '' }: PagePart): string | undefined => /
 
 /** The lines of a code block as they are displayed. */
 export function codeBlockLines(part: PagePart): string[] {
-  const machine = codeBlockHost(part);
-  return [...(machine ? [`# on ${machine}`] : []), ...part.text.trimEnd().split('\n')];
+  const host = codeBlockHost(part);
+  return [...(host ? [`# on ${host}`] : []), ...part.text.trimEnd().split('\n')];
 }
 
 /** The first sentence of a page, without Markdown formatting. */

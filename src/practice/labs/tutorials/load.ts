@@ -135,14 +135,14 @@ function validateStep({ checks = [], prepare }: Json, i: number): SchemaViolatio
 export function loadTutorial(file: string, source: string, skills?: readonly Skill[]): Tutorial {
   const placed = new PositionedYaml(file, source);
   const { value } = placed;
-  placed.demand(validateAgainstSchema(schema, value));
-  placed.demandName('id');
-  placed.demand(validateSkillIds(value, skills));
-  placed.demandOwnIds('steps', 'step');
-  placed.demand(value.steps.flatMap(validateStep));
-  placed.demand(value.steps.flatMap(validateCompletion));
-  placed.demand(validateSetupSteps(value.cleanup, ['cleanup']));
-  placed.demand(validateExpectations(value));
+  placed.throwIfInvalid(validateAgainstSchema(schema, value));
+  placed.requireFileName('id');
+  placed.throwIfInvalid(validateSkillIds(value, skills));
+  placed.requireUniqueIds('steps', 'step');
+  placed.throwIfInvalid(value.steps.flatMap(validateStep));
+  placed.throwIfInvalid(value.steps.flatMap(validateCompletion));
+  placed.throwIfInvalid(validateSetupSteps(value.cleanup, ['cleanup']));
+  placed.throwIfInvalid(validateExpectations(value));
   return {
     cleanup: [],
     expectations: {},

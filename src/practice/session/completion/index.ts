@@ -41,11 +41,11 @@ const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8, folders: 1
 
 type Proposal = Pick<LineCompletions, 'words' | 'descriptions'> & { from?: number };
 
-export function completeLine(shell: Shell, line: string, ask: RunProgram): LineCompletions {
+export function completeLine(shell: Shell, line: string, runProgram: RunProgram): LineCompletions {
   const typed = parsePartialCommandLine(line);
   const variable = /(?:^|[^\\])\$(\{?)(\w*)$/.exec(line);
   if (variable && typed.quote !== "'") return variables(shell, line, variable);
-  const proposal = typed.isFile ? files(shell, typed) : completeCommand(shell, stripWrapperCommands(typed), ask);
+  const proposal = typed.isFile ? files(shell, typed) : completeCommand(shell, stripWrapperCommands(typed), runProgram);
   return { from: typed.from, ...proposal };
 }
 
@@ -57,12 +57,12 @@ function stripWrapperCommands(typed: PartialCommandLine): PartialCommandLine {
   return stripWrapperCommands({ ...typed, words: next < 0 ? words.slice(-1) : words.slice(next) });
 }
 
-function completeCommand(shell: Shell, typed: PartialCommandLine, ask: RunProgram): Proposal {
+function completeCommand(shell: Shell, typed: PartialCommandLine, runProgram: RunProgram): Proposal {
   const [name = '', ...args] = typed.words;
   if (args.length === 0) return completeCommandName(shell, typed);
   const [program, ...more] = (shell.aliases.get(name) ?? name).split(' ');
   if (program === 'kubectl' || program === 'helm')
-    return completeWithCobra(shell, typed, [...more, ...args], (words) => ask(program, words));
+    return completeWithCobra(shell, typed, [...more, ...args], (words) => runProgram(program, words));
   if (name === 'ssh') return completeHostname(shell, typed);
   if (name === 'systemctl' || name === 'journalctl') return completeSystemd(shell, typed);
   return files(shell, typed, name === 'cd' || name === 'pushd' || name === 'rmdir' ? () => false : undefined);
@@ -126,9 +126,9 @@ function completeWithCobra(
   shell: Shell,
   typed: PartialCommandLine,
   args: readonly string[],
-  ask: (words: readonly string[]) => string,
+  runProgram: (words: readonly string[]) => string,
 ): Proposal {
-  const lines = ask(['__complete', ...args])
+  const lines = runProgram(['__complete', ...args])
     .split('\n')
     .filter(Boolean);
   const directive = Number(/^:(\d+)/.exec(lines.at(-1) ?? '')?.[1] ?? directives.error);
@@ -163,15 +163,15 @@ function files(
   const value = quote === '' ? (/^[\w-]+=(?:[\w./~-]*:)?/.exec(whole)?.[0].length ?? 0) : 0;
   const word = whole.slice(value);
   const slash = word.lastIndexOf('/') + 1;
-  const [folder, stem] = [word.slice(0, slash), word.slice(slash)];
-  const expanded = folder.replace(/^~(?=\/)/, shell.variables.get('HOME') ?? '~');
-  const isFolder = (name: string): boolean =>
+  const [directory, stem] = [word.slice(0, slash), word.slice(slash)];
+  const expanded = directory.replace(/^~(?=\/)/, shell.variables.get('HOME') ?? '~');
+  const isDirectory = (name: string): boolean =>
     shell.machine.files.stat(shell.resolve(`${expanded}${name}`))?.directory === true;
   const names = (shell.machine.files.names(shell.resolve(expanded === '' ? '.' : expanded)) ?? [])
     .filter((name) => name.startsWith(stem) && (stem.startsWith('.') || !name.startsWith('.')))
-    .filter((name) => isFolder(name) || fits(name));
+    .filter((name) => isDirectory(name) || fits(name));
   return {
     ...(value > 0 ? { from: from + value } : {}),
-    words: names.map((name) => quoteCompletion(folder + name, quote) + (isFolder(name) ? '/' : `${quote} `)),
+    words: names.map((name) => quoteCompletion(directory + name, quote) + (isDirectory(name) ? '/' : `${quote} `)),
   };
 }

@@ -191,7 +191,7 @@ export class DrillRunner {
     const summary = this.summary();
     this.round = undefined;
     this.running = undefined;
-    this.store.drillRoom.leave();
+    this.store.drillSlot.leave();
     return summary;
   }
 
@@ -267,12 +267,12 @@ export class DrillRunner {
 
   private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
     const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab)));
-    this.store.drillRoom.enter(state);
+    this.store.drillSlot.enter(state);
     return { before, unmet: this.grade({ lab, before }).unmet };
   }
 
   private grade({ lab, before }: Pick<RunningDrill, 'lab' | 'before'>): { passed: boolean; unmet: string[] } {
-    const { passed, results } = this.store.drillRoom.withCluster((cluster) =>
+    const { passed, results } = this.store.drillSlot.withCluster((cluster) =>
       scoreLab(lab, cluster, before, () => undefined),
     );
     const findings = results.flatMap((result) => result.findings);

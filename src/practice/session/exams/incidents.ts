@@ -14,7 +14,7 @@ import type { SessionStore } from '../sessionStore.ts';
 const minutesForLevel2 = 10;
 
 /** Replaces every second troubleshooting task with an incident that has the same weight and target time. */
-export function withIncidentTasks(desk: SessionStore, plan: ExamPlan, seed: number): ExamPlan {
+export function withIncidentTasks(store: SessionStore, plan: ExamPlan, seed: number): ExamPlan {
   const replaced = plan.tasks.filter(({ domain }) => domain === 'troubleshooting').filter((_, i) => i % 2 === 1);
   const tasks = plan.tasks.map((task) => {
     if (!replaced.includes(task)) return task;
@@ -22,14 +22,14 @@ export function withIncidentTasks(desk: SessionStore, plan: ExamPlan, seed: numb
       level: task.minutes >= minutesForLevel2 ? 2 : 1,
       seed: fnv32(`${seed}/${task.n}`) % 1_000_000,
     };
-    return generateIncident(desk.incidents(), options) ? { ...task, lab: formatIncidentId(options) } : task;
+    return generateIncident(store.incidents(), options) ? { ...task, lab: formatIncidentId(options) } : task;
   });
   return { ...plan, tasks };
 }
 
 /** Generates the labs of those tasks that are incidents. */
-export const generateIncidentLabs = (desk: SessionStore, tasks: readonly { lab: string }[]): Lab[] =>
+export const generateIncidentLabs = (store: SessionStore, tasks: readonly { lab: string }[]): Lab[] =>
   tasks.flatMap(({ lab }) => {
     const options = parseIncidentId(lab);
-    return (options && generateIncident(desk.incidents(), options)) ?? [];
+    return (options && generateIncident(store.incidents(), options)) ?? [];
   });

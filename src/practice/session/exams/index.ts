@@ -18,17 +18,17 @@ import type { TerminalState, SavedShell } from '../terminal/index.ts';
 export class ExamRunner {
   private readonly tasks: ExamTasks;
 
-  constructor(private readonly desk: SessionStore) {
-    this.tasks = new ExamTasks(desk);
+  constructor(private readonly store: SessionStore) {
+    this.tasks = new ExamTasks(store);
   }
 
   offers(): ExamSummary[] {
-    return listExams(this.desk);
+    return listExams(this.store);
   }
 
   /** Returns the plan of the `random` exam for this seed. Throws if no lab matches. */
   drawn(seed: number, choice: ExamSelection): PlannedExam {
-    return planExam(this.desk, 'random', seed, choice);
+    return planExam(this.store, 'random', seed, choice);
   }
 
   /** Returns the exam in progress, if any. */
@@ -37,25 +37,25 @@ export class ExamRunner {
   }
 
   get isRunning(): boolean {
-    return this.desk.readExam() !== undefined;
+    return this.store.readExam() !== undefined;
   }
 
   /** Starts an exam and its clock. Closes any open lab. Each task is prepared when it is first opened. */
   start(id: string, options: ExamOptions = {}): ExamView {
-    const { desk } = this;
+    const { store } = this;
     if (this.isRunning)
       throw new SessionError(
         'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.',
       );
-    const exam = createRunningExam(desk, id, options);
-    desk.leave();
-    desk.clearShelf();
-    desk.changeProgress((draft) => {
+    const exam = createRunningExam(store, id, options);
+    store.leave();
+    store.clearSuspended();
+    store.changeProgress((draft) => {
       delete draft.opened;
     });
-    const labs = listLabsForExam(desk, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
-    desk.saveLabs([...labs, ...generateIncidentLabs(desk, exam.tasks)]);
-    desk.changeExam(() => exam);
+    const labs = listLabsForExam(store, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
+    store.saveLabs([...labs, ...generateIncidentLabs(store, exam.tasks)]);
+    store.changeExam(() => exam);
     return this.running();
   }
 
@@ -69,7 +69,7 @@ export class ExamRunner {
 
   /** Opens the task whose cluster has this host. Does nothing if there is none. */
   openTaskOfHost(host: string): void {
-    const exam = this.desk.readExam();
+    const exam = this.store.readExam();
     const n = exam && findTaskOfHost(exam, host);
     if (exam && n !== undefined && exam.current !== n) this.open(n);
   }
@@ -97,7 +97,7 @@ export class ExamRunner {
       throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
     this.refuseWhenOver(exam);
     if (current !== undefined) this.tasks.suspend(current);
-    const now = this.desk.now();
+    const now = this.store.now();
     this.save((draft) => {
       draft.pausedAt = now;
       draft.leaving = true;
@@ -108,7 +108,7 @@ export class ExamRunner {
 
   resume(): ExamView {
     if (this.saved().pausedAt === undefined) throw new SessionError('The exam is not paused.');
-    const now = this.desk.now();
+    const now = this.store.now();
     this.save((exam) => {
       exam.paused += now - (exam.pausedAt as number);
       delete exam.pausedAt;
@@ -136,25 +136,25 @@ export class ExamRunner {
 
   /** Like finish(), but yields before grading each task so that the caller can show progress. */
   *finishing(): Generator<{ n: number; of: number }, ExamReport> {
-    const { desk } = this;
+    const { store } = this;
     const exam = this.saved();
     // The program may have been killed after the exam was graded.
-    if (!desk.readProgress().exams.some(({ startedAt }) => startedAt === exam.startedAt)) {
+    if (!store.readProgress().exams.some(({ startedAt }) => startedAt === exam.startedAt)) {
       const record = yield* this.tasks.graded(exam);
-      desk.changeProgress((draft) => {
+      store.changeProgress((draft) => {
         draft.exams.push(record);
       });
     }
-    desk.leave();
-    desk.clearShelf();
-    desk.changeExam(() => undefined);
+    store.leave();
+    store.clearSuspended();
+    store.changeExam(() => undefined);
     return this.report();
   }
 
   /** Returns the report for a finished exam by its 1-based number. Defaults to the latest. */
   report(number?: number): ExamReport {
-    const { desk } = this;
-    const progress = desk.readProgress();
+    const { store } = this;
+    const progress = store.readProgress();
     const { exams } = progress;
     const record = exams.at(number === undefined ? -1 : number - 1);
     if (!record || (number ?? 1) < 1)
@@ -163,11 +163,11 @@ export class ExamRunner {
           ? 'You have not finished an exam yet.'
           : `Report ${number} not found. There ${exams.length === 1 ? 'is 1 report' : `are ${exams.length} reports`}.`,
       );
-    const labs = desk.labs();
+    const labs = store.labs();
     return buildExamReport(record, progress, {
-      labs: [...labs, ...generateIncidentLabs(desk, record.tasks)],
-      model: new StudyModel(desk),
-      goalOf: (drill) => new DrillRunner(desk).goalOf(drill),
+      labs: [...labs, ...generateIncidentLabs(store, record.tasks)],
+      model: new StudyModel(store),
+      goalOf: (drill) => new DrillRunner(store).goalOf(drill),
     });
   }
 
@@ -211,7 +211,7 @@ export class ExamRunner {
 
   /** Returns the notepad of the exam in progress, or else of the last exam. */
   notepad(): string {
-    const { notepad = '' } = this.desk.readExam() ?? this.desk.readProgress().exams.at(-1) ?? {};
+    const { notepad = '' } = this.store.readExam() ?? this.store.readProgress().exams.at(-1) ?? {};
     return notepad;
   }
 
@@ -222,12 +222,12 @@ export class ExamRunner {
   }
 
   reports(): readonly ExamRecord[] {
-    return this.desk.readProgress().exams;
+    return this.store.readProgress().exams;
   }
 
   /** Returns the exam in progress. Throws if there is none. */
   running(): ExamView {
-    return buildExamView(this.saved(), this.desk, this.tasks);
+    return buildExamView(this.saved(), this.store, this.tasks);
   }
 
   private taskOf(n: number): ExamTask {
@@ -235,17 +235,17 @@ export class ExamRunner {
   }
 
   private saved(): RunningExam {
-    const { desk } = this;
+    const { store } = this;
     // The process may have been killed while opening a task, or during a pause before the user's own cluster was
     // restored.
-    if (desk.readExam()?.entering !== undefined) this.tasks.enter();
-    if (desk.readExam()?.leaving) {
-      desk.leave();
+    if (store.readExam()?.entering !== undefined) this.tasks.enter();
+    if (store.readExam()?.leaving) {
+      store.leave();
       this.save((draft) => {
         delete draft.leaving;
       });
     }
-    const exam = desk.readExam();
+    const exam = store.readExam();
     if (!exam) throw new SessionError('No exam is in progress. Run `cka-lab exam start mock-a` to start one.');
     return exam;
   }
@@ -260,12 +260,12 @@ export class ExamRunner {
   }
 
   private refuseWhenOver(exam: RunningExam): void {
-    if (isOver(exam, this.desk.now()))
+    if (isOver(exam, this.store.now()))
       throw new SessionError('Time is up. Run `cka-lab exam finish` to see your results.');
   }
 
   private save(change: (exam: RunningExam) => void): void {
-    this.desk.changeExam((exam) => {
+    this.store.changeExam((exam) => {
       if (exam) change(exam);
       return exam;
     });

@@ -65,17 +65,17 @@ function describeShortfall({ minutes, tasks }: ExamSelection, available: number,
 }
 
 /** An exam task has no steps. */
-const listSingleTaskLabs = (desk: SessionStore): Lab[] => desk.labs().filter(({ steps }) => !steps);
+const listSingleTaskLabs = (store: SessionStore): Lab[] => store.labs().filter(({ steps }) => !steps);
 
-function planCustomExam(desk: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
+function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
   const { failed = false, minutes, tasks } = choice;
   if (tasks === 0) throw new SessionError('An exam must have at least one task.');
-  const all = listSingleTaskLabs(desk);
+  const all = listSingleTaskLabs(store);
   const own = (choice.domain ?? []).map(parseDomain);
   const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
   const isSelected = ({ domain, competency }: Lab): boolean =>
     own.length + competencies.length === 0 || own.includes(domain) || competencies.includes(competency);
-  const labs = (failed ? failedLabs(all, desk.readProgress()) : all).filter(isSelected);
+  const labs = (failed ? failedLabs(all, store.readProgress()) : all).filter(isSelected);
   const from = joinWithAnd([...new Set([...own.map((domain) => domains[domain]), ...competencies])]);
   if (labs.length === 0)
     throw new SessionError(
@@ -104,15 +104,15 @@ function mixTasks(plan: PlannedExam, seed: number): PlannedExam {
   return { ...plan, tasks };
 }
 
-export function planExam(desk: SessionStore, id: string, seed: number, choice: ExamSelection): PlannedExam {
+export function planExam(store: SessionStore, id: string, seed: number, choice: ExamSelection): PlannedExam {
   if (id === 'random') {
     const drawn = hasSelection(choice)
-      ? planCustomExam(desk, choice, seed)
-      : { ...withIncidentTasks(desk, drawExam(listSingleTaskLabs(desk), seed, fnv32), seed), notes: [] };
+      ? planCustomExam(store, choice, seed)
+      : { ...withIncidentTasks(store, drawExam(listSingleTaskLabs(store), seed, fnv32), seed), notes: [] };
     // Failed labs stay ordered by the points that were lost.
     return choice.failed ? drawn : mixTasks(drawn, seed);
   }
-  const plan = desk.exams().find((one) => one.id === id);
+  const plan = store.exams().find((one) => one.id === id);
   if (!plan) throw new SessionError(`Unknown exam "${id}". Run \`cka-lab exam list\` to list the exams.`);
   if (hasSelection(choice))
     throw new SessionError(

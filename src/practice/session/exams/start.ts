@@ -45,14 +45,14 @@ export interface ExamOptions extends ExamSelection {
 }
 
 /** Returns the labs that an exam can use: the offered labs, and its own if it reserves them. */
-export function listLabsForExam(desk: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
-  const offered = desk.labs();
+export function listLabsForExam(store: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
+  const offered = store.labs();
   const others = tasks.filter(({ lab }) => !offered.some(({ id }) => id === lab));
-  return [...offered, ...others.flatMap(({ lab }) => desk.findLab(lab) ?? [])];
+  return [...offered, ...others.flatMap(({ lab }) => store.findLab(lab) ?? [])];
 }
 
-export function listExams(desk: SessionStore): ExamSummary[] {
-  const progress = desk.readProgress();
+export function listExams(store: SessionStore): ExamSummary[] {
+  const progress = store.readProgress();
   const past = progress.exams;
   const offer = (id: string, rest: Omit<ExamSummary, 'id' | 'attempts' | 'best'>): ExamSummary => {
     const own = past.filter(({ exam, part }) => exam === id && !part);
@@ -64,12 +64,12 @@ export function listExams(desk: SessionStore): ExamSummary[] {
     };
   };
   return [
-    ...desk.exams().map((plan) =>
+    ...store.exams().map((plan) =>
       offer(plan.id, {
         title: plan.title,
         minutes: plan.minutes,
         tasks: plan.tasks.length,
-        there: countAvailableTasks(plan, listLabsForExam(desk, plan)),
+        there: countAvailableTasks(plan, listLabsForExam(store, plan)),
         ...(isUnseenExam(plan, progress) ? { unseen: true } : {}),
       }),
     ),
@@ -78,8 +78,10 @@ export function listExams(desk: SessionStore): ExamSummary[] {
 }
 
 /** Each attempt gets a different seed, and so different values and substitute labs. */
-function seedFor(desk: SessionStore, id: string): number {
-  return id === 'random' ? desk.now() % 1_000_000 : desk.readProgress().exams.filter(({ exam }) => exam === id).length;
+function seedFor(store: SessionStore, id: string): number {
+  return id === 'random'
+    ? store.now() % 1_000_000
+    : store.readProgress().exams.filter(({ exam }) => exam === id).length;
 }
 
 /** Draws a task's values and names its hosts. */
@@ -96,13 +98,13 @@ function drawTaskVariant(
 
 /** Creates the state of a new exam whose clock starts now. */
 export function createRunningExam(
-  desk: SessionStore,
+  store: SessionStore,
   id: string,
-  { seed = seedFor(desk, id), practice = false, ...choice }: ExamOptions,
+  { seed = seedFor(store, id), practice = false, ...choice }: ExamOptions,
 ): RunningExam {
-  const plan = planExam(desk, id, seed, choice);
+  const plan = planExam(store, id, seed, choice);
   const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
-  const labs = [...listLabsForExam(desk, plan), ...generateIncidentLabs(desk, plan.tasks)].map((lab) =>
+  const labs = [...listLabsForExam(store, plan), ...generateIncidentLabs(store, plan.tasks)].map((lab) =>
     pinRelease(lab, release),
   );
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
@@ -121,7 +123,7 @@ export function createRunningExam(
     ...(plan.part ? { part: true } : {}),
     minutes: plan.minutes,
     pass: plan.pass,
-    startedAt: desk.now(),
+    startedAt: store.now(),
     paused: 0,
     tasks: tasks.map(
       (task): RunningTask => ({

@@ -25,7 +25,7 @@ export class ExamTasks {
   /** Cache of labs with their drawn values substituted, because every exam view needs all of them. */
   private readonly filled = new Map<string, Lab>();
 
-  constructor(private readonly desk: SessionStore) {}
+  constructor(private readonly store: SessionStore) {}
 
   labOf(task: RunningTask): Lab {
     const key = JSON.stringify([task.lab, task.values, task.hostnames]);
@@ -35,7 +35,7 @@ export class ExamTasks {
   }
 
   private fill(task: RunningTask): Lab {
-    const template = this.desk.labInUse(task.lab);
+    const template = this.store.labInUse(task.lab);
     if (!template)
       throw new SessionError(
         `This exam uses the lab ${task.lab}, which is not included in this version of cka-lab. Run \`cka-lab exam finish\` to finish the exam.`,
@@ -57,10 +57,10 @@ export class ExamTasks {
   }
 
   suspend(n: number): void {
-    const { desk } = this;
-    const state = desk.withCluster((cluster) => cluster.state);
-    desk.shelve(taskStorageKey(n), state);
-    const now = desk.now();
+    const { store } = this;
+    const state = store.withCluster((cluster) => cluster.state);
+    store.suspend(taskStorageKey(n), state);
+    const now = store.now();
     const bastion = bastionOf(state);
     this.save((exam) => {
       accrueTaskTime(exam, now);
@@ -71,24 +71,24 @@ export class ExamTasks {
 
   /** Creates a task's cluster when the task is first opened. The exam clock does not count this time. */
   private prepareOnce(n: number): void {
-    const { desk } = this;
-    const exam = desk.readExam() as RunningExam;
+    const { store } = this;
+    const exam = store.readExam() as RunningExam;
     const task = taskIn(exam, n);
     if (task.before) return;
-    const startedAt = desk.now();
+    const startedAt = store.now();
     const lab = this.labOf(task);
     const { state, before } = prepareLabCluster(
       lab,
-      withTaskHosts(desk.createCluster(lab.profile, declaredReleaseOf(lab)), exam, task),
+      withTaskHosts(store.createCluster(lab.profile, declaredReleaseOf(lab)), exam, task),
     );
-    desk.writeWorkDirectory(taskStorageKey(n), givenFilesOf(lab));
+    store.writeWorkDirectory(taskStorageKey(n), givenFilesOf(lab));
     const { values, hostnames, host } = task;
-    const setup = { template: desk.labInUse(task.lab) as Lab, values, hostnames, host, before };
-    startRecording(desk, state, setup, taskStorageKey(n), {
+    const setup = { template: store.labInUse(task.lab) as Lab, values, hostnames, host, before };
+    startRecording(store, state, setup, taskStorageKey(n), {
       exam: { title: exam.title, startedAt: exam.startedAt, task: n },
     });
-    desk.shelve(taskStorageKey(n), state);
-    const now = desk.now();
+    store.suspend(taskStorageKey(n), state);
+    const now = store.now();
     this.save((draft) => {
       draft.paused += Math.max(0, now - startedAt);
       Object.assign(taskIn(draft, n), { before, asideAt: elapsedExamTime(draft, now) });
@@ -99,12 +99,12 @@ export class ExamTasks {
 
   /** Activates the cluster of the task that is being opened. */
   enter(): void {
-    const { desk } = this;
-    const exam = desk.readExam();
+    const { store } = this;
+    const exam = store.readExam();
     const task = exam?.tasks.find(({ n }) => n === exam.entering);
     if (!exam || !task) return;
-    const now = desk.now();
-    const state = desk.shelved(taskStorageKey(task.n));
+    const now = store.now();
+    const state = store.loadSuspended(taskStorageKey(task.n));
     if (!state) throw new SessionError(`The saved cluster for task ${task.n} was not found.`);
     const entered = (): void =>
       this.save((draft) => {
@@ -113,7 +113,7 @@ export class ExamTasks {
         delete draft.entering;
         delete taskIn(draft, task.n).ahead;
       });
-    desk.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), entered, {
+    store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), entered, {
       at: examDeadline(exam),
       name: taskStorageKey(task.n),
     });
@@ -121,10 +121,10 @@ export class ExamTasks {
 
   /** Grades the tasks in order, yielding before each one. */
   *graded(exam: RunningExam): Generator<{ n: number; of: number }, ExamRecord> {
-    const { desk } = this;
-    const now = desk.now();
+    const { store } = this;
+    const now = store.now();
     const duration = exam.minutes * minute;
-    const available = exam.tasks.filter(({ lab }) => desk.labInUse(lab));
+    const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
     for (const task of available) {
       yield { n: tasks.length + 1, of: available.length };
@@ -175,31 +175,31 @@ export class ExamTasks {
   }
 
   private score(exam: RunningExam, task: RunningTask, lab: Lab, now: number): LabScore {
-    const { desk } = this;
+    const { store } = this;
     const { n, before } = task;
     const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
     if (!state || !before) return unopenedScore(lab);
     const until = isOver(exam, now) ? examDeadline(exam) : undefined;
-    desk.attempts?.close(state, until);
-    const file = (path: string): string | undefined => desk.readFile(taskStorageKey(n), path, until);
+    store.attempts?.close(state, until);
+    const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
     return scoreLab(lab, new Cluster(state, false), before, file);
   }
 
   /** Returns the state to grade: the current state, or the state at the deadline if time is up. */
   private stateAtEnd(exam: RunningExam, task: RunningTask, now: number): ClusterState | undefined {
-    const { desk } = this;
+    const { store } = this;
     const place = taskStorageKey(task.n);
     if (exam.current === task.n && exam.pausedAt === undefined) {
       // The first access after the deadline saves the cluster as it was at the deadline. This may be that first access.
-      const live = desk.withCluster(({ state }) => state);
-      return isOver(exam, now) ? desk.shelved(place) : live;
+      const live = store.withCluster(({ state }) => state);
+      return isOver(exam, now) ? store.loadSuspended(place) : live;
     }
-    const suspended = desk.shelved(place);
+    const suspended = store.loadSuspended(place);
     return suspended && catchUpSuspended(suspended, task, elapsedExamTime(exam, examEndTime(exam, now)));
   }
 
   private save(change: (exam: RunningExam) => void): void {
-    this.desk.changeExam((exam) => {
+    this.store.changeExam((exam) => {
       if (exam) change(exam);
       return exam;
     });

@@ -49,8 +49,8 @@ export interface ExamView {
 /** When to warn the user, in minutes before the end. */
 export const examWarnings = [30, 15, 5] as const;
 
-export function buildExamView(exam: RunningExam, desk: SessionStore, tasks: ExamTasks): ExamView {
-  const now = desk.now();
+export function buildExamView(exam: RunningExam, store: SessionStore, tasks: ExamTasks): ExamView {
+  const now = store.now();
   const duration = exam.minutes * minute;
   const used = Math.min(duration, elapsedExamTime(exam, now));
   const remaining = duration - used;
@@ -68,8 +68,8 @@ export function buildExamView(exam: RunningExam, desk: SessionStore, tasks: Exam
     remaining,
     ...(due.length > 0 ? { warning: Math.min(...due) } : {}),
     tasks: exam.tasks
-      .filter(({ lab }) => desk.labInUse(lab))
-      .map((task) => taskView(exam, task, now, tasks.labOf(task), desk.directoryOf(taskStorageKey(task.n)))),
+      .filter(({ lab }) => store.labInUse(lab))
+      .map((task) => taskView(exam, task, now, tasks.labOf(task), store.directoryOf(taskStorageKey(task.n)))),
     ...(exam.current === undefined ? {} : { current: exam.current }),
     notes: exam.notes,
   };

@@ -17,25 +17,25 @@ import { startRecording } from '../review/start.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
 /** `kept` are the values of the attempt that is being restarted. */
-export function enterLab(desk: SessionStore, labTemplate: Lab, kept?: PlaceholderValues): void {
-  const values = kept ?? drawNextAttemptValues(desk, labTemplate);
+export function enterLab(store: SessionStore, labTemplate: Lab, kept?: PlaceholderValues): void {
+  const values = kept ?? drawNextAttemptValues(store, labTemplate);
   const lab = withValues(labTemplate, values);
   let before: Opened['before'];
   let attempt: Opened['attempt'];
   let setup: SetupReport | undefined;
-  const make = (): ReturnType<SessionStore['createCluster']> => {
-    const made = prepareNewLabCluster(desk, lab);
+  const create = (): ReturnType<SessionStore['createCluster']> => {
+    const made = prepareNewLabCluster(store, lab);
     ({ before, setup } = made);
-    desk.writeWorkDirectory(lab.id, givenFilesOf(lab));
+    store.writeWorkDirectory(lab.id, givenFilesOf(lab));
     // A review grades every state with the same checks, so it cannot follow steps.
     if (!lab.steps && !lab.source)
-      attempt = startRecording(desk, made.state, { template: labTemplate, values, before }, lab.id);
+      attempt = startRecording(store, made.state, { template: labTemplate, values, before }, lab.id);
     return made.state;
   };
   const note = (draft: UserProgress): void => {
     draft.opened = {
       lab: lab.id,
-      startedAt: desk.now(),
+      startedAt: store.now(),
       ...(hasValues(labTemplate) ? { values } : {}),
       ...(attempt === undefined ? {} : { attempt }),
       ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
@@ -44,8 +44,8 @@ export function enterLab(desk: SessionStore, labTemplate: Lab, kept?: Placeholde
     };
     if (!lab.source) ensureLabRecord(draft, lab.id).attempts += 1;
   };
-  desk.enter(make, () => {
-    desk.saveLabs([labTemplate]);
-    desk.changeProgress(note);
+  store.enter(create, () => {
+    store.saveLabs([labTemplate]);
+    store.changeProgress(note);
   });
 }

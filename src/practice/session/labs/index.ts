@@ -152,41 +152,41 @@ export class Session {
   readonly pages: DocsCatalog;
   readonly reviews: AttemptReviews;
 
-  constructor(private readonly desk: SessionStore) {
-    this.exam = new ExamRunner(desk);
-    this.drills = new DrillRunner(desk);
-    this.tutorial = new TutorialRunner(desk);
-    this.progress = new ProgressTracker(desk);
-    this.pages = new DocsCatalog(desk);
-    this.reviews = new AttemptReviews(desk);
+  constructor(private readonly store: SessionStore) {
+    this.exam = new ExamRunner(store);
+    this.drills = new DrillRunner(store);
+    this.tutorial = new TutorialRunner(store);
+    this.progress = new ProgressTracker(store);
+    this.pages = new DocsCatalog(store);
+    this.reviews = new AttemptReviews(store);
   }
 
   labs(): LabSummary[] {
-    const progress = this.desk.readProgress();
+    const progress = this.store.readProgress();
     const { opened, labs } = progress;
-    const due = new Set(dueLabs(this.desk.labs(), progress, this.desk.now()));
-    return this.desk
+    const due = new Set(dueLabs(this.store.labs(), progress, this.store.now()));
+    return this.store
       .labs()
       .map((lab) => ({ lab, state: labStateOf(lab, opened, labs[lab.id], due.has(lab)), record: labs[lab.id] }));
   }
 
   get isOpen(): boolean {
-    return this.desk.readProgress().opened !== undefined;
+    return this.store.readProgress().opened !== undefined;
   }
 
   /** Returns the lab in progress, or undefined if there is none. */
   current(): OpenLab | undefined {
-    const progress = this.desk.readProgress();
+    const progress = this.store.readProgress();
     const { opened } = progress;
-    const found = opened && this.desk.labInUse(opened.lab);
+    const found = opened && this.store.labInUse(opened.lab);
     if (!found) return undefined;
     const whole = fillOpenedLab(found, opened);
     const steps = opened.position && viewSteps(whole, opened.position);
     const lab = steps ? labAtPage(whole, steps.page) : whole;
-    const until = opened.solvedAt ?? this.desk.now();
+    const until = opened.solvedAt ?? this.store.now();
     return {
       lab,
-      directory: this.desk.directoryOf(lab.id),
+      directory: this.store.directoryOf(lab.id),
       timeUsed: opened.shownAt === undefined ? 0 : Math.max(0, until - opened.shownAt),
       hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
       hintsLeft: Math.max(0, lab.hints.length - opened.hints),
@@ -200,19 +200,19 @@ export class Session {
   /** Starts a lab on a new cluster that has been prepared and has settled. Any lab in progress is stopped. */
   start(id: string): OpenLab {
     this.refuseInExam();
-    return this.play(requireLabById(this.desk, id));
+    return this.play(requireLabById(this.store, id));
   }
 
   /** Like `start`, for a lab that need not be bundled. */
   play(lab: Lab): OpenLab {
     this.refuseInExam();
-    enterLab(this.desk, lab);
+    enterLab(this.store, lab);
     return this.opened();
   }
 
   /** Call when the task is displayed: starts the lab's timer. */
   taskShown(): void {
-    const now = this.desk.now();
+    const now = this.store.now();
     this.change((opened) => {
       opened.shownAt ??= now;
     });
@@ -225,37 +225,37 @@ export class Session {
   check(graded: (lab: Lab, opened: Opened) => LabScore = (lab, opened) => this.graded(lab, opened)): LabScore {
     this.leaveIntro();
     const { lab, steps } = this.opened();
-    const opened = this.desk.readProgress().opened as Opened;
+    const opened = this.store.readProgress().opened as Opened;
     const score = graded(lab, opened);
-    if (opened.attempt !== undefined) this.desk.attempts?.append(opened.attempt, { type: 'check' });
+    if (opened.attempt !== undefined) this.store.attempts?.append(opened.attempt, { type: 'check' });
     if (steps?.isFinished) return score;
-    const now = this.desk.now();
+    const now = this.store.now();
     this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
-    if (steps && score.passed) openNextPage(this.desk);
+    if (steps && score.passed) openNextPage(this.store);
     return score;
   }
 
   private graded(lab: Lab, { before }: Opened): LabScore {
-    return this.desk.withCluster((cluster) =>
-      scoreLab(lab, cluster, before, (path) => this.desk.readFile(lab.id, path)),
+    return this.store.withCluster((cluster) =>
+      scoreLab(lab, cluster, before, (path) => this.store.readFile(lab.id, path)),
     );
   }
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
   leaveIntro(): SetupReport | undefined {
-    return this.opened().steps?.page === 0 ? openNextPage(this.desk) : undefined;
+    return this.opened().steps?.page === 0 ? openNextPage(this.store) : undefined;
   }
 
   /** Moves to the next step although the current one has not passed. */
   skipStep(): void {
     this.leaveIntro();
-    if (!openNextPage(this.desk, true)) throw new SessionError('There are no more steps.');
+    if (!openNextPage(this.store, true)) throw new SessionError('There are no more steps.');
   }
 
   /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
   hint(): { text: string; number: number; of?: number } {
     const { lab, hintsLeft } = this.opened();
-    if (lab.incident) return revealIncidentHint(this.desk, lab.incident);
+    if (lab.incident) return revealIncidentHint(this.store, lab.incident);
     if (lab.hints.length === 0)
       throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
     const number = lab.hints.length - Math.max(0, hintsLeft - 1);
@@ -282,17 +282,17 @@ export class Session {
   /** Restarts the current lab, resetting its cluster, files, hints and timer. */
   reset(): OpenLab {
     const { lab } = this.opened();
-    enterLab(this.desk, this.desk.labInUse(lab.id) as Lab, this.desk.readProgress().opened?.values ?? {});
+    enterLab(this.store, this.store.labInUse(lab.id) as Lab, this.store.readProgress().opened?.values ?? {});
     return this.opened();
   }
 
   /** Stops the current lab and returns its ID. */
   stop(): Pick<Lab, 'id'> {
     this.refuseInExam();
-    const { opened } = this.desk.readProgress();
+    const { opened } = this.store.readProgress();
     if (!opened) throw noLabInProgressError();
-    this.desk.leave();
-    this.desk.changeProgress((draft) => {
+    this.store.leave();
+    this.store.changeProgress((draft) => {
       delete draft.opened;
     });
     return { id: opened.lab };
@@ -303,7 +303,7 @@ export class Session {
     this.refuseInExam();
     const current = this.current();
     if (current) return current;
-    const { opened } = this.desk.readProgress();
+    const { opened } = this.store.readProgress();
     if (!opened) throw noLabInProgressError();
     throw new SessionError(
       `The current lab, ${opened.lab}, is not included in this version of cka-lab. Run \`cka-lab stop\` to return to the sandbox cluster.`,
@@ -312,7 +312,7 @@ export class Session {
 
   /** Whether the user is working on an exam task. During a pause, the user is on the sandbox cluster. */
   private get isAtTask(): boolean {
-    const exam = this.desk.readExam();
+    const exam = this.store.readExam();
     return exam !== undefined && exam.pausedAt === undefined;
   }
 
@@ -321,7 +321,7 @@ export class Session {
    */
   terminal(): TerminalState | undefined {
     if (this.isAtTask) return this.exam.terminal;
-    const { opened, terminal } = this.desk.readProgress();
+    const { opened, terminal } = this.store.readProgress();
     return (opened ? opened.terminal : terminal) as TerminalState | undefined;
   }
 
@@ -330,7 +330,7 @@ export class Session {
     const kept = { ...structuredClone(state) };
     if (this.isAtTask) this.exam.saveTerminal(kept);
     else
-      this.desk.changeProgress((draft) => {
+      this.store.changeProgress((draft) => {
         (draft.opened ?? draft).terminal = kept;
       });
   }
@@ -338,7 +338,7 @@ export class Session {
   /** Throws if an exam or lab is using the cluster, so that it is not replaced unexpectedly. */
   refuseWhenBusy(): void {
     this.refuseInExam();
-    const lab = this.desk.readProgress().opened?.lab;
+    const lab = this.store.readProgress().opened?.lab;
     if (lab)
       throw new SessionError(
         `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
@@ -347,7 +347,7 @@ export class Session {
 
   /** The directories of the scenarios that the user has completed. */
   completedScenarios(): readonly string[] {
-    return this.desk.readProgress().played ?? [];
+    return this.store.readProgress().played ?? [];
   }
 
   refuseInExam(): void {
@@ -358,7 +358,7 @@ export class Session {
   }
 
   private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {
-    this.desk.changeProgress((draft) => {
+    this.store.changeProgress((draft) => {
       // The results of a retry and of a third-party lab are discarded.
       const isPractice = draft.opened?.retry || draft.opened?.lab.startsWith(playedLabPrefix);
       const results = isPractice ? createEmptyProgress() : draft;

@@ -43,7 +43,7 @@ export function openLabPage(cluster: Cluster, lab: Lab, number: number, context:
   }
   if (page && (page.background ?? page.foreground) !== undefined) {
     setup = runPageScripts(cluster, lab, { ...page, number }, context.terminal);
-    world.rest(world.now + maxSettleMs);
+    world.settle(world.now + maxSettleMs);
   }
   return { before: captureLabSnapshot(labAtPage(lab, number), world, context.readUserFile), setup };
 }

@@ -32,12 +32,12 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
   runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState);
 
 /** Runs the lab's setup on a new cluster. */
-export function prepareNewLabCluster(desk: SessionStore, lab: Lab): PreparedLabCluster {
+export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLabCluster {
   const { profile, incident } = lab;
   const release = declaredReleaseOf(lab);
   const deployed =
-    incident && desk.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
-  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, desk.createCluster(profile, release));
+    incident && store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
+  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release));
 }
 
 function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {

@@ -15,24 +15,24 @@ import { labForTask } from '../exams/hosts.ts';
 import type { LabSummary } from './filter.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 
-function requireIncident(desk: SessionStore, options: IncidentOptions): Lab {
-  const lab = generateIncident(desk.incidents(), options);
+function requireIncident(store: SessionStore, options: IncidentOptions): Lab {
+  const lab = generateIncident(store.incidents(), options);
   if (!lab) throw new SessionError('No faults match these options. Run `cka-lab incident list` to list the faults.');
   return lab;
 }
 
 /** The ID of an incident is accepted too, and generates that incident. */
-export function requireLabById(desk: SessionStore, id: string): Lab {
+export function requireLabById(store: SessionStore, id: string): Lab {
   const options = parseIncidentId(id);
-  if (options) return requireIncident(desk, options);
-  const exam = findReservingExam(id, desk.exams(), desk.readProgress());
+  if (options) return requireIncident(store, options);
+  const exam = findReservingExam(id, store.exams(), store.readProgress());
   if (exam)
     throw new SessionError(
       `The lab ${id} is reserved for the exam ${exam.id}, and becomes available after you finish that exam. Run \`cka-lab exam start ${exam.id}\` to take it.`,
     );
-  const found = desk.findLab(id);
+  const found = store.findLab(id);
   if (found) return found;
-  const names = desk.labs().map((lab) => lab.id);
+  const names = store.labs().map((lab) => lab.id);
   throw new SessionError(`Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`);
 }
 
@@ -43,8 +43,8 @@ export function fillOpenedLab(template: Lab, { values = {}, retry }: Opened): La
 }
 
 /** Each attempt gets different values, determined by the lab and the attempt number. */
-export function drawNextAttemptValues(desk: SessionStore, labTemplate: Lab): PlaceholderValues {
-  const attempt = desk.readProgress().labs[labTemplate.id]?.attempts ?? 0;
+export function drawNextAttemptValues(store: SessionStore, labTemplate: Lab): PlaceholderValues {
+  const attempt = store.readProgress().labs[labTemplate.id]?.attempts ?? 0;
   return drawValues(labTemplate, attempt);
 }
 

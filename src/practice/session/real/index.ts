@@ -40,15 +40,15 @@ const isNamespace = ({ resource }: ClusterObjectRef): boolean => resource === 'n
 
 export class RealLabs {
   /** `desk` must be the separate session store for real-cluster labs. */
-  constructor(private readonly desk: SessionStore) {}
+  constructor(private readonly store: SessionStore) {}
 
   get isOpen(): boolean {
-    return this.desk.readProgress().opened !== undefined;
+    return this.store.readProgress().opened !== undefined;
   }
 
   /** Returns the open lab's ID, its cluster, and the objects that it created there. */
   opened(): RealCluster & Pick<Opened, 'lab'> {
-    const { opened } = this.desk.readProgress();
+    const { opened } = this.store.readProgress();
     if (!opened?.real)
       throw new SessionError(
         'No lab is in progress on a real cluster. Run `cka-lab start LAB --kubeconfig FILE` to start one.',
@@ -58,29 +58,29 @@ export class RealLabs {
 
   /** Collects the information that the user needs before confirming. Does not modify the cluster. */
   plan(id: string, server: RealServer): RealLabPlan {
-    const { opened } = this.desk.readProgress();
+    const { opened } = this.store.readProgress();
     if (opened)
       throw new SessionError(
         `The lab ${opened.lab} is in progress on a real cluster. Run \`cka-lab stop\` to stop it and delete its resources.`,
       );
-    const template = requireLabById(this.desk, id);
+    const template = requireLabById(this.store, id);
     if (!template.anywhere)
       throw new SessionError(
         `${id} requires the simulated cluster. Run \`cka-lab labs --anywhere\` to list the labs that support a real cluster.`,
       );
-    const values = hasValues(template) ? drawNextAttemptValues(this.desk, template) : undefined;
+    const values = hasValues(template) ? drawNextAttemptValues(this.store, template) : undefined;
     const lab = withValues(template, values ?? {});
     return planRealLab(
       lab,
       values,
-      dryRunLab(lab, this.desk.createCluster(lab.profile, declaredReleaseOf(lab))),
+      dryRunLab(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab))),
       server,
     );
   }
 
   /** Sets up the planned lab. If setup fails partway, the created objects are deleted. */
   prepare({ lab, values, made, asked, uid }: RealLabPlan, server: RealServer, report: ReportProgress): void {
-    const now = this.desk.now();
+    const now = this.store.now();
     const real: RealCluster = {
       kubeconfig: server.kubeconfig,
       context: server.context,
@@ -91,7 +91,7 @@ export class RealLabs {
       asked,
     };
     // Saved before any object is created, so that `cka-lab stop` can clean up after an interrupted setup.
-    this.desk.changeProgress((draft) => {
+    this.store.changeProgress((draft) => {
       draft.opened = {
         lab: lab.id,
         startedAt: now,
@@ -103,7 +103,7 @@ export class RealLabs {
     });
     try {
       const before = this.made(lab, real, server);
-      this.desk.changeProgress((draft) => {
+      this.store.changeProgress((draft) => {
         if (draft.opened) Object.assign(draft.opened, { before, real: { ...real, isReady: true } });
         ensureLabRecord(draft, lab.id).attempts += 1;
       });
@@ -129,7 +129,7 @@ export class RealLabs {
     const world = realWorld(server, fence.around(server.transport), () => namespacesIn(fence.created));
     prepareLab(lab, world);
     const files = givenFilesOf(lab);
-    this.desk.writeWorkDirectory(lab.id, files);
+    this.store.writeWorkDirectory(lab.id, files);
     return deepCopy(
       captureLabSnapshot({ ...lab, checks: lab.checks.filter(canGradeOnRealCluster) }, world, (path) => files[path]),
     );
@@ -148,7 +148,7 @@ export class RealLabs {
         lab,
         world,
         before,
-        (path) => this.desk.readFile(lab.id, path),
+        (path) => this.store.readFile(lab.id, path),
         (titles) => report(`Waiting for these checks: ${titles.join('; ')}.`),
       );
     };
@@ -179,7 +179,7 @@ export class RealLabs {
 
   /** Closes the lab without contacting the cluster, which may no longer exist. */
   forget(): void {
-    this.desk.changeProgress((draft) => {
+    this.store.changeProgress((draft) => {
       delete draft.opened;
     });
   }

@@ -64,7 +64,7 @@ export const getClusterUid = (client: Client): string => client.get('namespaces'
 export function planRealLab(
   lab: Lab,
   values: PlaceholderValues | undefined,
-  rehearsal: LabDryRun,
+  dryRun: LabDryRun,
   { transport }: RealServer,
 ): RealLabPlan {
   const readOnly = readOnlyTransport(transport);
@@ -76,9 +76,9 @@ export function planRealLab(
       kind: 'SelfSubjectReview',
       metadata: {},
     }).status?.userInfo ?? {};
-  assertNamesAvailable(client, [...rehearsal.made.filter(isClusterScoped), ...rehearsal.asked]);
-  assertPermissions(client, rehearsal.made, username);
+  assertNamesAvailable(client, [...dryRun.made.filter(isClusterScoped), ...dryRun.asked]);
+  assertPermissions(client, dryRun.made, username);
   const version =
     readOnly.request({ method: 'GET', path: '/version', credential: { kind: 'none' } }).body?.gitVersion ?? '';
-  return { ...rehearsal, lab, values, version, nodes: client.list('nodes').length, user: username, groups, uid };
+  return { ...dryRun, lab, values, version, nodes: client.list('nodes').length, user: username, groups, uid };
 }

@@ -21,23 +21,23 @@ function swapOpenLabs(progress: UserProgress): void {
 
 const realLabKey = (lab: string): string => `real/${lab}`;
 
-export function createRealClusterStore(desk: SessionStore): SessionStore {
+export function createRealClusterStore(store: SessionStore): SessionStore {
   return {
-    ...desk,
+    ...store,
     readExam: () => undefined,
     readProgress() {
-      const progress = { ...desk.readProgress() };
+      const progress = { ...store.readProgress() };
       swapOpenLabs(progress);
       return progress;
     },
     changeProgress: (change) =>
-      desk.changeProgress((draft) => {
+      store.changeProgress((draft) => {
         swapOpenLabs(draft);
         change(draft);
         swapOpenLabs(draft);
       }),
-    directoryOf: (place) => desk.directoryOf(realLabKey(place)),
-    writeWorkDirectory: (place, files) => desk.writeWorkDirectory(realLabKey(place), files),
-    readFile: (place, path, until) => desk.readFile(realLabKey(place), path, until),
+    directoryOf: (place) => store.directoryOf(realLabKey(place)),
+    writeWorkDirectory: (place, files) => store.writeWorkDirectory(realLabKey(place), files),
+    readFile: (place, path, until) => store.readFile(realLabKey(place), path, until),
   };
 }

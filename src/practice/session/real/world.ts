@@ -91,7 +91,7 @@ export function realWorld(
     past: undefined,
     record: () => {},
     advance: time.advance,
-    rest(limit) {
+    settle(limit) {
       if (namespaces().length > 0) server.sleep(controllerGracePeriod);
       while (server.now() < limit && isMoving()) server.sleep(pollInterval);
     },

@@ -24,18 +24,18 @@ export class RecordedAttempt {
   private readonly checksText: string;
 
   constructor(
-    desk: SessionStore,
-    private readonly store: AttemptStore,
+    store: SessionStore,
+    private readonly attemptStore: AttemptStore,
     readonly id: number,
   ) {
     // Under the lease, no other terminal can change the cluster between copying it and reading the record.
     const readLive = ({ state }: Cluster): [AttemptRecord, ClusterState?] => {
-      if (state.attempt?.id !== id) return [store.read(id)];
-      store.recordFiles(id, state.attempt.place);
-      return [store.read(id), copyClusterState(state)];
+      if (state.attempt?.id !== id) return [attemptStore.read(id)];
+      attemptStore.recordFiles(id, state.attempt.place);
+      return [attemptStore.read(id), copyClusterState(state)];
     };
     [this.record, this.live] =
-      desk.readProgress().opened?.attempt === id ? desk.withCluster(readLive) : [store.read(id)];
+      store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
     this.lab = labForTask(this.record.setup.template, this.record.setup);
     this.checksText = JSON.stringify(this.lab.checks);
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
@@ -54,13 +54,15 @@ export class RecordedAttempt {
   /** Returns a cluster that the caller may modify, or undefined if it is not available. */
   loadState({ cluster }: Checkpoint): ClusterState | undefined {
     if (cluster === undefined || !this.record.isRestorable) return undefined;
-    return cluster === 'live' ? this.live && copyClusterState(this.live) : this.store.readState(this.id, cluster);
+    return cluster === 'live'
+      ? this.live && copyClusterState(this.live)
+      : this.attemptStore.readState(this.id, cluster);
   }
 
   /** Returns the text of each file of the working directory, or undefined for a file that was too large to record. */
   loadFiles({ files }: Checkpoint): Record<string, string | undefined> {
     return Object.fromEntries(
-      Object.entries(files).map(([name, version]) => [name, this.store.readFile(this.id, name, version)]),
+      Object.entries(files).map(([name, version]) => [name, this.attemptStore.readFile(this.id, name, version)]),
     );
   }
 
@@ -70,7 +72,7 @@ export class RecordedAttempt {
 
   /** Yields before each state that has to be graded. */
   *grade(): Generator<GradingProgress, GradeSeries> {
-    const saved = this.store.readGrades(this.id);
+    const saved = this.attemptStore.readGrades(this.id);
     const grades = new Map(Object.entries(saved));
     const byKey = new Map(this.checkpoints.map((checkpoint) => [this.keyOf(checkpoint), checkpoint]));
     const pending = [...byKey].filter(([key, { cluster }]) => !grades.has(key) && cluster !== undefined);
@@ -79,7 +81,7 @@ export class RecordedAttempt {
       const grade = this.gradeCheckpoint(checkpoint);
       if (!grade) continue;
       grades.set(key, grade);
-      if (checkpoint.cluster !== 'live') this.store.saveGrades(this.id, Object.assign(saved, { [key]: grade }));
+      if (checkpoint.cluster !== 'live') this.attemptStore.saveGrades(this.id, Object.assign(saved, { [key]: grade }));
     }
     return this.checkpoints.map((checkpoint) => grades.get(this.keyOf(checkpoint)));
   }

@@ -17,18 +17,18 @@ export interface AttemptListing {
 }
 
 export class AttemptReviews {
-  constructor(private readonly desk: SessionStore) {}
+  constructor(private readonly store: SessionStore) {}
 
   /** A review shows scores and solutions, so no record is available during an exam. */
-  private get store(): AttemptStore {
-    if (this.desk.readExam()) throw new SessionError('Reviews are not available during an exam.');
-    if (!this.desk.attempts) throw new SessionError('Attempts are not recorded here.');
-    return this.desk.attempts;
+  private get attemptStore(): AttemptStore {
+    if (this.store.readExam()) throw new SessionError('Reviews are not available during an exam.');
+    if (!this.store.attempts) throw new SessionError('Attempts are not recorded here.');
+    return this.store.attempts;
   }
 
   /** Oldest first. */
   list(): AttemptListing[] {
-    return listAttempts(this.store);
+    return listAttempts(this.attemptStore);
   }
 
   /** Resolves an attempt's number, or a lab ID for its latest attempt. Defaults to the latest attempt. */
@@ -45,40 +45,40 @@ export class AttemptReviews {
 
   /** Returns the attempt at the open lab, if it is recorded. */
   findCurrent(): number | undefined {
-    const id = this.desk.readProgress().opened?.attempt;
-    return this.desk.attempts?.ids().find((known) => known === id);
+    const id = this.store.readProgress().opened?.attempt;
+    return this.store.attempts?.ids().find((known) => known === id);
   }
 
   /** Returns the attempt at a task of the exam that started at this time, if it is recorded. */
   findExamTask(startedAt: Instant, task: number): number | undefined {
-    const all = this.desk.attempts ? listAttempts(this.desk.attempts) : [];
+    const all = this.store.attempts ? listAttempts(this.store.attempts) : [];
     return all.findLast(({ header }) => header?.exam?.startedAt === startedAt && header.exam.task === task)?.id;
   }
 
   /** Yields before each state that has to be graded, so that the caller can show progress. */
   *review(id: number): Generator<GradingProgress, AttemptReview> {
-    const attempt = new RecordedAttempt(this.desk, this.store, id);
+    const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
     const grades = yield* attempt.grade();
-    const { opened } = this.desk.readProgress();
+    const { opened } = this.store.readProgress();
     const isUnaided = opened?.lab === attempt.lab.id && !opened.helped && !opened.retry;
     const isSolved = opened?.solvedAt !== undefined || (attempt.isInProgress && grades.at(-1)?.points === 100);
-    return buildReview(attempt, grades, this.desk.drills(), isUnaided && !isSolved);
+    return buildReview(attempt, grades, this.store.drills(), isUnaided && !isSolved);
   }
 
   /** Replaces any open lab with the attempt's state before this command. The result does not count toward progress. */
   retry(id: number, command: number): void {
-    retryFrom(this.desk, new RecordedAttempt(this.desk, this.store, id), command);
+    retryFrom(this.store, new RecordedAttempt(this.store, this.attemptStore, id), command);
   }
 
   remove(id: number): void {
-    this.store.remove(id);
+    this.attemptStore.remove(id);
   }
 
   /** Records that the documentation was open from this time until now. */
   recordDocsVisit(from: Instant): void {
-    const exam = this.desk.readExam();
+    const exam = this.store.readExam();
     const id = exam ? this.findExamTask(exam.startedAt, exam.current ?? 0) : this.findCurrent();
-    if (id !== undefined) this.desk.attempts?.append(id, { type: 'docs', from });
+    if (id !== undefined) this.store.attempts?.append(id, { type: 'docs', from });
   }
 }
 

@@ -36,7 +36,7 @@ function shellsLeadingTo(shell: SavedShell, { base }: ClusterState): SavedShell[
   return shell.host === first.host && shell.user === first.user ? [shell] : [first, shell];
 }
 
-export function retryFrom(desk: SessionStore, attempt: RecordedAttempt, command: number): void {
+export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command: number): void {
   const { state, files } = loadStateBefore(attempt, command);
   const { setup } = attempt.record;
   const { template, values, hostnames, host, before } = setup;
@@ -44,17 +44,17 @@ export function retryFrom(desk: SessionStore, attempt: RecordedAttempt, command:
   const { shell } = attempt.timeline.steps[command - 1] ?? {};
   // The other tasks of the exam no longer exist.
   if (state.examTask) state.examTask = { ...state.examTask, otherTasks: {} };
-  const make = (): ClusterState => {
-    desk.writeWorkDirectory(template.id, files);
-    startRecording(desk, state, setup, template.id, { retryOf });
+  const create = (): ClusterState => {
+    store.writeWorkDirectory(template.id, files);
+    startRecording(store, state, setup, template.id, { retryOf });
     return state;
   };
-  desk.enter(make, () => {
-    desk.saveLabs([template]);
-    desk.changeProgress((draft) => {
+  store.enter(create, () => {
+    store.saveLabs([template]);
+    store.changeProgress((draft) => {
       draft.opened = {
         lab: template.id,
-        startedAt: desk.now(),
+        startedAt: store.now(),
         ...(values && { values }),
         ...(state.attempt && { attempt: state.attempt.id }),
         ...(shell && { terminal: { shells: shellsLeadingTo(shell, state) } }),

@@ -9,17 +9,17 @@ import type { AttemptHeader, AttemptSetup } from './record.ts';
  * `place` has been written. Returns the attempt's ID, or undefined if it is not recorded.
  */
 export function startRecording(
-  desk: SessionStore,
+  store: SessionStore,
   state: ClusterState,
   setup: AttemptSetup,
   place: string,
   about: Pick<AttemptHeader, 'exam' | 'retryOf'> = {},
 ): number | undefined {
   delete state.attempt;
-  if (!desk.attempts) return undefined;
+  if (!store.attempts) return undefined;
   const { id: lab, title, incident } = labForTask(setup.template, setup);
   const template = { ...setup.template, also: {}, wrong: {} };
-  const id = desk.attempts.create({ lab, title, startedAt: desk.now(), ...about }, { ...setup, template }, place);
+  const id = store.attempts.create({ lab, title, startedAt: store.now(), ...about }, { ...setup, template }, place);
   if (id === undefined) return undefined;
   state.attempt = {
     id,

@@ -54,9 +54,9 @@ export function watchHostFiles(cluster: () => Cluster): () => void {
 }
 
 /** Runs synchronous work, then notifies the kubelets of the files it changed. */
-export function withFileWatch<Result>(cluster: () => Cluster, work: () => Result): Result {
+export function withFileWatch<Result>(cluster: () => Cluster, action: () => Result): Result {
   const watcher = new HostFileWatcher(cluster);
-  const result = work();
+  const result = action();
   watcher.notify();
   return result;
 }

@@ -208,8 +208,8 @@ export class UserTerminal {
   }
 
   /** Runs work that changes host files, then notifies the affected kubelets. */
-  changing<Result>(work: () => Result): Result {
-    return withFileWatch(this.cluster, work);
+  changing<Result>(action: () => Result): Result {
+    return withFileWatch(this.cluster, action);
   }
 
   /** Runs background jobs while the terminal is idle. */

@@ -14,7 +14,7 @@ for (const line of [
   'label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite',
 ])
   expect(world.kubectl(line.split(' '), {})).toMatchObject({ status: 0 });
-world.rest(world.now + 120_000);
+world.settle(world.now + 120_000);
 const policy = {
   apiVersion: 'networking.k8s.io/v1',
   kind: 'NetworkPolicy',

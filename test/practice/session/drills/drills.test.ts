@@ -21,7 +21,7 @@ beforeEach(() => {
 /** Types a line that takes `seconds` to enter. */
 function type(line: string, seconds = 4) {
   now += seconds * 1000;
-  store.drillRoom.withCluster((cluster) => createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}));
+  store.drillSlot.withCluster((cluster) => createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}));
   return session.drills.ran(line);
 }
 

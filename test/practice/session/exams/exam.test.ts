@@ -132,7 +132,7 @@ it('gives each task a separate cluster, and time passes in suspended ones', () =
   expect(type('kubectl get configmap ts-a -n ts-a')).toBe(
     'Error from server (NotFound): namespaces "ts-a" not found\n',
   );
-  const before = desk.shelved('exam/01')?.sim.now as number;
+  const before = desk.loadSuspended('exam/01')?.sim.now as number;
   now += 10 * minute;
   session.exam.open(1);
   expect(type('kubectl get configmap ts-a -n ts-a -o name')).toBe('configmap/ts-a\n');
@@ -245,7 +245,7 @@ it('a suspended cluster advances by at most ten minutes, enough to settle', () =
   session.exam.start('mock-x');
   session.exam.open(1);
   session.exam.open(2);
-  const before = desk.shelved('exam/01')?.sim.now as number;
+  const before = desk.loadSuspended('exam/01')?.sim.now as number;
   now += 100 * minute;
   session.exam.open(1);
   expect(desk.withCluster((cluster) => cluster.now) - before).toBe(10 * minute);

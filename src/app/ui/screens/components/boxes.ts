@@ -6,19 +6,19 @@ import type { Theme } from '../../text/theme.ts';
 export interface BoxSpec {
   title: string;
   lines: readonly string[];
-  acts?: boolean | undefined;
-  isTold?: boolean | undefined;
+  isActive?: boolean | undefined;
+  isNotified?: boolean | undefined;
   isOff?: boolean | undefined;
   isChosen?: boolean | undefined;
 }
 
-const titleOf = ({ title, acts, isOff, isChosen }: BoxSpec): string => {
-  const marked = `${isOff ? '✗ ' : acts ? '▶ ' : ''}${title}`;
+const titleOf = ({ title, isActive, isOff, isChosen }: BoxSpec): string => {
+  const marked = `${isOff ? '✗ ' : isActive ? '▶ ' : ''}${title}`;
   return isChosen ? `[${marked}]` : ` ${marked} `;
 };
 
 /** The character where the connector meets the top border of a box. */
-const connectorChar = ({ acts, isTold }: BoxSpec): string => (acts ? '┸' : isTold ? '▼' : '┴');
+const connectorChar = ({ isActive, isNotified }: BoxSpec): string => (isActive ? '┸' : isNotified ? '▼' : '┴');
 
 export const middleColumn = (width: number): number => width >> 1;
 
@@ -43,7 +43,7 @@ export function renderBox(
   const bottom = [...'─'.repeat(inner)];
   if (stem) bottom[middleColumn(width) - 1] = stem;
   const body = Array.from({ length: height }, (_, row) => `│${fitToWidth(` ${drawn.lines[row] ?? ''}`, inner)}│`);
-  const style = drawn.acts ? theme.strong : drawn.isOff ? theme.failure : (text: string): string => text;
+  const style = drawn.isActive ? theme.strong : drawn.isOff ? theme.failure : (text: string): string => text;
   return [style(`┌${title}${line.join('')}┐`), ...body.map(style), style(`└${bottom.join('')}┘`)];
 }
 

@@ -10,21 +10,21 @@ import { connectorColumn, joinHorizontally, renderBox, renderBusLine, type BoxSp
 export interface StepRow {
   number: number;
   revision: number;
-  who: string;
-  what: string;
+  actor: string;
+  action: string;
   /** Time elapsed since the command that triggered the step. */
   later: string;
   isChosen: boolean;
 }
 
 export interface ComponentsScene {
-  picture: ClusterDiagram;
+  diagram: ClusterDiagram;
   chosen: ClusterComponent | undefined;
   /** The command or action that triggered the steps. */
-  began: string;
+  startedBy: string;
   rows: readonly StepRow[];
   /** Paragraphs that explain the step, or the work that is blocked. */
-  says: readonly string[];
+  explanation: readonly string[];
 }
 
 /** Minimum width of a node's box. */
@@ -35,7 +35,7 @@ const bodyHeight = 3;
 
 const toBoxSpec = (each: ComponentBox, chosen: ClusterComponent | undefined): BoxSpec => ({
   ...each,
-  isChosen: chosen !== undefined && each.station === chosen,
+  isChosen: chosen !== undefined && each.component === chosen,
 });
 
 /** Selects the boxes that fit. Nodes involved in the step have priority, then nodes that accept Pods. */
@@ -44,11 +44,14 @@ function selectVisibleBoxes(
   chosen: ClusterComponent | undefined,
   width: number,
 ): ComponentBox[] {
-  const room = Math.max(3, Math.floor((width + 1 - managerExtraWidth) / (minNodeBoxWidth + 1)));
+  const available = Math.max(3, Math.floor((width + 1 - managerExtraWidth) / (minNodeBoxWidth + 1)));
   const [manager, scheduler, ...nodes] = watchers as [ComponentBox, ComponentBox, ...ComponentBox[]];
   const weight = (node: ComponentBox): number =>
-    (node.station === chosen ? 8 : 0) + (node.acts ? 4 : 0) + (node.isTold ? 2 : 0) + (node === nodes[0] ? 0 : 1);
-  const taken = new Set([...nodes].sort((a, b) => weight(b) - weight(a)).slice(0, room - 2));
+    (node.component === chosen ? 8 : 0) +
+    (node.isActive ? 4 : 0) +
+    (node.isNotified ? 2 : 0) +
+    (node === nodes[0] ? 0 : 1);
+  const taken = new Set([...nodes].sort((a, b) => weight(b) - weight(a)).slice(0, available - 2));
   const shown = nodes.filter((node) => taken.has(node));
   const left = nodes.length - shown.length;
   return [
@@ -68,27 +71,27 @@ function split(width: number, count: number, gap: number): number[] {
   );
 }
 
-function boxesOf({ picture, chosen }: ComponentsScene, width: number, theme: Theme): string[] {
+function boxesOf({ diagram, chosen }: ComponentsScene, width: number, theme: Theme): string[] {
   const arrow = 4;
   const [you, etcd] = [Math.max(13, Math.floor(width * 0.14)), Math.floor(width * 0.26)];
   const server = width - you - etcd - 2 * arrow;
-  const watchers = selectVisibleBoxes(picture.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
+  const watchers = selectVisibleBoxes(diagram.watchers, chosen, width).map((each) => toBoxSpec(each, chosen));
   const widths = split(width - managerExtraWidth, watchers.length, 1).map((each, i) =>
     i === 0 ? each + managerExtraWidth : each,
   );
   const starts = widths.map((_, i) => widths.slice(0, i).reduce((sum, each) => sum + each + 1, 0));
   const joints = watchers.map((each, i) => (starts[i] as number) + connectorColumn(each, widths[i] as number));
-  const acting = watchers.findIndex(({ acts }) => acts);
+  const acting = watchers.findIndex(({ isActive }) => isActive);
   const stem = you + arrow + middleColumn(server);
-  const asks = picture.you.acts ? '━━━▶' : '───▶';
-  const writes = picture.etcd.lines.length > 1 ? '━━━▶' : '───▶';
+  const requestArrow = diagram.client.isActive ? '━━━▶' : '───▶';
+  const writes = diagram.etcd.lines.length > 1 ? '━━━▶' : '───▶';
   const top = joinHorizontally(
     [
-      renderBox(toBoxSpec(picture.you, undefined), you, 2, theme),
-      renderBox(toBoxSpec(picture.server, chosen), server, 2, theme, { stem: acting >= 0 ? '┰' : '┬' }),
-      renderBox(toBoxSpec(picture.etcd, chosen), etcd, 2, theme),
+      renderBox(toBoxSpec(diagram.client, undefined), you, 2, theme),
+      renderBox(toBoxSpec(diagram.server, chosen), server, 2, theme, { stem: acting >= 0 ? '┰' : '┬' }),
+      renderBox(toBoxSpec(diagram.etcd, chosen), etcd, 2, theme),
     ],
-    (row, gap) => (row === 1 ? (gap === 0 ? asks : writes) : ' '.repeat(arrow)),
+    (row, gap) => (row === 1 ? (gap === 0 ? requestArrow : writes) : ' '.repeat(arrow)),
   );
   const below = joinHorizontally(
     watchers.map((each, i) => renderBox(each, widths[i] as number, bodyHeight, theme, { joined: true })),
@@ -100,11 +103,11 @@ function boxesOf({ picture, chosen }: ComponentsScene, width: number, theme: The
 function listOf(rows: readonly StepRow[], width: number, height: number, theme: Theme): string[] {
   const at = rows.findIndex(({ isChosen }) => isChosen);
   const first = firstVisibleRow(rows.length, height, at);
-  const who = Math.min(28, Math.max(...rows.map((row) => widthOf(row.who)), 0));
-  const lines = rows.slice(first, first + height).map(({ number, revision, who: name, what, later, isChosen }) => {
+  const actor = Math.min(28, Math.max(...rows.map((row) => widthOf(row.actor)), 0));
+  const lines = rows.slice(first, first + height).map(({ number, revision, actor: name, action, later, isChosen }) => {
     const line = fitToWidth(
       alignLeftRight(
-        `${isChosen ? '>' : ' '}${String(number).padStart(3)} ${(Number.isInteger(revision) ? String(revision) : '✗').padStart(6)}  ${fitToWidth(name, who)}  ${what}`,
+        `${isChosen ? '>' : ' '}${String(number).padStart(3)} ${(Number.isInteger(revision) ? String(revision) : '✗').padStart(6)}  ${fitToWidth(name, actor)}  ${action}`,
         later,
         width,
       ),
@@ -119,16 +122,16 @@ function listOf(rows: readonly StepRow[], width: number, height: number, theme: 
 export function renderComponentsScene(scene: ComponentsScene, width: number, height: number, theme: Theme): string[] {
   const rule = theme.quiet('─'.repeat(width));
   const boxes = boxesOf(scene, width, theme);
-  const says = scene.says.flatMap((text) => wrapSpans([{ text }], width));
-  const room = Math.max(3, Math.min(says.length, Math.max(4, height >> 2)));
-  const list = Math.max(1, height - 1 - boxes.length - 2 - room);
+  const explanation = scene.explanation.flatMap((text) => wrapSpans([{ text }], width));
+  const available = Math.max(3, Math.min(explanation.length, Math.max(4, height >> 2)));
+  const list = Math.max(1, height - 1 - boxes.length - 2 - available);
   const lines = [
-    theme.strong(truncateToWidth(scene.began, width)),
+    theme.strong(truncateToWidth(scene.startedBy, width)),
     ...boxes,
     rule,
     ...listOf(scene.rows, width, list, theme),
     rule,
-    ...says.slice(0, room),
+    ...explanation.slice(0, available),
   ];
   return [...lines, ...Array<string>(Math.max(0, height - lines.length)).fill('')].slice(0, height);
 }

@@ -6,7 +6,7 @@ import { renderComponentsScene } from './drawing.ts';
 import { ComponentsViewState } from './state.ts';
 
 export class ComponentsPanel {
-  private onlooker: AppClusterObserver | undefined;
+  private poller: AppClusterObserver | undefined;
   private state: ComponentsViewState | undefined;
   private isWatching = false;
   private drawn: { size: string; lines: readonly string[] } | undefined;
@@ -26,11 +26,11 @@ export class ComponentsPanel {
 
   private open(): ComponentsViewState {
     if (this.state) return this.state;
-    const onlooker = this.app.deps.observeCluster();
-    this.onlooker = onlooker;
+    const poller = this.app.deps.observeCluster();
+    this.poller = poller;
     this.state = new ComponentsViewState(
-      () => onlooker.cluster,
-      this.app.deps.words,
+      () => poller.cluster,
+      this.app.deps.translations,
       () => undefined,
     );
     return this.state;
@@ -39,7 +39,7 @@ export class ComponentsPanel {
   private watch(): void {
     this.isWatching = true;
     const { app } = this;
-    this.onlooker?.watch(() => {
+    this.poller?.watch(() => {
       this.drawn = undefined;
       if (!app.session.exam.isRunning) return app.changed();
       // An exam has started in another window. Its clusters must not be inspected or modified from here.
@@ -51,6 +51,6 @@ export class ComponentsPanel {
   close(): void {
     this.isWatching = false;
     this.drawn = undefined;
-    this.onlooker?.close();
+    this.poller?.close();
   }
 }

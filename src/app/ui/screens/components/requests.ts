@@ -20,7 +20,7 @@ export class RequestsViewState {
 
   constructor(
     private readonly cluster: () => Cluster,
-    private readonly words: Translations,
+    private readonly translations: Translations,
   ) {}
 
   move(by: number): void {
@@ -32,27 +32,27 @@ export class RequestsViewState {
   }
 
   get position(): string {
-    const { seen, back, words } = this;
+    const { seen, back, translations } = this;
     return seen.length === 0
-      ? words.format('parts.live')
-      : words.format('parts.request.position', { number: seen.length - back, count: seen.length });
+      ? translations.format('parts.live')
+      : translations.format('parts.request.position', { number: seen.length - back, count: seen.length });
   }
 
   private boxes(request: TracedRequest, width: number, theme: Theme): string[] {
-    const { words } = this;
+    const { translations } = this;
     const rules = [
       request.rule,
       request.policies.length > 0
-        ? words.format('parts.request.policies', { policies: request.policies.join(', ') })
+        ? translations.format('parts.request.policies', { policies: request.policies.join(', ') })
         : undefined,
     ];
-    const told = rules.filter((line) => line !== undefined);
+    const ruleLines = rules.filter((line) => line !== undefined);
     const drawn = [
       { title: request.client, lines: [request.said] },
-      ...(request.rule ? [{ title: request.asked, lines: told }] : []),
+      ...(request.rule ? [{ title: request.asked, lines: ruleLines }] : []),
       {
         title: request.server ?? '?',
-        lines: [request.answer, ...(request.rule ? [] : told)],
+        lines: [request.answer, ...(request.rule ? [] : ruleLines)],
         isOff: !request.isAnswered,
       },
     ];
@@ -92,14 +92,14 @@ export class RequestsViewState {
   draw(width: number, height: number, theme: Theme): string[] {
     this.seen = listTracedRequests(this.cluster());
     const now = this.seen.at(-1 - this.back) ?? this.seen.at(-1);
-    const says = wrapSpans(
-      [{ text: now ? describeRequestOutcome(now, this.words) : this.words.format('parts.request.none') }],
+    const explanation = wrapSpans(
+      [{ text: now ? describeRequestOutcome(now, this.translations) : this.translations.format('parts.request.none') }],
       width,
     );
     const rule = theme.quiet('─'.repeat(width));
     const head = now ? this.boxes(now, width, theme) : [];
-    const room = Math.max(4, says.length);
-    const list = Math.max(1, height - head.length - room - 2);
+    const available = Math.max(4, explanation.length);
+    const list = Math.max(1, height - head.length - available - 2);
     const rows = this.rows(width, list, theme);
     return [
       ...head,
@@ -107,8 +107,8 @@ export class RequestsViewState {
       ...rows,
       ...Array<string>(list - rows.length).fill(''),
       rule,
-      ...says,
-      ...Array<string>(room - says.length).fill(''),
+      ...explanation,
+      ...Array<string>(available - explanation.length).fill(''),
     ].slice(0, height);
   }
 }

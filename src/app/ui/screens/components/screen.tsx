@@ -21,20 +21,20 @@ function findCommandMentioning({ session }: App, name: string): string | undefin
 
 class ComponentsScreenController {
   private readonly before: AppScreen | undefined;
-  private readonly onlooker: AppClusterObserver;
-  private readonly parts: ComponentsViewState;
+  private readonly poller: AppClusterObserver;
+  private readonly state: ComponentsViewState;
   private readonly requests: RequestsViewState;
 
   constructor(private readonly app: App) {
     this.before = app.screen;
-    this.onlooker = app.deps.observeCluster();
-    const cluster = (): AppClusterObserver['cluster'] => this.onlooker.cluster;
-    this.parts = new ComponentsViewState(cluster, app.deps.words, (name) => findCommandMentioning(app, name));
-    this.requests = new RequestsViewState(cluster, app.deps.words);
+    this.poller = app.deps.observeCluster();
+    const cluster = (): AppClusterObserver['cluster'] => this.poller.cluster;
+    this.state = new ComponentsViewState(cluster, app.deps.translations, (name) => findCommandMentioning(app, name));
+    this.requests = new RequestsViewState(cluster, app.deps.translations);
   }
 
-  private readonly translate = (name: string, places = {}): string =>
-    this.app.deps.words.format(`parts.${name}`, places);
+  private readonly translate = (name: string, params = {}): string =>
+    this.app.deps.translations.format(`parts.${name}`, params);
 
   /** Stopping components is disabled during the tutorial, whose next step expects them in a particular state. */
   private get mayStop(): boolean {
@@ -42,7 +42,7 @@ class ComponentsScreenController {
   }
 
   private get currentView(): ComponentsViewState | RequestsViewState {
-    return this.onlooker.listens ? this.requests : this.parts;
+    return this.poller.listens ? this.requests : this.state;
   }
 
   /**
@@ -50,11 +50,11 @@ class ComponentsScreenController {
    * diagnose.
    */
   watch(): void {
-    this.onlooker.watch(() => (this.app.session.exam.isRunning ? this.leave() : this.app.changed()));
+    this.poller.watch(() => (this.app.session.exam.isRunning ? this.leave() : this.app.changed()));
   }
 
   close(): void {
-    this.onlooker.close();
+    this.poller.close();
   }
 
   /** Returns to the previous screen, or quits if there is none. */
@@ -64,18 +64,18 @@ class ComponentsScreenController {
   };
 
   private readonly stop = (): void => {
-    const { onlooker, parts, translate: say } = this;
+    const { poller, state, translate: say } = this;
     const lines = getComponentCommands(
-      isComponentRunning(onlooker.cluster, parts.chosen) ? 'stop' : 'start',
-      onlooker.cluster,
-      parts.chosen,
+      isComponentRunning(poller.cluster, state.chosen) ? 'stop' : 'start',
+      poller.cluster,
+      state.chosen,
     );
-    if (lines.length === 0) parts.stay([say('stop.elsewhere')]);
+    if (lines.length === 0) state.stay([say('stop.elsewhere')]);
     else
       this.app.busy('', () => {
-        const answer = onlooker.type(lines);
+        const answer = poller.type(lines);
         const typed = lines.map((each) => say('stop.typed', { ...each }));
-        parts.stay(answer === undefined ? typed : [...typed, say('stop.refused', { host: lines[0]?.host, answer })]);
+        state.stay(answer === undefined ? typed : [...typed, say('stop.refused', { host: lines[0]?.host, answer })]);
       });
   };
 
@@ -86,10 +86,10 @@ class ComponentsScreenController {
   }
 
   actions(): Action[] {
-    const { onlooker, before } = this;
-    const { listens } = onlooker;
+    const { poller, before } = this;
+    const { listens } = poller;
     const switchView = (): void => {
-      onlooker.listens = !listens;
+      poller.listens = !listens;
       this.watch();
     };
     return [
@@ -100,7 +100,7 @@ class ComponentsScreenController {
         name: 'parts.live',
         letter: 'l',
         keys: ['l', 'end'],
-        priority: listens || !this.parts.isLive ? 5 : undefined,
+        priority: listens || !this.state.isLive ? 5 : undefined,
         run: () => this.currentView.live(),
       },
       before
@@ -110,32 +110,32 @@ class ComponentsScreenController {
   }
 
   private componentActions(): Action[] {
-    const { app, parts, onlooker } = this;
-    const name = isComponentRunning(onlooker.cluster, parts.chosen) ? 'parts.stop' : 'parts.start';
-    const stop = { name, params: { part: parts.chosen.replace('/', ' ') }, letter: 's', priority: 7, run: this.stop };
+    const { app, state, poller } = this;
+    const name = isComponentRunning(poller.cluster, state.chosen) ? 'parts.stop' : 'parts.start';
+    const stop = { name, params: { part: state.chosen.replace('/', ' ') }, letter: 's', priority: 7, run: this.stop };
     const viewObject = (): void => {
-      const { current } = parts;
-      if (current && !current.write.refused) app.read(objectPage(current, app.deps.words, app.theme));
+      const { current } = state;
+      if (current && !current.write.refused) app.read(objectPage(current, app.deps.translations, app.theme));
     };
     const toggleSteps = (): void => {
-      parts.showsAll = !parts.showsAll;
+      state.showsAll = !state.showsAll;
     };
     return [
       ...(this.mayStop ? [stop] : []),
-      { name: 'parts.next', letter: 'n', keys: ['tab'], priority: 6, run: () => parts.choose(1) },
-      { name: 'parts.previous', keys: ['shift-tab'], run: () => parts.choose(-1) },
+      { name: 'parts.next', letter: 'n', keys: ['tab'], priority: 6, run: () => state.choose(1) },
+      { name: 'parts.previous', keys: ['shift-tab'], run: () => state.choose(-1) },
       { name: 'parts.object', letter: 'v', keys: ['enter'], priority: 5, run: viewObject },
-      { name: parts.showsAll ? 'parts.fewer' : 'parts.all', letter: 'a', priority: 1, run: toggleSteps },
+      { name: state.showsAll ? 'parts.fewer' : 'parts.all', letter: 'a', priority: 1, run: toggleSteps },
     ];
   }
 
   rows(): string[] {
     const { theme, size } = this.app;
     const [width, height] = [size.columns - 2, size.rows - 2];
-    const lines = this.onlooker.listens
+    const lines = this.poller.listens
       ? this.requests.draw(width, height, theme)
-      : renderComponentsScene(this.parts.scene(), width, height, theme);
-    const title = this.translate(this.onlooker.listens ? 'request.title' : 'title');
+      : renderComponentsScene(this.state.scene(), width, height, theme);
+    const title = this.translate(this.poller.listens ? 'request.title' : 'title');
     return [
       this.app.header(`cka-lab: ${title}`, this.currentView.position),
       ...fitRows(lines, height).map((line) => ` ${line}`),
@@ -145,12 +145,12 @@ class ComponentsScreenController {
 }
 
 export function componentsScreen(app: App): AppScreen {
-  const parts = new ComponentsScreenController(app);
+  const state = new ComponentsScreenController(app);
   return {
-    view: () => <Rows height={app.size.rows} rows={parts.rows()} />,
-    actions: () => parts.actions(),
-    press: (key) => parts.press(key),
-    shown: () => parts.watch(),
-    hidden: () => parts.close(),
+    view: () => <Rows height={app.size.rows} rows={state.rows()} />,
+    actions: () => state.actions(),
+    press: (key) => state.press(key),
+    shown: () => state.watch(),
+    hidden: () => state.close(),
   };
 }

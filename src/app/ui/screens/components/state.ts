@@ -18,20 +18,20 @@ import type { StepRow, ComponentsScene } from './drawing.ts';
 interface NumberedStep {
   step: TraceStep;
   number: number;
-  began: TraceStep;
+  startedBy: TraceStep;
 }
 
 const formatOffset = (milliseconds: number): string =>
   milliseconds === 0 ? '' : `+${(milliseconds / 1000).toFixed(1)} s`;
 
 function numberSteps(steps: readonly TraceStep[]): NumberedStep[] {
-  let began: TraceStep | undefined;
+  let startedBy: TraceStep | undefined;
   let number = 0;
   return steps.map((step) => {
-    const isNew = began === undefined || step.who.part === 'you';
-    if (isNew) began = step;
+    const isNew = startedBy === undefined || step.actor.component === 'you';
+    if (isNew) startedBy = step;
     number = isNew ? 1 : number + 1;
-    return { step, number, began: began as TraceStep };
+    return { step, number, startedBy: startedBy as TraceStep };
   });
 }
 
@@ -41,7 +41,7 @@ export class ComponentsViewState {
   /** Revision of the selected step; undefined while following the latest step. */
   private at: number | undefined;
   /** The component that the user selected explicitly. */
-  private station: ClusterComponent | undefined;
+  private component: ClusterComponent | undefined;
   /** Whether to include minor bookkeeping steps. */
   showsAll = false;
   /** The commands that were run to stop or start a component, and their result. */
@@ -50,7 +50,7 @@ export class ComponentsViewState {
 
   constructor(
     private readonly cluster: () => Cluster,
-    private readonly words: Translations,
+    private readonly translations: Translations,
     /** Looks up the command that mentioned an object name, if the shell history is available. */
     private readonly command: (name: string) => string | undefined,
   ) {}
@@ -75,61 +75,62 @@ export class ComponentsViewState {
 
   /** The component that the `s` key stops or starts. */
   get chosen(): ClusterComponent {
-    const part = this.current?.who.part;
-    return this.station ?? (part === undefined || part === 'you' || part === 'containers' ? 'kube-apiserver' : part);
+    const part = this.current?.actor.component;
+    return this.component ?? (part === undefined || part === 'you' || part === 'containers' ? 'kube-apiserver' : part);
   }
 
   move(by: number): void {
     const next = this.seen[Math.max(0, Math.min(this.seen.length - 1, this.index + by))];
     this.at = next === this.seen.at(-1) && by > 0 ? undefined : next?.step.revision;
-    this.station = undefined;
+    this.component = undefined;
     this.typed = [];
   }
 
   live(): void {
     this.at = undefined;
-    this.station = undefined;
+    this.component = undefined;
   }
 
   choose(by: 1 | -1): void {
     const all = listClusterComponents(this.cluster());
-    this.station = all[(all.indexOf(this.chosen) + by + all.length) % all.length];
+    this.component = all[(all.indexOf(this.chosen) + by + all.length) % all.length];
     this.typed = [];
   }
 
   /** Keeps the component selected and shows its commands until the user moves the selection. */
   stay(typed: readonly string[]): void {
-    this.station = this.chosen;
+    this.component = this.chosen;
     this.at = undefined;
     this.typed = typed;
   }
 
   get position(): string {
-    const { words, seen, index } = this;
+    const { translations, seen, index } = this;
     const now = seen[index];
-    if (!now) return words.format('parts.live');
-    const count = seen.filter(({ began }) => began === now.began).length;
-    return `${words.format('parts.step', { number: now.number, count })}${this.isLive ? `, ${words.format('parts.live')}` : ''}`;
+    if (!now) return translations.format('parts.live');
+    const count = seen.filter(({ startedBy }) => startedBy === now.startedBy).length;
+    return `${translations.format('parts.step', { number: now.number, count })}${this.isLive ? `, ${translations.format('parts.live')}` : ''}`;
   }
 
   private describe(): string[] {
-    const { words, chosen, current } = this;
+    const { translations, chosen, current } = this;
     const name = chosen.replace(/\/.*/, '');
-    if (!isComponentRunning(this.cluster(), chosen)) return [words.format(`parts.off.${name}`), ...this.typed];
-    if (this.station !== undefined) return [words.format(`parts.is.${name}`), ...this.typed];
-    return [current ? describeStepReason(current, words) : words.format('parts.nothing')];
+    if (!isComponentRunning(this.cluster(), chosen)) return [translations.format(`parts.off.${name}`), ...this.typed];
+    if (this.component !== undefined) return [translations.format(`parts.is.${name}`), ...this.typed];
+    return [current ? describeStepReason(current, translations) : translations.format('parts.nothing')];
   }
 
-  private began(now: NumberedStep | undefined): string {
+  private startedBy(now: NumberedStep | undefined): string {
     if (!now) return '';
-    const { began } = now;
-    if (this.line?.of !== began) {
-      const command = began.who.part === 'you' ? this.command(began.change.object.metadata.name) : undefined;
+    const { startedBy } = now;
+    if (this.line?.of !== startedBy) {
+      const command =
+        startedBy.actor.component === 'you' ? this.command(startedBy.change.object.metadata.name) : undefined;
       this.line = {
-        of: began,
+        of: startedBy,
         text: command
           ? `$ ${command}`
-          : `${describeStepActor(began, this.words)}: ${describeStepAction(began, this.words)}`,
+          : `${describeStepActor(startedBy, this.translations)}: ${describeStepAction(startedBy, this.translations)}`,
       };
     }
     return this.line.text;
@@ -137,26 +138,26 @@ export class ComponentsViewState {
 
   scene(): ComponentsScene {
     this.refresh();
-    const { words, index, seen } = this;
+    const { translations, index, seen } = this;
     const now = seen[index];
     const past = seen.slice(0, index + 1).map(({ step }) => step);
-    const rows = seen.map(({ step, number, began }, i): StepRow => {
-      const later = formatOffset(step.write.at - began.write.at);
+    const rows = seen.map(({ step, number, startedBy }, i): StepRow => {
+      const later = formatOffset(step.write.at - startedBy.write.at);
       return {
         number,
         revision: step.revision,
-        who: describeStepActor(step, words),
-        what: describeStepAction(step, words),
+        actor: describeStepActor(step, translations),
+        action: describeStepAction(step, translations),
         later,
         isChosen: i === index,
       };
     });
     return {
-      picture: buildClusterDiagram(this.cluster(), past, words),
-      chosen: this.station,
-      began: this.began(now),
+      diagram: buildClusterDiagram(this.cluster(), past, translations),
+      chosen: this.component,
+      startedBy: this.startedBy(now),
       rows,
-      says: this.describe(),
+      explanation: this.describe(),
     };
   }
 }

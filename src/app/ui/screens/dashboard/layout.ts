@@ -14,7 +14,7 @@ export type DashboardItem = DashboardNodeSummary | DashboardPodSummary;
 /** A segment of a line. A segment with a `sight` is selectable and starts with a space for the selection marker. */
 export interface DashboardSegment {
   text: string;
-  sight?: DashboardItem;
+  item?: DashboardItem;
 }
 
 export type DashboardLine = readonly DashboardSegment[];
@@ -46,13 +46,13 @@ function nodeLines(nodes: readonly DashboardNodeSummary[], width: number): Dashb
   const lefts = nodes.map((node) => ` ${healthMarks[node.health]} ${node.name}  ${node.status}`);
   const rightsWith = (bars: number): string[] =>
     nodes.map((node) => `${loadText(node.load, bars)}${formatCount(node.pods.length, 'Pod').padStart(9)}`);
-  const rights =
+  const rightColumns =
     [10, 5, 0]
       .map(rightsWith)
       .find((texts) => texts.every((text, index) => widthOf(text) + widthOf(lefts[index] as string) + 2 <= width)) ??
     rightsWith(0);
   return nodes.map((node, index) => [
-    { text: alignLeftRight(lefts[index] as string, rights[index] as string, width), sight: node },
+    { text: alignLeftRight(lefts[index] as string, rightColumns[index] as string, width), item: node },
   ]);
 }
 
@@ -61,15 +61,15 @@ const indent = '  ';
 /** Flows segments into lines of the given width. */
 function flow(pieces: readonly DashboardSegment[], width: number): DashboardLine[] {
   const lines: DashboardSegment[][] = [];
-  let room = 0;
+  let available = 0;
   for (const piece of pieces) {
     const size = widthOf(piece.text);
-    if (size > room) {
+    if (size > available) {
       lines.push([{ text: indent }]);
-      room = width - indent.length;
+      available = width - indent.length;
     }
     lines.at(-1)?.push(piece);
-    room -= size;
+    available -= size;
   }
   return lines;
 }
@@ -79,13 +79,13 @@ function namedPodSegment(pod: DashboardPodSummary, width: number): DashboardSegm
   const status = isUnhealthy(pod) ? ` ${pod.status}` : '';
   return {
     text: `${fitToWidth(` ${healthMarks[pod.health]} ${truncateToWidth(pod.name, width - widthOf(status) - 4)}${status}`, width - 1)} `,
-    sight: pod,
+    item: pod,
   };
 }
 
 const podMarkSegment = (pod: DashboardPodSummary): DashboardSegment => ({
   text: ` ${healthMarks[pod.health]}`,
-  sight: pod,
+  item: pod,
 });
 
 /** Renders only the health marks, with each group of unhealthy Pods preceded by its status. */
@@ -106,12 +106,14 @@ type DetailLevel = (pods: Pods, width: number, all: Pods) => DashboardLine[];
  * narrow.
  */
 function tileWidth(width: number, pods: Pods, least: number): number {
-  const room = width - indent.length;
+  const available = width - indent.length;
   const longest = Math.max(
     20,
     ...pods.map((pod) => widthOf(pod.name) + (isUnhealthy(pod) ? widthOf(pod.status) + 1 : 0) + 4),
   );
-  return Math.floor(room / Math.max(1, Math.floor(room / longest), Math.min(least, Math.floor(room / 30))));
+  return Math.floor(
+    available / Math.max(1, Math.floor(available / longest), Math.min(least, Math.floor(available / 30))),
+  );
 }
 
 const names =
@@ -146,19 +148,23 @@ const preferredWidth = 110;
 
 /** `homeless` is the heading for Pods that have no Node. */
 export function layOutDashboard(
-  { nodes, homeless: lost }: ClusterOverview,
+  { nodes, unscheduled: lost }: ClusterOverview,
   width: number,
   height: number,
-  homeless: string,
+  unscheduled: string,
 ): DashboardLine[] {
   const all = [...lost, ...nodes.flatMap(({ pods }) => pods)];
-  const tried = levels.flatMap((level) => [Math.min(preferredWidth, width), width].map((room) => ({ level, room })));
+  const tried = levels.flatMap((level) =>
+    [Math.min(preferredWidth, width), width].map((available) => ({ level, room: available })),
+  );
   let sections: DashboardLine[][] = [];
-  for (const { level, room } of tried) {
-    const heads = nodeLines(nodes, room);
-    const ofNodes = nodes.map(({ pods }, index) => [heads[index] as DashboardLine, ...level(pods, room, all)]);
+  for (const { level, room: available } of tried) {
+    const heads = nodeLines(nodes, available);
+    const ofNodes = nodes.map(({ pods }, index) => [heads[index] as DashboardLine, ...level(pods, available, all)]);
     sections = [
-      ...(lost.length > 0 ? [[[{ text: ` ${healthMarks.waiting} ${homeless}` }], ...level(lost, room, all)]] : []),
+      ...(lost.length > 0
+        ? [[[{ text: ` ${healthMarks.waiting} ${unscheduled}` }], ...level(lost, available, all)]]
+        : []),
       ...ofNodes,
     ];
     if (sections.flat().length <= height) break;

@@ -7,8 +7,8 @@ import type { DashboardItem } from './layout.ts';
 import { DashboardSelection } from './state.ts';
 import { type DashboardState, DashboardView } from './view.tsx';
 
-function describe(app: App, { dashboard }: DashboardState, sight: DashboardItem): void {
-  const args = sight.kind === 'node' ? ['node', sight.name] : ['pod', sight.name, '-n', sight.namespace];
+function describe(app: App, { dashboard }: DashboardState, item: DashboardItem): void {
+  const args = item.kind === 'node' ? ['node', item.name] : ['pod', item.name, '-n', item.namespace];
   const outputLines = dashboard.describe(args).trimEnd().split('\n');
   app.read({
     title: `kubectl describe ${args.join(' ')}`,

@@ -33,31 +33,37 @@ const styles: Readonly<Record<DashboardHealth, keyof Pick<Theme, 'success' | 'fa
   done: 'quiet',
 };
 
-function renderSegment({ text, sight }: DashboardSegment, chosen: DashboardItem | undefined, theme: Theme): string {
-  if (!sight) return theme.strong(text);
-  if (sight === chosen) return theme.chosen(`>${text.slice(1)}`);
-  if (sight.health !== 'fine') return theme[styles[sight.health]](text);
+function renderSegment({ text, item }: DashboardSegment, chosen: DashboardItem | undefined, theme: Theme): string {
+  if (!item) return theme.strong(text);
+  if (item === chosen) return theme.chosen(`>${text.slice(1)}`);
+  if (item.health !== 'fine') return theme[styles[item.health]](text);
   // Only the mark of a healthy item is colored, so that problems stand out.
-  return `${theme.success(text.slice(0, 2))}${sight.kind === 'node' ? theme.strong(text.slice(2)) : text.slice(2)}`;
+  return `${theme.success(text.slice(0, 2))}${item.kind === 'node' ? theme.strong(text.slice(2)) : text.slice(2)}`;
 }
 
 /** Summarizes the health of the whole cluster. */
-function summarizeHealth({ nodes, homeless, missing }: ClusterOverview, { deps: { words } }: App): string {
-  const pods = [...homeless, ...nodes.flatMap((node) => node.pods)];
+function summarizeHealth({ nodes, unscheduled, missing }: ClusterOverview, { deps: { translations } }: App): string {
+  const pods = [...unscheduled, ...nodes.flatMap((node) => node.pods)];
   const [badNodes, badPods] = [nodes.filter(isUnhealthy).length, pods.filter(isUnhealthy).length];
-  const lack = missing.length === 0 ? [] : [words.format('dashboard.missing', { what: missing.join(', ') })];
+  const missingLines =
+    missing.length === 0 ? [] : [translations.format('dashboard.missing', { what: missing.join(', ') })];
   if (badNodes + badPods > 0)
     return [
-      ...lack,
-      words.format('dashboard.wrong', { nodes: badNodes, allNodes: nodes.length, pods: badPods, allPods: pods.length }),
+      ...missingLines,
+      translations.format('dashboard.wrong', {
+        nodes: badNodes,
+        allNodes: nodes.length,
+        pods: badPods,
+        allPods: pods.length,
+      }),
     ].join(' ');
-  return lack[0] ?? words.format('dashboard.well', { nodes: nodes.length, pods: pods.length });
+  return missingLines[0] ?? translations.format('dashboard.well', { nodes: nodes.length, pods: pods.length });
 }
 
 /** Returns the detail lines for a Node or Pod. */
-function detailLines(sight: DashboardItem): string[] {
-  if (sight.kind === 'node') return [`Node ${sight.name}: ${sight.status}, ${sight.age} old`, sight.why ?? ''];
-  const { namespace, name, status, ready, restarts, age, ip } = sight;
+function detailLines(item: DashboardItem): string[] {
+  if (item.kind === 'node') return [`Node ${item.name}: ${item.status}, ${item.age} old`, item.why ?? ''];
+  const { namespace, name, status, ready, restarts, age, ip } = item;
   const facts = [
     status,
     `${ready} ready`,
@@ -65,7 +71,7 @@ function detailLines(sight: DashboardItem): string[] {
     `${age} old`,
     ...(ip === '<none>' ? [] : [ip]),
   ];
-  return [`Pod ${name} in ${namespace}: ${facts.join(', ')}`, sight.why ?? ''];
+  return [`Pod ${name} in ${namespace}: ${facts.join(', ')}`, item.why ?? ''];
 }
 
 /** Returns the visible lines, which always include the selection. */
@@ -74,7 +80,7 @@ function visibleLines(
   height: number,
   chosen: DashboardItem | undefined,
 ): readonly DashboardLine[] {
-  const at = lines.findIndex((pieces) => pieces.some(({ sight }) => sight !== undefined && sight === chosen));
+  const at = lines.findIndex((pieces) => pieces.some(({ item }) => item !== undefined && item === chosen));
   const first = firstVisibleRow(lines.length, height, at);
   return lines.slice(first, first + height);
 }
@@ -82,11 +88,11 @@ function visibleLines(
 /** The first click selects a node or Pod, and the second one describes it. */
 function registerClicks(app: App, state: DashboardState, line: DashboardLine, y: number): void {
   let x = 0;
-  for (const { text, sight } of line) {
+  for (const { text, item } of line) {
     const width = widthOf(text);
-    if (sight)
+    if (item)
       app.pointer.onClick({ x, y, width }, () =>
-        sight === state.chosen ? app.press({ name: 'enter', text: '' }) : state.choice.select(sight),
+        item === state.chosen ? app.press({ name: 'enter', text: '' }) : state.choice.select(item),
       );
     x += width;
   }
@@ -94,22 +100,24 @@ function registerClicks(app: App, state: DashboardState, line: DashboardLine, y:
 
 export function DashboardView({ app, state }: { app: App; state: DashboardState }) {
   const { size, theme } = app;
-  const { overview, trouble, now } = state.dashboard;
-  const { words } = app.deps;
+  const { overview, error, now } = state.dashboard;
+  const { translations } = app.deps;
   const below = footHeight(size.rows);
   const height = size.rows - 4 - below;
-  const lines = overview ? layOutDashboard(overview, size.columns - 1, height, words.format('dashboard.homeless')) : [];
-  const chosen = overview && state.choice.among(lines, overview);
+  const lines = overview
+    ? layOutDashboard(overview, size.columns - 1, height, translations.format('dashboard.homeless'))
+    : [];
+  const chosen = overview && state.choice.selectAmong(lines, overview);
   state.chosen = chosen;
-  const head = trouble
-    ? theme.failure(words.format('dashboard.trouble', { trouble }))
+  const head = error
+    ? theme.failure(translations.format('dashboard.trouble', { trouble: error }))
     : overview
       ? theme.strong(summarizeHealth(overview, app))
       : '';
   const visible = visibleLines(lines, height, chosen);
   for (const [index, line] of visible.entries()) registerClicks(app, state, line, 3 + index);
   const body = visible.map((pieces) => pieces.map((piece) => renderSegment(piece, chosen, theme)).join(''));
-  const foot = chosen ? detailLines(chosen).flatMap((text) => wrapSpans([{ text }], size.columns - 2)) : [];
+  const footer = chosen ? detailLines(chosen).flatMap((text) => wrapSpans([{ text }], size.columns - 2)) : [];
   return (
     <Rows
       height={size.rows}
@@ -120,7 +128,7 @@ export function DashboardView({ app, state }: { app: App; state: DashboardState 
         ...body,
         ...Array<string>(Math.max(0, height - body.length)).fill(''),
         theme.quiet('─'.repeat(size.columns)),
-        ...Array.from({ length: below - 1 }, (_, index) => fitToWidth(` ${foot[index] ?? ''}`, size.columns)),
+        ...Array.from({ length: below - 1 }, (_, index) => fitToWidth(` ${footer[index] ?? ''}`, size.columns)),
         app.footer(),
       ]}
     />

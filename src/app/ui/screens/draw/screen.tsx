@@ -95,7 +95,7 @@ class CustomExamState {
     this.list.rows = this.rows();
   }
 
-  get foot(): string[] {
+  get footer(): string[] {
     return ['', ...wrapSpans([{ text: this.drawn.description }], panelWidth(this.app.size.columns))];
   }
 
@@ -151,7 +151,13 @@ export function customExamScreen(app: App): AppScreen {
   return {
     actions: () => state.actions(),
     view: () => (
-      <Panel app={app} title={app.translate('exam.title.custom')} head={head()} list={state.list} foot={state.foot} />
+      <Panel
+        app={app}
+        title={app.translate('exam.title.custom')}
+        head={head()}
+        list={state.list}
+        footer={state.footer}
+      />
     ),
     press: (key) => state.list.press(key),
   };

@@ -30,7 +30,7 @@ export class DrillScreenState {
       handOver: app.handOver,
       edit: app.edit,
       onExit: () => this.finish(),
-      ran: (line, keys) => this.reportErrors(() => this.grade(line, keys)),
+      onCommand: (line, keys) => this.reportErrors(() => this.grade(line, keys)),
     });
     // Editors show the goal, and the solution that the user is practicing, without colors.
     this.terminal.task = () => {
@@ -97,9 +97,9 @@ export class DrillScreenState {
     else this.finish();
   }
 
-  private reportErrors(work: () => void): void {
+  private reportErrors(action: () => void): void {
     try {
-      work();
+      action();
     } catch (error) {
       this.app.showMessage(errorMessage(error));
     }

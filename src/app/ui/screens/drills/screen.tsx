@@ -122,7 +122,7 @@ class DrillListScreen implements AppScreen, DrillListState {
         }
         head={[prompt]}
         list={this.list}
-        foot={[renderRule(app.theme, this.width + 2), ...fitRows(this.preview(), previewHeight)]}
+        footer={[renderRule(app.theme, this.width + 2), ...fitRows(this.preview(), previewHeight)]}
         cursor={{ x: Math.min(app.size.columns - 1, 1 + widthOf(prompt)), y: 1 }}
       />
     );

@@ -20,7 +20,7 @@ export class EditState {
   left = 0;
   isChanged = false;
   /** True while prompting to save unsaved changes before exiting. */
-  isAsking = false;
+  isConfirming = false;
   private saved: string | undefined;
   private height = 1;
   private cutLines: string[] = [];
@@ -66,7 +66,7 @@ export class EditState {
   press(key: KeyPress): void {
     const wasCut = this.cutLast;
     this.cutLast = false;
-    if (this.isAsking) this.answer(key);
+    if (this.isConfirming) this.answer(key);
     else if (key.name === 'text') this.insert(key.text);
     else if (key.name === 'paste') this.insert(key.text.replaceAll('\t', '  '));
     else if (key.name === 'ctrl-k') this.cut(wasCut);
@@ -159,15 +159,15 @@ export class EditState {
   }
 
   private leave(): void {
-    if (this.isChanged) this.isAsking = true;
+    if (this.isChanged) this.isConfirming = true;
     else this.done(this.saved);
   }
 
   private answer({ name, text }: KeyPress): void {
-    this.isAsking = false;
+    this.isConfirming = false;
     if (text.toLowerCase() === 'y') this.save();
     if (['y', 'n'].includes(text.toLowerCase())) this.done(this.saved);
-    else if (!['escape', 'ctrl-c'].includes(name)) this.isAsking = true;
+    else if (!['escape', 'ctrl-c'].includes(name)) this.isConfirming = true;
   }
 
   /** Closes the editor externally. Unsaved changes are lost. */

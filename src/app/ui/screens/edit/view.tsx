@@ -14,7 +14,7 @@ export function EditView({ app, edit, title = `${edit.name}${edit.isChanged ? ' 
   const { size, theme } = app;
   const height = size.rows - 2;
   const lines = edit.visible(size.columns - 1, height);
-  app.cursor = edit.isAsking ? undefined : { x: edit.x - edit.left, y: 1 + edit.y - edit.first };
+  app.cursor = edit.isConfirming ? undefined : { x: edit.x - edit.left, y: 1 + edit.y - edit.first };
   return (
     <Rows
       height={size.rows}
@@ -22,7 +22,9 @@ export function EditView({ app, edit, title = `${edit.name}${edit.isChanged ? ' 
         app.header(title, `line ${edit.y + 1} of ${edit.lines.length}, column ${edit.x + 1}`),
         ...lines,
         ...Array<string>(Math.max(0, height - lines.length)).fill(theme.quiet('~')),
-        edit.isAsking ? theme.warning(fitToWidth(` ${app.translate('app.saveChanges')}`, size.columns)) : app.footer(),
+        edit.isConfirming
+          ? theme.warning(fitToWidth(` ${app.translate('app.saveChanges')}`, size.columns))
+          : app.footer(),
       ]}
     />
   );

@@ -106,9 +106,9 @@ class TasksState {
     else openTask(this.app, n);
   }
 
-  private change(message: string, work: () => unknown): void {
+  private change(message: string, action: () => unknown): void {
     this.app.busy(message, () => {
-      work();
+      action();
       this.app.exam.refresh();
     });
   }

@@ -69,9 +69,9 @@ class TaskAssignment implements Assignment {
     ];
   }
 
-  private mark(work: () => unknown): void {
+  private mark(action: () => unknown): void {
     this.app.busy('', () => {
-      work();
+      action();
       this.app.exam.refresh();
     });
   }

@@ -101,11 +101,11 @@ export function examsScreen(app: App): AppScreen {
     `[${state.practice ? 'x' : ' '}] ${app.translate('exam.practiceMode')}`,
     '',
   ];
-  const foot = (): string[] => ['', ...wrapSpans([{ text: state.description }], panelWidth(app.size.columns))];
+  const footer = (): string[] => ['', ...wrapSpans([{ text: state.description }], panelWidth(app.size.columns))];
   return {
     actions: () => state.actions(),
     view: () => (
-      <Panel app={app} title={app.translate('exam.title.list')} head={head()} list={state.list} foot={foot()} />
+      <Panel app={app} title={app.translate('exam.title.list')} head={head()} list={state.list} footer={footer()} />
     ),
     press: (key) => state.list.press(key),
   };

@@ -112,7 +112,7 @@ function buildMenu(app: App, plan: StudyPlan): HomeMenuItem[] {
 
 function menuRow(app: App, item: HomeMenuItem): HomeRow {
   const { theme } = app;
-  const label = theme.strong(fitToWidth(actionLabel(item, app.deps.words), labelWidth));
+  const label = theme.strong(fitToWidth(actionLabel(item, app.deps.translations), labelWidth));
   return { render: () => `${theme.key(item.letter)}  ${label}${item.about}`, run: item.run };
 }
 

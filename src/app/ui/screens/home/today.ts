@@ -44,7 +44,7 @@ function titleOf(app: App, { kind, id, title, reason }: PlanItem): string {
   if (kind === 'drill' && reason === 'done') return app.translate('home.drillsDone');
   const found =
     kind === 'tutorial' ? app.session.tutorial.list().find(({ tutorial }) => tutorial.id === id) : undefined;
-  return found ? tutorialText(app.deps.words, found.tutorial, 'title') : title;
+  return found ? tutorialText(app.deps.translations, found.tutorial, 'title') : title;
 }
 
 function planRow(app: App, item: PlanItem): HomeRow {

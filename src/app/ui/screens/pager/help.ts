@@ -38,7 +38,10 @@ export function helpPage(app: App, scope: InputScope, appActions: readonly Actio
   const rowsOf = (actions: readonly Action[], needsMenu: boolean) =>
     actions.map(
       (action) =>
-        [describeKeys(action, needsMenu) || app.translate('help.anyText'), actionHelp(action, app.deps.words)] as const,
+        [
+          describeKeys(action, needsMenu) || app.translate('help.anyText'),
+          actionHelp(action, app.deps.translations),
+        ] as const,
     );
   const own = scope.actions();
   const shared = appActions.filter(({ name }) => !own.some((action) => action.name === name));

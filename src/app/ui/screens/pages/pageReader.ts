@@ -34,10 +34,10 @@ export class DocsPageReader {
   private readonly state: PagerState;
   private drawn: RenderedPage = { width: 0, lines: [], pieces: [] };
   private height = 1;
-  private meant: PagePart | undefined;
-  /** The lines that match the search. `place` is the index of the current match. */
-  private places: readonly number[] = [];
-  private place = 0;
+  private selected: PagePart | undefined;
+  /** The lines that match the search. `stop` is the index of the current match. */
+  private stops: readonly number[] = [];
+  private stop = 0;
 
   /** `words` are the search terms. The page opens at their first match. */
   constructor(
@@ -61,8 +61,8 @@ export class DocsPageReader {
     }
     lines.push(...docsLinkLines(this.page.docs, width, this.theme).slice(1));
     this.drawn = { width, lines, pieces };
-    this.places = bestMatchingLines(lines.map(stripStyles), this.words);
-    if (this.place < this.places.length) this.goTo(this.places[this.place] as number);
+    this.stops = bestMatchingLines(lines.map(stripStyles), this.words);
+    if (this.stop < this.stops.length) this.goTo(this.stops[this.stop] as number);
   }
 
   private goTo(line: number): void {
@@ -76,7 +76,7 @@ export class DocsPageReader {
     const seen = this.state.visible(width, height);
     const { first } = this.state;
     const piece = this.piece;
-    const found = this.places[this.place];
+    const found = this.stops[this.stop];
     return seen.map((line, index) => {
       const at = first + index;
       const marked =
@@ -92,7 +92,7 @@ export class DocsPageReader {
   /** The selected example if it is visible, or else the first visible one. */
   private get piece(): CodeExample | undefined {
     const seen = this.drawn.pieces.filter((piece) => this.isSeen(piece));
-    return seen.find(({ part }) => part === this.meant) ?? seen[0];
+    return seen.find(({ part }) => part === this.selected) ?? seen[0];
   }
 
   get part(): PagePart | undefined {
@@ -104,7 +104,7 @@ export class DocsPageReader {
   }
 
   get hasPlaces(): boolean {
-    return this.places.length > 1;
+    return this.stops.length > 1;
   }
 
   /** Returns false if the key is not a navigation key. */
@@ -117,8 +117,8 @@ export class DocsPageReader {
   }
 
   nextMatch(): void {
-    this.place = (this.place + 1) % this.places.length;
-    this.goTo(this.places[this.place] as number);
+    this.stop = (this.stop + 1) % this.stops.length;
+    this.goTo(this.stops[this.stop] as number);
   }
 
   /** Selects the next or previous example, wrapping around at the ends. */
@@ -129,7 +129,7 @@ export class DocsPageReader {
     const at = piece ? pieces.indexOf(piece) + step : step === 1 ? below : below - 1;
     const next = pieces.at(at % pieces.length);
     if (!next) return;
-    this.meant = next.part;
+    this.selected = next.part;
     if (next.first < this.state.first || next.last >= this.state.first + this.height) this.goTo(next.first);
   }
 }

@@ -57,8 +57,8 @@ function renderNarrow(props: ReviewViewProps, top: number, height: number): stri
   const width = app.size.columns - 2;
   const solution = renderSolution(review, width, app.theme);
   // The solution gets a third of the rows, and any that the commands and their notes do not need.
-  const room = Math.max(Math.floor(height / 3), height - review.commands.length - 7);
-  const solutionHeight = Math.min(solution.length + 1, room);
+  const available = Math.max(Math.floor(height / 3), height - review.commands.length - 7);
+  const solutionHeight = Math.min(solution.length + 1, available);
   return [
     ...renderCommands(props, width, top, height - solutionHeight),
     ...renderSection(app, app.translate('review.solution'), solution, width, solutionHeight),

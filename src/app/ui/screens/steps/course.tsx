@@ -53,7 +53,7 @@ export function courseScreen(app: App, course: Course): AppScreen {
         note={app.translate('steps.course.note', { count, total: course.entries.length })}
         head={['']}
         list={list}
-        foot={['', ...fitRows(list.current ? describe(list.current) : [], descriptionRows)]}
+        footer={['', ...fitRows(list.current ? describe(list.current) : [], descriptionRows)]}
       />
     ),
     press: (key) => list.press(key),

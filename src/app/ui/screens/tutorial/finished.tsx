@@ -27,7 +27,7 @@ function listOffers(app: App, tutorial: Tutorial): Offer[] {
   if (lab) offers.push(offer('lab', 'l', lab.title, lab.minutes, () => startLab(app, lab)));
   const next = app.session.tutorial.following(tutorial.id);
   if (next) {
-    const title = tutorialText(app.deps.words, next, 'title');
+    const title = tutorialText(app.deps.translations, next, 'title');
     offers.push(offer('following', 'n', title, next.minutes, () => openTutorial(app, next.id)));
   }
   return offers;
@@ -39,11 +39,13 @@ export function finishedTutorialScreen(app: App, tutorial: Tutorial, isCleaned: 
   const offers = listOffers(app, tutorial);
   const list = new SelectableList(
     offers.map((item) => ({
-      text: `${theme.key(item.letter)}  ${fitToWidth(actionLabel(item, deps.words), 14)} ${item.about}`,
+      text: `${theme.key(item.letter)}  ${fitToWidth(actionLabel(item, deps.translations), 14)} ${item.about}`,
       item,
     })),
   );
-  const heading = app.translate('tutorial.finished.heading', { title: tutorialText(deps.words, tutorial, 'title') });
+  const heading = app.translate('tutorial.finished.heading', {
+    title: tutorialText(deps.translations, tutorial, 'title'),
+  });
   const head = [
     '',
     theme.success(`✓ ${heading}`),

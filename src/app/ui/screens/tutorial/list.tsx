@@ -15,7 +15,7 @@ function tutorialRow(app: App, item: TutorialSummary, index: number, width: numb
   const style = { new: theme.quiet, started: theme.warning, finished: theme.success }[state];
   const status = style(app.translate(`tutorial.list.${state}`, { n: step, of: tutorial.steps.length }));
   const minutes = app.translate('tutorial.list.minutes', { count: tutorial.minutes });
-  const title = `${String(index + 1).padStart(2)}  ${tutorialText(app.deps.words, tutorial, 'title')}`;
+  const title = `${String(index + 1).padStart(2)}  ${tutorialText(app.deps.translations, tutorial, 'title')}`;
   return { text: alignLeftRight(title, `${minutes}  ${fitToWidth(status, 13)}`, width), item };
 }
 
@@ -40,7 +40,7 @@ export function tutorialsScreen(app: App): AppScreen {
         note={app.translate('tutorial.list.note', { count, total: tutorials.length })}
         head={paragraph(app.translate('tutorial.list.intro'))}
         list={list}
-        foot={list.current ? paragraph(tutorialText(app.deps.words, list.current.tutorial, 'summary')) : []}
+        footer={list.current ? paragraph(tutorialText(app.deps.translations, list.current.tutorial, 'summary')) : []}
       />
     ),
     press: (key) => list.press(key),

@@ -67,17 +67,17 @@ class TutorialAssignment implements Assignment {
 
   get title(): string {
     const { tutorial, n, of } = this.view;
-    const title = tutorialText(this.app.deps.words, tutorial, 'title');
+    const title = tutorialText(this.app.deps.translations, tutorial, 'title');
     return `cka-lab: ${this.app.translate('tutorial.title', { title, n, of })}`;
   }
 
   get text(): string {
-    return stepText(this.app.deps.words, this.view, 'instructions');
+    return stepText(this.app.deps.translations, this.view, 'instructions');
   }
 
   lines(width: number, theme: Theme): readonly string[] {
     const activity = { ...this.activity, remoteHost: this.work?.terminal.remoteHost };
-    return renderStep(this.app.deps.words, this.view, activity, width, theme);
+    return renderStep(this.app.deps.translations, this.view, activity, width, theme);
   }
 
   /** The actions that help to complete the current step. */
@@ -190,7 +190,7 @@ export function tutorialScreen(app: App): AppScreen {
     app.navigate('home');
   };
   const terminal = createWorkTerminal(app, left, {
-    ran: (line, _, output) => assignment.ran(line, output),
+    onCommand: (line, _, output) => assignment.ran(line, output),
     labCommand: createLabCommandHandler(sandboxCommands(app)),
   });
   const work = new WorkScreenState(assignment, terminal);

@@ -5,7 +5,7 @@ import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 
-type Translations = App['deps']['words'];
+type Translations = App['deps']['translations'];
 
 /** What the user has done since entering a step. */
 export interface StepActivity {

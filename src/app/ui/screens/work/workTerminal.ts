@@ -6,11 +6,15 @@ import { Terminal } from '../../terminal/terminal.ts';
 
 interface TerminalHooks extends ShellOptions {
   /** Called after a command line has run. */
-  ran?(line: string, keys: number, output: string): void;
+  onCommand?(line: string, keys: number, output: string): void;
 }
 
 /** `left` is called when the user exits the last shell of the last tab. */
-export function createWorkTerminal(app: App, left: () => void, { ran, ...options }: TerminalHooks = {}): TerminalTabs {
+export function createWorkTerminal(
+  app: App,
+  left: () => void,
+  { onCommand, ...options }: TerminalHooks = {},
+): TerminalTabs {
   const shells = app.deps.openTabs(options);
   const tabs = new TerminalTabs((tab) => {
     const { shell, discard } = shells.open();
@@ -29,7 +33,7 @@ export function createWorkTerminal(app: App, left: () => void, { ran, ...options
       handOver: (work) => tab.whenSelected().then(() => app.handOver(work)),
       edit: (name, text) => tab.whenSelected().then(() => app.edit(name, text)),
       onExit,
-      ...(ran ? { ran } : {}),
+      ...(onCommand ? { onCommand } : {}),
     });
     return { terminal, discard };
   });
