@@ -18,7 +18,7 @@ export interface ComponentBox {
   /** The most informative line comes first. */
   lines: readonly string[];
   isOff?: boolean;
-  /** `acts`: the component made the step's write. `isNotified`: it is notified of the write. */
+  /** `isActive`: the component made the step's write. `isNotified`: it is notified of the write. */
   isActive?: boolean;
   isNotified?: boolean;
 }
