@@ -27,6 +27,7 @@ const computerRule: ModuleRule = {
     'clients',
     'node/commands',
     'cluster',
+    'practice/labs',
     'practice/session',
     'practice/scenarios',
     'practice/i18n',

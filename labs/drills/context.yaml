@@ -115,7 +115,7 @@ drills:
               containers: [{name: app, image: 'nginx:1.29'}]
     prepare:
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
     checks:
       - kind: object
         resource: deployments.apps
@@ -148,7 +148,7 @@ drills:
           containers: [{name: __POD__, image: 'nginx:1.29', resources: {requests: {cpu: 100m}}}]
     prepare:
       - kubectl apply -f __POD__.yaml
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: pods

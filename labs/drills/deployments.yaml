@@ -72,7 +72,7 @@ drills:
               containers: [{name: __APP__, image: 'nginx:1.29'}]
     prepare:
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: statefulsets.apps
@@ -108,7 +108,7 @@ drills:
                 - {name: log, image: 'busybox:1.36', command: [sleep, 1d]}
     prepare: &withLens
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: deployments.apps
@@ -132,7 +132,7 @@ drills:
     prepare:
       - kubectl create configmap __NAME__ --from-literal=LEVEL=9 --from-literal=TONE=warm
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
     checks:
       - kind: object
         resource: deployments.apps

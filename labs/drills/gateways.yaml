@@ -34,7 +34,7 @@ drills:
       - kubectl create deployment bread --image=nginx:1.29
       - kubectl expose deployment bread --port=80
       - kubectl apply -f __GATEWAY__.yaml
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/gateway.txt
@@ -89,7 +89,7 @@ drills:
           rules: [{backendRefs: [{name: bread, port: 80}]}]
     prepare:
       - kubectl apply -f __GATEWAY__.yaml -f lost.yaml
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/route.txt

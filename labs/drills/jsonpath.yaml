@@ -13,7 +13,7 @@ drills:
     goal: Write only the IP address of the Pod `__POD__` to `/opt/drill/out.txt`.
     prepare:
       - kubectl run __POD__ --image=nginx:1.29
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/out.txt

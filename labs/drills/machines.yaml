@@ -20,7 +20,7 @@ drills:
           containers: [{name: __POD__, image: 'busybox:1.37', command: [sh, -c, 'echo turning; exec sleep 1d']}]
     prepare: &withLathe
       - kubectl create -f __POD__.yaml
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/id.txt
@@ -92,7 +92,7 @@ drills:
               containers: [{name: rivets, image: 'busybox:1.37', command: [sh, -c, exit 0]}]
     prepare:
       - kubectl create -f jobs.yaml
-      - rest
+      - settle
     checks:
       - kind: host
         host: __NODE__

@@ -132,7 +132,7 @@ drills:
       - kubectl create namespace __SPACE__
       - kubectl run kitchen -n __SPACE__ --image=nginx:1.29
       - kubectl expose pod kitchen -n __SPACE__ --name=__SERVICE__ --port=8080 --target-port=80
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/__SERVICE__.html
@@ -164,7 +164,7 @@ drills:
             - {name: web, image: 'nginx:1.29'}
     prepare:
       - kubectl apply -f __POD__.yaml
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/release.txt
@@ -197,7 +197,7 @@ drills:
       - kubectl label node node01 disk=hdd
       - kubectl label node node02 disk=ssd
       - kubectl apply -f __POD__.yaml
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: pods
@@ -220,7 +220,7 @@ drills:
     goal: Delete the Pod `__POD__` without waiting for its grace period.
     prepare:
       - kubectl run __POD__ --image=busybox:1.36 -- sh -c "trap '' TERM; while true; do sleep 1; done"
-      - rest
+      - settle
     checks:
       - {kind: absent, resource: pods, namespace: default, name: __POD__, goal: true, expect: no Pod __POD__}
     solution:
@@ -265,7 +265,7 @@ drills:
       word: [ERROR, timeout, denied]
     prepare:
       - kubectl run __POD__ --image=busybox:1.36 -- sh -c 'for i in 1 2 3; do echo ok $i; echo __WORD__ $i; done; sleep 1d'
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/lines.log
@@ -282,7 +282,7 @@ drills:
     goal: Copy `/etc/nginx/nginx.conf` from the Pod `__POD__` to `/opt/drill/nginx.conf`.
     prepare:
       - kubectl run __POD__ --image=nginx:1.29
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/nginx.conf

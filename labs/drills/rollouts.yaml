@@ -23,7 +23,7 @@ drills:
               containers: [{name: app, image: 'nginx:1.27'}]
     prepare: &withLens
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: deployments.apps
@@ -47,13 +47,13 @@ drills:
     files: *lens
     prepare: &revisions
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
       - kubectl set image deployment/__APP__ app=nginx:1.28
-      - rest
+      - settle
       - kubectl set image deployment/__APP__ app=nginx:1.30
-      - rest
+      - settle
       - kubectl set env deployment/__APP__ STAGE=late
-      - rest
+      - settle
       - kubectl rollout undo deployment/__APP__ --to-revision=3
     checks:
       - kind: object
@@ -97,7 +97,7 @@ drills:
     files: *lens
     prepare:
       - kubectl apply -f __APP__.yaml
-      - rest
+      - settle
       - kubectl set image deployment/__APP__ app=nginx:1.99999
     checks:
       - kind: object

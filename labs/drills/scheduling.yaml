@@ -83,7 +83,7 @@ drills:
               containers: [{name: work, image: 'nginx:1.29', volumeMounts: [{name: scratch, mountPath: /scratch}]}]
     prepare:
       - kubectl apply -f work.yaml
-      - rest
+      - settle
     checks:
       - kind: object
         resource: nodes

@@ -17,7 +17,7 @@ drills:
       port: [8080, 9090]
     prepare: &arcade
       - kubectl create deployment __APP__ --image=nginx:1.29 --replicas=2
-      - rest
+      - settle
     checks:
       - kind: object
         resource: services
@@ -163,7 +163,7 @@ drills:
       - kubectl expose deployment __APP__ --name=__APP__-svc --port=80
       - kubectl apply -f late.yaml
       - kubectl run guest --image=nginx:1.29 --labels=app=__APP__
-      - rest
+      - settle
     checks:
       - kind: file
         path: /opt/drill/ep.txt

@@ -142,7 +142,7 @@ drills:
               storage: __SIZE__Gi
     prepare:
       - kubectl apply -f storage.yaml
-      - rest
+      - settle
     checks:
       - kind: object
         resource: persistentvolumeclaims
@@ -184,9 +184,9 @@ drills:
               storage: 1Gi
     prepare:
       - kubectl apply -f storage.yaml
-      - rest
+      - settle
       - kubectl delete pvc data
-      - rest
+      - settle
     checks:
       - kind: converge
         resource: persistentvolumes

@@ -94,7 +94,7 @@ checks:
     tries:
       - from: {namespace: default, labels: {app: stranger}}
         to: {namespace: __NS__, selector: app=ledger, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {crew: watch}}
         to: {namespace: __NS__, selector: app=ledger, port: 8080}
   - id: one

@@ -34,7 +34,7 @@ prepare:
   - kubectl create -f archive.yaml
   - sleep 60
   - kubectl create -f reading-room.yaml
-  - rest
+  - settle
   - >-
     ssh controlplane 'mkdir /srv/backup; cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /srv/backup/nightly.db'
   - sleep 300

@@ -37,9 +37,9 @@ hints:
   - When you pass `--set` to `helm upgrade`, all other values are reset to the chart's defaults unless you add `--reuse-values`.
 prepare:
   - ssh controlplane helm install postcard postcard --repo http://charts.lab:8080 --version 1.3.1 -n mailroom --create-namespace --set service.type=NodePort
-  - rest
+  - settle
   - ssh controlplane "helm upgrade postcard postcard --repo http://charts.lab:8080 --version 1.3.2 -n mailroom --reuse-values --set greeting='__GREETING__'"
-  - rest
+  - settle
   - ssh controlplane 'helm upgrade postcard postcard --repo http://charts.lab:8080 --version 1.3.2 -n mailroom --reuse-values --set image.tag=__BAD__ --wait --timeout 30s || true'
 checks:
   - id: history

@@ -38,7 +38,7 @@ hints:
   - A context refers to an entry in `users`. `kubectl config view` shows its certificate only with `--raw`.
   - Decode `client-certificate-data` with `base64 -d`. `openssl x509 -noout -subject -in user.crt` prints the subject.
 prepare:
-  - rest
+  - settle
 checks:
   - id: contexts
     kind: file

@@ -63,13 +63,13 @@ checks:
     why: The path match type and the backend of each rule determine which application receives a request.
     weight: 50
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: bistro-gw, namespace: bistro, port: 80, name: __HOST__, path: /__PATH__, status: 200, body: the menu}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: bistro-gw, namespace: bistro, port: 80, name: __HOST__, path: /__PATH__/today, status: 200, body: the menu}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: bistro-gw, namespace: bistro, port: 80, name: __HOST__, path: /wine, status: 200, body: the drinks}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: bistro-gw, namespace: bistro, port: 80, name: __HOST__, path: /, status: 200, body: the drinks}
   - id: others
     kind: object

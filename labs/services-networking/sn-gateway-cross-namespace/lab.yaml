@@ -59,7 +59,7 @@ checks:
     why: Status conditions only describe the configuration, while a request also tests the Gateway and the backend Pods.
     weight: 30
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: town-gw, namespace: infra, port: 80, name: ward.lab, status: 200, body: the stock}
   - id: label
     kind: object

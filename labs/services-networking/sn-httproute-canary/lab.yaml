@@ -43,7 +43,7 @@ checks:
     why: Testers can only verify the canary release if the header match takes precedence over the weighted rule.
     weight: 40
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: shop-gw, namespace: market, port: 80, headers: {__HEADER__: 'yes'}, body: till two}
         share: {of: 15, least: 100, most: 100}
   - id: others
@@ -52,10 +52,10 @@ checks:
     why: Sending only a small share of the traffic to a new release limits the impact if it is faulty.
     weight: 40
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: shop-gw, namespace: market, port: 80, body: till two}
         share: {of: 120, least: 2, most: 34}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: shop-gw, namespace: market, port: 80, headers: {__HEADER__: 'no'}, body: till one}
         share: {of: 20, least: 50, most: 100}
   - id: route

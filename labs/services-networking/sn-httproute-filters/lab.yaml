@@ -91,10 +91,10 @@ checks:
     weight: 30
     within: 10
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: museum-gw, namespace: museum, port: 443, tls: true, name: museum.lab, path: /__OLD__/7, body: catalog received /__NEW__/7}
         share: {of: 8, least: 100, most: 100}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: museum-gw, namespace: museum, port: 443, tls: true, name: museum.lab, path: /__OLD__/maps/12, status: 200, body: received /__NEW__/maps/12}
   - id: mirror
     kind: host

@@ -48,9 +48,9 @@ checks:
     why: The rules of an HTTPRoute apply to all of its hostnames, whereas each Ingress rule has its own host.
     weight: 25
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: www.__DOMAIN__, path: /, status: 200, body: opening hours}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: www.__DOMAIN__, path: /tickets, status: 200, body: opening hours}
   - id: api
     kind: probe
@@ -58,13 +58,13 @@ checks:
     why: A different path type or port changes which requests reach a Service.
     weight: 35
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tickets/42, status: 200, body: ticket office}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tides, status: 200, body: high tide}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /tides/today, status: 404}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 443, tls: true, name: api.__DOMAIN__, path: /, status: 404}
   - id: redirect
     kind: probe
@@ -73,9 +73,9 @@ checks:
     weight: 15
     kept: true
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 80, name: www.__DOMAIN__, path: /, status: 301}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: entrance, namespace: __NS__, port: 80, name: api.__DOMAIN__, path: /tickets, status: 301}
   - id: gone
     kind: absent

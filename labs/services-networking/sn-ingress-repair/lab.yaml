@@ -41,7 +41,7 @@ checks:
     why: An ingress controller returns 404 for any host that is not in one of the Ingresses that it handles.
     weight: 40
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {service: ingress-nginx-controller, namespace: ingress-nginx, port: 80, name: tea.lab, status: 200, body: a cup of tea}
   - id: coffee
     kind: probe
@@ -49,7 +49,7 @@ checks:
     why: An ingress controller returns 503 when it finds no ready endpoints for the backend of a rule.
     weight: 40
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {service: ingress-nginx-controller, namespace: ingress-nginx, port: 80, name: coffee.lab, status: 200, body: a cup of coffee}
   - id: ingresses
     kind: absent

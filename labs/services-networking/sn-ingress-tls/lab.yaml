@@ -86,7 +86,7 @@ checks:
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: reader
-    anew: true
+    allowRecreate: true
     fields: [spec.rules, spec.ingressClassName]
 explanation: |
   `spec.tls` maps hostnames to Secrets of type `kubernetes.io/tls`, which store their data under the keys `tls.crt` and

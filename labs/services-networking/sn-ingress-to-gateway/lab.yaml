@@ -38,7 +38,7 @@ hints:
 prepare:
   - ssh controlplane 'openssl req -x509 -newkey rsa:2048 -nodes -days 365 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=__HOST__ -addext subjectAltName=DNS:__HOST__ && kubectl --kubeconfig /etc/kubernetes/admin.conf create namespace post && kubectl --kubeconfig /etc/kubernetes/admin.conf create secret tls __SECRET__ -n post --cert=/tmp/tls.crt --key=/tmp/tls.key && rm /tmp/tls.key /tmp/tls.crt'
   - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.14.1/deploy/static/provider/cloud/deploy.yaml
-  - rest
+  - settle
   - kubectl apply -f post.yaml
 checks:
   - id: listener
@@ -68,13 +68,13 @@ checks:
     why: Any difference in paths, backends or certificate breaks existing clients once the Ingress is deleted.
     weight: 45
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: parcel-gw, namespace: post, port: 443, tls: true, name: __HOST__, path: /letters, status: 200, body: a letter, secret: __SECRET__}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: parcel-gw, namespace: post, port: 443, tls: true, name: __HOST__, path: /letters/new, status: 200, body: a letter}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: parcel-gw, namespace: post, port: 443, tls: true, name: __HOST__, path: /parcels/new, status: 200, body: a parcel, secret: __SECRET__}
-      - from: {machine: base}
+      - from: {host: base}
         to: {gateway: parcel-gw, namespace: post, port: 443, tls: true, name: __HOST__, path: /stamps, status: 404}
   - id: gone
     kind: absent

@@ -30,7 +30,7 @@ hints:
   - '`kubectl explain service.spec.externalTrafficPolicy` shows which policy preserves the source IP address.'
 prepare:
   - kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml
-  - rest
+  - settle
   - kubectl apply -f pool.yaml -f kiosk.yaml
 checks:
   - id: service
@@ -56,7 +56,7 @@ checks:
     why: Only a request to the external IP address shows that the traffic reaches the Pods without source NAT.
     weight: 40
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {service: kiosk-lb, namespace: square, port: 80, path: /clientip, status: 200, body: '172.30.1.1:'}
   - id: report
     kind: file

@@ -55,28 +55,28 @@ checks:
     tries:
       - from: {namespace: __AUDIT__, pod: helper}
         to: {namespace: __NS__, selector: app=__APP__, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: default, labels: {app: __SCANNER__}}
         to: {namespace: __NS__, selector: app=__APP__, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {app: __SCANNER__}}
         to: {namespace: __NS__, selector: app=__APP__, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __AUDIT__, pod: __SCANNER__}
         to: {namespace: __NS__, selector: app=__APP__, port: 9000}
-        answers: false
+        reachable: false
       - from: {namespace: __AUDIT__, pod: __SCANNER__}
         to: {namespace: __NS__, selector: app=lift, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __AUDIT__, pod: __SCANNER__}
         to: {host: 203.0.113.20, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: __AUDIT__, pod: __SCANNER__}
         to: {namespace: default, selector: app=__APP__, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __AUDIT__, labels: {app: newcomer}}
         to: {namespace: __NS__, selector: app=lift, port: __PORT__}
-        answers: false
+        reachable: false
   - id: sealed-kept
     kind: unchanged
     title: NetworkPolicy sealed is unchanged

@@ -56,19 +56,19 @@ checks:
     tries:
       - from: {namespace: __FRONT__, pod: guest}
         to: {namespace: __BACK__, selector: app=props, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: default, labels: {app: usher}}
         to: {namespace: __BACK__, selector: app=props, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __BACK__, labels: {app: usher}}
         to: {namespace: __BACK__, selector: app=props, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __FRONT__, pod: usher}
         to: {namespace: __BACK__, selector: app=props, port: 9090}
-        answers: false
+        reachable: false
       - from: {namespace: __FRONT__, pod: usher}
         to: {namespace: __BACK__, selector: app=paint, port: 8080}
-        answers: false
+        reachable: false
   - id: one
     kind: object
     title: Exactly one file is applied, without changes

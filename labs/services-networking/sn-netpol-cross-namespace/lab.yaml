@@ -52,13 +52,13 @@ checks:
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
       - from: {namespace: __DESK__, pod: visitor}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __LOBBY__, pod: __ROLE__}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {role: __ROLE__}}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
-        answers: false
+        reachable: false
   - id: other-ports
     kind: probe
     title: Other ports of the books Pods are blocked
@@ -67,7 +67,7 @@ checks:
     tries:
       - from: {namespace: __DESK__, pod: __ROLE__}
         to: {namespace: __NS__, selector: tier=books, port: 9187}
-        answers: false
+        reachable: false
   - id: label
     kind: object
     title: Namespace __DESK__ is labeled team=desk

@@ -43,13 +43,13 @@ checks:
     tries:
       - from: {namespace: default, labels: {app: stranger}}
         to: {namespace: __NS__, selector: tier, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: __NS__, selector: tier=back, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: default, labels: {app: stranger}}
         to: {namespace: __NS__, selector: tier=back, port: 9090}
-        answers: false
+        reachable: false
   - id: no-egress
     kind: probe
     title: All egress traffic except DNS is denied
@@ -58,19 +58,19 @@ checks:
     tries:
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: default, selector: app=elsewhere, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {app: brand-new}}
         to: {host: 203.0.113.10, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: keys}
         to: {namespace: default, selector: app=elsewhere, port: 53}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: kube-system, selector: k8s-app=kube-dns, port: 9153}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: kube-system, selector: app=old-names, port: 53}
-        answers: false
+        reachable: false
   - id: lookups
     kind: dns
     title: The Pods can resolve DNS names

@@ -50,19 +50,19 @@ checks:
         to: {host: __NET__.250, port: 443}
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __NET__.__BAD__, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __NET__.10, port: 80}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: 8.8.8.8, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: 8.8.8.8, port: 53}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __NET__.10, port: 53}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {app: __APP__, age: new}}
         to: {host: __NET__.250, port: 443}
   - id: cluster
@@ -73,13 +73,13 @@ checks:
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: __NS__, selector: app=neighbour, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {app: __APP__}}
         to: {namespace: __NS__, selector: app=neighbour, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: kube-system, selector: k8s-app=kube-dns, port: 9153}
-        answers: false
+        reachable: false
   - id: names
     kind: dns
     title: The Pods can resolve DNS names

@@ -55,13 +55,13 @@ checks:
         to: {namespace: clinic, selector: app=charts, port: 8080}
       - from: {namespace: offsite, pod: backup}
         to: {namespace: clinic, selector: app=charts, port: 8081}
-        answers: false
+        reachable: false
       - from: {namespace: offsite, labels: {app: shell}}
         to: {namespace: clinic, selector: app=charts, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: scratch, labels: {app: backup}}
         to: {namespace: clinic, selector: app=charts, port: 8080}
-        answers: false
+        reachable: false
   - id: draft
     kind: object
     title: Only the least permissive working draft is applied
@@ -80,7 +80,7 @@ checks:
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: default-deny
-    anew: true
+    allowRecreate: true
     fields: [spec]
   - id: monitoring
     kind: unchanged
@@ -90,7 +90,7 @@ checks:
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: from-monitoring
-    anew: true
+    allowRecreate: true
     fields: [spec]
   - id: client
     kind: unchanged
@@ -100,7 +100,7 @@ checks:
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: __NARROW__
-    anew: true
+    allowRecreate: true
     fields: [spec]
 explanation: |
   `__OPEN__` has two items under `from`, which are alternatives. One of them is an empty `namespaceSelector`, so it allows

@@ -46,10 +46,10 @@ checks:
         to: {namespace: __NS__, selector: job=shelf, port: __PORT__}
       - from: {namespace: __NS__, pod: waiter}
         to: {namespace: __NS__, selector: job=shelf, port: __PORT__}
-        answers: false
+        reachable: false
       - from: {namespace: default, labels: {job: __CLIENT__}}
         to: {namespace: __NS__, selector: job=shelf, port: __PORT__}
-        answers: false
+        reachable: false
   - id: other-ports
     kind: probe
     title: Other ports are blocked
@@ -58,10 +58,10 @@ checks:
     tries:
       - from: {namespace: __NS__, pod: __CLIENT__}
         to: {namespace: __NS__, selector: job=shelf, port: 9100}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: waiter}
         to: {namespace: __NS__, selector: job=shelf, port: 9100}
-        answers: false
+        reachable: false
   - id: others
     kind: probe
     title: Egress and other Pods are not affected

@@ -78,7 +78,7 @@ checks:
     why: A Service sends traffic to every ready Pod that matches its selector, whichever Deployment owns it.
     weight: 30
     tries:
-      - from: {machine: base}
+      - from: {host: base}
         to: {host: node01, port: __PORT__, status: 200, body: spring catalog}
         share: {of: 30, least: 100, most: 100}
   - id: address
@@ -89,7 +89,7 @@ checks:
     resource: services
     namespace: __OLDNS__
     name: __OLD__
-    anew: true
+    allowRecreate: true
     condition:
       that: object.spec.clusterIP == old.spec.clusterIP && object.spec.selector == old.spec.selector && object.spec.ports.map(p, [p.port, p.targetPort]) == old.spec.ports.map(p, [p.port, p.targetPort])
       expect: the original cluster IP, port and selector

@@ -83,7 +83,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         object.spec.replicas == old.spec.replicas && object.spec.selector == old.spec.selector &&

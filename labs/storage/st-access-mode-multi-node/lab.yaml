@@ -84,7 +84,7 @@ checks:
         found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
   - id: apart
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The anti-affinity rule is unchanged
     why: Without the rule, both replicas can be scheduled on the same node, which becomes a single point of failure.
     weight: 10

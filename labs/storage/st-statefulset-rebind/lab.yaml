@@ -37,7 +37,7 @@ prepare:
   - >-
     ssh node01 'mkdir -p /srv/__FIRST__ /srv/__SECOND__ /srv/__FOREIGN__ && echo "places A to M" > /srv/__FIRST__/index &&
     echo "places N to Z" > /srv/__SECOND__/index && echo "test data" > /srv/__FOREIGN__/index'
-  - rest
+  - settle
   - kubectl delete pvc --all -n __NS__
   - kubectl delete pvc --all -n __NS__-test
 checks:

@@ -35,9 +35,9 @@ hints:
 prepare:
   - kubectl label nodes --all __KEY__=a
   - 'kubectl patch daemonset kube-flannel-ds -n kube-flannel -p ''{"spec":{"template":{"spec":{"nodeSelector":{"__KEY__":"a"}}}}}'''
-  - rest
+  - settle
   - kubectl label node __NODE__ __KEY__-
-  - rest
+  - settle
   - ssh __NODE__ rm /etc/cni/net.d/10-flannel.conflist
   - kubectl apply -f strait.yaml
   - sleep 60

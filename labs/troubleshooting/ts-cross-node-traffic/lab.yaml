@@ -34,7 +34,7 @@ hints:
   - On that node, `sudo iptables -nL INPUT --line-numbers` shows the rule that drops them. Delete only that rule with `sudo iptables -D INPUT NUMBER`.
 prepare:
   - kubectl apply -f tidewatch.yaml
-  - rest
+  - settle
   - ssh __MACHINE__ iptables -I INPUT -p tcp --dport __CLOSED__ -j DROP
   - ssh __MACHINE__ iptables -I INPUT 2 -p udp --dport 8472 -j DROP
   - sleep 1800

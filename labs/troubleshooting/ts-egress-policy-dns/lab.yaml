@@ -72,25 +72,25 @@ checks:
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: __MINE__, selector: app=__SERVICE__, port: 9090}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: __MINE__, selector: app=winch, port: 8080}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: default, selector: app=elsewhere, port: 53}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: kube-system, selector: k8s-app=kube-dns, port: 9153}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: kube-system, selector: app=old-names, port: 53}
-        answers: false
+        reachable: false
       - from: {namespace: __NS__, labels: {app: new-pod}}
         to: {host: 203.0.113.10, port: 443}
-        answers: false
+        reachable: false
       - from: {namespace: default, labels: {app: outsider}}
         to: {namespace: __NS__, selector: app=__APP__, port: 8080}
-        answers: false
+        reachable: false
   - id: closed-kept
     kind: unchanged
     title: The NetworkPolicy closed is unchanged

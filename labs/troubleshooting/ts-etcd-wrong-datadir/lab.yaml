@@ -34,7 +34,7 @@ hints:
   - In `/etc/kubernetes/manifests/etcd.yaml`, set the `hostPath` of the volume `etcd-data` to `/var/lib/etcd`.
 prepare:
   - kubectl create -f atlas.yaml
-  - rest
+  - settle
   - >-
     ssh controlplane 'sed -i "s,path: /var/lib/etcd$,path: /var/lib/__FOLDER__," /etc/kubernetes/manifests/etcd.yaml'
   - sleep 300

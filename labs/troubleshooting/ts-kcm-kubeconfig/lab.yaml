@@ -34,7 +34,7 @@ hints:
   - Run `ls /etc/kubernetes/*.conf` on the node. In `kube-controller-manager.yaml`, set `--kubeconfig=/etc/kubernetes/controller-manager.conf`.
 prepare:
   - kubectl create -f ledger.yaml
-  - rest
+  - settle
   - ssh controlplane 'sed -i s,--kubeconfig=.*,--kubeconfig=/etc/kubernetes/__FILE__, /etc/kubernetes/manifests/kube-controller-manager.yaml'
   - sleep 60
   - kubectl scale deployment poster -n ledger --replicas=__REPLICAS__

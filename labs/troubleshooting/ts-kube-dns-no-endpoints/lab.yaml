@@ -33,7 +33,7 @@ hints:
   - Fix the Service's selector with `kubectl set selector` or `kubectl edit`, and scale the Deployment with `kubectl scale`.
 prepare:
   - kubectl apply -f client.yaml
-  - rest
+  - settle
   - 'kubectl patch service kube-dns -n kube-system -p ''{"spec":{"selector":{"k8s-app":"__LABEL__"}}}'''
   - kubectl scale deployment coredns -n kube-system --replicas=1
 checks:
@@ -62,7 +62,7 @@ checks:
       deployment: {resource: deployments.apps, namespace: kube-system, name: coredns}
     # The fix must also work for new CoreDNS Pods.
     first:
-      - rest
+      - settle
       - run: kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false
         expect: the CoreDNS Pods can be recreated
         found: the Pods cannot be deleted
@@ -84,7 +84,7 @@ checks:
     resource: services
     namespace: kube-system
     name: kube-dns
-    anew: true
+    allowRecreate: true
     fields: [spec.clusterIP, spec.ports]
   - id: labels-kept
     kind: unchanged
@@ -94,7 +94,7 @@ checks:
     resource: deployments.apps
     namespace: kube-system
     name: coredns
-    anew: true
+    allowRecreate: true
     fields: [spec.selector, spec.template]
 explanation: |
   The kubelet writes the cluster IP of the Service `kube-dns` (its `clusterDNS` setting) to each Pod's

@@ -36,7 +36,7 @@ hints:
   - The files are `kubelet-client-current.pem` and `kubelet.crt` in `/var/lib/kubelet/pki`.
   - Run `sudo openssl x509 -noout -text -in FILE`, and read `Issuer` and `X509v3 Extended Key Usage`.
 prepare:
-  - rest
+  - settle
 checks:
   - id: client-issuer
     kind: file

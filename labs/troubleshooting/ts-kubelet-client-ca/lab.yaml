@@ -34,7 +34,7 @@ hints:
   - In `/var/lib/kubelet/config.yaml`, set `authentication.x509.clientCAFile` to `/etc/kubernetes/pki/ca.crt`. Then run `sudo systemctl restart kubelet`.
 prepare:
   - kubectl create -f lamp.yaml
-  - rest
+  - settle
   - ssh __NODE__ 'sed -i s,clientCAFile:.*,clientCAFile:\ /etc/kubernetes/pki/__TYPO__, /var/lib/kubelet/config.yaml; systemctl restart kubelet'
   - sleep 60
 checks:

@@ -35,7 +35,7 @@ hints:
   - Remove `address` from `/var/lib/kubelet/config.yaml`, or set it to `0.0.0.0`, and restart the kubelet.
 prepare:
   - kubectl apply -f stocktake.yaml
-  - rest
+  - settle
   - >-
     ssh __NODE__ 'sed -i -e "1i address: 127.0.0.1" -e "/^rotateCertificates/i readOnlyPort: 0" /var/lib/kubelet/config.yaml && systemctl restart kubelet'
   - sleep 60

@@ -33,7 +33,7 @@ hints:
   - Delete the large file in `/var/log/batch`. The condition clears after five minutes, or immediately if you restart the kubelet. Then run `kubectl delete pods -n batch --field-selector status.phase=Failed`.
 prepare:
   - kubectl create -f batch.yaml
-  - rest
+  - settle
   - ssh node01 'mkdir -p /var/log/batch; echo "1204 pages, 3 errors" > /var/log/batch/summary.log; fallocate -l 14G /var/log/batch/__FILE__'
   - sleep 60
 checks:

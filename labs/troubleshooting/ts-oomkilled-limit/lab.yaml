@@ -79,7 +79,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         object.spec.template.spec.containers.map(c, c.image) == old.spec.template.spec.containers.map(c, c.image) &&

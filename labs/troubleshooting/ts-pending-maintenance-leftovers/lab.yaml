@@ -36,7 +36,7 @@ hints:
   - Check the STATUS column of `kubectl get nodes` and the taints of each worker node. Use `kubectl uncordon` and `kubectl taint`.
 prepare:
   - kubectl apply -f belt.yaml
-  - rest
+  - settle
   - kubectl patch node node01 -p '{"spec":{"unschedulable":true}}'
   - kubectl patch node node02 -p '{"spec":{"taints":[{"key":"__KEY__","value":"disks","effect":"NoSchedule"}]}}'
   - kubectl scale deployment __APP__ -n __NS__ --replicas=__REPLICAS__

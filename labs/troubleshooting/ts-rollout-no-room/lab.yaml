@@ -34,7 +34,7 @@ hints:
   - Divide the rest by 4, for 3 replicas and 1 surge Pod, and round down. Scale to 0 first, because the old Pods keep their requests.
 prepare:
   - kubectl create -f kiln.yaml
-  - rest
+  - settle
   - kubectl set image deployment kiln -n __NS__ kiln=nginx:1.29
 checks:
   - id: request
@@ -84,7 +84,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: kiln
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         object.spec.strategy == old.spec.strategy && object.spec.template.spec.nodeSelector == old.spec.template.spec.nodeSelector &&

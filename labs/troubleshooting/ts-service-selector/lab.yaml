@@ -56,7 +56,7 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: 'app=__APP__,release=__NEW__'}
     # The fix must also work for new Pods.
     first:
-      - rest
+      - settle
       - run: kubectl rollout restart deployment __APP__ -n __NS__
         expect: Deployment __APP__ can be rolled out again
         found: the Deployment is missing or paused

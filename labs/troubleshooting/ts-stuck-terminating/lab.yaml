@@ -35,7 +35,7 @@ hints:
 prepare:
   - kubectl apply -f crd.yaml
   - kubectl apply -f fair.yaml
-  - rest
+  - settle
   - kubectl delete namespace __OLD__ --wait=false
   - kubectl delete pvc ticket-scans -n fair --wait=false
   - sleep 30

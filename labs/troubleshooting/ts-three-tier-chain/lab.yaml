@@ -132,7 +132,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: api
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         object.spec.template.spec.containers.map(c, [c.image, c.?command.orValue([]), c.volumeMounts]) == old.spec.template.spec.containers.map(c, [c.image, c.?command.orValue([]), c.volumeMounts])

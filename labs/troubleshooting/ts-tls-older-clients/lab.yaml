@@ -74,7 +74,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: tollgate
-    anew: true
+    allowRecreate: true
     fields: [spec.template.spec.containers, spec.template.spec.volumes]
 explanation: |
   The Deployment mounts two ConfigMaps. `tollgate-main` allows every TLS version in the `http` block, but the `server`

@@ -31,7 +31,7 @@ hints:
   - '`kubectl top pods -A -l line=__LINE__ --sort-by=cpu` lists the Pod first.'
 prepare:
   - kubectl apply -f lines.yaml
-  - rest
+  - settle
   - sleep 60
 checks:
   - id: name

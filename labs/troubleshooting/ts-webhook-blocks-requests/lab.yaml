@@ -35,7 +35,7 @@ hints:
   - Find the configurations whose `clientConfig` refers to the namespace `__ADDON__-system`, and delete them. They are `__MUTATING__` and `__VALIDATING__`.
 prepare:
   - kubectl apply -f bakery.yaml
-  - rest
+  - settle
   - kubectl apply -f webhooks.yaml
 checks:
   - id: accepted

@@ -88,7 +88,7 @@ checks:
     resource: cronjobs.batch
     namespace: __NS__
     name: almanac
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         object.spec.schedule == old.spec.schedule && old.spec.jobTemplate.spec.template.spec.containers.all(o,

@@ -96,7 +96,7 @@ checks:
         found: object.status.?containerStatuses.orValue([]).map(c, c.state.?waiting.?reason.orValue("not running"))
   - id: template
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The Deployment's Pod spec is unchanged
     why: A manual change to the Pod spec would be overwritten by the application's next release.
     weight: 10

@@ -105,7 +105,7 @@ checks:
           ready.stdout.contains("false") ? "a container that does not keep running" : "a log that gets no new lines"
   - id: gauge-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The gauge container is unchanged
     why: A second container adds log streaming without any change to the application itself.
     weight: 10

@@ -101,7 +101,7 @@ checks:
         found: 'log.status != 0 ? "no log, because the container is missing or has not started" : log.stdout == "" ? "an empty log" : "a log that lacks lines of out.log"'
   - id: scribe-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The scribe container is unchanged
     why: A sidecar adds log streaming without any change to the application itself.
     weight: 15

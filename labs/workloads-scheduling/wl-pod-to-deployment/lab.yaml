@@ -98,7 +98,7 @@ checks:
         expect: a Running Pod
   - id: stamper-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: stamper keeps its other settings
     why: A Pod that is recreated from memory easily loses labels, environment variables or resource requests.
     weight: 10

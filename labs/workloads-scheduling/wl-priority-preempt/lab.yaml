@@ -35,7 +35,7 @@ hints:
 prepare:
   - kubectl apply -f classes.yaml
   - kubectl apply -f quay.yaml
-  - rest
+  - settle
   - kubectl apply -f app.yaml
 checks:
   - id: class

@@ -70,7 +70,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __CRITICAL__
-    anew: true
+    allowRecreate: true
     condition:
       that: >-
         old.spec.template.spec.containers.all(o, object.spec.template.spec.containers.exists(c, c.name == o.name &&

@@ -86,7 +86,7 @@ checks:
         found: '[quantity(object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("0")).asApproximateFloat() * double(__REPLICAS__) + all.filter(p, p.spec.?nodeName.orValue("") == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
   - id: limits-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The resource limits are unchanged
     why: Lower limits cause CPU throttling or OOM kills, and missing limits let a container starve other Pods.
     weight: 10

@@ -82,7 +82,7 @@ checks:
       expect: the original containers
   - id: uploader-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The resources of uploader are unchanged
     why: Requests reserve capacity on the node, even if the container does not use it.
     weight: 10

@@ -37,7 +37,7 @@ hints:
   - Run `kubectl create secret generic NAME --from-literal=KEY=VALUE` with the name and key from `secretKeyRef`. The kubelet retries automatically.
 prepare:
   - kubectl create -f old.yaml
-  - rest
+  - settle
   - kubectl replace -f new.yaml
   - sleep 100
 checks:

@@ -30,11 +30,11 @@ hints:
   - Check the history again after the rollback. The restored revision has a new number.
 prepare:
   - kubectl create -f alder.yaml
-  - rest
+  - settle
   - kubectl replace -f birch.yaml
-  - rest
+  - settle
   - kubectl replace -f cedar.yaml
-  - rest
+  - settle
   - kubectl replace -f elder.yaml
   - sleep 25
   - kubectl replace -f elder-again.yaml

@@ -97,7 +97,7 @@ checks:
         found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
   - id: container-kept
     kind: unchanged
-    anew: true
+    allowRecreate: true
     title: The image and command are unchanged
     why: A security context restricts an application without any change to the application itself.
     weight: 10

@@ -36,7 +36,7 @@ prepare:
   - kubectl label node node02 topology.kubernetes.io/zone=__ZONE__-b
   - 'kubectl patch node node02 -p ''{"spec":{"unschedulable":true}}'''
   - kubectl apply -f app.yaml
-  - rest
+  - settle
   - 'kubectl patch node node02 -p ''{"spec":{"unschedulable":false}}'''
 checks:
   - id: two-and-two

@@ -222,7 +222,7 @@ export function createDiskSessionStore(
     labs: () => readOfferedLabs(home),
     findLab: readLab,
     labInUse: (id) =>
-      (parseIncidentId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)) ?? kept.read()?.[id],
+      (parseIncidentId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)) ?? kept.find(id),
     saveLabs: (labs) => kept.change(() => Object.fromEntries(labs.map((lab) => [lab.id, lab]))),
     exams: () => readExams(),
     drills: () => readDrills(),

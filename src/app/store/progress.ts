@@ -1,4 +1,5 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
+import { type Lab, resolveCheckAliases } from '#practice/labs/index.ts';
 import { createEmptyProgress, type UserProgress } from '#practice/session/labs/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
@@ -33,5 +34,10 @@ export class ExamFile extends DatabaseFile<'exam'> {
 export class LabsFile extends DatabaseFile<'labs'> {
   constructor(home: string) {
     super(home, 'labs');
+  }
+
+  find(id: string): Lab | undefined {
+    const lab = this.read()?.[id];
+    return lab && resolveCheckAliases(lab);
   }
 }

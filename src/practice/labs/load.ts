@@ -6,14 +6,14 @@ import type { CheckSpec } from './checks/kind.ts';
 import { canGradeOnRealCluster } from './grade.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
 import { LabError, PositionedYaml } from './positionedYaml.ts';
-import { invalidSetupStepMessage, type PreparationError, setupCommands } from './prepare.ts';
-import { checkSchema, checkKindNames, outerLabSchema } from './schema.ts';
+import { invalidSetupStepMessage, type PreparationError, isSetupStep } from './prepare.ts';
+import { checkSchema, checkKindNames, outerLabSchema, resolveCheckAliases } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
 import { defaultsForFolder, listRawPages, validateReferences, withCheckDefaults } from './steps/load.ts';
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
-import { QuoteError, splitCommandLine } from './splitCommandLine.ts';
+import { QuoteError } from './splitCommandLine.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
 
 /** The contents of a lab's files, by path relative to its directory. */
@@ -37,19 +37,20 @@ export function loadLab(directory: string, texts: LabFiles, pages?: readonly str
     ...(hasSteps(document.value) ? [] : validateLabFiles(directory, texts)),
   ];
   if (errors.length > 0) throw new LabError(errors);
-  if (hasSteps(document.value))
+  const value = resolveCheckAliases(document.value);
+  if (hasSteps(value))
     return {
       profile: 'standard',
       ...defaultsForFolder(directory),
-      ...document.value,
-      steps: document.value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
+      ...value,
+      steps: value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
       files: filesUnder(texts, 'files/'),
     };
   return {
     profile: 'standard',
     prepare: [],
     given: [],
-    ...document.value,
+    ...value,
     files: filesUnder(texts, 'files/'),
     solution: texts['solution.sh'] as string,
     wrong: filesUnder(texts, 'wrong/'),
@@ -226,9 +227,7 @@ function validateNames(value: Json, directory: string, texts: LabFiles): SchemaV
 export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaValuePath): SchemaViolation[] =>
   lines.flatMap((line, i): SchemaViolation[] => {
     try {
-      return setupCommands.includes(splitCommandLine(line)[0] ?? '')
-        ? []
-        : [{ path: [...path, i], message: invalidSetupStepMessage }];
+      return isSetupStep(line) ? [] : [{ path: [...path, i], message: invalidSetupStepMessage }];
     } catch (error) {
       if (error instanceof QuoteError) return [{ path: [...path, i], message: error.message }];
       throw error;

@@ -9,8 +9,17 @@ import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 export const maxSettleMs = 5 * 60_000;
 
 /** The commands that a setup step may start with. */
-export const setupCommands = ['kubectl', 'ssh', 'sleep', 'rest'];
+const setupCommands = ['kubectl', 'ssh', 'sleep', 'settle'];
 export const invalidSetupStepMessage = `a setup step must start with one of: ${setupCommands.join(', ')}`;
+
+/** Splits a setup step into words. `rest` is the deprecated name of `settle`. */
+function splitSetupStep(line: string): [command: string, ...argv: string[]] {
+  const [command = '', ...argv] = splitCommandLine(line);
+  return [command === 'rest' ? 'settle' : command, ...argv];
+}
+
+/** Whether the line starts with a known command. Throws a QuoteError if it cannot be parsed. */
+export const isSetupStep = (line: string): boolean => setupCommands.includes(splitSetupStep(line)[0]);
 
 /** A setup step failed. */
 export class PreparationError extends Error {
@@ -45,16 +54,16 @@ const trimErrorOutput = (stderr: string): string =>
   stderr.trim().replace(/(?<=.)\ncommand terminated with exit code \d+$/s, '');
 
 /**
- * Runs one step: `sleep 30`, `rest`, `kubectl ...`, or `ssh node01 ...`, which runs as root on that host. Checks also
+ * Runs one step: `sleep 30`, `settle`, `kubectl ...`, or `ssh node01 ...`, which runs as root on that host. Checks also
  * use it, on copies of the cluster.
  */
 export function runSetupStep(line: string, world: LabCluster, files: Readonly<Record<string, string>>): void {
-  const [command, ...argv] = splitCommandLine(line);
+  const [command, ...argv] = splitSetupStep(line);
   if (command === 'sleep') {
     world.advance(world.now + Number(argv[0]) * 1000);
     return;
   }
-  if (command === 'rest') {
+  if (command === 'settle') {
     world.settle(world.now + maxSettleMs);
     return;
   }

@@ -8,6 +8,7 @@ import { skillsField } from './skills.ts';
 import { hostFilesField, pageSchema, stepsSchema } from './steps/schema.ts';
 import { valuesField } from './valueLists.ts';
 import { kubernetesField } from './release.ts';
+import { resolveAliases } from './aliases.ts';
 
 export const stringField = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
 export const stringListField = (description: string): JsonSchema => ({
@@ -61,6 +62,21 @@ export function checkSchema(kind: string, required = ['id', 'title', 'weight']):
   };
 }
 
+interface CheckOwner {
+  checks?: readonly { kind: string }[];
+  steps?: readonly CheckOwner[];
+}
+
+/** Returns a lab or a drill with the deprecated keys in its checks renamed. Saved labs can have them too. */
+export function resolveCheckAliases<Owner extends CheckOwner>(owner: Owner): Owner {
+  const { checks, steps } = owner;
+  return {
+    ...owner,
+    ...(checks && { checks: checks.map((check) => resolveAliases(checkSchema(check.kind) ?? {}, check)) }),
+    ...(steps && { steps: steps.map(resolveCheckAliases) }),
+  };
+}
+
 export const checkKindNames = (): string[] => checkKinds.map(({ kind }) => kind);
 
 /** All fields except the checks, whose schema depends on their kind. */
@@ -95,7 +111,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   task: stringField('The task, in Markdown'),
   hints: stringListField('Hints, from a nudge to nearly the answer'),
   prepare: stringListField(
-    'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `rest`',
+    'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `settle`',
   ),
   given: stringListField('Files in files/ that are copied to the home and working directories'),
   hostFiles: hostFilesField,

@@ -68,7 +68,11 @@ function validateProperties(
   const inside = Object.keys(value).flatMap((key): SchemaViolation[] => {
     const schema = properties[key] ?? additionalProperties;
     if (schema === false) return [{ path: [...path, key], message: `unknown field ${key}`, key: true }];
-    return schema === true ? [] : validateAgainstSchema(schema, value[key], [...path, key]);
+    if (schema === true) return [];
+    const { aliasOf } = schema;
+    if (aliasOf !== undefined && value[aliasOf] !== undefined)
+      return [{ path: [...path, key], message: `${key} is the deprecated name of ${aliasOf}; remove it`, key: true }];
+    return validateAgainstSchema(schema, value[key], [...path, key]);
   });
   return [...missing, ...inside];
 }

@@ -65,7 +65,7 @@ const pages: DocsPage[] = [
     group: 'workloads-scheduling',
     title: 'Pods',
     profile: 'standard',
-    words: [],
+    keywords: [],
     text: 'A pod has containers.',
   },
   {
@@ -74,7 +74,7 @@ const pages: DocsPage[] = [
     title: 'Claims',
     competency: 'What claim is about',
     profile: 'standard',
-    words: ['pvc'],
+    keywords: ['pvc'],
     text: claims,
   },
 ];

@@ -83,11 +83,9 @@ it('labs, drills and pages use standard terms', () => {
     ...readPages().map(({ id, title, text }) => ({ id, title, text })),
   ];
   const found = texts.flatMap(({ id, ...rest }) =>
-    (
-      JSON.stringify(rest, (key, value) => (key === 'anew' || key === 'id' ? undefined : value)).match(
-        nonStandardTerms,
-      ) ?? []
-    ).map((word) => `${id}: ${word}`),
+    (JSON.stringify(rest, (key, value) => (key === 'id' ? undefined : value)).match(nonStandardTerms) ?? []).map(
+      (word) => `${id}: ${word}`,
+    ),
   );
   expect(found).toEqual([]);
 });

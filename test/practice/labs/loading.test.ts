@@ -179,7 +179,7 @@ describe('errors', () => {
       'a preparation that is not kubectl',
       'kubectl create',
       'helm install',
-      'labs/storage/demo/lab.yaml:11:5: a setup step must start with one of: kubectl, ssh, sleep, rest',
+      'labs/storage/demo/lab.yaml:11:5: a setup step must start with one of: kubectl, ssh, sleep, settle',
     ],
   ])('%s', (_, from, to, expected) => {
     expect(good).toContain(from);

@@ -6,10 +6,11 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { resolveLabHostname, type LabCluster } from '../labCluster.ts';
 import type { Finding, JsonSchema } from './kind.ts';
+import { fieldWithAlias } from '../aliases.ts';
 
 export interface CheckClientSpec {
   /** A host to use instead of a Pod. */
-  machine?: string;
+  host?: string;
   namespace?: string;
   /** The name of an existing Pod. */
   pod?: string;
@@ -25,7 +26,11 @@ export const fromField: JsonSchema = {
   type: 'object',
   description: 'The client: a Pod by name, a running Pod by selector, a temporary Pod, or a host',
   properties: {
-    machine: { type: 'string', minLength: 1, description: 'A host instead of a Pod: a node or `base`' },
+    ...fieldWithAlias('host', 'machine', {
+      type: 'string',
+      minLength: 1,
+      description: 'A host instead of a Pod: a node or `base`',
+    }),
     namespace: { type: 'string', minLength: 1, description: 'The namespace of the Pod' },
     pod: { type: 'string', minLength: 1, description: 'The name of an existing Pod' },
     selector: { type: 'string', minLength: 1, description: 'Any running Pod that matches this label selector' },
@@ -58,21 +63,15 @@ const container = {
   },
 };
 
-/** Resolves `from.machine` to a hostname. A client on `base` stays outside the cluster even if the user works on a node. */
+/** Resolves `from.host` to a hostname. A client on `base` stays outside the cluster even if the user works on a node. */
 export function resolveClientHost(from: CheckClientSpec, world: LabCluster): CheckClientSpec {
-  if (from.machine === undefined || world.hosts.some((host) => host === world.base)) return from;
-  return { ...from, machine: resolveLabHostname(world, from.machine) };
+  if (from.host === undefined || world.hosts.some((host) => host === world.base)) return from;
+  return { ...from, host: resolveLabHostname(world, from.host) };
 }
 
 /** Describes the client, such as `Pod client in namespace mill` or `a Pod in namespace mill`. */
-export function describeClient({
-  machine,
-  namespace = 'default',
-  pod,
-  selector,
-  labels = {},
-}: CheckClientSpec): string {
-  if (machine) return machine === 'base' ? 'the base host' : machine;
+export function describeClient({ host, namespace = 'default', pod, selector, labels = {} }: CheckClientSpec): string {
+  if (host) return host === 'base' ? 'the base host' : host;
   const which =
     selector ??
     Object.entries(labels)
@@ -95,7 +94,7 @@ export class CheckClients {
     command: readonly string[],
   ): CheckCommandResult | { cannot: Finding } {
     const from = { ...rest, namespace };
-    if (from.machine) return this.world.shell(from.machine, command.map(singleQuoted).join(' '));
+    if (from.host) return this.world.shell(from.host, command.map(singleQuoted).join(' '));
     const key = JSON.stringify(from);
     const pod = this.pods.get(key) ?? this.start(from);
     if (typeof pod !== 'string') return pod;

@@ -44,7 +44,7 @@ const nonEmpty: JsonSchema = { type: 'string', minLength: 1 };
 export const firstField: JsonSchema = {
   type: 'array',
   minItems: 1,
-  description: 'Commands to run on the copy first: kubectl commands, `ssh HOST COMMAND`, `sleep SECONDS` or `rest`',
+  description: 'Commands to run on the copy first: kubectl commands, `ssh HOST COMMAND`, `sleep SECONDS` or `settle`',
   items: {
     anyOf: [
       nonEmpty,

@@ -20,6 +20,11 @@ export interface JsonSchema {
   minimum?: number;
   maximum?: number;
   pattern?: string;
+  /** The current name of a deprecated key; see aliases.ts. */
+  aliasOf?: string;
+  /** For editors. */
+  deprecated?: true;
+  deprecationMessage?: string;
 }
 
 /** One check of a lab, as written in lab.yaml. */

@@ -22,6 +22,7 @@ import {
   requestFields,
   type ProbeRequestSpec,
 } from './request.ts';
+import { fieldWithAlias } from '../aliases.ts';
 
 interface ProbeDestination extends ProbeRequestSpec {
   /** A DNS name as the client resolves it, or an IP address. */
@@ -51,7 +52,7 @@ interface ResponseShare {
 interface ConnectionTest {
   from: CheckClientSpec;
   to: ProbeDestination;
-  answers?: boolean;
+  reachable?: boolean;
   share?: ResponseShare;
 }
 
@@ -141,14 +142,14 @@ const describeDestination = ({ words, port, path = '', name }: ResolvedDestinati
 
 /** Compares the outcome of one connection with the expected result. */
 function evaluateOutcome(
-  { from, answers = true }: ConnectionTest,
+  { from, reachable = true }: ConnectionTest,
   target: ResolvedDestination,
   outcome: ProbeCheckOutcome,
   certificate: string | undefined,
 ): Finding[] {
   const { status, body, secret } = target;
   const what = describeDestination(target);
-  if (!answers)
+  if (!reachable)
     return outcome.reached
       ? [{ expected: `${describeClient(from)} cannot connect to ${what}`, found: 'the connection succeeds' }]
       : [];
@@ -229,7 +230,10 @@ export const probe: CheckKind<ProbeSpec> = {
         properties: {
           from: fromField,
           to: toField,
-          answers: { type: 'boolean', description: 'False if the connection must fail' },
+          ...fieldWithAlias('reachable', 'answers', {
+            type: 'boolean',
+            description: 'False if the connection must fail',
+          }),
           share: shareField,
         },
         required: ['from', 'to'],

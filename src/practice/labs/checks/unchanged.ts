@@ -5,6 +5,7 @@ import { isCelTrue, toCel } from '../cel.ts';
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { lookUpTarget, describeTarget, type CheckTarget, targetFields } from './target.ts';
+import { fieldWithAlias } from '../aliases.ts';
 
 interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
   /** The field paths that must not change. Defaults to the object's identity and everything except its status. */
@@ -12,7 +13,7 @@ interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
   /** A CEL condition on `old` and `object`, for cases where equality of fields is too strict. */
   condition?: { that: string; expect: string };
   /** Allow the object to be deleted and recreated with the same content. */
-  anew?: boolean;
+  allowRecreate?: boolean;
   path?: string;
   host?: string;
 }
@@ -53,7 +54,7 @@ function comparableFields(object: KubeObject): Json {
 
 function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): Finding[] {
   const what = describeTarget(spec as CheckTarget);
-  if (!spec.anew && old.metadata.uid !== object.metadata.uid)
+  if (!spec.allowRecreate && old.metadata.uid !== object.metadata.uid)
     return [{ expected: `${what} is unchanged`, found: 'it was deleted and recreated', slip: 'anew' }];
   const { condition, fields } = spec;
   if (condition)
@@ -88,7 +89,10 @@ export const unchanged: CheckKind<UnchangedSpec> = {
       required: ['that', 'expect'],
       additionalProperties: false,
     },
-    anew: { type: 'boolean', description: 'True if the object may be deleted and recreated with the same content' },
+    ...fieldWithAlias('allowRecreate', 'anew', {
+      type: 'boolean',
+      description: 'True if the object may be deleted and recreated with the same content',
+    }),
     path: { type: 'string', minLength: 1, description: 'A file, instead of an object' },
     host: {
       type: 'string',

@@ -5,7 +5,7 @@ import type { CheckSpec, JsonSchema } from '../checks/kind.ts';
 import { validateCheck, validateSetupSteps } from '../load.ts';
 import type { ValueLists } from '../lab.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
-import { checkKindNames, stringField, stringListField } from '../schema.ts';
+import { checkKindNames, resolveCheckAliases, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
 import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { definedPlaceholders, validateValues, valuesField } from '../valueLists.ts';
@@ -50,7 +50,7 @@ const schema: JsonSchema = {
           tip: stringField('Markdown that is shown with the solution'),
           profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
           kubernetes: kubernetesField,
-          prepare: stringListField('kubectl commands, `sleep SECONDS`, `rest`'),
+          prepare: stringListField('kubectl commands, `sleep SECONDS`, `settle`'),
           files: { type: 'object', additionalProperties: { type: 'string' }, description: 'File contents by name' },
           given: stringListField('Files that are copied to the home directory'),
           checks: {
@@ -126,7 +126,7 @@ export function loadDrills(file: string, source: string, skills?: readonly Skill
   const shared = value.kubernetes === undefined ? {} : { kubernetes: value.kubernetes };
   const drills = value.drills.map((drill: Json) => withSharedValues({ ...shared, ...drill }, value.values));
   document.throwIfInvalid(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));
-  return drills.map(
+  return drills.map(resolveCheckAliases).map(
     ({ par_seconds, checks, ...rest }: Json): Drill => ({
       title: rest.id.replace('dr-', ''),
       skills: value.skills ?? [],

@@ -6,6 +6,7 @@ import { docsField, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
 import { validateAgainstSchema } from '../validate.ts';
 import { type DocsPage, type PageGroup, pageGroups } from './page.ts';
+import { fieldWithAlias, resolveAliases } from '../aliases.ts';
 
 /** The schema of the YAML front matter. */
 const frontMatterSchema: JsonSchema = {
@@ -20,7 +21,7 @@ const frontMatterSchema: JsonSchema = {
       description: 'The cluster profile that the examples need; defaults to standard',
     },
     after: stringField('The ID of a page whose commands must run first'),
-    words: stringListField('Further search keywords'),
+    ...fieldWithAlias('keywords', 'words', stringListField('Further search keywords')),
     docs: docsField,
   },
   required: ['title'],
@@ -50,13 +51,13 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
     throw new LabError([`${file}: the directory must be one of ${Object.keys(pageGroups).join(', ')}`]);
   const fence = validateCodeFences(body, front.split('\n').length + 2);
   if (fence !== undefined) throw new LabError([`${file}:${fence}`]);
-  const { title, ...more } = document.value;
+  const { title, ...more } = resolveAliases(frontMatterSchema, document.value);
   return {
     id: name.replace(/\.md$/, ''),
     group: group as PageGroup,
     title,
     profile: 'standard',
-    words: [],
+    keywords: [],
     ...more,
     text: body.trim(),
   };

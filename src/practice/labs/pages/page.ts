@@ -20,7 +20,7 @@ export interface DocsPage {
   /** The ID of a page whose commands must run first on a new cluster. */
   after?: string;
   /** Further search keywords. */
-  words: readonly string[];
+  keywords: readonly string[];
   docs?: readonly DocsLink[];
   /** Markdown. */
   text: string;

@@ -35,7 +35,7 @@ function normalizePage(page: DocsPage): NormalizedPage {
   if (known) return known;
   const made = {
     text: normalizeText(page.text),
-    vocabulary: new Set(normalizeText([page.title, ...page.words, page.text].join(' ')).match(/[a-z][a-z-]{2,}/g)),
+    vocabulary: new Set(normalizeText([page.title, ...page.keywords, page.text].join(' ')).match(/[a-z][a-z-]{2,}/g)),
   };
   normalizedPages.set(page, made);
   return made;
@@ -47,9 +47,9 @@ const scoringRules: readonly [worth: number, has: (page: DocsPage, word: string)
   [100, ({ title, id }, word) => wordPrefixPattern(word).test(normalizeText(`${title} ${id}`))],
   [
     90,
-    ({ title, words }, word) =>
+    ({ title, keywords }, word) =>
       normalizeText(title).replaceAll(' ', '').includes(word) ||
-      wordPrefixPattern(word).test(normalizeText(words.join(' '))),
+      wordPrefixPattern(word).test(normalizeText(keywords.join(' '))),
   ],
   [60, ({ text }, word) => new RegExp(`^kind: ${escapeRegExp(word)}s?$`, 'im').test(text)],
   [40, ({ text }, word) => new RegExp(`^#.*${escapeRegExp(word)}`, 'im').test(text)],

@@ -112,7 +112,7 @@ function validateExpectations({ steps, expectations = {} }: Json): SchemaViolati
 
 function validateStep({ checks = [], prepare }: Json, i: number): SchemaViolation[] {
   const path = ['steps', i];
-  const waitIndex = (prepare ?? []).findIndex((line: string) => /^(sleep|rest)\b/.test(line));
+  const waitIndex = (prepare ?? []).findIndex((line: string) => /^(sleep|settle|rest)\b/.test(line));
   return [
     ...withCheckDefaults(checks).flatMap((check, j): SchemaViolation[] =>
       readOnlyCheckKinds.includes(check.kind)

@@ -2,7 +2,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
-import { checkStatusOf, type Lab } from '../../labs/index.ts';
+import { checkStatusOf, type Lab, resolveCheckAliases } from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { findOpenFault } from '../incidents/hints.ts';
 import { scoreLab } from '../labs/score.ts';
@@ -36,8 +36,10 @@ export class RecordedAttempt {
     };
     [this.record, this.live] =
       store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
-    this.lab = labForTask(this.record.setup.template, this.record.setup);
-    this.checksText = JSON.stringify(this.lab.checks);
+    const recorded = labForTask(this.record.setup.template, this.record.setup);
+    // Saved grades are keyed by the checks as they were recorded.
+    this.checksText = JSON.stringify(recorded.checks);
+    this.lab = resolveCheckAliases(recorded);
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
     const last = this.live ? 'live' : this.timeline.close?.state;
     this.checkpoints = listCheckpoints(this.timeline, this.record.isTruncated ? undefined : last);

@@ -26,7 +26,7 @@ const checks = steps.map(
 
 it("reports a failed command without showing the grader's command line", async () => {
   expect(
-    await gradeScript({ checks: checks.join(''), prepare: ['kubectl run web --image=nginx:1.29', 'rest'] }, 'true'),
+    await gradeScript({ checks: checks.join(''), prepare: ['kubectl run web --image=nginx:1.29', 'settle'] }, 'true'),
   ).toEqual({
     'check-0': ['The file exists: cat: /lost: No such file or directory'],
     'check-1': ['a readable /lost: cat: /lost: No such file or directory'],

@@ -7,7 +7,7 @@ const world = clusterAfter([
   'kubectl run web -n mill --image=nginx:1.29 --labels=app=web --port=80 --expose',
   'kubectl run client -n mill --image=busybox:1.37 -- sleep 1d',
   'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite',
-  'rest',
+  'settle',
 ]);
 const address = world.client.get('services', 'web', 'mill').spec.clusterIP;
 const client = { namespace: 'mill', pod: 'client' };
@@ -38,7 +38,7 @@ it.each([
 });
 
 it('tells an unreachable DNS server from an unknown name', () => {
-  const broken = clusterAfter(['kubectl scale deployment coredns -n kube-system --replicas=0', 'rest'], world);
+  const broken = clusterAfter(['kubectl scale deployment coredns -n kube-system --replicas=0', 'settle'], world);
   expect(findingsOf(broken, 'dns', { lookups: [{ from: client, name: 'web' }], within: 0 })).toEqual([
     'web resolves from Pod client in namespace mill | no DNS server responds',
   ]);

@@ -50,7 +50,7 @@ export async function gradeScript(fixture: CheckFixture, script: string): Promis
  * Returns the check results after a script. The state is round-tripped through JSON, as on a restart of the program.
  */
 export async function resultsAfter(
-  { checks, prepare = ['rest'], files = {} }: CheckFixture,
+  { checks, prepare = ['settle'], files = {} }: CheckFixture,
   script: string,
 ): Promise<readonly CheckResult[]> {
   const yaml = `id: demo

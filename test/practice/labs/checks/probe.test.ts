@@ -7,7 +7,7 @@ const world = clusterAfter([
   'kubectl run web -n mill --image=nginx:1.29 --labels=app=web --port=80 --expose',
   'kubectl run client -n mill --image=busybox:1.37 -- sleep 1d',
   'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite',
-  'rest',
+  'settle',
 ]);
 const policy = {
   apiVersion: 'networking.k8s.io/v1',
@@ -25,7 +25,7 @@ const stranger = { namespace: 'default', labels: { job: 'none' } };
 
 it.each([
   ['a Service responds', { from: client, to: { host: 'web', port: 80, status: 200, body: 'Welcome to nginx' } }, []],
-  ['a policy keeps others out', { from: stranger, to: { host: 'web.mill', port: 80 }, answers: false }, []],
+  ['a policy keeps others out', { from: stranger, to: { host: 'web.mill', port: 80 }, reachable: false }, []],
   [
     'a required connection is denied',
     { from: stranger, to: { namespace: 'mill', selector: 'app=web', port: 80 } },
@@ -33,7 +33,7 @@ it.each([
   ],
   [
     'a forbidden connection succeeds',
-    { from: client, to: { host: 'web', port: 80 }, answers: false },
+    { from: client, to: { host: 'web', port: 80 }, reachable: false },
     ['Pod client in namespace mill cannot connect to web port 80 | the connection succeeds'],
   ],
   [

@@ -44,7 +44,7 @@ const checks = `
     conditions:
       - {that: host.units.kubelet.active == "active", expect: a kubelet that runs}
 `;
-const prepare = ['ssh node02 rm /etc/sysctl.d/k8s.conf', 'ssh node02 reboot', 'rest'];
+const prepare = ['ssh node02 rm /etc/sysctl.d/k8s.conf', 'ssh node02 reboot', 'settle'];
 const notScored = 'not scored';
 
 it.each([

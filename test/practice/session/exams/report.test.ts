@@ -109,7 +109,7 @@ const pages = [
     competency: 'Troubleshoot clusters and nodes',
     skills: ['nodes'],
     profile: 'standard',
-    words: [],
+    keywords: [],
     text: '',
   },
 ] as const;
