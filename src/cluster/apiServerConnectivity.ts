@@ -23,7 +23,7 @@ interface ResolvedEndpoint {
   address: string;
   port: string;
   /** Undefined if no host has that address. */
-  machine?: HostState | undefined;
+  host?: HostState | undefined;
 }
 
 /** Resolves host names through the client host's /etc/hosts. */
@@ -34,14 +34,14 @@ function resolveServer(server: string, from: HostState, hosts: readonly HostStat
   return {
     address: `${ip}:${port}`,
     port,
-    machine: hosts.find((each) => ip === each.facts.address || (ip.startsWith('127.') && each === from)),
+    host: hosts.find((each) => ip === each.facts.address || (ip.startsWith('127.') && each === from)),
   };
 }
 
 /** Follows a load balancer to a backend that passes its health check, or to the first backend if none does. */
 function resolveBackend(server: string, from: HostState, hosts: readonly HostState[]): ResolvedEndpoint {
   const endpoint = resolveServer(server, from, hosts);
-  const { machine: balancer, address, port } = endpoint;
+  const { host: balancer, address, port } = endpoint;
   const backends = balancer
     ? (getHaproxyBackends(balancer, Number(port)) ?? []).map((backend) =>
         resolveServer(`https://${backend}`, balancer, hosts),
@@ -50,7 +50,7 @@ function resolveBackend(server: string, from: HostState, hosts: readonly HostSta
   if (backends.length === 0) return endpoint;
   const serving = servingHosts(hosts);
   const healthy = backends.find(
-    (backend) => backend.machine && serving.includes(backend.machine) && backend.port === portOn(backend.machine),
+    (backend) => backend.host && serving.includes(backend.host) && backend.port === portOn(backend.host),
   );
   return { ...(healthy ?? (backends[0] as ResolvedEndpoint)), address };
 }
@@ -70,10 +70,10 @@ function haveDifferentCas({ authority }: Access, hosts: readonly HostState[]): b
 export function unreachableApiServerOf(host: HostState, hosts: readonly HostState[]): string | undefined {
   const access = readHostKubeconfig(host, parseArgvFlags(host.processes.kubelet ?? []).get('kubeconfig'));
   if (!access?.server || host.runtime === 'hollow') return undefined;
-  const { machine, port } = resolveBackend(access.server, host, hosts);
+  const { host: otherHost, port } = resolveBackend(access.server, host, hosts);
   const serving = servingHosts(hosts);
   const isListening =
-    machine !== undefined && port === portOn(machine) && (serving.length === 0 || serving.includes(machine));
+    otherHost !== undefined && port === portOn(otherHost) && (serving.length === 0 || serving.includes(otherHost));
   return isListening && !haveDifferentCas(access, hosts) ? undefined : access.server;
 }
 
@@ -85,18 +85,19 @@ export function findKubeletFirewallFailure(
 ): 'refused' | 'timeout' | undefined {
   const access = readHostKubeconfig(host, parseArgvFlags(host.processes.kubelet ?? []).get('kubeconfig'));
   if (!access?.server) return undefined;
-  const { machine, port } = resolveServer(access.server, host, hosts);
+  const { host: otherHost, port } = resolveServer(access.server, host, hosts);
   return (
-    machine && findConnectionFailure(hosts, host.facts.address, { ip: machine.facts.address, port: Number(port) }, now)
+    otherHost &&
+    findConnectionFailure(hosts, host.facts.address, { ip: otherHost.facts.address, port: Number(port) }, now)
   );
 }
 
 /** Returns the TLS error if the client does not trust the API server's certificate. */
-function certificateError({ server, authority }: Access, machine: HostState, now: Instant): string | undefined {
-  const shown = commandLineFor('kube-apiserver', [machine]).file('tls-cert-file');
-  if (shown === undefined || authority === undefined) return undefined;
-  const why = findServerCertificateError(shown, { authorities: authority, name: new URL(server).hostname }, now);
-  return why && `tls: failed to verify certificate: ${why}`;
+function certificateError({ server, authority }: Access, host: HostState, now: Instant): string | undefined {
+  const displayed = commandLineFor('kube-apiserver', [host]).file('tls-cert-file');
+  if (displayed === undefined || authority === undefined) return undefined;
+  const reason = findServerCertificateError(displayed, { authorities: authority, name: new URL(server).hostname }, now);
+  return reason && `tls: failed to verify certificate: ${reason}`;
 }
 
 /**
@@ -110,12 +111,12 @@ export function apiServerConnectionError(
   now: Instant,
   isNew = true,
 ): string | undefined {
-  const { machine, address, port } = resolveBackend(access.server, from, hosts);
-  if (!machine) return `dial tcp ${address}: i/o timeout`;
-  if (machine.awayUntil !== undefined) return `dial tcp ${address}: connect: no route to host`;
-  if (!findCommandLine(machine, 'kube-apiserver') || port !== portOn(machine))
+  const { host, address, port } = resolveBackend(access.server, from, hosts);
+  if (!host) return `dial tcp ${address}: i/o timeout`;
+  if (host.awayUntil !== undefined) return `dial tcp ${address}: connect: no route to host`;
+  if (!findCommandLine(host, 'kube-apiserver') || port !== portOn(host))
     return `dial tcp ${address}: connect: connection refused`;
-  if (machine.lostEtcd?.isNew) return 'net/http: TLS handshake timeout';
-  const tlsError = isNew ? certificateError(access, machine, now) : undefined;
-  return tlsError ?? (servingHosts(hosts).includes(machine) ? undefined : 'context deadline exceeded');
+  if (host.lostEtcd?.isNew) return 'net/http: TLS handshake timeout';
+  const tlsError = isNew ? certificateError(access, host, now) : undefined;
+  return tlsError ?? (servingHosts(hosts).includes(host) ? undefined : 'context deadline exceeded');
 }

@@ -123,8 +123,8 @@ function unregisterApiServer(
 export function syncApiServerRegistrations(
   hosts: readonly HostState[],
   server: ApiServer,
-  book: EnqueueReconcile,
-  contain: (work: () => void) => void,
+  enqueue: EnqueueReconcile,
+  contain: (action: () => void) => void,
 ): void {
   const registry = { etcd: server.etcd, client: createLoopbackClient(server), now: server.options.now() };
   const serving = servingHosts(hosts);
@@ -137,8 +137,8 @@ export function syncApiServerRegistrations(
     if (known) contain(() => unregisterApiServer(host, known, registry));
     if (argv) contain(() => registerApiServer(host, run, registry));
   }
-  for (const key of listCandidateKeys(hosts)) book(leaderElectionProcessName, key);
-  book(kubernetesServiceControllerName, kubernetesServiceKey);
+  for (const key of listCandidateKeys(hosts)) enqueue(leaderElectionProcessName, key);
+  enqueue(kubernetesServiceControllerName, kubernetesServiceKey);
 }
 
 /** Returns the live API server addresses in etcd, and the time at which the next of them expires. */

@@ -49,7 +49,7 @@ export interface ComponentManagerDeps {
   /** Whether internal errors are thrown. Otherwise the reconcile is retried. */
   strict: boolean;
   /** Collects the internal errors that were recovered from. */
-  mistakes: string[];
+  internalErrors: string[];
 }
 
 export class ComponentManager {
@@ -70,7 +70,7 @@ export class ComponentManager {
         (agent, identity, informer) => this.deps.client(agent, identity, informer, true),
         this.deps.networkFor,
         {
-          book: (...args) => this.deps.simulation.enqueue(...args),
+          enqueue: (...args) => this.deps.simulation.enqueue(...args),
           server: this.deps.server,
         },
       ),
@@ -232,9 +232,9 @@ export class ComponentManager {
    * Runs work of a component outside a reconcile. Its errors, such as a write to a full etcd, never reach the user's
    * command.
    */
-  contain<Result>(component: string, work: () => Result): Result | undefined {
+  contain<Result>(component: string, action: () => Result): Result | undefined {
     try {
-      return work();
+      return action();
     } catch (error) {
       this.failed({ process: component, key: 'dispatch' }, error);
       return undefined;
@@ -244,7 +244,7 @@ export class ComponentManager {
   /** Handles an error thrown by a component. API errors and refused connections are expected. */
   failed(entry: Pick<EventQueueEntry, 'process' | 'key'>, error: unknown): void {
     if (error instanceof ApiError || error instanceof ConnectionRefusedError) return;
-    if (error instanceof LoopError) this.deps.mistakes.push(error.message);
+    if (error instanceof LoopError) this.deps.internalErrors.push(error.message);
     if (this.deps.strict) throw new Error(`${entry.process} failed at ${entry.key}`, { cause: error });
   }
 }

@@ -100,7 +100,7 @@ export function createClusterComponents(
   state: ClusterState,
   clientOf: (userAgent: string, credential: Credential, informer?: Credential) => ApiClient,
   networkFor: PodNetworkFactory,
-  around: Omit<LeaderElectionDeps, 'hosts'>,
+  deps: Omit<LeaderElectionDeps, 'hosts'>,
 ): Map<string, RegisteredComponent> {
   const { hosts, seed, autoscalers, recorded } = state;
   const { sleeps = [] } = state.sim;
@@ -130,12 +130,12 @@ export function createClusterComponents(
       'kube-controller-manager',
       leaderCredentialOf('kube-controller-manager', hosts),
     );
-  const readServiceRange = (): string => around.server.options.flags().serviceCIDR;
+  const readServiceRange = (): string => deps.server.options.flags().serviceCIDR;
   for (const controller of [
     ...customResourceControllers,
     apiServiceAvailabilityController,
-    createPostStartHook(() => around.server.release()),
-    createKubernetesServiceController(() => listMasterLeases(around.server), readServiceRange),
+    createPostStartHook(() => deps.server.release()),
+    createKubernetesServiceController(() => listMasterLeases(deps.server), readServiceRange),
     createDefaultServiceCidrController(readServiceRange),
     createIpAddressRepairController(),
   ])
@@ -144,7 +144,7 @@ export function createClusterComponents(
   for (const component of installableComponents) add(component, 'containers', component.name);
   const credential = leaderCredentialOf('kube-scheduler', hosts);
   add({ ...scheduler, credential }, 'kube-scheduler', 'kube-scheduler', credential);
-  add(createLeaderElector({ ...around, hosts }), 'machine', 'leader-election');
+  add(createLeaderElector({ ...deps, hosts }), 'machine', 'leader-election');
   for (const host of allMachines(state)) add(createHostComponent(host), 'machine', 'machine');
   for (const host of hosts) add(kubelet(host, networkFor), { kubelet: host }, 'kubelet');
   return parts;

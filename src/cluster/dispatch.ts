@@ -31,7 +31,7 @@ export interface DispatchDeps {
   etcd: Etcd;
   server: ApiServer;
   components: ComponentManager;
-  book: EnqueueReconcile;
+  enqueue: EnqueueReconcile;
   network(): ClusterNetwork;
   /** Discards the cached network after etcd's data is replaced. */
   resetNetwork(): void;
@@ -65,8 +65,8 @@ const mayLockOutKubelets = (hosts: readonly HostState[], server: ApiServer): boo
 
 /** Reacts to programs that have started or stopped on the hosts. */
 function syncHostPrograms(deps: DispatchDeps): void {
-  const { state, etcd, server, components, book } = deps;
-  if (haveEtcdMembersChanged(state) && syncEtcdMembers(state, book)) {
+  const { state, etcd, server, components, enqueue } = deps;
+  if (haveEtcdMembersChanged(state) && syncEtcdMembers(state, enqueue)) {
     etcd.open(state.etcd);
     for (const host of state.hosts) delete host.apiServer;
     deps.resetNetwork();
@@ -74,13 +74,13 @@ function syncHostPrograms(deps: DispatchDeps): void {
   if (isServing(state.hosts)) deps.ensureBootstrapped();
   const { hosts } = state;
   const lost = ({ name }: HostState): void => components.handleDisconnect(`kubelet/${name}`);
-  failUnstartableUnits(hosts, state.sim.now, book, lost);
-  checkEtcdConnections(hosts, state.sim.now, book);
-  syncElectionCandidates(hosts, state.sim.now, book, (...identity) =>
+  failUnstartableUnits(hosts, state.sim.now, enqueue, lost);
+  checkEtcdConnections(hosts, state.sim.now, enqueue);
+  syncElectionCandidates(hosts, state.sim.now, enqueue, (...identity) =>
     components.contain(identity[1], () => handleCandidateExit(server, hosts, identity)),
   );
   components.contain('kube-proxy', () => retainProxyRules(hosts, deps.network, state.sim.now));
-  if (mayLockOutKubelets(hosts, server) && isServing(hosts)) syncKubeletAccess(state, server, components, book);
+  if (mayLockOutKubelets(hosts, server) && isServing(hosts)) syncKubeletAccess(state, server, components, enqueue);
   const programs = [
     ...servingHosts(hosts).map(({ name }) => `kube-apiserver/${name}`),
     ...runningPrograms(hosts),
@@ -89,6 +89,6 @@ function syncHostPrograms(deps: DispatchDeps): void {
   if (programs === state.programs) return;
   state.programs = programs;
   recheckKubeletConnections(hosts, lost);
-  syncApiServerRegistrations(hosts, server, book, (work) => components.contain('kube-apiserver', work));
+  syncApiServerRegistrations(hosts, server, enqueue, (action) => components.contain('kube-apiserver', action));
   components.startAndStop();
 }

@@ -49,7 +49,7 @@ function failUnitIfUnstartable(
   host: HostState,
   name: string,
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
   start: (host: HostState, now: Instant) => UnitExit | undefined = () => undefined,
 ): boolean | undefined {
   const unit = host.units[name];
@@ -57,7 +57,7 @@ function failUnitIfUnstartable(
   delete unit.fresh;
   const end = (host.runtime === 'hollow' ? undefined : findSpawnFailure(host, name)) ?? start(host, now);
   const at = end && recordUnitExit(host, name, now, end);
-  if (at !== undefined) book(hostProcessName(host), name, at);
+  if (at !== undefined) enqueue(hostProcessName(host), name, at);
   return end !== undefined;
 }
 
@@ -77,13 +77,13 @@ function checkKubeletConnection(host: HostState, hosts: readonly HostState[], on
 export function failUnstartableUnits(
   hosts: readonly HostState[],
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
   onLost: (host: HostState) => void,
 ): void {
   for (const host of hosts) {
-    if (host.runtime !== 'hollow') failUnitIfUnstartable(host, 'containerd', now, book, startContainerd);
-    for (const name in host.units) if (name !== 'kubelet') failUnitIfUnstartable(host, name, now, book);
-    const hasEnded = failUnitIfUnstartable(host, 'kubelet', now, book, runKubeletStartup);
+    if (host.runtime !== 'hollow') failUnitIfUnstartable(host, 'containerd', now, enqueue, startContainerd);
+    for (const name in host.units) if (name !== 'kubelet') failUnitIfUnstartable(host, name, now, enqueue);
+    const hasEnded = failUnitIfUnstartable(host, 'kubelet', now, enqueue, runKubeletStartup);
     if (hasEnded) delete host.lostServer;
     else if (hasEnded === false) checkKubeletConnection(host, hosts, onLost);
   }
@@ -114,7 +114,9 @@ const podsWithUnseenExits = ({ pods }: HostState): string[] =>
   );
 
 /** Returns the work to enqueue after a change on a host: kubelet syncs and pending systemd restarts. */
-export const reconcilesAfterHostChange = (host: HostState | undefined): [who: string, key: string, at?: Instant][] =>
+export const reconcilesAfterHostChange = (
+  host: HostState | undefined,
+): [component: string, key: string, at?: Instant][] =>
   host === undefined
     ? []
     : [
@@ -134,11 +136,11 @@ export function kubeletStartupError(
 }
 
 /** Caches a value derived from the hosts until any of their node names changes. */
-export function memoizeByNodeNames<Made>(hosts: () => readonly HostState[], make: () => Made): () => Made {
-  let kept: { names: readonly string[]; made: Made } | undefined;
+export function memoizeByNodeNames<Value>(hosts: () => readonly HostState[], make: () => Value): () => Value {
+  let kept: { names: readonly string[]; value: Value } | undefined;
   return () => {
-    if (kept && hosts().every((host, i) => nodeNameOf(host) === kept?.names[i])) return kept.made;
-    kept = { names: hosts().map(nodeNameOf), made: make() };
-    return kept.made;
+    if (kept && hosts().every((host, i) => nodeNameOf(host) === kept?.names[i])) return kept.value;
+    kept = { names: hosts().map(nodeNameOf), value: make() };
+    return kept.value;
   };
 }

@@ -54,7 +54,7 @@ const resumeDelayMs = 1_000;
 export class Cluster {
   readonly server: ApiServer;
   /** Internal simulation errors that were recovered from, kept for the caller to report. */
-  readonly mistakes: string[] = [];
+  readonly internalErrors: string[] = [];
   /** Called after the cluster's certificates are renewed, so that copies held elsewhere can be updated. */
   whenRenewed: (renewed: CertificateReplacer) => void = () => {};
   /** Runs a node's programs for a container after chroot. Set by the layer that has the hosts' shells. */
@@ -73,7 +73,7 @@ export class Cluster {
   /** All hosts, starting with the one whose API server is handling the current request. */
   private hostsByPreference: readonly HostState[];
   private readonly listening: ClusterListeners;
-  private readonly booking: EnqueueReconcile = (...args) => this.simulation.enqueue(...args);
+  private readonly enqueueReconcile: EnqueueReconcile = (...args) => this.simulation.enqueue(...args);
 
   /** Creates the initial state of a cluster as kubeadm leaves it. */
   static create({ profile, release = baselineRelease, seed = 'cka-lab', now }: ClusterOptions): ClusterState {
@@ -111,7 +111,7 @@ export class Cluster {
       networkFor: this.networkFor,
       client: (node) => new ApiClient(this.server, nodeCredential(node, state.hosts), 'kubelet'),
       etcd: () => this.etcd,
-      book: this.booking,
+      enqueue: this.enqueueReconcile,
     });
     this.etcd = new Etcd(state.etcd);
     this.etcd.before = (key) => this.listening.beforeWrite(key);
@@ -141,7 +141,7 @@ export class Cluster {
       networkFor: this.networkFor,
       client: (...args) => this.client(...args),
       strict,
-      mistakes: this.mistakes,
+      internalErrors: this.internalErrors,
     });
   }
 
@@ -217,11 +217,11 @@ export class Cluster {
   }
 
   /** Handles an external request. Any reconciliation it triggers finishes before the next request. */
-  private serve(request: ApiRequest, asked = this.state.hosts): ApiResponse {
+  private serve(request: ApiRequest, hosts = this.state.hosts): ApiResponse {
     if (this.hasDeferredWork) this.settle();
     this.catchUp();
     this.etcd.expire(this.now);
-    this.hostsByPreference = asked;
+    this.hostsByPreference = hosts;
     let response: ApiResponse;
     try {
       response = this.bootstrappedServer().request(request);
@@ -272,7 +272,7 @@ export class Cluster {
    * it.
    */
   touch(hostName: string): void {
-    for (const args of reconcilesAfterHostChange(this.machineOf(hostName))) this.simulation.enqueue(...args);
+    for (const args of reconcilesAfterHostChange(this.findHostByName(hostName))) this.simulation.enqueue(...args);
     this.settle();
   }
 
@@ -291,13 +291,13 @@ export class Cluster {
 
   /** Reboots a host: it is down for a while, then boots from the configuration in its files. */
   reboot(hostName: string): void {
-    const host = this.machineOf(hostName);
+    const host = this.findHostByName(hostName);
     if (!host || host.awayUntil !== undefined) return;
-    const back = this.now + rebootDuration(host, this.state.seed);
-    shutDownHost(host, this.now, back);
+    const upAt = this.now + rebootDuration(host, this.state.seed);
+    shutDownHost(host, this.now, upAt);
     // The user's workstation hosts come back immediately, because the user would have nowhere to wait.
     if (!this.state.hosts.includes(host)) finishHostReboot(host, this.now);
-    this.simulation.enqueue(hostProcessName(host), 'boot', back);
+    this.simulation.enqueue(hostProcessName(host), 'boot', upAt);
     this.settle();
   }
 
@@ -376,7 +376,7 @@ export class Cluster {
       etcd: this.etcd,
       server: this.server,
       components: this.components,
-      book: this.booking,
+      enqueue: this.enqueueReconcile,
       network: () => this.network,
       resetNetwork: () => {
         this.reaching = undefined;
@@ -389,6 +389,6 @@ export class Cluster {
   readonly componentsWatching = (resource: ResourceDefinition, change: ObjectChange): RegisteredComponent[] =>
     this.components.componentsWatching(resource, change);
 
-  private readonly machineOf = (name: string): HostState | undefined =>
+  private readonly findHostByName = (name: string): HostState | undefined =>
     allMachines(this.state).find((host) => host.name === name);
 }

@@ -69,7 +69,7 @@ export function syncKubeletAccess(
   state: ClusterState,
   server: ApiServer,
   components: ComponentManager,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
 ): void {
   const rules = JSON.stringify(
     state.hosts.map(({ kernel }) => kernel?.filter),
@@ -84,7 +84,7 @@ export function syncKubeletAccess(
     if (failure) {
       host.apiFailure = failure;
       if (!before && host.lostServer === undefined) components.handleDisconnect(name);
-      book(name, hostKey);
+      enqueue(name, hostKey);
     } else {
       delete host.apiFailure;
       components.handleReconnect(name);

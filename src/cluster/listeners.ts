@@ -38,7 +38,7 @@ export interface ListenerDeps {
   networkFor: PodNetworkFactory;
   /** The live etcd database that members serve. */
   etcd(): Etcd;
-  book: EnqueueReconcile;
+  enqueue: EnqueueReconcile;
   /** Returns a node's kubelet client, which works even while no API server is serving. */
   client(node: string): Client;
 }
@@ -55,7 +55,7 @@ export class ClusterListeners {
 
   constructor(
     private readonly state: ClusterState,
-    private readonly around: ListenerDeps,
+    private readonly deps: ListenerDeps,
   ) {}
 
   inPod(pod: KubeObject, port: number, at: Instant): PortListener | undefined {
@@ -69,14 +69,14 @@ export class ClusterListeners {
     if (backends) return this.passedOn(host, backends, at);
     const found = host && findHostListener(host, port, at, this.contextOf(host), isLoopback);
     if (!host || !found) return undefined;
-    if (port !== this.around.port())
+    if (port !== this.deps.port())
       return (
-        etcdListenerAt(host, port, { state: this.state, etcd: this.around.etcd(), book: this.around.book }) ?? found
+        etcdListenerAt(host, port, { state: this.state, etcd: this.deps.etcd(), enqueue: this.deps.enqueue }) ?? found
       );
     if (host.lostEtcd?.isNew) return {};
     return {
       respond: (request) =>
-        handleApiHttpRequest(transportWithoutEtcd(host, this.around.server()) ?? this.around.server(), request),
+        handleApiHttpRequest(transportWithoutEtcd(host, this.deps.server()) ?? this.deps.server(), request),
       converse: ({ method }) =>
         method === 'tls'
           ? { status: 200, body: servingCertAndKey({ ...this.state, hosts: [host, ...this.state.hosts] }).cert }
@@ -90,7 +90,7 @@ export class ClusterListeners {
     if (this.isPassing) return {};
     this.isPassing = true;
     try {
-      const from = this.around.network().from(undefined, balancer.facts.address, undefined);
+      const from = this.deps.network().from(undefined, balancer.facts.address, undefined);
       for (const [i] of backends.entries()) {
         const [ip = '', port] = (backends[(i + Math.floor(at / 1000)) % backends.length] as string).split(':');
         const connection = from.connect(ip, Number(port), at);
@@ -116,11 +116,11 @@ export class ClusterListeners {
 
   /** Call before reading a path: flushes lazily written container logs and etcd's database file. */
   flushPath(hostName: string, path: string): void {
-    if (path.endsWith('/member/snap/db')) flushDatabaseFile(this.state, hostName, path, this.around.book);
+    if (path.endsWith('/member/snap/db')) flushDatabaseFile(this.state, hostName, path, this.deps.enqueue);
     const host = this.state.hosts.find(({ name }) => name === hostName);
     if (
-      !['/var/log', ...Object.values(host?.pods ?? {}).flatMap(({ made }) => made?.logs || [])].some((folder) =>
-        path.startsWith(folder),
+      !['/var/log', ...Object.values(host?.pods ?? {}).flatMap(({ made }) => made?.logs || [])].some((directory) =>
+        path.startsWith(directory),
       )
     )
       return;
@@ -142,7 +142,7 @@ export class ClusterListeners {
     let load = 0;
     for (const host of this.state.hosts) {
       for (const { namespace, host: name, port, perSecond } of listOutgoingTraffic(host, this.contextOf(host))) {
-        const backends = this.around.network().behind(name, port, namespace, now);
+        const backends = this.deps.network().resolveBackends(name, port, namespace, now);
         if (backends.includes(ip)) load += perSecond / backends.length;
       }
     }
@@ -156,8 +156,8 @@ export class ClusterListeners {
       now: sim.now,
       sleeps: sim.sleeps ?? [],
       seed,
-      client: this.around.client(nodeNameOf(host)),
-      network: this.around.networkFor,
+      client: this.deps.client(nodeNameOf(host)),
+      network: this.deps.networkFor,
     };
   }
 }

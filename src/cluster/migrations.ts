@@ -2,13 +2,13 @@
 import type { ClusterState } from './state.ts';
 import { createBaseHost, migrateLegacyHost } from './profiles/index.ts';
 
-type Machine = ClusterState['base'];
+type SavedHost = ClusterState['base'];
 
 /** Adds the kernel, the packages and the user's base host, which older saves lack. */
 export function migrateLegacyHosts(state: ClusterState): ClusterState {
-  const migrateHost = (machine: Machine, inCluster: boolean): Machine => {
-    if (machine.kernel) return machine;
-    const copy = structuredClone(machine);
+  const migrateHost = (otherHost: SavedHost, inCluster: boolean): SavedHost => {
+    if (otherHost.kernel) return otherHost;
+    const copy = structuredClone(otherHost);
     migrateLegacyHost(copy, inCluster);
     // In older saves, containers did not write files to their hosts.
     if (copy.files['/etc/cni/net.d/10-flannel.conflist'])

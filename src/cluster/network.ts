@@ -74,7 +74,7 @@ function listWatchErrors(server: ApiServer, namespace: string, name: string): st
 export function retainProxyRules(hosts: readonly HostState[], network: () => ClusterNetwork, now: Instant): void {
   for (const host of hosts) {
     if (host.runtime === 'hollow' || findCommandLine(host, 'kube-proxy')) delete host.portals;
-    else host.portals ??= network().portals(nodeNameOf(host), now);
+    else host.portals ??= network().serviceRules(nodeNameOf(host), now);
   }
 }
 
@@ -86,13 +86,13 @@ export function apiServerNetworking(
   state: ClusterState,
   network: () => ClusterNetwork,
 ): Pick<ApiServerDeps, 'connect' | 'lookUp'> {
-  const machine = (): HostState | undefined => findRunningInstance('kube-apiserver', state.hosts)?.host;
-  const reach = (host = machine()): NetworkClient =>
+  const otherHost = (): HostState | undefined => findRunningInstance('kube-apiserver', state.hosts)?.host;
+  const reach = (host = otherHost()): NetworkClient =>
     network().from(undefined, host?.facts.address ?? '', host && nodeNameOf(host));
   return {
     connect: (ip, port) => reach().connect(ip, port, state.sim.now),
     lookUp(name) {
-      const host = machine();
+      const host = otherHost();
       const servers = (host && readFile(host, '/run/systemd/resolve/resolv.conf')) ?? '';
       const file = (path: string): string | undefined =>
         path === '/etc/resolv.conf' ? servers : host && readFile(host, path);
@@ -101,7 +101,7 @@ export function apiServerNetworking(
         name,
         state.sim.now,
       );
-      return ip === undefined ? { asked: /^nameserver\s+(\S+)/m.exec(servers)?.[1] ?? '127.0.0.1' } : { ip };
+      return ip === undefined ? { dnsServer: /^nameserver\s+(\S+)/m.exec(servers)?.[1] ?? '127.0.0.1' } : { ip };
     },
   };
 }
@@ -117,7 +117,7 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
     version,
     inPod: (pod, port, at) => listening.inPod(pod, port, at),
     onNode: (node, port, at, isLoopback) => listening.onNode(node, port, at, isLoopback),
-    machineAt(ip) {
+    hostNameAt(ip) {
       const host = state.hosts.find(({ facts }) => facts.address === ip);
       return host && nodeNameOf(host);
     },
@@ -128,15 +128,15 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
       ),
     pages: servePublishedUrl,
     watchErrors: (namespace, account) => listWatchErrors(server, namespace, account),
-    observedSourceIp: (talk) => observedClientIp(allMachines(state), { ...talk, outcome: 'open', exchanges: [] }),
+    observedSourceIp: (flow) => observedClientIp(allMachines(state), { ...flow, outcome: 'open', exchanges: [] }),
     wires() {
       const machines = allMachines(state);
       if (!isCapturing(machines) && !canDropPackets(machines) && !state.overheard) return undefined;
-      const all = (talk: NetworkFlow): void => {
-        captureExchange(machines, talk);
-        recordTraffic(state, talk);
+      const all = (flow: NetworkFlow): void => {
+        captureExchange(machines, flow);
+        recordTraffic(state, flow);
       };
-      return { record: all, lost: (talk) => findPacketDrop(machines, talk) };
+      return { record: all, lost: (flow) => findPacketDrop(machines, flow) };
     },
   });
 }

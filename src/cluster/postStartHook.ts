@@ -10,9 +10,9 @@ import { isChangedByRelease } from './profiles/releaseRbac.ts';
 const hasAutoUpdate = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.['rbac.authorization.kubernetes.io/autoupdate'] === 'true';
 
-const withMissing = (existing: Json[] = [], wanted: Json[] = []): Json[] => [
+const withMissing = (existing: Json[] = [], desired: Json[] = []): Json[] => [
   ...existing,
-  ...wanted.filter((item) => !existing.some((other) => deepEqual(other, item))),
+  ...desired.filter((item) => !existing.some((other) => deepEqual(other, item))),
 ];
 
 /**

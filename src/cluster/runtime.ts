@@ -80,15 +80,15 @@ export function createHostRuntime(
   return {
     ...own,
     exec({ podUid, container }, request) {
-      const answer = engine.exec(podUid, container, request);
+      const response = engine.exec(podUid, container, request);
       changed(pod(podUid), now);
-      return answer;
+      return response;
     },
     forward: ({ podUid }, port, data) => engine.forward(podUid, port, data),
     attach({ podUid, container }, request) {
-      const answer = engine.attach(podUid, container, request);
+      const response = engine.attach(podUid, container, request);
       changed(pod(podUid), now);
-      return answer;
+      return response;
     },
   };
 }

@@ -14,15 +14,15 @@ const hour = 3_600_000;
 const shiftWindow = { before: 2 * hour, after: 48 * hour };
 
 /** Shifts every timestamp in a JSON string forward by `span`, both formatted dates and epoch milliseconds. */
-function shiftTimestamps(text: string, made: Instant, span: number): string {
-  const isInWindow = (at: number): boolean => at > made - shiftWindow.before && at < made + shiftWindow.after;
+function shiftTimestamps(text: string, createdAt: Instant, span: number): string {
+  const isInWindow = (at: number): boolean => at > createdAt - shiftWindow.before && at < createdAt + shiftWindow.after;
   const dayLater = (day: string): string => new Date(Date.parse(`${day}T12:00:00Z`) + span).toISOString().slice(0, 10);
   const shift = (at: number): string => new Date(at + span).toISOString().slice(0, 19);
   const shiftDate = memoizeByText((time: string) => {
     const at = Date.parse(`${time}Z`);
     return isInWindow(at) ? shift(at) : time;
   });
-  const year = new Date(made).getUTCFullYear();
+  const year = new Date(createdAt).getUTCFullYear();
   const shiftKlogTime = memoizeByText((stamp: string) => {
     const date = `${stamp.slice(1, 3)}-${stamp.slice(3, 5)}T${stamp.slice(6)}Z`;
     const at = [year - 1, year, year + 1].map((of) => Date.parse(`${of}-${date}`)).find(isInWindow);

@@ -19,16 +19,16 @@ const observerTimeoutMs = 600_000;
 /** Longer bodies are dropped. DNS responses fit within this limit, and other bodies are not needed in full. */
 const maxBodyLength = 2_000;
 
-const dropLargeBody = <Said extends { body?: string }>(message: Said): Said =>
+const dropLargeBody = <Message extends { body?: string }>(message: Message): Message =>
   (message.body?.length ?? 0) > maxBodyLength ? { ...message, body: '' } : message;
 
 /** Returns a trimmed copy, because other consumers share the original and need all of it. */
-const trimConnection = (talk: NetworkFlow): NetworkFlow => ({
-  ...talk,
-  exchanges: talk.exchanges.slice(-1).map(
-    ({ request, answer }): FlowExchange => ({
+const trimConnection = (flow: NetworkFlow): NetworkFlow => ({
+  ...flow,
+  exchanges: flow.exchanges.slice(-1).map(
+    ({ request, answer: response }): FlowExchange => ({
       request: dropLargeBody(request),
-      ...(answer ? { answer: dropLargeBody(answer) } : {}),
+      ...(response ? { answer: dropLargeBody(response) } : {}),
     }),
   ),
 });
@@ -40,10 +40,10 @@ export function observeTraffic(state: State): void {
   else if (now - state.overheard.seenAt > observerTimeoutMs / 2) state.overheard.seenAt = now;
 }
 
-export function recordTraffic(state: State, talk: NetworkFlow): void {
+export function recordTraffic(state: State, flow: NetworkFlow): void {
   const { overheard } = state;
   if (!overheard) return;
-  if (talk.at - overheard.seenAt > observerTimeoutMs) {
+  if (flow.at - overheard.seenAt > observerTimeoutMs) {
     delete state.overheard;
     return;
   }
@@ -51,6 +51,6 @@ export function recordTraffic(state: State, talk: NetworkFlow): void {
   // The previous connection's exchanges are complete by now, so it can be trimmed.
   const last = talks.pop();
   if (last) talks.push(trimConnection(last));
-  talks.push(talk);
+  talks.push(flow);
   if (talks.length > maxConnections) talks.shift();
 }

@@ -45,41 +45,41 @@ const failedToConnect = ({ address, error }: EtcdConnectionError, channel: numbe
   `[core] [Channel #${channel} SubChannel #${channel + 1}] grpc: addrConn.createTransport failed to connect to {Addr: "${address}", ServerName: "${address}", }. Err: connection error: desc = "${error}"`;
 
 /** Updates each API server's etcd connection state since the last call. */
-export function checkEtcdConnections(hosts: readonly HostState[], now: Instant, book: EnqueueReconcile): void {
+export function checkEtcdConnections(hosts: readonly HostState[], now: Instant, enqueue: EnqueueReconcile): void {
   for (const host of hosts) {
-    const trouble = getEtcdConnectionError(host, hosts);
-    const server = trouble && serverOn(host);
+    const error = getEtcdConnectionError(host, hosts);
+    const server = error && serverOn(host);
     if (!server) delete host.lostEtcd;
-    else if (host.lostEtcd?.run !== server.run.id) handleEtcdLoss(host, server, trouble, now, book);
+    else if (host.lostEtcd?.run !== server.run.id) handleEtcdLoss(host, server, error, now, enqueue);
     else if (host.lostEtcd.isNew && now >= host.lostEtcd.since + etcdStartupTimeoutMs)
-      exitWithoutEtcd(host, server, now, book);
+      exitWithoutEtcd(host, server, now, enqueue);
   }
 }
 
 function handleEtcdLoss(
   host: HostState,
   { run, pod }: ApiServerContainer,
-  trouble: EtcdConnectionError,
+  error: EtcdConnectionError,
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
 ): void {
   const isNew = run.startedAt === now;
   host.lostEtcd = { run: run.id, since: now, ...(isNew ? { isNew } : {}) };
-  for (const channel of [1, 5, 9]) appendLog(run, 'W', now, failedToConnect(trouble, channel));
-  if (isNew) book(hostProcessName(host), etcdTimeoutKey, now + etcdStartupTimeoutMs);
+  for (const channel of [1, 5, 9]) appendLog(run, 'W', now, failedToConnect(error, channel));
+  if (isNew) enqueue(hostProcessName(host), etcdTimeoutKey, now + etcdStartupTimeoutMs);
   resumeStaticPodProbes(host, pod, now);
-  book(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
+  enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
 }
 
 function exitWithoutEtcd(
   host: HostState,
   { run, pod }: ApiServerContainer,
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
 ): void {
   appendLog(run, 'E', now, '"command failed" err="context deadline exceeded"');
   run.exit = { at: now, code: 1, reason: 'Error' };
-  book(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
+  enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
 }
 
 /**

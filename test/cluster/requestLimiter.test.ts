@@ -78,5 +78,5 @@ it('Pod creation stops at the limit with a FailedCreate Event', { tags: 'long' }
   expect(failures[0]?.message).toMatch(
     /^Error creating: pods "web-\w{5}" is forbidden: exceeded the cka-lab limit of 1000 Pods per cluster$/,
   );
-  expect(cluster.mistakes).toEqual([]);
+  expect(cluster.internalErrors).toEqual([]);
 });

@@ -23,8 +23,8 @@ export function deferWarningsUntilExit(): void {
 }
 
 /** Prints the internal errors that the simulation recovered from. */
-export function reportInternalErrors({ mistakes }: { mistakes: string[] }): void {
-  for (const mistake of mistakes.splice(0)) warn(mistake);
+export function reportInternalErrors({ internalErrors }: { internalErrors: string[] }): void {
+  for (const message of internalErrors.splice(0)) warn(message);
 }
 
 const shareOf = ({ from, now, until }: AdvanceProgress): number => (until > from ? (now - from) / (until - from) : 0);

@@ -76,13 +76,13 @@ export function toFlagDefinition({
   name,
   short = '',
   value,
-  default: shown = '',
+  default: displayed = '',
   unset,
   deprecated,
 }: NamedCobraFlag): FlagDefinition {
   const [, word = '', alone = ''] = /^([^[]*)(?:\[=(.*)\])?$/.exec(value ?? '') ?? [];
   const type = value === undefined ? 'bool' : (types[word] ?? 'string');
-  const defaultValue = unset ?? unquoted(shown);
+  const defaultValue = unset ?? unquoted(displayed);
   const empty = { bool: 'false', int: '0', int32: '0', duration: '0s' }[type as string] ?? '';
   return {
     name,

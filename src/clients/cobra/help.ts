@@ -22,7 +22,7 @@ export interface ShownFlags {
 export interface CobraManual extends CobraGrammar {
   name: string;
   /** Returns the description printed before the usage in help output. If absent, help prints only the usage. */
-  about?(path: string): string;
+  describe?(path: string): string;
   /** Printed after the usage in help output. */
   helpFooter?: string;
   /** Formats a command's usage, for programs with a custom template. */
@@ -36,8 +36,8 @@ export function formatFlagList(flags: readonly NamedCobraFlag[]): string {
     ({ name, short, value }) => `${short ? `  -${short}, ` : '      '}--${name}${value ? ` ${value}` : ''}`,
   );
   const width = Math.max(...heads.map(widthOf)) + 3;
-  const text = ({ usage, default: shown }: NamedCobraFlag): string =>
-    `${usage.replaceAll('\n', `\n${' '.repeat(width)}`)}${shown ? ` (default ${shown})` : ''}\n`;
+  const text = ({ usage, default: displayed }: NamedCobraFlag): string =>
+    `${usage.replaceAll('\n', `\n${' '.repeat(width)}`)}${displayed ? ` (default ${displayed})` : ''}\n`;
   return flags.map((flag, i) => (heads[i] as string).padEnd(width) + text(flag)).join('');
 }
 
@@ -64,12 +64,12 @@ function rows(
   names: readonly string[],
   textOf: (name: string) => string,
   minWidth: number,
-  shown = commandNameOf,
+  displayed = commandNameOf,
 ): string {
-  const width = Math.max(minWidth, ...names.map((each) => shown(each).length));
+  const width = Math.max(minWidth, ...names.map((each) => displayed(each).length));
   return [...names]
     .sort(byCodePoint)
-    .map((each) => `  ${shown(each).padEnd(width)} ${textOf(each)}\n`)
+    .map((each) => `  ${displayed(each).padEnd(width)} ${textOf(each)}\n`)
     .join('');
 }
 
@@ -125,6 +125,8 @@ export function formatCobraUsage(manual: CobraManual, path: string, help = true)
 }
 
 export function formatCobraHelp(manual: CobraManual, path: string): string {
-  const about = manual.about ? `${manual.about(path)}\n\n` : '';
-  return isTopic(manual.facts, path) ? about : about + formatCobraUsage(manual, path) + (manual.helpFooter ?? '');
+  const description = manual.describe ? `${manual.describe(path)}\n\n` : '';
+  return isTopic(manual.facts, path)
+    ? description
+    : description + formatCobraUsage(manual, path) + (manual.helpFooter ?? '');
 }

@@ -44,9 +44,9 @@ export interface CobraInvocation {
 export interface CobraContext<
   From extends CobraInvocation = CommandCall,
   Waits = ShellWait,
-  Answers = ShellWaitResult,
+  Responses = ShellWaitResult,
 > {
-  app: CobraApp<From, Waits, Answers>;
+  app: CobraApp<From, Waits, Responses>;
   call: From;
   /** The command path, such as `init phase certs`. */
   path: string;
@@ -55,16 +55,16 @@ export interface CobraContext<
 }
 
 /** Most actions finish synchronously. Those that wait are generators. */
-export type CobraAction<From extends CobraInvocation = CommandCall, Waits = ShellWait, Answers = ShellWaitResult> = (
-  context: CobraContext<From, Waits, Answers>,
-) => Generator<Waits, void, Answers> | void;
+export type CobraAction<From extends CobraInvocation = CommandCall, Waits = ShellWait, Responses = ShellWaitResult> = (
+  context: CobraContext<From, Waits, Responses>,
+) => Generator<Waits, void, Responses> | void;
 
-export interface CobraApp<From extends CobraInvocation = CommandCall, Waits = ShellWait, Answers = ShellWaitResult>
+export interface CobraApp<From extends CobraInvocation = CommandCall, Waits = ShellWait, Responses = ShellWaitResult>
   extends CobraManual {
   /** The version of a program that is simulated in several versions. */
   version?: string;
   /** Keyed by command path. A command without an action prints its help. */
-  actions: Readonly<Record<string, CobraAction<From, Waits, Answers>>>;
+  actions: Readonly<Record<string, CobraAction<From, Waits, Responses>>>;
   /**
    * The maximum number of positional arguments per command, 0 if it is not listed. If this is absent, commands validate
    * their arguments themselves.
@@ -121,10 +121,10 @@ function help({ app, call, args }: { app: CobraManual; call: CobraInvocation; ar
     );
 }
 
-function* runCommand<From extends CobraInvocation, Waits, Answers>(
-  app: CobraApp<From, Waits, Answers>,
+function* runCommand<From extends CobraInvocation, Waits, Responses>(
+  app: CobraApp<From, Waits, Responses>,
   call: From,
-): Generator<Waits, void, Answers> {
+): Generator<Waits, void, Responses> {
   const { path, flags, args, notices, help: wantsHelp } = parseCobraCommand(app, call.args);
   for (const notice of notices) call.err.push(`${notice}\n`);
   const context = { app, call, path, flags, args };
@@ -149,10 +149,10 @@ function printError(
   call.err.push('\n');
 }
 
-export function* runCobraApp<From extends CobraInvocation, Waits, Answers>(
-  app: CobraApp<From, Waits, Answers>,
+export function* runCobraApp<From extends CobraInvocation, Waits, Responses>(
+  app: CobraApp<From, Waits, Responses>,
   call: From,
-): Generator<Waits, number, Answers> {
+): Generator<Waits, number, Responses> {
   try {
     yield* runCommand(app, call);
     return 0;

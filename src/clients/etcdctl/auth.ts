@@ -16,39 +16,39 @@ import { toByteString, getPrefixRangeEnd, getOutputOptions, formatOutput } from 
 import { headerFields, formatJsonLine, fromByteString } from './print.ts';
 import { CobraError } from '../cobra/index.ts';
 
-interface RpcCommandSpec<Answer> {
+interface RpcCommandSpec<Result> {
   method: string;
   /** The required number of arguments. `complaint` is the error for any other number. */
   words: number;
-  complaint: string;
+  usageError: string;
   request?: (words: readonly string[], context: CobraContext) => object | ShellProgram<object>;
-  text: (words: readonly string[], answer: Answer) => string;
+  text: (words: readonly string[], response: Result) => string;
 }
 
 /** Builds an action that makes one RPC and prints the response in the requested format. */
-const rpcCommand = <Answer extends { header: EtcdResponseHeader }>({
+const rpcCommand = <Result extends { header: EtcdResponseHeader }>({
   method,
   words,
-  complaint,
+  usageError,
   request,
   text,
-}: RpcCommandSpec<Answer>): CobraAction =>
+}: RpcCommandSpec<Result>): CobraAction =>
   function* (context: CobraContext) {
     const { args, call } = context;
-    if (args.length !== words) throw badArguments(complaint);
+    if (args.length !== words) throw badArguments(usageError);
     const payload = request?.(args, context) ?? {};
     const client = createEtcdClient(context);
-    const answer = yield* invokeEtcdRpc<Answer>(
+    const response = yield* invokeEtcdRpc<Result>(
       client,
       method,
       Symbol.iterator in payload ? yield* payload as ShellProgram<object> : payload,
     );
-    const how = getOutputOptions(context);
+    const outputOptions = getOutputOptions(context);
     call.out.push(
-      formatOutput(how, {
-        simple: () => text(args, answer),
-        json: () => formatJsonLine(answer),
-        fields: () => headerFields(answer.header, how.isHex),
+      formatOutput(outputOptions, {
+        simple: () => text(args, response),
+        json: () => formatJsonLine(response),
+        fields: () => headerFields(response.header, outputOptions.isHex),
       }),
     );
   };
@@ -143,7 +143,7 @@ const userGet: CobraAction = function* (context) {
   const simple = rpcCommand<UserGetResponse>({
     method: 'Auth/UserGet',
     words: 1,
-    complaint: 'user get command requires user name as its argument',
+    usageError: 'user get command requires user name as its argument',
     request: ([name]) => ({ name }),
     text: ([name], { roles }) => `User: ${name}\nRoles:${roles.map((role) => ` ${role}`).join('')}\n`,
   });
@@ -160,26 +160,26 @@ export const authActions: Readonly<Record<string, CobraAction>> = {
   'auth disable': rpcCommand({
     method: 'Auth/AuthDisable',
     words: 0,
-    complaint: 'auth disable command does not accept any arguments',
+    usageError: 'auth disable command does not accept any arguments',
     text: () => 'Authentication Disabled\n',
   }),
   'auth status': rpcCommand<AuthStatusResponse>({
     method: 'Auth/AuthStatus',
     words: 0,
-    complaint: 'auth status command does not accept any arguments',
+    usageError: 'auth status command does not accept any arguments',
     text: (_, { enabled, authRevision }) => `Authentication Status: ${enabled}\nAuthRevision: ${authRevision}\n`,
   }),
   'user add': rpcCommand({
     method: 'Auth/UserAdd',
     words: 1,
-    complaint: 'user add command requires user name as its argument',
+    usageError: 'user add command requires user name as its argument',
     request: buildUserAddRequest,
     text: ([word = '']) => `User ${word.replace(/:.*$/s, '')} created\n`,
   }),
   'user delete': rpcCommand({
     method: 'Auth/UserDelete',
     words: 1,
-    complaint: 'user delete command requires user name as its argument',
+    usageError: 'user delete command requires user name as its argument',
     request: ([name]) => ({ name }),
     text: ([name]) => `User ${name} deleted\n`,
   }),
@@ -187,13 +187,13 @@ export const authActions: Readonly<Record<string, CobraAction>> = {
   'user list': rpcCommand<UserListResponse>({
     method: 'Auth/UserList',
     words: 0,
-    complaint: 'user list command requires no arguments',
+    usageError: 'user list command requires no arguments',
     text: (_, { users }) => lines(users),
   }),
   'user passwd': rpcCommand({
     method: 'Auth/UserChangePassword',
     words: 1,
-    complaint: 'user passwd command requires user name as its argument',
+    usageError: 'user passwd command requires user name as its argument',
     *request([name = ''], context) {
       return { name, password: yield* readNewPassword(context, name) };
     },
@@ -202,42 +202,42 @@ export const authActions: Readonly<Record<string, CobraAction>> = {
   'user grant-role': rpcCommand({
     method: 'Auth/UserGrantRole',
     words: 2,
-    complaint: 'user grant command requires user name and role name as its argument',
+    usageError: 'user grant command requires user name and role name as its argument',
     request: ([user, role]) => ({ user, role }),
     text: ([user, role]) => `Role ${role} is granted to user ${user}\n`,
   }),
   'user revoke-role': rpcCommand({
     method: 'Auth/UserRevokeRole',
     words: 2,
-    complaint: 'user revoke-role requires user name and role name as its argument',
+    usageError: 'user revoke-role requires user name and role name as its argument',
     request: ([name, role]) => ({ name, role }),
     text: ([user, role]) => `Role ${role} is revoked from user ${user}\n`,
   }),
   'role add': rpcCommand({
     method: 'Auth/RoleAdd',
     words: 1,
-    complaint: 'role add command requires role name as its argument',
+    usageError: 'role add command requires role name as its argument',
     request: ([name]) => ({ name }),
     text: ([name]) => `Role ${name} created\n`,
   }),
   'role delete': rpcCommand({
     method: 'Auth/RoleDelete',
     words: 1,
-    complaint: 'role delete command requires role name as its argument',
+    usageError: 'role delete command requires role name as its argument',
     request: ([role]) => ({ role }),
     text: ([role]) => `Role ${role} deleted\n`,
   }),
   'role get': rpcCommand<RoleGetResponse>({
     method: 'Auth/RoleGet',
     words: 1,
-    complaint: 'role get command requires role name as its argument',
+    usageError: 'role get command requires role name as its argument',
     request: ([role]) => ({ role }),
     text: roleText,
   }),
   'role list': rpcCommand<RoleListResponse>({
     method: 'Auth/RoleList',
     words: 0,
-    complaint: 'role list command requires no arguments',
+    usageError: 'role list command requires no arguments',
     text: (_, { roles }) => lines(roles),
   }),
   'role grant-permission': grantPermission,

@@ -45,8 +45,8 @@ function* generateLoad(client: EtcdctlClient, prefix: string): ShellProgram<Map<
 export const checkPerf: CobraAction = function* (context) {
   const { call, flags } = context;
   const name = flags.string('load');
-  const wanted = getOwn(loads, name);
-  if (wanted === undefined) throw new CobraError(`unknown load option ${name}`, 4);
+  const requested = getOwn(loads, name);
+  if (requested === undefined) throw new CobraError(`unknown load option ${name}`, 4);
   const client = createEtcdClient(context);
   const prefix = flags.string('prefix');
   const range = { key: toByteString(prefix), range_end: getPrefixRangeEnd(toByteString(prefix)) };
@@ -73,14 +73,15 @@ export const checkPerf: CobraAction = function* (context) {
     }
   }
   // A load beyond the disk's capacity queues up and increases latency.
-  const isBusy = wanted > maxWritesPerSecond;
-  const jitter = (most: number, about: string): number =>
-    seededInt(most, call.shell.machine.now(), networkEnvironmentOf(call).address, about) / 1_000_000;
+  const isBusy = requested > maxWritesPerSecond;
+  const jitter = (most: number, subject: string): number =>
+    seededInt(most, call.shell.machine.now(), networkEnvironmentOf(call).address, subject) / 1_000_000;
   const [slowest, deviation] = [
     (isBusy ? 0.6 : 0.02) + jitter(80_000, 'slowest'),
     (isBusy ? 0.05 : 0.001) + jitter(2_000, 'deviation'),
   ];
-  const rate = Math.min(wanted, maxWritesPerSecond) + (isBusy ? seededInt(200, call.shell.machine.now(), 'rate') : 0);
+  const rate =
+    Math.min(requested, maxWritesPerSecond) + (isBusy ? seededInt(200, call.shell.machine.now(), 'rate') : 0);
   if (errors.size > 0) print('FAIL: too many errors');
   for (const [error, count] of errors) print(`FAIL: ERROR(${error}) -> ${count}`);
   print(isBusy ? `FAIL: Throughput too low: ${rate} writes/s` : `PASS: Throughput is ${rate} writes/s`);

@@ -124,8 +124,8 @@ function parseEndpoint(endpoint: string): {
   return { scheme, authority, host, port: Number(port ?? 2379) };
 }
 
-type SendRpc = (path: string, request: object) => { reply: EtcdReply<object> } | { trouble: string };
-type DialResult = { ask: SendRpc } | { trouble: string; after?: number };
+type SendRpc = (path: string, request: object) => { reply: EtcdReply<object> } | { dialError: string };
+type DialResult = { send: SendRpc } | { dialError: string; after?: number };
 
 const failures: Readonly<Record<Exclude<ConnectResult['outcome'], 'open'>, string>> = {
   refused: 'connect: connection refused',
@@ -138,26 +138,26 @@ function tlsHandshakeError(
   { context: { call } }: EtcdctlClient,
   { isUnverified, authorities }: TlsConfig,
   host: string,
-  shown: { status: number; body: string } | undefined,
+  displayed: { status: number; body: string } | undefined,
 ): string | undefined {
-  const failed = (why: string): string => `transport: authentication handshake failed: ${why}`;
-  if (!shown || shown.status === 0) return failed('tls: first record does not look like a TLS handshake');
-  const why = isUnverified
+  const failed = (reason: string): string => `transport: authentication handshake failed: ${reason}`;
+  if (!displayed || displayed.status === 0) return failed('tls: first record does not look like a TLS handshake');
+  const reason = isUnverified
     ? undefined
-    : findServerCertificateError(shown.body, { authorities, name: host }, call.shell.machine.now());
-  return why && failed(`tls: failed to verify certificate: ${why}`);
+    : findServerCertificateError(displayed.body, { authorities, name: host }, call.shell.machine.now());
+  return reason && failed(`tls: failed to verify certificate: ${reason}`);
 }
 
 function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult> {
   const { call } = client.context;
   const { scheme, host, port } = parseEndpoint(endpoint);
-  const station = networkEnvironmentOf(call);
-  const address = yield* station.lookUp(call, host);
+  const network = networkEnvironmentOf(call);
+  const address = yield* network.lookUp(call, host);
   if (address === undefined)
-    return { trouble: `transport: Error while dialing: dial tcp: lookup ${host}: no such host` };
-  const reached = station.connect(call, { host, address, port });
+    return { dialError: `transport: Error while dialing: dial tcp: lookup ${host}: no such host` };
+  const reached = network.connect(call, { host, address, port });
   if (reached.outcome !== 'open')
-    return { trouble: `transport: Error while dialing: dial tcp ${address}:${port}: ${failures[reached.outcome]}` };
+    return { dialError: `transport: Error while dialing: dial tcp ${address}:${port}: ${failures[reached.outcome]}` };
   const secrets =
     scheme === 'https'
       ? (client.secrets ?? { certificate: undefined, authorities: '', isUnverified: false })
@@ -165,20 +165,21 @@ function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult
         ? client.secrets
         : undefined;
   const headers: Record<string, string> = client.login?.token ? { token: client.login.token } : {};
-  const about = {
+  const commonFields = {
     headers,
     tls: secrets !== undefined,
-    client: station.address,
+    client: network.address,
     ...(secrets?.certificate === undefined ? {} : { certificate: secrets.certificate }),
   };
-  const trouble =
-    secrets && tlsHandshakeError(client, secrets, host, reached.converse?.({ ...about, method: 'tls', path: '' }));
-  if (trouble !== undefined) return { trouble };
+  const error =
+    secrets &&
+    tlsHandshakeError(client, secrets, host, reached.converse?.({ ...commonFields, method: 'tls', path: '' }));
+  if (error !== undefined) return { dialError: error };
   return {
-    ask(path, request) {
-      const answer = reached.converse?.({ ...about, method: 'grpc', path, body: JSON.stringify(request) });
-      if (answer?.status !== 200) return { trouble: `error reading server preface: ${answer?.body || 'EOF'}` };
-      return { reply: JSON.parse(answer.body) as EtcdReply<object> };
+    send(path, request) {
+      const response = reached.converse?.({ ...commonFields, method: 'grpc', path, body: JSON.stringify(request) });
+      if (response?.status !== 200) return { dialError: `error reading server preface: ${response?.body || 'EOF'}` };
+      return { reply: JSON.parse(response.body) as EtcdReply<object> };
     },
   };
 }
@@ -201,10 +202,10 @@ export function* promptPassword({ input, out }: CommandCall, prompt: string): Sh
   out.push(prompt);
   yield* out.drain();
   input.isSilent = true;
-  const answer = yield* readLine(input);
+  const response = yield* readLine(input);
   input.isSilent = false;
   out.push('\n');
-  return answer?.line ?? '';
+  return response?.line ?? '';
 }
 
 /** Authenticates once. It is not an error if etcd has authentication disabled. */
@@ -233,12 +234,12 @@ export function* attemptEtcdRpc<Message>(
   let balancer: string | undefined;
   for (const endpoint of client.endpoints) {
     const dialResult = yield* dial(client, endpoint);
-    const answer = 'ask' in dialResult ? dialResult.ask(path, request) : dialResult;
-    if ('trouble' in answer) {
-      balancer = `latest balancer error: connection error: desc = ${JSON.stringify(answer.trouble)}`;
+    const response = 'send' in dialResult ? dialResult.send(path, request) : dialResult;
+    if ('dialError' in response) {
+      balancer = `latest balancer error: connection error: desc = ${JSON.stringify(response.dialError)}`;
       continue;
     }
-    const { reply } = answer;
+    const { reply } = response;
     if ('message' in reply) return { message: reply.message as Message };
     if (reply.code === 'never') {
       balancer = undefined;
@@ -293,7 +294,7 @@ export function* invokeEtcdRpc<Message>(
   client: EtcdctlClient,
   path: string,
   request: object,
-  formatError: (why: string) => string = (why) => why,
+  formatError: (reason: string) => string = (reason) => reason,
 ): ShellProgram<Message> {
   const result = yield* tryEtcdRpc<Message>(client, path, request);
   if ('failure' in result) throw new CobraError(formatError(result.failure.desc));

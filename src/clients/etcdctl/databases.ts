@@ -16,11 +16,11 @@ export function logInfoLine(
   logger = '',
 ): void {
   const time = new Date(call.shell.machine.now()).toISOString().replace(/\.\d+/, '');
-  const about =
+  const commonFields =
     fields === undefined
       ? ''
       : `\t${JSON.stringify(fields).replace(/"(?:[^"\\]|\\.)*"|[:,]/g, (part) => (part.length > 1 ? part : `${part} `))}`;
-  call.err.push(`${[time, 'info', ...(logger ? [logger] : []), caller, msg].join('\t')}${about}\n`);
+  call.err.push(`${[time, 'info', ...(logger ? [logger] : []), caller, msg].join('\t')}${commonFields}\n`);
 }
 
 /** Logs bbolt's messages about opening a database file. */
@@ -63,11 +63,11 @@ function printValues(
     head: string,
     name: string,
     fieldName: string,
-    shown: string | number,
+    displayed: string | number,
     plain: string | number,
   ])[],
 ): void {
-  const row = values.map(([, , , shown]) => String(shown));
+  const row = values.map(([, , , displayed]) => String(displayed));
   const texts: Readonly<Record<string, () => string>> = {
     simple: () => `${row.join(', ')}\n`,
     table: () =>
@@ -101,10 +101,10 @@ export const hashkv: CobraAction = (context) => {
   const { args, flags } = context;
   if (args.length !== 1) throw new CobraError(`accepts 1 arg(s), received ${args.length}`);
   const { historyHash, revision, compacted } = verifyDatabase(readText(context, args[0] as string));
-  const wanted = flags.int('rev') || revision;
-  if (wanted > revision) throw new CobraError('mvcc: required revision is a future revision');
+  const requested = flags.int('rev') || revision;
+  if (requested > revision) throw new CobraError('mvcc: required revision is a future revision');
   // The simulated file stores no data for older revisions, so they are reported as compacted.
-  if (wanted < revision) throw new CobraError('mvcc: required revision has been compacted');
+  if (requested < revision) throw new CobraError('mvcc: required revision has been compacted');
   printValues(context, [
     ['hash', 'hash', 'Hash', historyHash, historyHash],
     ['hash revision', 'hashRevision', 'Hash revision', revision, revision],

@@ -39,7 +39,7 @@ function* resolveEndpoints(client: EtcdctlClient): ShellProgram<readonly string[
     client,
     'Cluster/MemberList',
     {},
-    (why) => `failed to fetch endpoints from etcd cluster member list: ${why}`,
+    (reason) => `failed to fetch endpoints from etcd cluster member list: ${reason}`,
   );
   return members.flatMap(({ clientURLs = [] }) => clientURLs);
 }
@@ -62,14 +62,14 @@ function* checkHealth(client: EtcdctlClient, endpoint: string, deadline: number)
   const found = yield* tryEtcdRpc(own, 'KV/Range', { key: 'health' }, deadline);
   const health = { endpoint, health: false, took: formatElapsed(own, since, endpoint) };
   if ('failure' in found) return { ...health, error: found.failure.desc };
-  const answered: EtcdRpcResult<{ alarms?: EtcdAlarmMember[] }> = yield* tryEtcdRpc(
+  const result: EtcdRpcResult<{ alarms?: EtcdAlarmMember[] }> = yield* tryEtcdRpc(
     own,
     'Maintenance/Alarm',
     { action: 'GET' },
     deadline,
   );
-  if ('failure' in answered) return { ...health, error: 'Unable to fetch the alarm list' };
-  const { alarms = [] } = answered.message;
+  if ('failure' in result) return { ...health, error: 'Unable to fetch the alarm list' };
+  const { alarms = [] } = result.message;
   return alarms.length > 0 ? { ...health, error: activeAlarms(alarms) } : { ...health, health: true };
 }
 
@@ -80,8 +80,8 @@ function printHealth({ out, err }: CobraContext['call'], all: readonly Health[])
     else err.push(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`);
 }
 
-const formatHealth = (all: readonly Health[], how: EtcdOutputOptions): string =>
-  formatOutput(how, {
+const formatHealth = (all: readonly Health[], outputOptions: EtcdOutputOptions): string =>
+  formatOutput(outputOptions, {
     table: () =>
       formatEtcdTable(
         ['endpoint', 'health', 'took', 'error'],
@@ -108,9 +108,9 @@ export const health: CobraAction = function* (context) {
   const all: Health[] = [];
   for (const endpoint of endpoints) all.push(yield* checkHealth(client, endpoint, deadline));
   all.sort((a, b) => Number(b.health) - Number(a.health));
-  const how = getOutputOptions(context);
-  if (how.format === 'simple') printHealth(context.call, all);
-  else context.call.out.push(formatHealth(all, how));
+  const outputOptions = getOutputOptions(context);
+  if (outputOptions.format === 'simple') printHealth(context.call, all);
+  else context.call.out.push(formatHealth(all, outputOptions));
   if (all.some(({ error }) => error !== undefined)) throw new CobraError('unhealthy cluster');
 };
 
@@ -119,19 +119,19 @@ function* callEachEndpoint<Message>(
   client: EtcdctlClient,
   method: string,
   request: object,
-  what: string,
-): ShellProgram<{ answers: [endpoint: string, answer: Message][]; error?: string }> {
-  const answers: [string, Message][] = [];
+  action: string,
+): ShellProgram<{ responses: [endpoint: string, response: Message][]; error?: string }> {
+  const responses: [string, Message][] = [];
   let error: string | undefined;
   for (const endpoint of yield* resolveEndpoints(client)) {
-    const answered = yield* tryEtcdRpc<Message>({ ...client, endpoints: [endpoint] }, method, request);
-    if ('message' in answered) answers.push([endpoint, answered.message]);
+    const result = yield* tryEtcdRpc<Message>({ ...client, endpoints: [endpoint] }, method, request);
+    if ('message' in result) responses.push([endpoint, result.message]);
     else {
-      error = answered.failure.desc;
-      client.context.call.err.push(`Failed to get the ${what} of endpoint ${endpoint} (${error})\n`);
+      error = result.failure.desc;
+      client.context.call.err.push(`Failed to get the ${action} of endpoint ${endpoint} (${error})\n`);
     }
   }
-  return { answers, ...(error === undefined ? {} : { error }) };
+  return { responses, ...(error === undefined ? {} : { error }) };
 }
 
 const statusHeaders = [
@@ -194,40 +194,40 @@ const statusFields = ([endpoint, status]: [string, EtcdStatusResponse], isHex: b
   ].join('');
 
 /** Prints per-endpoint responses in the requested output format. */
-function printResponses<Answer>(
+function printResponses<Result>(
   context: CobraContext,
-  answers: [string, Answer][],
+  responses: [string, Result][],
   heads: readonly string[],
-  row: (of: [string, Answer]) => string[],
-  fields: (of: [string, Answer], isHex: boolean) => string,
+  row: (of: [string, Result]) => string[],
+  fields: (of: [string, Result], isHex: boolean) => string,
   name: string,
 ): void {
-  const how = getOutputOptions(context);
-  const text = formatOutput(how, {
-    simple: () => answers.map((each) => `${row(each).join(', ')}\n`).join(''),
-    table: () => formatEtcdTable(heads, answers.map(row)),
+  const outputOptions = getOutputOptions(context);
+  const text = formatOutput(outputOptions, {
+    simple: () => responses.map((each) => `${row(each).join(', ')}\n`).join(''),
+    table: () => formatEtcdTable(heads, responses.map(row)),
     json: () =>
-      answers.length === 0
+      responses.length === 0
         ? 'null\n'
-        : `[${answers.map(([endpoint, answer]) => `{"Endpoint":${JSON.stringify(endpoint)},"${name}":${toProtoJson(answer)}}`).join(',')}]\n`,
-    fields: () => answers.map((each) => fields(each, how.isHex)).join(''),
+        : `[${responses.map(([endpoint, response]) => `{"Endpoint":${JSON.stringify(endpoint)},"${name}":${toProtoJson(response)}}`).join(',')}]\n`,
+    fields: () => responses.map((each) => fields(each, outputOptions.isHex)).join(''),
   });
   context.call.out.push(text);
 }
 
 export const status: CobraAction = function* (context) {
-  const { answers, error } = yield* callEachEndpoint<EtcdStatusResponse>(
+  const { responses, error } = yield* callEachEndpoint<EtcdStatusResponse>(
     createEtcdClient(context),
     'Maintenance/Status',
     {},
     'status',
   );
-  printResponses(context, answers, statusHeaders, statusRow, statusFields, 'Status');
+  printResponses(context, responses, statusHeaders, statusRow, statusFields, 'Status');
   if (error !== undefined) throw new CobraError('');
 };
 
 export const hashkv: CobraAction = function* (context) {
-  const { answers, error } = yield* callEachEndpoint<HashKVResponse>(
+  const { responses, error } = yield* callEachEndpoint<HashKVResponse>(
     createEtcdClient(context),
     'Maintenance/HashKV',
     { revision: context.flags.int('rev') },
@@ -243,7 +243,7 @@ export const hashkv: CobraAction = function* (context) {
     isHex: boolean,
   ): string =>
     `${headerFields(header, isHex)}${quotedField('Endpoint', endpoint)}${field('Hash', hash)}${field('HashRevision', revision)}\n`;
-  printResponses(context, answers, ['endpoint', 'hash', 'hash_revision'], row, fields, 'HashKV');
+  printResponses(context, responses, ['endpoint', 'hash', 'hash_revision'], row, fields, 'HashKV');
   if (error !== undefined) throw new CobraError(error);
 };
 
@@ -254,12 +254,12 @@ export const defrag: CobraAction = function* (context) {
   for (const endpoint of yield* resolveEndpoints(client)) {
     const own = { ...client, endpoints: [endpoint] };
     const since = shell.machine.now();
-    const answered = yield* tryEtcdRpc(own, 'Maintenance/Defragment', {});
+    const result = yield* tryEtcdRpc(own, 'Maintenance/Defragment', {});
     const span = formatElapsed(own, since, 'defrag', endpoint);
-    if ('message' in answered) out.push(`Finished defragmenting etcd member[${endpoint}]. took ${span}\n`);
+    if ('message' in result) out.push(`Finished defragmenting etcd member[${endpoint}]. took ${span}\n`);
     else {
       failures += 1;
-      err.push(`Failed to defragment etcd member[${endpoint}]. took ${span}. (${answered.failure.desc})\n`);
+      err.push(`Failed to defragment etcd member[${endpoint}]. took ${span}. (${result.failure.desc})\n`);
     }
   }
   if (failures > 0) throw new CobraError('');
@@ -268,25 +268,25 @@ export const defrag: CobraAction = function* (context) {
 const alarmCommand = (name: string, action: 'GET' | 'DEACTIVATE'): CobraAction =>
   function* (context) {
     if (context.args.length > 0) throw badArguments(`alarm ${name} command accepts no arguments`);
-    const answer = yield* invokeEtcdRpc<{ header: EtcdResponseHeader; alarms?: EtcdAlarmMember[] }>(
+    const response = yield* invokeEtcdRpc<{ header: EtcdResponseHeader; alarms?: EtcdAlarmMember[] }>(
       createEtcdClient(context),
       'Maintenance/Alarm',
       {
         action,
       },
     );
-    const { header, alarms = [] } = answer;
-    const how = getOutputOptions(context);
-    const text = formatOutput(how, {
+    const { header, alarms = [] } = response;
+    const outputOptions = getOutputOptions(context);
+    const text = formatOutput(outputOptions, {
       simple: () =>
         alarms.map(({ memberID, alarm }) => `memberID:${idToDecimal(memberID)} alarm:${alarmNames[alarm]} \n`).join(''),
-      json: () => formatJsonLine(answer),
+      json: () => formatJsonLine(response),
       fields: () =>
-        headerFields(header, how.isHex) +
+        headerFields(header, outputOptions.isHex) +
         alarms
           .map(
             ({ memberID, alarm }) =>
-              `${idField('MemberID', memberID, how.isHex)}${field('AlarmType', alarmNames[alarm])}\n`,
+              `${idField('MemberID', memberID, outputOptions.isHex)}${field('AlarmType', alarmNames[alarm])}\n`,
           )
           .join(''),
     });

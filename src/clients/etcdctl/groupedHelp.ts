@@ -29,7 +29,7 @@ export function withGroupedHelp(app: CobraApp, groups: Readonly<Record<string, s
     ...app,
     facts,
     actions: { ...app.actions, options },
-    about: (path) => (commands[path]?.long ?? commands[path]?.short ?? '').trimEnd(),
+    describe: (path) => (commands[path]?.long ?? commands[path]?.short ?? '').trimEnd(),
     usage: (path, { own }) =>
       path === ''
         ? formatStandardUsage({ name: app.name, facts }, path, { own: [], global: [] }, groups)

@@ -101,25 +101,26 @@ export function buildRangeRequest(context: CobraContext): RangeRequest {
   };
 }
 
-export function formatRangeResponse(response: RangeResponse, how: EtcdOutputOptions): string {
+export function formatRangeResponse(response: RangeResponse, outputOptions: EtcdOutputOptions): string {
   const { header, kvs = [], more = false, count = 0 } = response;
-  return formatOutput(how, {
-    simple: () => kvs.map((kv) => kvLines(kv, how)).join(''),
+  return formatOutput(outputOptions, {
+    simple: () => kvs.map((kv) => kvLines(kv, outputOptions)).join(''),
     json: () => formatJsonLine(response),
     fields: () =>
-      `${headerFields(header, how.isHex)}${kvs.map((kv) => kvFields('', kv, how.isHex)).join('')}${field('More', more)}${field('Count', count)}`,
+      `${headerFields(header, outputOptions.isHex)}${kvs.map((kv) => kvFields('', kv, outputOptions.isHex)).join('')}${field('More', more)}${field('Count', count)}`,
   });
 }
 
 export const get: CobraAction = function* (context) {
   const request = buildRangeRequest(context);
   const response = yield* invokeEtcdRpc<RangeResponse>(createEtcdClient(context), 'KV/Range', request);
-  const how = getOutputOptions(context);
-  if (request.count_only && how.format !== 'fields')
+  const outputOptions = getOutputOptions(context);
+  if (request.count_only && outputOptions.format !== 'fields')
     throw badArguments('--count-only is only for `--write-out=fields`');
   const isValueOnly = context.flags.bool('print-value-only');
-  if (isValueOnly && how.format !== 'simple') throw badArguments('print-value-only is only for `--write-out=simple`');
-  context.call.out.push(formatRangeResponse(response, { ...how, isValueOnly }));
+  if (isValueOnly && outputOptions.format !== 'simple')
+    throw badArguments('print-value-only is only for `--write-out=simple`');
+  context.call.out.push(formatRangeResponse(response, { ...outputOptions, isValueOnly }));
 };
 
 /** `input` supplies the value when there is no value argument. */
@@ -149,12 +150,12 @@ export function* buildPutRequest(
   };
 }
 
-export function formatPutResponse(response: PutResponse, how: EtcdOutputOptions): string {
+export function formatPutResponse(response: PutResponse, outputOptions: EtcdOutputOptions): string {
   const { header, prev_kv: prev } = response;
-  return formatOutput(how, {
-    simple: () => `OK\n${prev ? kvLines(prev, how) : ''}`,
+  return formatOutput(outputOptions, {
+    simple: () => `OK\n${prev ? kvLines(prev, outputOptions) : ''}`,
     json: () => formatJsonLine(response),
-    fields: () => headerFields(header, how.isHex) + (prev ? kvFields('Prev', prev, how.isHex) : ''),
+    fields: () => headerFields(header, outputOptions.isHex) + (prev ? kvFields('Prev', prev, outputOptions.isHex) : ''),
   });
 }
 
@@ -175,13 +176,13 @@ export function buildDeleteRequest(context: CobraContext): DeleteRangeRequest {
   return { ...rangeOf(context), prev_kv: flags.bool('prev-kv') };
 }
 
-export function formatDeleteResponse(response: DeleteRangeResponse, how: EtcdOutputOptions): string {
+export function formatDeleteResponse(response: DeleteRangeResponse, outputOptions: EtcdOutputOptions): string {
   const { header, deleted = 0, prev_kvs: prevs = [] } = response;
-  return formatOutput(how, {
-    simple: () => `${deleted}\n${prevs.map((kv) => kvLines(kv, how)).join('')}`,
+  return formatOutput(outputOptions, {
+    simple: () => `${deleted}\n${prevs.map((kv) => kvLines(kv, outputOptions)).join('')}`,
     json: () => formatJsonLine(response),
     fields: () =>
-      `${headerFields(header, how.isHex)}${field('Deleted', deleted)}${prevs.map((kv) => kvFields('Prev', kv, how.isHex)).join('')}`,
+      `${headerFields(header, outputOptions.isHex)}${field('Deleted', deleted)}${prevs.map((kv) => kvFields('Prev', kv, outputOptions.isHex)).join('')}`,
   });
 }
 

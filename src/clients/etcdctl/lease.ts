@@ -30,14 +30,14 @@ function printLeaseResponse(
   context: CobraContext,
   { header, ...rest }: Pick<LeaseResponse, 'header'>,
   message: string,
-  fields: (how: EtcdOutputOptions) => string,
+  fields: (outputOptions: EtcdOutputOptions) => string,
   keys: object = rest,
 ): void {
-  const how = getOutputOptions(context);
-  const text = formatOutput(how, {
+  const outputOptions = getOutputOptions(context);
+  const text = formatOutput(outputOptions, {
     simple: () => `${message}\n`,
     json: () => formatJsonLine({ ...header, ...keys }),
-    fields: () => headerFields(header, how.isHex) + fields(how),
+    fields: () => headerFields(header, outputOptions.isHex) + fields(outputOptions),
   });
   context.call.out.push(text);
 }
@@ -56,7 +56,7 @@ export const grant: CobraAction = function* (context) {
     createEtcdClient(context),
     'Lease/LeaseGrant',
     { TTL: Number(ttl) },
-    (why) => `failed to grant lease (${why})`,
+    (reason) => `failed to grant lease (${reason})`,
   );
   const { ID, TTL } = response;
   printLeaseResponse(context, response, `lease ${formatLeaseId(ID)} granted with TTL(${TTL}s)`, idAndTtl(response), {
@@ -72,7 +72,7 @@ export const revoke: CobraAction = function* (context) {
     createEtcdClient(context),
     'Lease/LeaseRevoke',
     { ID },
-    (why) => `failed to revoke lease (${why})`,
+    (reason) => `failed to revoke lease (${reason})`,
   );
   printLeaseResponse(context, response, `lease ${formatLeaseId(ID)} revoked`, () => '');
 };
@@ -90,8 +90,8 @@ export const timeToLive: CobraAction = function* (context) {
     grantedTTL === 0 && TTL === -1
       ? `lease ${formatLeaseId(ID)} already expired`
       : `lease ${formatLeaseId(ID)} granted with TTL(${grantedTTL}s), remaining(${TTL}s)${attached}`;
-  const fields = (how: EtcdOutputOptions): string =>
-    idAndTtl(response)(how) +
+  const fields = (outputOptions: EtcdOutputOptions): string =>
+    idAndTtl(response)(outputOptions) +
     field('GrantedTTL', grantedTTL) +
     keys.map((key) => quotedField('Key', fromByteString(key))).join('');
   printLeaseResponse(context, response, message, fields, {

@@ -13,7 +13,7 @@ import { getOutputOptions, formatOutput, isSerializable } from './kv.ts';
 import { field, headerFields, type EtcdOutputOptions, idField, formatJsonLine, quotedField } from './print.ts';
 import { formatEtcdTable } from './table.ts';
 
-function parseMemberId(text: string | undefined, words: (why: string) => string): EtcdId {
+function parseMemberId(text: string | undefined, words: (reason: string) => string): EtcdId {
   if (text === undefined || !/^[0-9a-f]{1,16}$/i.test(text))
     throw badArguments(words(`strconv.ParseUint: parsing ${JSON.stringify(text ?? '')}: invalid syntax`));
   return text.toLowerCase().replace(/^0+(?=.)/, '');
@@ -21,7 +21,7 @@ function parseMemberId(text: string | undefined, words: (why: string) => string)
 
 function parseMemberArg({ args }: CobraContext): EtcdId {
   if (args.length !== 1) throw badArguments('member ID is not provided');
-  return parseMemberId(args[0], (why) => `bad member ID arg (${why}), expecting ID in Hex`);
+  return parseMemberId(args[0], (reason) => `bad member ID arg (${reason}), expecting ID in Hex`);
 }
 
 const parsePeerUrls = ({ flags }: CobraContext): string[] => {
@@ -68,19 +68,24 @@ const memberFields = (
 
 /** With --hex, etcdctl builds the member list JSON by hand and includes fewer fields. */
 const hexJson = ({ header, members }: MembersResponse): string => {
-  const shown = members.map(({ ID, name = '', peerURLs, clientURLs = null }) => ({ ID, name, peerURLs, clientURLs }));
-  return `${JSON.stringify({ header: { cluster_id: header.cluster_id, member_id: header.member_id, raft_term: header.raft_term }, ...(shown.length > 0 ? { members: shown } : {}) })}\n`;
+  const displayed = members.map(({ ID, name = '', peerURLs, clientURLs = null }) => ({
+    ID,
+    name,
+    peerURLs,
+    clientURLs,
+  }));
+  return `${JSON.stringify({ header: { cluster_id: header.cluster_id, member_id: header.member_id, raft_term: header.raft_term }, ...(displayed.length > 0 ? { members: displayed } : {}) })}\n`;
 };
 
-function formatMemberList(response: MembersResponse, how: EtcdOutputOptions): string {
+function formatMemberList(response: MembersResponse, outputOptions: EtcdOutputOptions): string {
   const rows = response.members.map(rowOf);
-  return formatOutput(how, {
+  return formatOutput(outputOptions, {
     simple: () => rows.map((row) => `${row.join(', ')}\n`).join(''),
     table: () => formatEtcdTable(['ID', 'Status', 'Name', 'Peer Addrs', 'Client Addrs', 'Is Learner'], rows),
-    json: () => (how.isHex ? hexJson(response) : formatJsonLine(response)),
+    json: () => (outputOptions.isHex ? hexJson(response) : formatJsonLine(response)),
     fields: () =>
-      headerFields(response.header, how.isHex) +
-      response.members.map((member) => memberFields(member, how.isHex)).join(''),
+      headerFields(response.header, outputOptions.isHex) +
+      response.members.map((member) => memberFields(member, outputOptions.isHex)).join(''),
   });
 }
 
@@ -147,7 +152,7 @@ export const update = createMemberAction('MemberUpdate', 'updated in', (context)
 /** The transfer request must be sent to the current leader. */
 export const moveLeader: CobraAction = function* (context) {
   if (context.args.length !== 1) throw badArguments('move-leader command needs 1 argument');
-  const targetID = parseMemberId(context.args[0], (why) => why);
+  const targetID = parseMemberId(context.args[0], (reason) => reason);
   const client = createEtcdClient(context);
   for (const endpoint of client.endpoints) {
     const own = { ...client, endpoints: [endpoint] };

@@ -58,14 +58,14 @@ export const makeMirror: CobraAction = function* (context) {
     next = (header.revision ?? 0) + 1;
   }
   for (;;) {
-    const answer = yield* invokeEtcdRpc<EtcdWatchResponse>(sourceClient, 'Watch/Watch', {
+    const response = yield* invokeEtcdRpc<EtcdWatchResponse>(sourceClient, 'Watch/Watch', {
       ...range,
       start_revision: next,
     });
-    if (answer.compact_revision !== undefined)
+    if (response.compact_revision !== undefined)
       throw new CobraError('etcdserver: mvcc: required revision has been compacted');
-    next = (answer.header.revision ?? 0) + 1;
-    for (const changes of groupByRevision(answer.events ?? [])) yield* write(changes);
+    next = (response.header.revision ?? 0) + 1;
+    for (const changes of groupByRevision(response.events ?? [])) yield* write(changes);
     if (now() - reported >= reportIntervalMs) {
       call.out.push(`${written}\n`);
       reported = now();

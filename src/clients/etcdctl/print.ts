@@ -33,8 +33,8 @@ export const kvLines = (
   { key, value }: Pick<EtcdKeyValue, 'key' | 'value'>,
   { isHex, isValueOnly }: EtcdOutputOptions,
 ): string => {
-  const shown = isHex ? escapeAsHex : fromByteString;
-  return `${isValueOnly ? '' : `${shown(key)}\n`}${shown(value)}\n`;
+  const displayed = isHex ? escapeAsHex : fromByteString;
+  return `${isValueOnly ? '' : `${displayed(key)}\n`}${displayed(value)}\n`;
 };
 
 /** Formats one line of the `fields` output, such as `"Key" : "a"`. */

@@ -63,10 +63,10 @@ function parseRestoreOptions({ flags, args }: CobraContext): RestoreOptions {
 function createDirectories(files: ShellFileSystem, path: string): void {
   const steps = path.split('/').slice(1);
   steps.forEach((_, i) => {
-    const folder = `/${steps.slice(0, i + 1).join('/')}`;
-    if (files.stat(folder)) return;
-    files.makeDirectory(folder);
-    files.chmod(folder, 0o700);
+    const directory = `/${steps.slice(0, i + 1).join('/')}`;
+    if (files.stat(directory)) return;
+    files.makeDirectory(directory);
+    files.chmod(directory, 0o700);
   });
 }
 
@@ -92,14 +92,14 @@ export const restore: CobraAction = (context) => {
   if (flags.string('wal-dir') !== '' && files.stat(walDir))
     throw new CobraError(`wal-dir ${JSON.stringify(plan.walDir)} exists`);
   const memoryMap = flags.int('initial-memory-map-size');
-  const about = {
+  const commonFields = {
     path: plan.path,
     'wal-dir': plan.walDir,
     'data-dir': plan.dataDir,
     'snap-dir': plan.snapDir,
     'initial-memory-map-size': memoryMap,
   };
-  logInfoLine(context, 'snapshot/v3_snapshot.go:305', 'restoring snapshot', about);
+  logInfoLine(context, 'snapshot/v3_snapshot.go:305', 'restoring snapshot', commonFields);
   const text = readText(context, plan.path);
   createDirectories(files, snapDir);
   writePrivateFile(files, `${snapDir}/db`, text);
@@ -130,5 +130,5 @@ export const restore: CobraAction = (context) => {
   createDirectories(files, walDir);
   writePrivateFile(files, `${snapDir}/0000000000000001-0000000000000001.snap`, 'snap');
   writePrivateFile(files, `${walDir}/0000000000000000-0000000000000000.wal`, walSize);
-  logInfoLine(context, 'snapshot/v3_snapshot.go:333', 'restored snapshot', about);
+  logInfoLine(context, 'snapshot/v3_snapshot.go:333', 'restored snapshot', commonFields);
 };

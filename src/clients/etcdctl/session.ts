@@ -38,14 +38,14 @@ const keyRangeUnder = (name: string): Pick<RangeRequest, 'key' | 'range_end'> =>
 function* fetchHolder(
   client: EtcdctlClient,
   name: string,
-): ShellProgram<{ answer: RangeResponse; kv: EtcdKeyValue | undefined }> {
-  const answer = yield* invokeEtcdRpc<RangeResponse>(client, 'KV/Range', {
+): ShellProgram<{ response: RangeResponse; kv: EtcdKeyValue | undefined }> {
+  const response = yield* invokeEtcdRpc<RangeResponse>(client, 'KV/Range', {
     ...keyRangeUnder(name),
     limit: 1,
     sort_order: 'ASCEND',
     sort_target: 'CREATE',
   });
-  return { answer, kv: answer.kvs?.[0] };
+  return { response, kv: response.kvs?.[0] };
 }
 
 /** Joins the queue for the name and waits until this session is first. */
@@ -68,8 +68,8 @@ const release = ({ client }: Session, key: string): ShellProgram<object> =>
 /** Holds the name until the command is interrupted. */
 function* hold(session: Session, key: string, expired: string): ShellProgram<void> {
   const { client } = session;
-  const answer = yield* invokeEtcdRpc<RangeResponse>(client, 'KV/Range', { key });
-  client.context.call.out.push(formatRangeResponse(answer, getOutputOptions(client.context)));
+  const response = yield* invokeEtcdRpc<RangeResponse>(client, 'KV/Range', { key });
+  client.context.call.out.push(formatRangeResponse(response, getOutputOptions(client.context)));
   try {
     while (yield* waitAndRenew(session));
   } catch (error) {
@@ -112,13 +112,13 @@ export const lock: CobraAction = function* (context) {
 /** Prints the current leader and every later one. */
 function* observe(session: Session, name: string): ShellProgram<void> {
   const { context } = session.client;
-  let shown = '';
+  let displayed = '';
   try {
     do {
-      const { answer, kv } = yield* fetchHolder(session.client, name);
-      const now = kv ? `${kv.key} ${kv.mod_revision}` : shown;
-      if (now !== shown) context.call.out.push(formatRangeResponse(answer, getOutputOptions(context)));
-      shown = now;
+      const { response, kv } = yield* fetchHolder(session.client, name);
+      const now = kv ? `${kv.key} ${kv.mod_revision}` : displayed;
+      if (now !== displayed) context.call.out.push(formatRangeResponse(response, getOutputOptions(context)));
+      displayed = now;
     } while (yield* waitAndRenew(session));
   } catch (error) {
     if (!(error instanceof ShellInterrupted)) throw error;

@@ -43,16 +43,16 @@ interface CommandFactWithCallSite extends CommandFact {
 }
 
 /** Builds the Go stack trace that a fatal log line includes. */
-function formatStackTrace({ asks: [way = '', caller = ''] = [] }: CommandFactWithCallSite, version: string): string {
-  const frames = ['clientConfigFromCmd global.go:105', ...(clientFrames[way] ?? []), caller].map((frame) =>
+function formatStackTrace({ asks: [method = '', caller = ''] = [] }: CommandFactWithCallSite, version: string): string {
+  const frames = ['clientConfigFromCmd global.go:105', ...(clientFrames[method] ?? []), caller].map((frame) =>
     frame.split(' '),
   );
   return [
     [`${etcdModule}/pkg/v3/flags.verifyEnv`, `${etcdModule}/pkg/v3@v${version}/flags/flag.go:86`],
     [`${etcdModule}/pkg/v3/flags.SetPflagsFromEnv`, `${etcdModule}/pkg/v3@v${version}/flags/flag.go:64`],
-    ...frames.map(([name, place]) => [
+    ...frames.map(([name, location]) => [
       `${command}.${name}`,
-      `${etcdModule}/etcdctl/v3@v${version}/ctlv3/command/${place}`,
+      `${etcdModule}/etcdctl/v3@v${version}/ctlv3/command/${location}`,
     ]),
     [`${cobra}.(*Command).execute`, `${cobra}@v1.10.2/command.go:1019`],
     [`${cobra}.(*Command).ExecuteC`, `${cobra}@v1.10.2/command.go:1148`],
@@ -62,7 +62,7 @@ function formatStackTrace({ asks: [way = '', caller = ''] = [] }: CommandFactWit
     ['main.main', `${etcdModule}/etcdctl/v3@v${version}/main.go:23`],
     ['runtime.main', 'runtime/proc.go:290'],
   ]
-    .map(([name, place]) => `${name}\n\t${place}`)
+    .map(([name, location]) => `${name}\n\t${location}`)
     .join('\n');
 }
 

@@ -16,14 +16,14 @@ const mode = 0o600;
 /** Downloads the snapshot. There is no timeout unless --command-timeout is set explicitly. */
 function* fetchSnapshot(client: EtcdctlClient): ShellProgram<SnapshotResponse> {
   const isLimited = client.context.flags.changed('command-timeout');
-  const answered = yield* attemptEtcdRpc<SnapshotResponse>(
+  const result = yield* attemptEtcdRpc<SnapshotResponse>(
     client,
     'Maintenance/Snapshot',
     {},
     isLimited ? deadlineOf(client) : Number.POSITIVE_INFINITY,
   );
-  if ('failure' in answered) throw new CobraError(answered.failure.desc, interruptedExitCode);
-  return answered.message;
+  if ('failure' in result) throw new CobraError(result.failure.desc, interruptedExitCode);
+  return result.message;
 }
 
 export const save: CobraAction = function* (context) {

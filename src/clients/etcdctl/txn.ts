@@ -62,13 +62,13 @@ function parseComparison(line: string): EtcdCompare {
     );
   const target = getOwn(targets, name);
   if (!target) throw invalid(`malformed comparison: ${line} (unknown target ${name})`);
-  const wanted = JSON.parse(value) as string;
-  if (target !== 'VALUE' && !/^-?\d+$/.test(wanted)) throw invalid(`invalid txn compare request: ${line}`);
+  const expected = JSON.parse(value) as string;
+  if (target !== 'VALUE' && !/^-?\d+$/.test(expected)) throw invalid(`invalid txn compare request: ${line}`);
   return {
     target,
     key: toByteString(JSON.parse(key) as string),
     result: result as EtcdCompare['result'],
-    with: target === 'VALUE' ? toByteString(wanted) : Number(wanted),
+    with: target === 'VALUE' ? toByteString(expected) : Number(expected),
   };
 }
 
@@ -102,25 +102,25 @@ function* readOperations(context: CobraContext, title: string): ShellProgram<Req
   return found;
 }
 
-function formatResponseOp(response: ResponseOp, how: EtcdOutputOptions): string {
-  if ('response_range' in response) return formatRangeResponse(response.response_range, how);
+function formatResponseOp(response: ResponseOp, outputOptions: EtcdOutputOptions): string {
+  if ('response_range' in response) return formatRangeResponse(response.response_range, outputOptions);
   return 'response_put' in response
-    ? formatPutResponse(response.response_put, how)
-    : formatDeleteResponse(response.response_delete_range, how);
+    ? formatPutResponse(response.response_put, outputOptions)
+    : formatDeleteResponse(response.response_delete_range, outputOptions);
 }
 
-function formatTxnResponse(answer: TxnResponse, how: EtcdOutputOptions): string {
-  const { header, succeeded = false, responses = [] } = answer;
-  return formatOutput(how, {
+function formatTxnResponse(response: TxnResponse, outputOptions: EtcdOutputOptions): string {
+  const { header, succeeded = false, responses = [] } = response;
+  return formatOutput(outputOptions, {
     simple: () =>
-      `${succeeded ? 'SUCCESS' : 'FAILURE'}\n${responses.map((each) => `\n${formatResponseOp(each, how)}`).join('')}`,
+      `${succeeded ? 'SUCCESS' : 'FAILURE'}\n${responses.map((each) => `\n${formatResponseOp(each, outputOptions)}`).join('')}`,
     json: () =>
       formatJsonLine({
-        ...answer,
+        ...response,
         ...(responses.length > 0 ? { responses: responses.map((each) => ({ Response: each })) } : {}),
       }),
     fields: () =>
-      `${headerFields(header, how.isHex)}${field('Succeeded', succeeded)}${responses.map((each) => formatResponseOp(each, how)).join('')}`,
+      `${headerFields(header, outputOptions.isHex)}${field('Succeeded', succeeded)}${responses.map((each) => formatResponseOp(each, outputOptions)).join('')}`,
   });
 }
 

@@ -19,8 +19,8 @@ interface EtcdctlFacts extends CobraFacts {
 const indented = (text: string): string => text.replace(/^/gm, '  ');
 
 function flagLine(flag: NamedCobraFlag): string {
-  const { name, short, type, default: usual } = toFlagDefinition(flag);
-  const value = `=${type === 'string' ? goQuote(usual) : usual}`;
+  const { name, short, type, default: defaultValue } = toFlagDefinition(flag);
+  const value = `=${type === 'string' ? goQuote(defaultValue) : defaultValue}`;
   return `  ${short ? `-${short},` : '   '} --${name}${type === 'bool' ? `[${value}]` : value}\t${flag.usage}\n`;
 }
 

@@ -22,15 +22,15 @@ const pollIntervalMs = 1_000;
 
 const withDefaultValue = ({ kv }: Event) => ({ value: '', ...kv });
 
-function formatWatchResponse({ header, events = [] }: EtcdWatchResponse, how: EtcdOutputOptions): string {
+function formatWatchResponse({ header, events = [] }: EtcdWatchResponse, outputOptions: EtcdOutputOptions): string {
   const lines = (event: Event): string =>
-    `${event.type ?? 'PUT'}\n${event.prev_kv ? kvLines(event.prev_kv, how) : ''}${kvLines(withDefaultValue(event), how)}`;
+    `${event.type ?? 'PUT'}\n${event.prev_kv ? kvLines(event.prev_kv, outputOptions) : ''}${kvLines(withDefaultValue(event), outputOptions)}`;
   const fields = (event: Event): string =>
-    `${field('Type', event.type ?? 'PUT')}${event.prev_kv ? kvFields('Prev', event.prev_kv, how.isHex) : ''}${kvFields('', event.kv, how.isHex)}`;
-  return formatOutput(how, {
+    `${field('Type', event.type ?? 'PUT')}${event.prev_kv ? kvFields('Prev', event.prev_kv, outputOptions.isHex) : ''}${kvFields('', event.kv, outputOptions.isHex)}`;
+  return formatOutput(outputOptions, {
     simple: () => events.map(lines).join(''),
     json: () => formatJsonLine({ Header: header, Events: events, CompactRevision: 0, Canceled: false, Created: false }),
-    fields: () => headerFields(header, how.isHex) + events.map(fields).join(''),
+    fields: () => headerFields(header, outputOptions.isHex) + events.map(fields).join(''),
   });
 }
 
@@ -42,14 +42,14 @@ function* execForEvents(
 ): ShellProgram<void> {
   const { shell } = call;
   for (const event of events) {
-    const about = {
+    const commonFields = {
       REVISION: String(header.revision),
       EVENT_TYPE: `"${event.type ?? 'PUT'}"`,
       KEY: JSON.stringify(fromByteString(event.kv.key)),
       VALUE: JSON.stringify(fromByteString(event.kv.value ?? '')),
     };
     const child = shell.subshell();
-    for (const [name, value] of Object.entries(about)) {
+    for (const [name, value] of Object.entries(commonFields)) {
       child.variables.set(`ETCD_WATCH_${name}`, value);
       child.variables.mark(`ETCD_WATCH_${name}`, { exported: true });
     }
@@ -91,19 +91,19 @@ export const watch: CobraAction = function* (context) {
   const client = createEtcdClient(context);
   let next = flags.int('rev') || undefined;
   for (;;) {
-    const answer = yield* invokeEtcdRpc<EtcdWatchResponse>(client, 'Watch/Watch', {
+    const response = yield* invokeEtcdRpc<EtcdWatchResponse>(client, 'Watch/Watch', {
       ...request,
       ...(next === undefined ? {} : { start_revision: next }),
     });
-    if (answer.compact_revision !== undefined) {
+    if (response.compact_revision !== undefined) {
       call.err.push('watch was canceled (etcdserver: mvcc: required revision has been compacted)\n');
       throw new CobraError('watch is canceled by the server', 5);
     }
-    if (answer.events) {
-      call.out.push(formatWatchResponse(answer, getOutputOptions(context)));
-      if (command.length > 0) yield* execForEvents(context, command, answer);
+    if (response.events) {
+      call.out.push(formatWatchResponse(response, getOutputOptions(context)));
+      if (command.length > 0) yield* execForEvents(context, command, response);
     }
-    next = (answer.header.revision ?? 0) + 1;
+    next = (response.header.revision ?? 0) + 1;
     yield* call.out.drain();
     yield { for: 'change', until: call.shell.machine.now() + pollIntervalMs };
   }

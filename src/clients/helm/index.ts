@@ -30,7 +30,7 @@ const formatArgumentCount = (count: number): string => `${count} argument${count
 /** Throws a usage error if the command received too few or too many arguments. */
 function checkArgumentCount({ takes: { least, most }, path }: HelmCommand, { app, args }: HelmContext): void {
   if (args.length >= least && args.length <= most) return;
-  const wanted =
+  const requested =
     most === 0
       ? 'accepts no arguments'
       : least === most
@@ -38,7 +38,7 @@ function checkArgumentCount({ takes: { least, most }, path }: HelmCommand, { app
         : args.length < least
           ? `requires at least ${formatArgumentCount(least)}`
           : `accepts at most ${formatArgumentCount(most)}`;
-  throw new CobraError(`"helm ${path}" ${wanted}\n\nUsage:  ${synopsisOf(app, path)}`);
+  throw new CobraError(`"helm ${path}" ${requested}\n\nUsage:  ${synopsisOf(app, path)}`);
 }
 
 const actionOf = (command: HelmCommand): CobraAction<HelmCaller, Wait, WaitResult> =>
@@ -67,14 +67,14 @@ const createHelmApp = (environment: KubectlEnvironment): CobraApp<HelmCaller, Wa
   name: 'helm',
   facts: { ...facts, flags: withEnvironmentDefaults(environment, facts.flags) },
   silencesUsage: true,
-  about: (path) =>
+  describe: (path) =>
     (facts.commands as Readonly<Record<string, { long?: string; short: string }>>)[path]?.long?.trimEnd() ?? '',
   actions: Object.fromEntries(commands.map((command) => [command.path, actionOf(command)])),
 });
 
 /** Runs `helm` with the given arguments and returns the exit status. The caller must drive the returned generator. */
 export const run = (argv: readonly string[], environment: KubectlEnvironment): Program<number> =>
-  withLimitNotices(environment, (noting) => runHelm(argv, noting));
+  withLimitNotices(environment, (withNotices) => runHelm(argv, withNotices));
 
 function* runHelm(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
   if (argv[0]?.startsWith('__complete')) return runHelmCompletion(createHelmApp(environment).facts, environment, argv);

@@ -113,11 +113,11 @@ function checkCaret(version: SemanticVersion, { version: least, text, open }: Co
   if (!sameMajor(version, least)) return `does not have same major version as ${text}`;
   if (least.major > 0 || open === 'minor') return undefined;
   if (version.minor !== least.minor) {
-    const why =
+    const reason =
       least.minor > 0 || open === 'patch'
         ? '. Expected minor versions to match when constraint major version is 0'
         : '';
-    return `does not have same minor version as ${text}${why}`;
+    return `does not have same minor version as ${text}${reason}`;
   }
   if (least.minor > 0 || open === 'patch' || version.patch === least.patch) return undefined;
   return `does not equal ${text}. Expect version and constraint to equal when major and minor versions are 0`;
@@ -156,7 +156,7 @@ function isAtMost(version: SemanticVersion, { version: limit, open }: Constraint
 /** Returns the reason why the version violates the constraint, or undefined if it satisfies it. */
 function checkConstraint(version: SemanticVersion, limit: Constraint): string | undefined {
   const { text, open, version: other } = limit;
-  const unless = (holds: boolean, why: string): string | undefined => (holds ? undefined : `${why} ${text}`);
+  const unless = (holds: boolean, reason: string): string | undefined => (holds ? undefined : `${reason} ${text}`);
   switch (limit.operator) {
     case '!=':
       return unless(!isEqualWithWildcards(version, limit), 'is equal to');
@@ -182,12 +182,12 @@ function checkConstraint(version: SemanticVersion, limit: Constraint): string | 
 
 /** A version range, such as `>=1.2 <2`, `^1.2` or `1.x || 3.0.0 - 3.2`. */
 export class SemverRange {
-  private readonly ways: readonly (readonly Constraint[])[];
+  private readonly alternatives: readonly (readonly Constraint[])[];
 
   /** Throws if the text is not a valid range. */
   constructor(text: string) {
     const spelled = text.replace(hyphenRangePattern, (_, from, _1, _2, _3, _4, _5, to) => `>= ${from}, <= ${to} `);
-    this.ways = spelled.split('||').map((alternative) => {
+    this.alternatives = spelled.split('||').map((alternative) => {
       if (!constraintListPattern.test(alternative)) throw new Error(`improper constraint: ${goQuote(alternative)}`);
       return [...alternative.matchAll(constraintPattern)].map(parseConstraint);
     });
@@ -196,7 +196,7 @@ export class SemverRange {
   /** Returns the first reason why the version is outside the range, or undefined if it is within it. */
   faultOf(version: SemanticVersion): string | undefined {
     let first: string | undefined;
-    for (const alternative of this.ways) {
+    for (const alternative of this.alternatives) {
       const takesPre = alternative.some((limit) => limit.version.pre !== '');
       const fault =
         version.pre !== '' && !takesPre

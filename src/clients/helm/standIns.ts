@@ -41,29 +41,29 @@ export function noteStandInLimits(
   const ignored = listIgnoredValues(values, chart.values ?? {}, freeForm);
   if (ignored.length > 0) {
     const names = ignored.map((name) => JSON.stringify(name)).join(', ');
-    const advice = `"helm show values" lists the values that the lab's ${metadata.name} chart supports.`;
-    environment.noteLimit?.(formatLimitNotice(`setting ${names}`, advice));
+    const hint = `"helm show values" lists the values that the lab's ${metadata.name} chart supports.`;
+    environment.noteLimit?.(formatLimitNotice(`setting ${names}`, hint));
   }
   const limit = metadata.annotations?.[standInAnnotations.limit];
   if (limit && path !== 'template') environment.noteLimit?.(`${limit.replace(/\p{Cc}/gu, ' ')}\n`);
 }
 
 /** Explains a version outside a stand-in's range, unless it is too far ahead to be a real one. */
-export function explainMissingVersion(listed: readonly ChartMetadata[], wanted: string): string | undefined {
+export function explainMissingVersion(listed: readonly ChartMetadata[], requested: string): string | undefined {
   const [newest, oldest] = [listed[0], listed.at(-1)];
   const majorOf = (version: string): number => Number(/^v?(\d+)\.\d+\.\d+$/.exec(version)?.[1]);
-  if (!newest || !isStandIn(newest) || !(majorOf(wanted) <= majorOf(newest.version) + 1)) return undefined;
-  const advice = `Use a version from ${oldest?.version} to ${newest.version}.`;
-  return formatLimitNotice(`version ${wanted} of the chart ${newest.name}`, advice);
+  if (!newest || !isStandIn(newest) || !(majorOf(requested) <= majorOf(newest.version) + 1)) return undefined;
+  const hint = `Use a version from ${oldest?.version} to ${newest.version}.`;
+  return formatLimitNotice(`version ${requested} of the chart ${newest.name}`, hint);
 }
 
 /** Returns the index entry for a version of a stand-in that exists but is not listed. */
 export function findUnlistedVersion<Entry extends ChartMetadata & { urls: string[] }>(
   listed: readonly Entry[],
-  wanted: string,
+  requested: string,
 ): Entry | undefined {
   const [newest] = listed;
-  const found = newest && isStandIn(newest) ? resolveStandInVersion(listed, wanted) : undefined;
+  const found = newest && isStandIn(newest) ? resolveStandInVersion(listed, requested) : undefined;
   if (!newest || !found || listed.some(({ version }) => version === found.version)) return undefined;
   return { ...newest, ...found, urls: [`${newest.name}-${found.version}.tgz`] };
 }

@@ -11,7 +11,7 @@ function readFileOrEmpty({ files }: KubectlEnvironment, path: string): string {
 
 /** Falls back to /etc/hosts if the environment has no resolver. */
 const isResolvable = (environment: KubectlEnvironment, name: string): boolean =>
-  environment.knowsName?.(name) ??
+  environment.canResolve?.(name) ??
   readFileOrEmpty(environment, '/etc/hosts')
     .split('\n')
     .some((line) => line.replace(/#.*/, '').split(/\s+/).slice(1).includes(name));

@@ -73,7 +73,7 @@ export interface KubectlEnvironment {
   /** Connects to the API server at `https://host:port`. Returns undefined if no server is listening there. */
   connect(server: string): Transport | undefined;
   /** Whether a hostname resolves, for environments with name resolution beyond /etc/hosts. */
-  knowsName?(name: string): boolean;
+  canResolve?(name: string): boolean;
   /** Fetches a URL, as for `-f https://...`. Returns undefined if the server is unreachable. */
   fetch?(url: string): Download | undefined;
   /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */

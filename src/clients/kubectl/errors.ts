@@ -102,24 +102,24 @@ export function withMessage(error: Error, message: string): Error {
 /** The server could not be reached (upstream: a url.Error). */
 export class Unreachable extends CommandError {
   /** The failed request in Go's format: `Get "https://172.30.1.2:6443/api?timeout=32s"`. */
-  asked = '';
+  request = '';
 
   /** `why` describes the connection failure. It defaults to a refused connection. */
-  constructor(host: string, why?: string) {
+  constructor(host: string, reason?: string) {
     super(
-      why === undefined
+      reason === undefined
         ? `The connection to the server ${host} was refused - did you specify the right host or port?`
-        : `Unable to connect to the server: ${why}`,
+        : `Unable to connect to the server: ${reason}`,
       { verbatim: true },
     );
-    this.why = why ?? `dial tcp ${host.replace('localhost', '127.0.0.1')}: connect: connection refused`;
+    this.reason = reason ?? `dial tcp ${host.replace('localhost', '127.0.0.1')}: connect: connection refused`;
   }
 
-  private readonly why: string;
+  private readonly reason: string;
 
   /** The full Go error string, for use after a command-specific prefix. */
   get sentence(): string {
-    return `${this.asked}: ${this.why}`;
+    return `${this.request}: ${this.reason}`;
   }
 }
 

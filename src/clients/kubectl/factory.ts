@@ -41,7 +41,7 @@ class LazyFactory implements KubectlFactory {
   private discovered = false;
   private hasMatched = false;
   private hasLoggedFeatures = false;
-  private complaints = 0;
+  private discoveryErrorCount = 0;
   waited = 0;
 
   constructor(
@@ -92,7 +92,7 @@ class LazyFactory implements KubectlFactory {
 
   private checkTrust({ trust }: ApiServerAccess, transport: Transport, host: string): void {
     const { environment } = this;
-    const why =
+    const reason =
       trust &&
       transport.certificate &&
       findServerCertificateError(
@@ -101,7 +101,7 @@ class LazyFactory implements KubectlFactory {
         environment.now(),
         () => environment.zone,
       );
-    if (why) throw new Unreachable(host, `tls: failed to verify certificate: ${why}`);
+    if (reason) throw new Unreachable(host, `tls: failed to verify certificate: ${reason}`);
   }
 
   transport(): Transport {
@@ -109,7 +109,7 @@ class LazyFactory implements KubectlFactory {
   }
 
   reachable(path: string, query: KubectlRequestOptions['query']): void {
-    this.asking('GET', path, query, () => this.reach());
+    this.withRequestInError('GET', path, query, () => this.reach());
   }
 
   prepare(method: ApiRequest['method'], path: string, options: KubectlRequestOptions = {}): ApiRequest {
@@ -138,13 +138,13 @@ class LazyFactory implements KubectlFactory {
   }
 
   response(method: ApiRequest['method'], path: string, options: KubectlRequestOptions = {}): ApiResponse {
-    const { request, ...answer } = this.asking(method, path, options.query, () => {
+    const { request, ...response } = this.withRequestInError(method, path, options.query, () => {
       const request = this.prepare(method, path, options);
       return { request, ...this.transport().request(request) };
     });
-    this.log({ request, ...answer });
-    for (const warning of answer.warnings) this.warn(warning);
-    return answer;
+    this.log({ request, ...response });
+    for (const warning of response.warnings) this.warn(warning);
+    return response;
   }
 
   /**
@@ -161,18 +161,18 @@ class LazyFactory implements KubectlFactory {
   }
 
   /** Runs a request and, if the server is unreachable, records the method and URL in the error. */
-  private asking<Answer>(
+  private withRequestInError<Result>(
     method: ApiRequest['method'],
     path: string,
     query: KubectlRequestOptions['query'],
-    ask: () => Answer,
-  ): Answer {
+    send: () => Result,
+  ): Result {
     try {
-      return ask();
+      return send();
     } catch (thrown) {
       const error = thrown instanceof RequestTimeoutError ? this.waitFor(thrown) : thrown;
       if (error instanceof Unreachable)
-        error.asked = `${method[0]}${method.slice(1).toLowerCase()} "${buildRequestUrl(this.access().server, path, this.timed(query))}"`;
+        error.request = `${method[0]}${method.slice(1).toLowerCase()} "${buildRequestUrl(this.access().server, path, this.timed(query))}"`;
       throw error;
     }
   }
@@ -228,7 +228,7 @@ class LazyFactory implements KubectlFactory {
     this.discovery ??= new DiscoveryMapper(
       new DiscoveryDocuments((path) => this.discover(path), this.cache()),
       (text) => this.printWarning(text),
-      ({ sentence }) => this.complain(sentence),
+      ({ sentence }) => this.logDiscoveryError(sentence),
       clientReleaseOf(this.environment),
     );
     return this.discovery;
@@ -238,10 +238,10 @@ class LazyFactory implements KubectlFactory {
     const { environment, flags } = this;
     if (!environment.keepsDiscovery) return undefined;
     const named = flags.changed('cache-dir') ? flags.string('cache-dir') : environment.env.KUBECACHEDIR;
-    const folder = `${named || join(environment.home, '.kube/cache')}/discovery/${cacheDirectoryNameOf(this.access().server)}`;
+    const directory = `${named || join(environment.home, '.kube/cache')}/discovery/${cacheDirectoryNameOf(this.access().server)}`;
     const now = (): number => environment.now();
     return {
-      folder,
+      directory,
       files: environment.files,
       isWhole: environment.keepsDiscovery === 'whole',
       now,
@@ -254,7 +254,7 @@ class LazyFactory implements KubectlFactory {
    * aggregated discovery requests that real kubectl sends.
    */
   private discover(path: string): Json | undefined {
-    const { code, body } = this.asking('GET', firstDiscoveryPath, discoveryQuery, () =>
+    const { code, body } = this.withRequestInError('GET', firstDiscoveryPath, discoveryQuery, () =>
       this.transport().request(this.prepare('GET', path)),
     );
     if (!this.discovered)
@@ -271,15 +271,15 @@ class LazyFactory implements KubectlFactory {
   }
 
   /** Logs the klog error that kubectl prints for each failed discovery attempt. */
-  private complain(why: string): void {
-    const at = this.environment.now() + this.complaints;
-    this.complaints += 1;
+  private logDiscoveryError(reason: string): void {
+    const at = this.environment.now() + this.discoveryErrorCount;
+    this.discoveryErrorCount += 1;
     this.environment.stderr(
       logLine(
         'E',
         at,
         'memcache.go:265',
-        `"Unhandled Error" err=${goQuote(`couldn't get current server API group list: ${why}`)}`,
+        `"Unhandled Error" err=${goQuote(`couldn't get current server API group list: ${reason}`)}`,
       ),
     );
   }

@@ -33,7 +33,7 @@ export { runRemoteSession } from './verbs/exec/remote.ts';
  * Runs `kubectl` with the given arguments and returns the exit status. The caller must drive the returned generator.
  */
 export const run = (argv: readonly string[], environment: KubectlEnvironment): Program<number> =>
-  withLimitNotices(environment, (noting) => runAndReportErrors(argv, noting));
+  withLimitNotices(environment, (withNotices) => runAndReportErrors(argv, withNotices));
 
 function* runAndReportErrors(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
   let failureStatus = 1;
@@ -86,10 +86,10 @@ function* runCommand({ found, options }: CommandWithPreferences, environment: Ku
     environment.stdout(helpText(command, found.flags));
     return 0;
   }
-  const advice = dryRunDeprecationWarning(parsed.flags);
-  if (advice)
+  const hint = dryRunDeprecationWarning(parsed.flags);
+  if (hint)
     parsed.flags.onFirstRead('dry-run', () =>
-      environment.stderr(logLine('W', environment.now(), advice.where, advice.text)),
+      environment.stderr(logLine('W', environment.now(), hint.where, hint.text)),
     );
   const call = createCall(command, parsed, environment);
   const writeProfile = startProfile(call);

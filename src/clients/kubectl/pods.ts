@@ -140,8 +140,8 @@ export function findOrDefaultContainer(
   name: string,
   quiet: boolean,
 ): PodContainerRef {
-  const wanted = name || annotatedContainer(pod);
-  if (wanted) return requireContainer(pod, wanted);
+  const requested = name || annotatedContainer(pod);
+  if (requested) return requireContainer(pod, requested);
   if (!quiet && hasSeveralContainers(pod)) call.printError(defaultedContainerMessage(pod));
   return { spec: pod.spec.containers[0], list: 'containers' };
 }

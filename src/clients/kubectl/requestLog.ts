@@ -140,8 +140,8 @@ export function formatRequestLog(level: number, logged: LoggedExchange, at: numb
           serverProcessingMilliseconds: 1,
         });
   if (logged.isDiscovery) return exchange;
-  const bodyLine = (what: string, each: string): string =>
-    line('request.go:1351', `${what} Body`, { body: truncateBody(each, level) });
+  const bodyLine = (subject: string, each: string): string =>
+    line('request.go:1351', `${subject} Body`, { body: truncateBody(each, level) });
   // Only whole objects end with a newline; patches do not.
   const sent = textOf(request.body);
   return (

@@ -147,7 +147,7 @@ const lastSeenArgv = new WeakMap<LeaderElectionCandidate, readonly string[]>();
 export function syncElectionCandidates(
   hosts: readonly HostState[],
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
   onExit: (host: HostState, program: LeaderElectedProgram, candidate: LeaderElectionCandidate) => void,
 ): void {
   for (const host of hosts) {
@@ -162,7 +162,7 @@ export function syncElectionCandidates(
       }
       if (!argv) continue;
       const candidate = isSame ? known : createCandidate({ host, arguments: argv }, program, now);
-      if (!isSame) book(leaderElectionProcessName, `${program}/${host.name}`, candidate.startedAt);
+      if (!isSame) enqueue(leaderElectionProcessName, `${program}/${host.name}`, candidate.startedAt);
       host.candidates = { ...host.candidates, [program]: candidate };
       lastSeenArgv.set(candidate, argv);
     }

@@ -46,13 +46,13 @@ import {
 
 export interface LeaderElectionDeps {
   hosts: readonly HostState[];
-  book: EnqueueReconcile;
+  enqueue: EnqueueReconcile;
   server: ApiServer;
 }
 
 /** The context for reconciling one candidate. */
 interface CandidateContext {
-  around: LeaderElectionDeps;
+  deps: LeaderElectionDeps;
   host: HostState;
   program: LeaderElectedProgram;
   candidate: LeaderElectionCandidate;
@@ -67,26 +67,26 @@ const rbacResources = ['roles', 'rolebindings', 'clusterroles', 'clusterrolebind
   (resource) => `${resource}.rbac.authorization.k8s.io`,
 );
 
-export const createLeaderElector = (around: LeaderElectionDeps): Component => ({
+export const createLeaderElector = (deps: LeaderElectionDeps): Component => ({
   name: leaderElectionProcessName,
   credential: { kind: 'none' },
   watches: [
     {
       resource: leasesResource,
-      keys: ({ object }) => (object.metadata.namespace === 'kube-node-lease' ? [] : listCandidateKeys(around.hosts)),
+      keys: ({ object }) => (object.metadata.namespace === 'kube-node-lease' ? [] : listCandidateKeys(deps.hosts)),
     },
-    ...rbacResources.map((resource) => ({ resource, keys: () => listCandidateKeys(around.hosts) })),
+    ...rbacResources.map((resource) => ({ resource, keys: () => listCandidateKeys(deps.hosts) })),
   ],
-  start: () => listCandidateKeys(around.hosts),
+  start: () => listCandidateKeys(deps.hosts),
   reconcile(key, context) {
     const [program, name] = key.split('/') as [LeaderElectedProgram, string];
-    const host = around.hosts.find((each) => each.name === name);
+    const host = deps.hosts.find((each) => each.name === name);
     const argv = host && findCommandLine(host, program);
     const candidate = host?.candidates?.[program];
     if (!argv || !candidate) return undefined;
     const election = parseLeaderElectionFlags(program, getProgramCommandLine({ host, arguments: argv }));
     return reconcileCandidate({
-      around,
+      deps,
       host,
       program,
       candidate,
@@ -114,39 +114,39 @@ function nextAttemptTime(
   return since + Math.ceil((now - since) / every) * every;
 }
 
-function reconcileCandidate(turn: CandidateContext): RequeueAt {
-  const { candidate, election, context, around, program } = turn;
+function reconcileCandidate(candidateContext: CandidateContext): RequeueAt {
+  const { candidate, election, context, deps, program } = candidateContext;
   const { now } = context;
   const at = nextAttemptTime(candidate, election, now);
   if (at > now) return at;
   const hasLed = candidate.leads !== undefined;
   try {
-    const client = clientOf(turn);
+    const client = clientOf(candidateContext);
     const until = election && tryAcquireLease(client, election, candidate, now, candidate.refusedSince !== undefined);
-    if (until === undefined) return markAsLeader(turn, client, hasLed);
-    if (hasLed) return handleLeaseFailure(turn);
-    recordElectionStatus(turn, 'synced');
+    if (until === undefined) return markAsLeader(candidateContext, client, hasLed);
+    if (hasLed) return handleLeaseFailure(candidateContext);
+    recordElectionStatus(candidateContext, 'synced');
     // While a leader is running, no requeue is needed: its exit triggers a reconcile.
-    return listLeaderKeys(around.hosts).some((leader) => leader.startsWith(`${program}/`)) ? undefined : until;
+    return listLeaderKeys(deps.hosts).some((leader) => leader.startsWith(`${program}/`)) ? undefined : until;
   } catch (error) {
-    if (error instanceof LeaseRequestError) return handleLeaseFailure(turn, error);
+    if (error instanceof LeaseRequestError) return handleLeaseFailure(candidateContext, error);
     throw error;
   }
 }
 
 /** Records the candidate's election status if it has changed. */
 function recordElectionStatus(
-  { running, context, host, around }: CandidateContext,
+  { running, context, host, deps }: CandidateContext,
   is: ApiClientStatus['is'],
-  why: Partial<ApiClientStatus> = {},
+  reason: Partial<ApiClientStatus> = {},
 ): void {
   const { run, pod } = running ?? {};
   const last = run?.standings?.at(-1);
-  if (!run || !pod || (last?.is === is && last.error === why.error)) return;
-  run.standings = [...(run.standings ?? []), { at: context.now, is, ...why }];
+  if (!run || !pod || (last?.is === is && last.error === reason.error)) return;
+  run.standings = [...(run.standings ?? []), { at: context.now, is, ...reason }];
   // Readiness depends on the election status.
   resumeStaticPodProbes(host, pod, context.now);
-  around.book(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
+  deps.enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
 }
 
 /** On a control plane without containers, the programs have no kubeconfig. */
@@ -157,28 +157,28 @@ const credentialOf = ({ program, candidate: { access } }: CandidateContext): Cre
  * Returns a client for the candidate's API server, or throws if it is unreachable. The scheduler syncs its informer
  * caches before it joins the election.
  */
-function clientOf(turn: CandidateContext): Client {
-  const { around, host, program, candidate, running, context } = turn;
+function clientOf(candidateContext: CandidateContext): Client {
+  const { deps, host, program, candidate, running, context } = candidateContext;
   const connectionError =
     candidate.access &&
     apiServerConnectionError(
       candidate.access,
       host,
-      around.hosts,
+      deps.hosts,
       context.now,
       candidate.leads === undefined || candidate.refusedSince !== undefined,
     );
   const isNew = program === 'kube-scheduler' && !running?.run?.standings?.some(({ is }) => is === 'synced');
-  const says = isNew ? 'Failed to watch' : 'Error retrieving lease lock';
-  if (connectionError) throw new LeaseRequestError(says, new Error(connectionError));
-  const client = (context.as as (credential: Credential) => Client)(credentialOf(turn));
+  const logMessage = isNew ? 'Failed to watch' : 'Error retrieving lease lock';
+  if (connectionError) throw new LeaseRequestError(logMessage, new Error(connectionError));
+  const client = (context.as as (credential: Credential) => Client)(credentialOf(candidateContext));
   if (!isNew) return client;
   try {
     client.list('nodes');
   } catch (error) {
-    throw new LeaseRequestError(says, toError(error));
+    throw new LeaseRequestError(logMessage, toError(error));
   }
-  recordElectionStatus(turn, 'synced');
+  recordElectionStatus(candidateContext, 'synced');
   return client;
 }
 
@@ -189,16 +189,16 @@ const eventSourceNames: Readonly<Record<LeaderElectedProgram, string>> = {
 };
 
 /** Marks the candidate as the leader. Requeues for when its client certificate expires. */
-function markAsLeader(turn: CandidateContext, client: Client, hasLed: boolean): RequeueAt {
-  const { candidate, election, context, program } = turn;
+function markAsLeader(candidateContext: CandidateContext, client: Client, hasLed: boolean): RequeueAt {
+  const { candidate, election, context, program } = candidateContext;
   delete candidate.refusedSince;
   candidate.leads ??= context.now;
-  recordElectionStatus(turn, 'leader', { identity: candidate.identity });
-  const about =
+  recordElectionStatus(candidateContext, 'leader', { identity: candidate.identity });
+  const commonFields =
     election && !hasLed ? client.find(leasesResource, election.lock.name, election.lock.namespace) : undefined;
-  if (about)
+  if (commonFields)
     recordEvent({ ...context, client }, eventSourceNames[program], {
-      about,
+      involvedObject: commonFields,
       type: 'Normal',
       reason: 'LeaderElection',
       message: `${candidate.identity} became leader`,
@@ -211,27 +211,30 @@ function markAsLeader(turn: CandidateContext, client: Client, hasLed: boolean): 
  * Handles a failed attempt. A leader retries until the renew deadline and then exits. Other candidates wait for a
  * change.
  */
-function handleLeaseFailure(turn: CandidateContext, refusal?: LeaseRequestError): RequeueAt {
-  const { candidate, election, context, running, around, host } = turn;
+function handleLeaseFailure(candidateContext: CandidateContext, refusal?: LeaseRequestError): RequeueAt {
+  const { candidate, election, context, running, deps, host } = candidateContext;
   const { now } = context;
   const error = refusal?.message;
   const server = refusal && !(refusal.cause instanceof ApiError) ? candidate.access?.server : undefined;
-  recordElectionStatus(turn, 'refused', {
-    ...(refusal ? { error: refusal.message, says: refusal.says } : {}),
+  recordElectionStatus(candidateContext, 'refused', {
+    ...(refusal ? { error: refusal.message, says: refusal.logMessage } : {}),
     ...(server ? { server } : {}),
   });
   if (candidate.leads === undefined || !election) return undefined;
   if (candidate.refusedSince === undefined) {
     candidate.refusedSince = now;
-    writeFinalLease(createLoopbackClient(around.server), candidate, now - 1);
+    writeFinalLease(createLoopbackClient(deps.server), candidate, now - 1);
   }
   const deadline = candidate.refusedSince + election.renewDeadline;
   if (now < deadline) return deadline;
-  recordElectionStatus(turn, 'lost', { ...(error === undefined ? {} : { error }), ...(server ? { server } : {}) });
+  recordElectionStatus(candidateContext, 'lost', {
+    ...(error === undefined ? {} : { error }),
+    ...(server ? { server } : {}),
+  });
   if (running?.run && running.pod) {
     running.run.exit = { at: now, code: 1, reason: 'Error' };
-    around.book(`kubelet/${host.name}`, `${running.pod.namespace}/${running.pod.name}`);
-  } else delete host.candidates?.[turn.program]; // On a control plane without containers, the program is assumed to be restarted.
+    deps.enqueue(`kubelet/${host.name}`, `${running.pod.namespace}/${running.pod.name}`);
+  } else delete host.candidates?.[candidateContext.program]; // On a control plane without containers, the program is assumed to be restarted.
   return undefined;
 }
 

@@ -13,7 +13,7 @@ import type { Instant } from '#lib/sim/index.ts';
 
 export interface RunningEtcd {
   host: HostState;
-  told: CommandLine;
+  commandLine: CommandLine;
   /** Undefined on a control plane without containers, where etcd stores no data on disk. */
   run: ContainerRun | undefined;
   pod: HostPod | undefined;
@@ -30,10 +30,10 @@ function toHostPath({ config }: ContainerRun, path: string): string | undefined 
 }
 
 export function inspectRunningEtcd(host: HostState, argv: readonly string[]): RunningEtcd {
-  const told = getProgramCommandLine({ host, arguments: argv });
+  const commandLine = getProgramCommandLine({ host, arguments: argv });
   const { run, pod } = findProgramByArgv(host, argv) ?? {};
-  const path = (told.text('data-dir') ?? `/${told.text('name') ?? 'default'}.etcd`).replace(/\/+$/, '');
-  return { host, told, run, pod, directory: run && toHostPath(run, path) };
+  const path = (commandLine.text('data-dir') ?? `/${commandLine.text('name') ?? 'default'}.etcd`).replace(/\/+$/, '');
+  return { host, commandLine, run, pod, directory: run && toHostPath(run, path) };
 }
 
 export const databasePath = (directory: string): string => `${directory}/member/snap/db`;
@@ -51,8 +51,8 @@ const walFiles: readonly [path: string, size: number][] = [
  * Creates the data directory and its files. `text` is the database file's content, which identifies the data it holds.
  */
 export function writeDataDirectory(host: HostState, directory: string, text: string, at: Instant): void {
-  for (const folder of ['', '/member', '/member/snap', '/member/wal'])
-    makeDirectory(host, `${directory}${folder}`, { mode: 0o700 });
+  for (const dir of ['', '/member', '/member/snap', '/member/wal'])
+    makeDirectory(host, `${directory}${dir}`, { mode: 0o700 });
   const file = { mode: 0o600, owner: 'root', at };
   host.files[databasePath(directory)] = { ...file, text };
   for (const [name, size] of walFiles) host.files[`${directory}/member/wal/${name}`] ??= { ...file, text: '', size };

@@ -26,7 +26,7 @@ import type { EnqueueReconcile } from '../hostLifecycle.ts';
 
 export interface EtcdListenerDeps {
   state: ClusterState;
-  book: EnqueueReconcile;
+  enqueue: EnqueueReconcile;
   /** The live database. */
   etcd: Etcd;
 }
@@ -77,11 +77,13 @@ function servingOn(host: HostState, deps: EtcdListenerDeps, flags: CommandLine):
 function alertFor(certificate: string | undefined, flags: CommandLine, now: number): string | undefined {
   if (!flags.isOn('client-cert-auth', false)) return undefined;
   if (certificate === undefined) return 'certificate required';
-  const shown = parseCertificate(certificate);
-  if (now > parseTime(shown.notAfter) || now < parseTime(shown.notBefore)) return 'expired certificate';
-  if (!splitPemCertificates(flags.file('trusted-ca-file') ?? '').some((authority) => isSignedByCa(shown, authority)))
+  const displayed = parseCertificate(certificate);
+  if (now > parseTime(displayed.notAfter) || now < parseTime(displayed.notBefore)) return 'expired certificate';
+  if (
+    !splitPemCertificates(flags.file('trusted-ca-file') ?? '').some((authority) => isSignedByCa(displayed, authority))
+  )
     return 'unknown certificate authority';
-  return allowsClientAuth(shown) ? undefined : 'bad certificate';
+  return allowsClientAuth(displayed) ? undefined : 'bad certificate';
 }
 
 const emptyResponse: WebResponse = { status: 0, body: '' };
@@ -103,7 +105,7 @@ function handleGrpcCall(
   const commonName =
     certificate && flags.isOn('client-cert-auth', false) ? parseCertificate(certificate).subject.CN : undefined;
   const reply = handleEtcdRequest({ ...serving, token: headers.token, commonName }, path, JSON.parse(body) as object);
-  if (!isImagined && membershipMethods.test(path)) reconcileEtcdQuorum(state, deps.book);
+  if (!isImagined && membershipMethods.test(path)) reconcileEtcdQuorum(state, deps.enqueue);
   return reply;
 }
 

@@ -8,7 +8,7 @@ import type { RunningEtcd } from './directories.ts';
 export interface EtcdMemberExit {
   code: number;
   /** Structured log entries and plain lines to print before exiting. */
-  says: readonly ({ level: string; logger?: string; caller: string; msg: string; error?: string } | string)[];
+  output: readonly ({ level: string; logger?: string; caller: string; msg: string; error?: string } | string)[];
 }
 
 /** Formats a log entry with a timestamp such as `"ts":"2026-12-23T14:05:55.751416Z"`. */
@@ -17,27 +17,30 @@ const formatLogEntry = ({ level, ...rest }: { level: string }, at: Instant): str
 
 export function terminateEtcdMember(
   { host, run, pod }: RunningEtcd,
-  { code, says }: EtcdMemberExit,
+  { code, output }: EtcdMemberExit,
   now: Instant,
-  book: EnqueueReconcile,
+  enqueue: EnqueueReconcile,
 ): void {
   if (!run) return;
-  const lines = says.map((line) => (typeof line === 'string' ? line : formatLogEntry(line, now)));
+  const lines = output.map((line) => (typeof line === 'string' ? line : formatLogEntry(line, now)));
   run.asked = [...(run.asked ?? []), ...lines.map((text) => ({ at: now, stream: 'stderr' as const, text }))];
   run.exit = { at: now, code, reason: code === 0 ? 'Completed' : 'Error' };
-  if (pod) book(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
+  if (pod) enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
 }
 
 /** The panic of a member that has lost log entries that it previously acknowledged to its peers. */
 export function raftLogLostExit({ revision }: EtcdState): EtcdMemberExit {
   const msg = `tocommit(${revision}) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?`;
-  return { code: 2, says: [{ level: 'panic', logger: 'raft', caller: 'v3@v3.6.0/log.go:322', msg }, `panic: ${msg}`] };
+  return {
+    code: 2,
+    output: [{ level: 'panic', logger: 'raft', caller: 'v3@v3.6.0/log.go:322', msg }, `panic: ${msg}`],
+  };
 }
 
 /** The database in the data directory is not a bbolt file. */
 export const invalidDatabase: EtcdMemberExit = {
   code: 2,
-  says: [
+  output: [
     { level: 'panic', caller: 'backend/backend.go:216', msg: 'failed to open database', error: 'invalid database' },
     'panic: failed to open database',
   ],
@@ -46,7 +49,7 @@ export const invalidDatabase: EtcdMemberExit = {
 /** The database file has been emptied, so it is older than the write-ahead log's snapshot. */
 export const emptyDatabaseExit: EtcdMemberExit = {
   code: 2,
-  says: [
+  output: [
     {
       level: 'panic',
       caller: 'etcdserver/bootstrap.go:413',
@@ -58,15 +61,18 @@ export const emptyDatabaseExit: EtcdMemberExit = {
 };
 
 export function discoveryFailedExit(membership: EtcdMembership | undefined): EtcdMemberExit {
-  const why = membership
+  const reason = membership
     ? 'error validating peerURLs: member count is unequal'
     : 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
-  return { code: 1, says: [{ level: 'fatal', caller: 'etcdmain/etcd.go:200', msg: 'discovery failed', error: why }] };
+  return {
+    code: 1,
+    output: [{ level: 'fatal', caller: 'etcdmain/etcd.go:200', msg: 'discovery failed', error: reason }],
+  };
 }
 
 export const memberRemovedExit: EtcdMemberExit = {
   code: 0,
-  says: [
+  output: [
     {
       level: 'warn',
       caller: 'etcdserver/server.go:1187',

@@ -37,12 +37,12 @@ import {
 import { copyEtcdState } from './copy.ts';
 import { pruneUnreferencedImages, type EtcdDatabaseImages, saveDatabaseImage, databaseImageName } from './images.ts';
 
-const advertised = ({ told }: RunningEtcd): string[] =>
-  told.list('initial-advertise-peer-urls', 'http://localhost:2380');
-const nameOf = ({ told }: RunningEtcd): string => told.text('name') ?? 'default';
-const tokenOf = ({ told }: RunningEtcd): string => told.text('initial-cluster-token') ?? 'etcd-cluster';
+const advertised = ({ commandLine }: RunningEtcd): string[] =>
+  commandLine.list('initial-advertise-peer-urls', 'http://localhost:2380');
+const nameOf = ({ commandLine }: RunningEtcd): string => commandLine.text('name') ?? 'default';
+const tokenOf = ({ commandLine }: RunningEtcd): string => commandLine.text('initial-cluster-token') ?? 'etcd-cluster';
 const clusterOf = (running: RunningEtcd): string =>
-  running.told.text('initial-cluster') ?? `${nameOf(running)}=${advertised(running)[0]}`;
+  running.commandLine.text('initial-cluster') ?? `${nameOf(running)}=${advertised(running)[0]}`;
 const startOf = ({ run }: RunningEtcd): Instant => run?.startedAt ?? 0;
 const sharesURL = (urls: readonly string[], member: EtcdMemberInfo): boolean =>
   member.peerURLs.some((url) => urls.includes(url));
@@ -85,7 +85,7 @@ function readDatabase(
     members.find(({ ID }) => ID === member) ??
     members.find(({ name }) => name === (restored?.name ?? nameOf(running))) ??
     (members[0] as EtcdMemberInfo);
-  if (running.told.isOn('force-new-cluster', false)) etcd.membership = { ...etcd.membership, members: [own] };
+  if (running.commandLine.isOn('force-new-cluster', false)) etcd.membership = { ...etcd.membership, members: [own] };
   return { own, etcd };
 }
 
@@ -113,7 +113,7 @@ class Members {
 
   constructor(
     private readonly state: ClusterState,
-    private readonly book: EnqueueReconcile,
+    private readonly enqueue: EnqueueReconcile,
   ) {
     this.data = state.data ??= { closed: {} };
     const { name, closed } = this.data;
@@ -151,7 +151,7 @@ class Members {
     running: RunningEtcd,
     id: EtcdId,
     { membership }: EtcdState,
-    how: Pick<ActiveEtcdMember, 'since' | 'waitsWith'>,
+    startup: Pick<ActiveEtcdMember, 'since' | 'waitsWith'>,
   ): void {
     const { directory } = running;
     this.open[running.host.name] = {
@@ -159,7 +159,7 @@ class Members {
       id,
       cluster: membership?.cluster ?? '',
       ...(directory === undefined ? {} : { directory }),
-      ...how,
+      ...startup,
     };
   }
 
@@ -181,7 +181,7 @@ class Members {
     const found = text === undefined ? undefined : readDatabase(data.closed, running, text);
     if (found) this.wait(running, found.own, found.etcd);
     else if (text !== undefined && !parseDatabaseFile(text))
-      terminateEtcdMember(running, text === '' ? emptyDatabaseExit : invalidDatabase, this.now, this.book);
+      terminateEtcdMember(running, text === '' ? emptyDatabaseExit : invalidDatabase, this.now, this.enqueue);
     else this.startEmpty(running);
   }
 
@@ -190,20 +190,20 @@ class Members {
    * cluster.
    */
   private startEmpty(running: RunningEtcd): void {
-    const { state, data, now, book } = this;
+    const { state, data, now, enqueue } = this;
     const isReached = Object.values(this.open).some(({ since }) => since !== undefined);
     const membership = isReached ? state.etcd.membership : undefined;
     const known = membership?.members.find((member) => sharesURL(advertised(running), member));
     // A sitting leader remembers each member's log position, so an emptied member panics. A newly elected leader probes
     // first.
     if (known?.name !== undefined && data.leader !== undefined)
-      terminateEtcdMember(running, raftLogLostExit(state.etcd), now, book);
-    else if (running.told.text('initial-cluster-state') !== 'existing') {
+      terminateEtcdMember(running, raftLogLostExit(state.etcd), now, enqueue);
+    else if (running.commandLine.text('initial-cluster-state') !== 'existing') {
       const etcd = { ...emptyEtcd(), membership: newMembership(clusterOf(running), tokenOf(running)) };
       this.wait(running, etcd.membership.members.find(({ name }) => name === nameOf(running)) as EtcdMemberInfo, etcd);
     } else if (known && parseInitialCluster(clusterOf(running)).size === membership?.members.length)
       this.join(running, known);
-    else terminateEtcdMember(running, discoveryFailedExit(membership), now, book);
+    else terminateEtcdMember(running, discoveryFailedExit(membership), now, enqueue);
   }
 
   /** Writes an exited member's database to its data directory, unless its file has been removed or damaged. */
@@ -270,7 +270,7 @@ class Members {
   private publishedAttributes(running: readonly RunningEtcd[], { ID }: EtcdMemberInfo): Partial<EtcdMemberInfo> {
     const own = running.find(({ host }) => this.open[host.name]?.id === ID);
     return own
-      ? { name: nameOf(own), clientURLs: own.told.list('advertise-client-urls', 'http://localhost:2379') }
+      ? { name: nameOf(own), clientURLs: own.commandLine.list('advertise-client-urls', 'http://localhost:2379') }
       : {};
   }
 
@@ -281,7 +281,7 @@ class Members {
       const member = this.open[each.host.name];
       if (!member || member.cluster !== cluster || !removed.includes(member.id)) continue;
       delete this.open[each.host.name];
-      terminateEtcdMember(each, memberRemovedExit, this.now, this.book);
+      terminateEtcdMember(each, memberRemovedExit, this.now, this.enqueue);
     }
   }
 }
@@ -290,8 +290,8 @@ const runningIn = (hosts: readonly HostState[]): RunningEtcd[] =>
   listRunningInstances('etcd', hosts).map(({ host, arguments: argv }) => inspectRunningEtcd(host, argv));
 
 /** Re-evaluates membership, quorum and leadership after a change. Returns true if the live database was replaced. */
-export function reconcileEtcdQuorum(state: ClusterState, book: EnqueueReconcile): boolean {
-  const members = new Members(state, book);
+export function reconcileEtcdQuorum(state: ClusterState, enqueue: EnqueueReconcile): boolean {
+  const members = new Members(state, enqueue);
   const running = runningIn(state.hosts);
   members.endRemoved(running);
   const isReplaced = members.gather(running);
@@ -307,12 +307,12 @@ export function reconcileEtcdQuorum(state: ClusterState, book: EnqueueReconcile)
  * Handles members that started or exited since the last call. Returns true if the live database was replaced, in which
  * case all components relist.
  */
-export function syncEtcdMembers(state: ClusterState, book: EnqueueReconcile): boolean {
+export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile): boolean {
   const { hosts, sim } = state;
   const running = runningIn(hosts);
   const isNew = state.data?.members === undefined;
   const known = state.data?.openedAt;
-  const members = new Members(state, book);
+  const members = new Members(state, enqueue);
   const { open } = members;
   const first = isNew ? running.filter((each) => known === undefined || startOf(each) === known) : [];
   if (first.length > 0) members.adopt(first);
@@ -320,7 +320,7 @@ export function syncEtcdMembers(state: ClusterState, book: EnqueueReconcile): bo
     if (!running.some((each) => each.host.name === name && startOf(each) === open[name]?.startedAt))
       members.close(name);
   for (const each of running) if (!open[each.host.name]) members.start(each);
-  if (!reconcileEtcdQuorum(state, book)) return false;
+  if (!reconcileEtcdQuorum(state, enqueue)) return false;
   const { revision } = state.etcd;
   Object.assign(state, {
     dispatched: revision,
@@ -351,7 +351,12 @@ export function setEtcdLeader(state: ClusterState, member: EtcdId): void {
 }
 
 /** Call before reading a file on a host: if it is a running member's database file, brings it up to date. */
-export function flushDatabaseFile(state: ClusterState, hostName: string, path: string, book: EnqueueReconcile): void {
+export function flushDatabaseFile(
+  state: ClusterState,
+  hostName: string,
+  path: string,
+  enqueue: EnqueueReconcile,
+): void {
   const member = state.data?.members?.[hostName];
   const host = state.hosts.find(({ name }) => name === hostName);
   if (!host || member?.directory === undefined || member.since === undefined || path !== databasePath(member.directory))
@@ -363,7 +368,7 @@ export function flushDatabaseFile(state: ClusterState, hostName: string, path: s
     (state.data?.closed[databaseImageName(text)] && parseDatabaseFile(text)?.revision === state.etcd.revision)
   )
     return;
-  const members = new Members(state, book);
+  const members = new Members(state, enqueue);
   members.forget();
   host.files[path] = { text: members.image(member.id), mode: 0o600, owner: 'root', at: state.sim.now };
 }

@@ -55,7 +55,7 @@ function createExternalHost(
 ): HostState {
   const [first] = hosts;
   if (!first) throw new Error('a cluster without machines');
-  const machine: HostState = {
+  const host: HostState = {
     ...structuredClone({ ...first, files: {}, pods: {}, processes: {}, images: [], packages: {} }),
     name: 'base',
     facts: {
@@ -68,8 +68,8 @@ function createExternalHost(
     files: { ...commonDirectories(), ...initialUnitFiles(false), '/etc/hostname': file('base\n', 'root'), ...files },
     units: {},
   };
-  runBootSequence(machine, Math.min(first.bootedAt, now));
-  return machine;
+  runBootSequence(host, Math.min(first.bootedAt, now));
+  return host;
 }
 
 export const createBaseHost = (hosts: readonly HostState[], now: Instant): HostState =>
@@ -127,13 +127,13 @@ export function addUserFiles(hosts: readonly HostState[]): void {
   const all = buildHostsFile(hosts);
   for (const host of hosts) {
     const kubeconfig = host.files[kubeconfigPath]?.text ?? '';
-    for (const [path, made] of Object.entries({
+    for (const [path, generated] of Object.entries({
       ...commonDirectories(),
       ...all,
       '/etc/kubernetes/manifests': directory('root'),
       '/etc/hostname': file(`${host.name}\n`, 'root'),
       ...buildHomeDirectories(kubeconfig),
     }))
-      host.files[path] ??= made;
+      host.files[path] ??= generated;
   }
 }

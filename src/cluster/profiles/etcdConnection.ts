@@ -50,7 +50,7 @@ function isTrusted(certificate: string | undefined, authority: string | undefine
 }
 
 function findHandshakeError(server: CommandLine, etcd: CommandLine, name: string | undefined): string | undefined {
-  const refused = (why: string): string => `transport: authentication handshake failed: ${why}`;
+  const refused = (reason: string): string => `transport: authentication handshake failed: ${reason}`;
   const certificate = etcd.file('cert-file');
   const mismatch = certificate === undefined || name === undefined ? undefined : hostnameMismatch(certificate, name);
   if (mismatch) return refused(`tls: failed to verify certificate: ${mismatch}`);
@@ -79,16 +79,16 @@ function listensAt({ ip, port }: Endpoint, from: HostState, etcd: RunningProgram
 
 interface EtcdLookup {
   etcd?: RunningProgram;
-  trouble?: EtcdConnectionError;
+  error?: EtcdConnectionError;
 }
 
 function findEtcd(server: RunningProgram, hosts: readonly HostState[]): EtcdLookup {
   const flags = getProgramCommandLine(server);
-  const wanted = flags.list('etcd-servers');
-  const endpoints = wanted.map((url) => resolveEndpoint(url, server.host));
+  const declared = flags.list('etcd-servers');
+  const endpoints = declared.map((url) => resolveEndpoint(url, server.host));
   const tried = listRunningInstances('etcd', hosts).flatMap((etcd) => {
     // Without configured addresses, as in the `plain` profile, the API server uses any running etcd.
-    const isImplicit = wanted.length === 0 || getProgramCommandLine(etcd).text('listen-client-urls') === undefined;
+    const isImplicit = declared.length === 0 || getProgramCommandLine(etcd).text('listen-client-urls') === undefined;
     const names = isImplicit
       ? [undefined]
       : endpoints.filter((endpoint) => listensAt(endpoint, server.host, etcd)).map(({ name }) => name);
@@ -96,9 +96,9 @@ function findEtcd(server: RunningProgram, hosts: readonly HostState[]): EtcdLook
   });
   const etcd = tried.find(({ error }) => error === undefined)?.etcd;
   if (etcd) return { etcd };
-  const address = hostOf(wanted[0] ?? '127.0.0.1:2379');
+  const address = hostOf(declared[0] ?? '127.0.0.1:2379');
   return {
-    trouble: {
+    error: {
       address,
       error:
         tried[0]?.error ??
@@ -136,7 +136,7 @@ function findConnectionError(
   const before = lookupCache.get(server);
   const found = before && isCacheValid(before, hosts) ? before.found : findEtcd({ host, arguments: server }, hosts);
   if (found !== before?.found) lookupCache.set(server, { found, of: etcdCommandLines(hosts) });
-  if (found.trouble || !found.etcd?.host.leaderless) return found.trouble;
+  if (found.error || !found.etcd?.host.leaderless) return found.error;
   return {
     address: hostOf(getProgramCommandLine(found.etcd).list('listen-client-urls')[0] ?? ''),
     error: 'etcdserver: no leader',

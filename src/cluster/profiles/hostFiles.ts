@@ -144,7 +144,7 @@ function manifestsOf(profile: ClusterProfile, node: ProfileNode): HostFileMap {
   const config = buildProfileInitConfiguration(profile, node);
   // Each etcd member joins the members listed before it.
   const members = controlPlanesOf(profile).map(({ name, address }) => ({ name, peerURL: peerURL(address) }));
-  const place = members.findIndex(({ name }) => name === node.name);
+  const position = members.findIndex(({ name }) => name === node.name);
   const pods = {
     ...Object.fromEntries(
       controlPlaneComponentNames.map((program) => [
@@ -152,7 +152,11 @@ function manifestsOf(profile: ClusterProfile, node: ProfileNode): HostFileMap {
         buildControlPlaneManifest(program, config, (path) => debianCaDirectories.includes(path)),
       ]),
     ),
-    etcd: buildEtcdManifest(config, config.cluster.kubernetesVersion, place > 0 ? members.slice(0, place + 1) : []),
+    etcd: buildEtcdManifest(
+      config,
+      config.cluster.kubernetesVersion,
+      position > 0 ? members.slice(0, position + 1) : [],
+    ),
   };
   return Object.fromEntries(
     Object.entries(pods).map(([name, pod]) => [

@@ -104,13 +104,13 @@ const createBalancerHost = (
   node: Pick<ProfileNode, 'name' | 'address'>,
   now: Instant,
 ): HostState => {
-  const machine = createBlankHost(profile, node, now);
+  const otherHost = createBlankHost(profile, node, now);
   const files = {
-    ...machine.files,
+    ...otherHost.files,
     ...unitFilesByPackage.haproxy,
     [haproxyConfigPath]: { text: renderBalancerConfig(profile), mode: 0o644, owner: 'root' },
   };
-  return { ...machine, files, packages: { haproxy: { version: '2.6.12-1+deb12u2' } } };
+  return { ...otherHost, files, packages: { haproxy: { version: '2.6.12-1+deb12u2' } } };
 };
 
 const createBlankHost = (
@@ -123,7 +123,7 @@ const createBlankHost = (
   gone: kubernetesAptFiles,
 });
 
-function machine(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Instant): HostState {
+function otherHost(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: Instant): HostState {
   // A bare control plane runs as host processes, so the kubelet has no static Pods to start.
   const hollow = profile.controlPlane === 'processes';
   return {
@@ -179,7 +179,7 @@ export function createHosts(profile: ClusterProfile, pki: Pki, now: Instant): Ho
   ];
   for (const host of blank) runBootSequence(host, host.bootedAt);
   const nodes = profile.nodes.map((node) => {
-    const host = machine(profile, node, pki, now);
+    const host = otherHost(profile, node, pki, now);
     runBootSequence(host, host.bootedAt);
     host.toldStart = host.bootedAt;
     // Until the node joins, the kubelet finds no configuration, exits and is restarted.

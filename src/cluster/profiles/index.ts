@@ -132,18 +132,18 @@ export function buildInitialObjects(name: ProfileName, selected: Release, pki: P
 export const apiServerInitialObjects = (now: Instant, release: Release): InitialObject[] =>
   withResources(bootstrapObjects(now, release).map((object) => ({ object, manager: bootstrapFieldManager(object) })));
 
-function withResources(made: readonly Pick<InitialObject, 'object' | 'manager'>[]): InitialObject[] {
+function withResources(objects: readonly Pick<InitialObject, 'object' | 'manager'>[]): InitialObject[] {
   const resources = new Map(
     builtInResources.map((info) => [
       `${info.group ? `${info.group}/` : ''}${info.version} ${info.kind}`,
       formatGroupResource(info),
     ]),
   );
-  for (const { object } of made.filter((each) => each.object.kind === 'CustomResourceDefinition')) {
+  for (const { object } of objects.filter((each) => each.object.kind === 'CustomResourceDefinition')) {
     const { group, names, versions } = object.spec;
     for (const { name } of versions) resources.set(`${group}/${name} ${names.kind}`, object.metadata.name);
   }
-  return made.flatMap(({ object, manager }) => {
+  return objects.flatMap(({ object, manager }) => {
     const resource = resources.get(`${object.apiVersion} ${object.kind}`);
     return resource ? [{ resource, object, manager, statusManager: manager.replace('producer', 'consumer') }] : [];
   });

@@ -78,22 +78,22 @@ export function createPki(profile: ClusterProfile, seed: string, now: Instant): 
   const issue = new Issuer(seed, now);
   const config = buildProfileInitConfiguration(profile);
   const files: Record<string, string> = {};
-  const made = new Map<string, CertificateAndKey>();
+  const issued = new Map<string, CertificateAndKey>();
   const storeIdentity = (path: string, { certificate, key }: CertificateAndKey): void => {
     files[`${path}.crt`] = certificate;
     files[`${path}.key`] = key;
   };
   for (const spec of kubeadmCertificates) {
     const path = `${directory}/${spec.path}`;
-    const by = spec.authority === undefined ? undefined : made.get(spec.authority);
+    const by = spec.authority === undefined ? undefined : issued.get(spec.authority);
     const dates = computeValidityPeriod(spec, config.cluster, now);
     const identity = by
       ? createSignedCertificate(by, spec.subjectFor(config), issue.fresh(path), dates)
       : createSelfSignedCa(spec.subjectFor(config), issue.fresh(path), dates);
-    made.set(spec.path, identity);
+    issued.set(spec.path, identity);
     storeIdentity(path, identity);
   }
-  const ca = made.get('ca') as CertificateAndKey;
+  const ca = issued.get('ca') as CertificateAndKey;
   const dates = computeValidityPeriod({ authority: 'ca' }, config.cluster, now);
   const client = (name: string, CN: string, O: readonly string[]): CertificateAndKey =>
     createSignedCertificate(ca, { CN, O, usages: clientUsages }, issue.fresh(name), dates);
@@ -110,7 +110,7 @@ export function createPki(profile: ClusterProfile, seed: string, now: Instant): 
       storeIdentity(
         `/nodes/${node.name}${path}`,
         createSignedCertificate(
-          made.get(spec.authority ?? '') as CertificateAndKey,
+          issued.get(spec.authority ?? '') as CertificateAndKey,
           spec.subjectFor(own),
           fresh,
           dates,

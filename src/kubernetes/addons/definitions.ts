@@ -9,7 +9,7 @@ export interface CrdOptions {
   shortNames?: string[];
   version: string;
   scope?: 'Cluster' | 'Namespaced';
-  about?: string;
+  description?: string;
   spec?: Json;
   /** Whether `spec` is required. */
   needsSpec?: boolean;
@@ -37,7 +37,7 @@ export const buildCrd = ({
   shortNames,
   version,
   scope = 'Namespaced',
-  about,
+  description,
   spec = freeFormSchema,
   needsSpec,
   status,
@@ -62,7 +62,7 @@ export const buildCrd = ({
         name: version,
         schema: {
           openAPIV3Schema: {
-            ...(about ? { description: about } : {}),
+            ...(description ? { description } : {}),
             properties: {
               apiVersion: stringSchema(),
               kind: stringSchema(),

@@ -16,12 +16,15 @@ const since: Readonly<Record<string, number>> = {
 /** Returns the CRDs that the tagged release included, with the schemas of the latest release. */
 export function gatewayApi(tag = 'v1.6.1', channel = 'standard'): KubeObject[] {
   const minor = Number(tag.split('.')[1]);
-  const there = (definitions as unknown as KubeObject[]).filter(
+  const available = (definitions as unknown as KubeObject[]).filter(
     ({ metadata }) => (since[metadata.name.split('.')[0] as string] ?? 0) <= minor,
   );
-  const about = { 'gateway.networking.k8s.io/bundle-version': tag, 'gateway.networking.k8s.io/channel': channel };
-  return there.map(({ metadata, ...rest }) => ({
+  const bundleAnnotations = {
+    'gateway.networking.k8s.io/bundle-version': tag,
+    'gateway.networking.k8s.io/channel': channel,
+  };
+  return available.map(({ metadata, ...rest }) => ({
     ...rest,
-    metadata: { ...metadata, annotations: { ...metadata.annotations, ...about } },
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...bundleAnnotations } },
   }));
 }

@@ -117,20 +117,20 @@ function controllerPod({ version, className, service }: Required<IngressNginxOpt
  * Builds the Job that creates the webhook's certificate, or the one that patches the webhook configuration so that the
  * API server trusts it.
  */
-const certgen = (what: 'create' | 'patch', args: readonly string[], labels: AddonLabels): KubeObject => ({
+const certgen = (action: 'create' | 'patch', args: readonly string[], labels: AddonLabels): KubeObject => ({
   apiVersion: 'batch/v1',
   kind: 'Job',
-  metadata: buildMetadata(`${admission}-${what}`, name, labels),
+  metadata: buildMetadata(`${admission}-${action}`, name, labels),
   spec: {
     template: {
-      metadata: { labels: { ...labels }, name: `${admission}-${what}` },
+      metadata: { labels: { ...labels }, name: `${admission}-${action}` },
       spec: {
         containers: [
           {
-            name: what,
+            name: action,
             image: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.5',
             imagePullPolicy: 'IfNotPresent',
-            args: [what, ...args, '--namespace=$(POD_NAMESPACE)', `--secret-name=${admission}`],
+            args: [action, ...args, '--namespace=$(POD_NAMESPACE)', `--secret-name=${admission}`],
             env: fieldRefEnvVars({ POD_NAMESPACE: 'metadata.namespace' }),
             securityContext: {
               allowPrivilegeEscalation: false,

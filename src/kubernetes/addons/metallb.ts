@@ -72,7 +72,7 @@ const definitions = (): KubeObject[] => [
     group,
     kind: 'IPAddressPool',
     version: 'v1beta1',
-    about: 'IPAddressPool represents a pool of IP addresses that can be allocated to LoadBalancer services.',
+    description: 'IPAddressPool represents a pool of IP addresses that can be allocated to LoadBalancer services.',
     spec: poolSpec,
     needsSpec: true,
     status: {
@@ -94,7 +94,7 @@ const definitions = (): KubeObject[] => [
     group,
     kind: 'L2Advertisement',
     version: 'v1beta1',
-    about: 'L2Advertisement allows to advertise the LoadBalancer IPs provided by the selected pools via L2.',
+    description: 'L2Advertisement allows to advertise the LoadBalancer IPs provided by the selected pools via L2.',
     spec: advertisementSpec,
     status: freeFormSchema,
     columns: [

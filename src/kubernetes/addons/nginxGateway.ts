@@ -27,14 +27,14 @@ export const nginxGatewayDefinitions = (): KubeObject[] => [
     kind: 'NginxGateway',
     version: 'v1alpha1',
     status: freeFormSchema,
-    about: 'NginxGateway represents the dynamic configuration for an NGINX Gateway Fabric control plane.',
+    description: 'NginxGateway represents the dynamic configuration for an NGINX Gateway Fabric control plane.',
   }),
   buildCrd({
     group,
     kind: 'NginxProxy',
     plural: 'nginxproxies',
     version: 'v1alpha2',
-    about:
+    description:
       'NginxProxy is a configuration object that can be referenced from a GatewayClass or a Gateway: how its nginx is deployed, and how that works.',
   }),
   ...[

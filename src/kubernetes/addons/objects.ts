@@ -63,16 +63,16 @@ export function roleBinding(
 }
 
 /** Builds volumeMounts from `name: path` entries, or `name: path ro` for read-only mounts. */
-export const mounts = (places: Readonly<Record<string, string>>): Json[] =>
-  Object.entries(places).map(([name, place]) => {
-    const [mountPath, readOnly] = place.split(' ');
+export const mounts = (mountPaths: Readonly<Record<string, string>>): Json[] =>
+  Object.entries(mountPaths).map(([name, mount]) => {
+    const [mountPath, readOnly] = mount.split(' ');
     return { name, mountPath, ...(readOnly ? { readOnly: true } : {}) };
   });
 
 /** Builds hostPath volumes from `name: path` or `name: path Type` entries. */
-export const hostPathVolumes = (places: Readonly<Record<string, string>>): Json[] =>
-  Object.entries(places).map(([name, place]) => {
-    const [path, type] = place.split(' ');
+export const hostPathVolumes = (mountPaths: Readonly<Record<string, string>>): Json[] =>
+  Object.entries(mountPaths).map(([name, mount]) => {
+    const [path, type] = mount.split(' ');
     return { name, hostPath: { path, ...(type ? { type } : {}) } };
   });
 

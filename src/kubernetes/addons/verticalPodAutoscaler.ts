@@ -219,7 +219,7 @@ function checkpointCrd(): KubeObject {
   const crd = buildApprovedCrd({
     kind: 'VerticalPodAutoscalerCheckpoint',
     shortNames: ['vpacheckpoint'],
-    about:
+    description:
       'VerticalPodAutoscalerCheckpoint stores the usage history of a container across restarts of the recommender.',
     spec: objectSchema('The container that the checkpoint belongs to.', {
       containerName: stringSchema('The name of the container.'),
@@ -247,7 +247,8 @@ export function verticalPodAutoscalerDefinitions(tag: string): KubeObject[] {
     buildApprovedCrd({
       kind: 'VerticalPodAutoscaler',
       shortNames: ['vpa'],
-      about: "VerticalPodAutoscaler sets the resource requests of a workload's containers according to their usage.",
+      description:
+        "VerticalPodAutoscaler sets the resource requests of a workload's containers according to their usage.",
       spec: specSchema(minor),
       needsSpec: true,
       status: statusSchema(minor),

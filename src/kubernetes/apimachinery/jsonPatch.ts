@@ -71,11 +71,11 @@ function removeAt({ container, key }: PatchLocation): void {
   else throw new Error(`Unable to remove nonexistent key: ${key}: missing value`);
 }
 
-function withErrorContext<T>(what: string, path: string, act: () => T): T {
+function withErrorContext<T>(action: string, path: string, apply: () => T): T {
   try {
-    return act();
+    return apply();
   } catch (error) {
-    throw new Error(`error in ${what} for path: '${path}': ${errorMessage(error)}`);
+    throw new Error(`error in ${action} for path: '${path}': ${errorMessage(error)}`);
   }
 }
 

@@ -98,8 +98,8 @@ class Parser {
     return token;
   }
 
-  private requirementError(why: string): Error {
-    return new Error(`unable to parse requirement: ${why}`);
+  private requirementError(reason: string): Error {
+    return new Error(`unable to parse requirement: ${reason}`);
   }
 
   parse(): LabelRequirement[] {

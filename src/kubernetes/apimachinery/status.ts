@@ -97,25 +97,25 @@ export const notFound = (gr: GroupResource, name: string): ApiError =>
   createApiError(404, 'NotFound', `${formatGroupResource(gr)} "${name}" not found`, detailsOf(gr, name));
 export const alreadyExists = (gr: GroupResource, name: string): ApiError =>
   createApiError(409, 'AlreadyExists', `${formatGroupResource(gr)} "${name}" already exists`, detailsOf(gr, name));
-export const conflict = (gr: GroupResource, name: string, why: string): ApiError =>
+export const conflict = (gr: GroupResource, name: string, reason: string): ApiError =>
   createApiError(
     409,
     'Conflict',
-    `Operation cannot be fulfilled on ${formatGroupResource(gr)} "${name}": ${why}`,
+    `Operation cannot be fulfilled on ${formatGroupResource(gr)} "${name}": ${reason}`,
     detailsOf(gr, name),
   );
 export const objectModifiedError = (gr: GroupResource, name: string): ApiError =>
   conflict(gr, name, 'the object has been modified; please apply your changes to the latest version and try again');
-export const forbidden = (gr: GroupResource, name: string, why: string): ApiError => {
+export const forbidden = (gr: GroupResource, name: string, reason: string): ApiError => {
   const subject = name
     ? `${formatGroupResource(gr)} "${name}" is `
     : gr.resource
       ? `${formatGroupResource(gr)} is `
       : '';
-  return createApiError(403, 'Forbidden', `${subject}forbidden: ${why}`, detailsOf(gr, name));
+  return createApiError(403, 'Forbidden', `${subject}forbidden: ${reason}`, detailsOf(gr, name));
 };
-export const badRequest = (why: string): ApiError => createApiError(400, 'BadRequest', why);
-export const unauthorized = (why = 'Unauthorized'): ApiError => createApiError(401, 'Unauthorized', why);
+export const badRequest = (reason: string): ApiError => createApiError(400, 'BadRequest', reason);
+export const unauthorized = (reason = 'Unauthorized'): ApiError => createApiError(401, 'Unauthorized', reason);
 export const methodNotSupported = (gr: GroupResource, action: string): ApiError =>
   createApiError(
     405,
@@ -125,9 +125,9 @@ export const methodNotSupported = (gr: GroupResource, action: string): ApiError 
       : 'the server does not allow this method on the requested resource',
     detailsOf(gr),
   );
-export const expired = (why: string): ApiError => createApiError(410, 'Expired', why);
-export const internalError = (why: string): ApiError =>
-  createApiError(500, 'InternalError', `Internal error occurred: ${why}`, { causes: [{ message: why }] });
+export const expired = (reason: string): ApiError => createApiError(410, 'Expired', reason);
+export const internalError = (reason: string): ApiError =>
+  createApiError(500, 'InternalError', `Internal error occurred: ${reason}`, { causes: [{ message: reason }] });
 /** The error for a path that does not name a resource. */
 export const noSuchResource = (): ApiError =>
   createApiError(404, 'NotFound', 'the server could not find the requested resource', {});

@@ -128,7 +128,7 @@ function checkOrder(patch: readonly Json[], order: readonly Json[], mergeKey: st
   const ordered = patch.filter((element) => !isObject(element) || element[patchDirectives.patch] !== 'delete');
   // Several elements can have the same key, and each needs a separate position in the order.
   let next = 0;
-  for (const place of order) if (next < ordered.length && sameElement(ordered[next], place, mergeKey)) next++;
+  for (const entry of order) if (next < ordered.length && sameElement(ordered[next], entry, mergeKey)) next++;
   if (next === ordered.length || order.length === 0) return;
   throw new Error(
     `The order in patch list:\n${goValue(patch)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`,
@@ -199,7 +199,7 @@ function mergeMaps(
     if (key.startsWith(patchDirectives.deleteFromList)) {
       const field = key.slice(patchDirectives.deleteFromList.length);
       if (Array.isArray(merged[field]))
-        merged[field] = merged[field].filter((item: Json) => !value.some((gone: Json) => deepEqual(gone, item)));
+        merged[field] = merged[field].filter((item: Json) => !value.some((removed: Json) => deepEqual(removed, item)));
     } else if (!isDirective(key)) {
       mergeField(merged, key, value, schema?.child(key));
     }

@@ -34,12 +34,12 @@ function interleave(left: Json[], right: Json[], live: readonly Json[], mergeKey
 /** Orders a merged list by the patch's order, and the remaining elements by the live list. */
 export function orderMerged(
   merged: readonly Json[],
-  wanted: readonly Json[],
+  desired: readonly Json[],
   live: readonly Json[],
   mergeKey: string | undefined,
 ): Json[] {
-  const isWanted = (element: Json): boolean => indexOfElement(wanted, element, mergeKey) >= 0;
-  const fromPatch = sortByOrder(merged.filter(isWanted), wanted, mergeKey);
+  const isWanted = (element: Json): boolean => indexOfElement(desired, element, mergeKey) >= 0;
+  const fromPatch = sortByOrder(merged.filter(isWanted), desired, mergeKey);
   const others = sortByOrder(
     merged.filter((element) => !isWanted(element)),
     live,

@@ -49,9 +49,9 @@ function scalarError(value: Json, type: OpenApiSchema, declared: string | undefi
   const kind = goKind(value);
   const isNumber = kind === 'int64' || kind === 'float64';
   if (type.type === 'integer') {
-    const wanted = type.format ?? 'int64';
-    if (!isNumber) return `unrecognized type: ${wanted}`;
-    return kind === 'int64' ? undefined : `cannot convert float64 to ${wanted}`;
+    const expected = type.format ?? 'int64';
+    if (!isNumber) return `unrecognized type: ${expected}`;
+    return kind === 'int64' ? undefined : `cannot convert float64 to ${expected}`;
   }
   if (type.type === 'number') return isNumber ? undefined : 'unrecognized type: float64';
   if (type.type === 'boolean') return kind === 'bool' ? undefined : 'unrecognized type: bool';

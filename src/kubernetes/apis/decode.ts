@@ -71,9 +71,9 @@ function goType(schema: OpenApiSchema): string {
   return name ? goTypeName(name) : 'interface {}';
 }
 
-const mismatch = (value: Json, schema: OpenApiSchema, at: DecodePosition, what = jsonKind(value)): DecodeError =>
+const mismatch = (value: Json, schema: OpenApiSchema, at: DecodePosition, subject = jsonKind(value)): DecodeError =>
   new DecodeError(
-    `json: cannot unmarshal ${what} into Go struct field ${at.struct}.${goPathOf(at)} of type ${at.declared ?? goType(schema)}`,
+    `json: cannot unmarshal ${subject} into Go struct field ${at.struct}.${goPathOf(at)} of type ${at.declared ?? goType(schema)}`,
   );
 
 const ranges: Record<string, [bigint, bigint]> = {

@@ -119,15 +119,15 @@ function managersAfter(
   fields: FieldSet,
   conflicts: readonly Conflict[],
 ): ParsedManagedFields[] {
-  const taken = new Map(conflicts.map(({ entry, fields: lost }) => [entry, lost]));
+  const removed = new Map(conflicts.map(({ entry, fields: lost }) => [entry, lost]));
   const own = entries.find((entry) => isRequestManagerEntry(context, entry, 'Apply'));
-  const mine = own && deepEqual(own.fieldsV1, fields) ? own : createManagedFieldsEntry(context, 'Apply', fields);
+  const ownEntry = own && deepEqual(own.fieldsV1, fields) ? own : createManagedFieldsEntry(context, 'Apply', fields);
   const others = entries.flatMap((entry) => {
     if (entry === own) return [];
-    const rest = subtractFieldSet(entry.fieldsV1, taken.get(entry));
+    const rest = subtractFieldSet(entry.fieldsV1, removed.get(entry));
     return rest ? [{ ...entry, fieldsV1: rest }] : [];
   });
-  return Object.keys(fields).length > 0 ? [...others, mine] : others;
+  return Object.keys(fields).length > 0 ? [...others, ownEntry] : others;
 }
 
 /**
@@ -157,8 +157,8 @@ function findFieldsToPrune(
  */
 function entriesBefore(context: ResourceContext, live: KubeObject): ParsedManagedFields[] {
   const { schema, subresources } = context.resource;
-  const noted: ParsedManagedFields[] = structuredClone(live.metadata.managedFields ?? []);
-  if (noted.length > 0) return noted;
+  const recorded: ParsedManagedFields[] = structuredClone(live.metadata.managedFields ?? []);
+  if (recorded.length > 0) return recorded;
   const fields = changedFields(
     pickOwnableFields(live, context.info.subresource, subresources.has('status')),
     {},
@@ -195,10 +195,10 @@ function applyTo(context: ResourceContext, live: KubeObject, config: Json): Kube
   const conflicts = findConflicts(context, live, applied, entries);
   const refused = queryFlag(context.request, 'force') ? [] : excludeLastAppliedConflicts(context, live, conflicts);
   if (refused.length > 0) throwApplyConflict(refused);
-  const gone = findFieldsToPrune(context, entries, fields);
+  const removed = findFieldsToPrune(context, entries, fields);
   const merged = mergeTyped(live, applied, schema);
   const draft = deepCopy(
-    gone ? { ...removeFields(merged, gone, schema), apiVersion: live.apiVersion, kind: live.kind } : merged,
+    removed ? { ...removeFields(merged, removed, schema), apiVersion: live.apiVersion, kind: live.kind } : merged,
   );
   draft.metadata = { ...draft.metadata, name: live.metadata.name };
   ensureRequestNamespace(context, draft);

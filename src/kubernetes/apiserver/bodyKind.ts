@@ -17,8 +17,8 @@ function summarizeBody(bytes: Buffer): string {
 }
 
 /** Builds the BadRequest error for a body whose type cannot be determined. */
-export const unrecognizedBodyError = (kind: string, why: string, bytes: Buffer): ApiError =>
-  badRequest(`the object provided is unrecognized (must be of type ${kind}): ${why} (${summarizeBody(bytes)})`);
+export const unrecognizedBodyError = (kind: string, reason: string, bytes: Buffer): ApiError =>
+  badRequest(`the object provided is unrecognized (must be of type ${kind}): ${reason} (${summarizeBody(bytes)})`);
 
 const typeMeta =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
@@ -57,11 +57,11 @@ const packageOf = (group: string): string => group.split('.')[0] || 'core';
 /** Alpha and beta versions, which the API server can decode but no longer serves. */
 const isOldVersion = (version: string): boolean => /^v\d+(?:alpha|beta)\d+$/.test(version);
 
-function checkBuiltIn(body: Json, target: GroupVersionKind, refuse?: (why: string) => ApiError): void {
-  const wanted = formatGroupVersion(target);
-  const apiVersion = body.apiVersion || wanted;
+function checkBuiltIn(body: Json, target: GroupVersionKind, refuse?: (reason: string) => ApiError): void {
+  const expected = formatGroupVersion(target);
+  const apiVersion = body.apiVersion || expected;
   const kind = body.kind || target.kind;
-  if (apiVersion === wanted && kind === target.kind) return;
+  if (apiVersion === expected && kind === target.kind) return;
   const parts = apiVersion.split('/');
   if (parts.length > 2)
     throw unrecognizedBodyError(
@@ -72,12 +72,12 @@ function checkBuiltIn(body: Json, target: GroupVersionKind, refuse?: (why: strin
   const [version, group = ''] = parts.reverse();
   const isKnown = typeOfKind(group, version, kind) !== undefined;
   if (kind === target.kind && (isKnown || isOldVersion(version))) throw versionMismatchError(apiVersion, target);
-  const why = isKnown
+  const reason = isKnown
     ? `converting (${version}.${kind}) to (${packageOf(target.group)}.${target.kind}): unknown conversion`
     : `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;
   throw (
-    refuse?.(why) ??
-    badRequest(`${kind} in version ${JSON.stringify(version)} cannot be handled as a ${target.kind}: ${why}`)
+    refuse?.(reason) ??
+    badRequest(`${kind} in version ${JSON.stringify(version)} cannot be handled as a ${target.kind}: ${reason}`)
   );
 }
 
@@ -89,13 +89,13 @@ export function checkBodyKind(
   body: Json,
   target: GroupVersionKind,
   isCustom: boolean,
-  refuse?: (why: string) => ApiError,
+  refuse?: (reason: string) => ApiError,
 ): void {
-  const why = findTypeMetaError(body);
-  if (why)
+  const reason = findTypeMetaError(body);
+  if (reason)
     throw unrecognizedBodyError(
       target.kind,
-      `couldn't get version/kind; json parse error: ${why}`,
+      `couldn't get version/kind; json parse error: ${reason}`,
       Buffer.from(JSON.stringify(body)),
     );
   if (isCustom) checkCustom(body, target);

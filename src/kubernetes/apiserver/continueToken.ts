@@ -14,8 +14,8 @@ const version = 'meta.k8s.io/v1';
 export const encodeContinue = ({ start, revision }: ContinueToken): string =>
   Buffer.from(JSON.stringify({ v: version, rv: revision, start })).toString('base64url');
 
-const invalidTokenError = (why: string): ApiError =>
-  badRequest(`invalid continue token: continue key is not valid${why}`);
+const invalidTokenError = (reason: string): ApiError =>
+  badRequest(`invalid continue token: continue key is not valid${reason}`);
 
 function parse(text: string): { v?: unknown; rv?: unknown; start?: unknown } {
   const wrong = /[^A-Za-z0-9_-]/.exec(text);

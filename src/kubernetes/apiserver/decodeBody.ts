@@ -14,12 +14,12 @@ interface Target extends GroupVersionKind {
 }
 
 /** Builds the error for a body that does not match its type. */
-type DecodeErrorFactory = (why: string) => ApiError;
+type DecodeErrorFactory = (reason: string) => ApiError;
 
 const defaultErrorFactory =
   ({ kind, version }: Target): DecodeErrorFactory =>
-  (why) =>
-    badRequest(`${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: ${why}`);
+  (reason) =>
+    badRequest(`${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: ${reason}`);
 
 /**
  * Decodes a body. The fieldValidation query parameter determines whether unknown fields cause an error, cause a warning

@@ -29,7 +29,7 @@ export const createDefaultServiceCidrController = (readFlag: () => string): Comp
       });
     else if (!existing.metadata.deletionTimestamp && !deepEqual(existing.spec.cidrs, cidrs))
       recordEvent(context, name, {
-        about: existing,
+        involvedObject: existing,
         type: 'Warning',
         reason: 'KubernetesDefaultServiceCIDRInconsistent',
         message: `The default ServiceCIDR [${existing.spec.cidrs?.join(' ')}] does not match the controller flag configurations [${cidrs.join(' ')}]`,

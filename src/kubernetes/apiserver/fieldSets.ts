@@ -135,13 +135,13 @@ export function changedFields(value: Json, old: Json, schema: OpenApiSchema): Fi
 const isMember = (set: FieldSet): boolean => '.' in set || Object.keys(set).length === 0;
 
 /** Returns the set without the fields in `taken`. */
-export function subtractFieldSet(set: FieldSet, taken: FieldSet | undefined): FieldSet | undefined {
-  if (!taken) return set;
+export function subtractFieldSet(set: FieldSet, removed: FieldSet | undefined): FieldSet | undefined {
+  if (!removed) return set;
   const names = Object.keys(set);
-  if (names.length === 0) return isMember(taken) ? undefined : set;
+  if (names.length === 0) return isMember(removed) ? undefined : set;
   const out: FieldSet = {};
   for (const name of names) {
-    const rest = name in taken ? subtractFieldSet(set[name] as FieldSet, taken[name]) : set[name];
+    const rest = name in removed ? subtractFieldSet(set[name] as FieldSet, removed[name]) : set[name];
     if (rest) out[name] = rest;
   }
   return Object.keys(out).length > 0 ? out : undefined;

@@ -172,28 +172,28 @@ export class ApiServer implements Transport, ApiServerServices {
   }
 
   request(request: ApiRequest): ApiResponse {
-    const asked: RequestAuditInfo = {};
+    const auditInfo: RequestAuditInfo = {};
     const before = this.etcd.revision;
-    const answer = this.respond(request, asked);
-    this.note(asked, before, answer);
+    const response = this.respond(request, auditInfo);
+    this.note(auditInfo, before, response);
     const audit = this.options.flags().audit;
-    if (audit && asked.context && asked.user && asked.decision)
-      audit.append(formatAuditLines(audit.policy, asked.context, asked.user, answer, asked.decision));
-    return answer;
+    if (audit && auditInfo.context && auditInfo.user && auditInfo.decision)
+      audit.append(formatAuditLines(audit.policy, auditInfo.context, auditInfo.user, response, auditInfo.decision));
+    return response;
   }
 
   /** Records the author of a write, or a rejected request, for observers. */
-  private note({ context, user, decision }: RequestAuditInfo, before: number, answer: ApiResponse): void {
-    if (!context || !user || (this.etcd.revision === before && answer.code < 400)) return;
+  private note({ context, user, decision }: RequestAuditInfo, before: number, response: ApiResponse): void {
+    if (!context || !user || (this.etcd.revision === before && response.code < 400)) return;
     this.state.writes ??= [];
     if (this.etcd.revision > before) recordWrite(this.state.writes, before, context);
-    else recordRejectedRequest(this.state.writes, user, decision?.allowed === true, context, answer);
+    else recordRejectedRequest(this.state.writes, user, decision?.allowed === true, context, response);
   }
 
-  private respond(request: ApiRequest, asked: RequestAuditInfo): ApiResponse {
+  private respond(request: ApiRequest, auditInfo: RequestAuditInfo): ApiResponse {
     const warnings: string[] = [];
     try {
-      const { code, body, watch } = this.dispatch(this.admit(request, warnings, asked));
+      const { code, body, watch } = this.dispatch(this.admit(request, warnings, auditInfo));
       return watch ? { code, body, watch, warnings } : { code, body, warnings };
     } catch (error) {
       const { status } = error instanceof ApiError ? error : internalError(errorMessage(error));
@@ -221,8 +221,8 @@ export class ApiServer implements Transport, ApiServerServices {
     const writes = writesByRevision(this.state.writes ?? []);
     return this.etcd.eventsAfter(Math.max(revision, this.etcd.compactedRevision)).flatMap((event) => {
       const write = writes.get(event.revision);
-      const told = write && this.toResourceChange(event);
-      return told ? [{ ...told, write, revision: event.revision }] : [];
+      const resourceChange = write && this.toResourceChange(event);
+      return resourceChange ? [{ ...resourceChange, write, revision: event.revision }] : [];
     });
   }
 

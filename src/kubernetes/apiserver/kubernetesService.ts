@@ -74,13 +74,13 @@ const sliceOf = (addresses: readonly string[], ports: Json): Json => ({
 /** Writes the same API server addresses to the Endpoints and the EndpointSlice. */
 function updateEndpoints(client: Client, addresses: readonly string[]): void {
   const ports = getExistingPorts(client);
-  for (const [resource, field, wanted] of [
+  for (const [resource, field, desired] of [
     ['endpoints', 'subsets', endpointsOf(addresses, ports)],
     [slices, 'endpoints', sliceOf(addresses, ports)],
   ]) {
-    ensure(client, resource, () => wanted);
+    ensure(client, resource, () => desired);
     client.update(resource, client.get(resource, name, namespace), (draft) =>
-      Object.assign(draft, { [field]: wanted[field] }),
+      Object.assign(draft, { [field]: desired[field] }),
     );
   }
 }

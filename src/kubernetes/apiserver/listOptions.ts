@@ -18,7 +18,7 @@ export interface ParsedListOptions {
 
 const optionsKind = { group: 'meta.k8s.io', resource: 'ListOptions' };
 const notOlderThan = 'NotOlderThan';
-const matchForbidden = (why: string): FieldError => forbiddenField('resourceVersionMatch', why);
+const matchForbidden = (reason: string): FieldError => forbiddenField('resourceVersionMatch', reason);
 
 function watchErrors({ match, sendInitialEvents, continue: token }: ParsedListOptions): FieldError[] {
   const errors: FieldError[] = [];

@@ -41,13 +41,13 @@ const transformers: Readonly<Record<string, ResponseTransformer>> = {
 const tableVerbs = new Set(['get', 'list']);
 
 /** Converts a response to the representation named in the Accept header. A Status is returned unchanged. */
-export function transformResponseForAccept(context: ResourceContext, answer: ApiHandlerResult): ApiHandlerResult {
+export function transformResponseForAccept(context: ResourceContext, response: ApiHandlerResult): ApiHandlerResult {
   const accept = context.request.headers?.accept ?? 'json';
   const shape = transformers[accept];
-  const isObject = answer.body?.metadata && answer.body.kind !== 'Status';
+  const isObject = response.body?.metadata && response.body.kind !== 'Status';
   if (!shape || !isObject || !supportsTable(context) || (accept === 'table' && !tableVerbs.has(context.info.verb)))
-    return answer;
-  return { code: answer.code, body: shape(context, answer.body) };
+    return response;
+  return { code: response.code, body: shape(context, response.body) };
 }
 
 export function transformWatchEventForAccept(

@@ -104,46 +104,46 @@ const bindings = [
     field: 'secret',
     resource: 'secrets',
     isNamespaced: true,
-    told: 'secret UID (%) does not match service account secret ref claim (%)',
+    mismatch: 'secret UID (%) does not match service account secret ref claim (%)',
   },
   {
     field: 'pod',
     resource: 'pods',
     isNamespaced: true,
-    told: 'pod UID (%) does not match service account pod ref claim (%)',
+    mismatch: 'pod UID (%) does not match service account pod ref claim (%)',
   },
   {
     field: 'node',
     resource: 'nodes',
     isNamespaced: false,
-    told: 'node UID (%) does not match service account node ref claim (%)',
+    mismatch: 'node UID (%) does not match service account node ref claim (%)',
   },
 ] as const;
 
 function checkBindings(server: ApiServerServices, claims: Json, now: number): void {
-  for (const { field, resource, isNamespaced, told } of bindings) {
+  for (const { field, resource, isNamespaced, mismatch } of bindings) {
     const ref = claims[field];
     // In a Pod-bound token, the node claim is informational and is not validated.
     if (!ref || (field === 'node' && claims.pod)) continue;
     const object = find(server, resource, isNamespaced ? claims.namespace : undefined, ref.name);
     if (isGone(object, now)) throw new Error(invalidated);
     const uid = object?.metadata.uid ?? '';
-    if (uid !== ref.uid) throw new Error(told.replace('%', uid).replace('%', ref.uid));
+    if (uid !== ref.uid) throw new Error(mismatch.replace('%', uid).replace('%', ref.uid));
   }
 }
 
-const extraKey = (what: string): string => `authentication.kubernetes.io/${what}`;
+const extraKey = (subject: string): string => `authentication.kubernetes.io/${subject}`;
 
 function extraOf(jti: string | undefined, { pod, node }: Json): Record<string, readonly string[]> {
   const extra: Record<string, readonly string[]> = {};
-  const told = {
+  const mismatch = {
     [credentialIdKey]: jti && `JTI=${jti}`,
     [extraKey('node-name')]: node?.name,
     [extraKey('node-uid')]: node?.uid,
     [extraKey('pod-name')]: pod?.name,
     [extraKey('pod-uid')]: pod?.uid,
   };
-  for (const [key, value] of Object.entries(told)) if (value) extra[key] = [value];
+  for (const [key, value] of Object.entries(mismatch)) if (value) extra[key] = [value];
   return extra;
 }
 
@@ -187,9 +187,9 @@ function authenticateLegacyToken(
     throw new Error("Token does not match server's copy");
   checkAccount(server, 'ServiceAccount', namespace, { name, uid }, now);
   if (secret.metadata.labels?.[invalidSince]) {
-    const advice = `Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${invalidSince}' label from the secret to temporarily allow use of this token`;
+    const hint = `Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${invalidSince}' label from the secret to temporarily allow use of this token`;
     throw new Error(
-      `the token in secret ${namespace}/${secretName} for service account ${namespace}/${name} has been marked invalid. ${advice}`,
+      `the token in secret ${namespace}/${secretName} for service account ${namespace}/${name} has been marked invalid. ${hint}`,
     );
   }
   markUsed(server, secret, now);

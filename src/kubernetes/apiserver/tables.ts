@@ -27,13 +27,13 @@ const defaultRow = (object: KubeObject, now: number): TableRowCell[] => [object.
 
 function rowOf(resource: Columns, object: KubeObject, context: TableContext, include: string): TableRow {
   const cells = resource.logic.row?.(object, context) ?? defaultRow(object, context.now);
-  const shown =
+  const displayed =
     include === 'None'
       ? null
       : include === 'Object'
         ? object
         : { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: object.metadata };
-  return { cells, object: shown };
+  return { cells, object: displayed };
 }
 
 const scaleColumns: readonly ColumnDefinition[] = [

@@ -6,7 +6,7 @@ import type { Client } from './types.ts';
 
 export interface EventToRecord {
   /** The involved object. */
-  about: KubeObject;
+  involvedObject: KubeObject;
   type: 'Normal' | 'Warning';
   reason: string;
   message: string;
@@ -73,7 +73,7 @@ const latestSuffixes = new WeakMap<object, { at: number; suffixes: Set<string> }
 
 /** The equivalent of client-go's event correlator. Its cache is part of the saved cluster state. */
 export class EventRecorder {
-  constructor(private readonly told: Record<string, EventCacheEntry>) {}
+  constructor(private readonly cache: Record<string, EventCacheEntry>) {}
 
   /**
    * Counts an occurrence. The first one gets an Event name, which repeats reuse. `last` is the time of the previous
@@ -81,59 +81,59 @@ export class EventRecorder {
    */
   count(
     identity: string,
-    about: string,
+    subject: string,
     now: number,
     within = eventTtlMs,
   ): { name: string; count: number; last: number } {
-    const known = this.told[identity];
+    const known = this.cache[identity];
     const isRepeated = known !== undefined && now - known.at < within;
-    const name = isRepeated ? known.name : this.next(about, now);
+    const name = isRepeated ? known.name : this.next(subject, now);
     const count = isRepeated ? (known.count ?? 1) + 1 : 1;
-    this.told[identity] = { name, at: now, count };
+    this.cache[identity] = { name, at: now, count };
     return { name, count, last: isRepeated ? known.at : now };
   }
 
   /** Whether so many similar messages were recorded recently that this one must go into a combined Event. */
   isFlooded(aggregateKey: string, message: string, now: number): boolean {
-    const group = this.told[aggregateKey];
+    const group = this.cache[aggregateKey];
     const before = group && now - group.at <= similarIntervalMs ? (group.count ?? 0) : 0;
-    const messages = before > 0 && this.told[message] ? before : before + 1;
-    this.told[aggregateKey] = { name: '', at: now, count: Math.min(messages, maxSimilarEvents) };
+    const messages = before > 0 && this.cache[message] ? before : before + 1;
+    this.cache[aggregateKey] = { name: '', at: now, count: Math.min(messages, maxSimilarEvents) };
     return messages > maxSimilarEvents;
   }
 
   mayWrite(source: string, now: number): boolean {
-    const known = this.told[source];
+    const known = this.cache[source];
     const left = known ? Math.min(burst, (known.count ?? burst) + (now - known.at) / refillIntervalMs) : burst;
     if (left < 1) return false;
-    this.told[source] = { name: '', at: now, count: left - 1 };
+    this.cache[source] = { name: '', at: now, count: left - 1 };
     return true;
   }
 
   /** Generates an Event name. As in Kubernetes, the suffix is the time in nanoseconds as 16 hex digits. */
-  private next(about: string, now: number): string {
+  private next(subject: string, now: number): string {
     let nanoseconds = BigInt(now) * 1_000_000n;
-    const taken = this.suffixesAt(now);
-    while (taken.has(hex(nanoseconds))) nanoseconds += 1013n;
-    taken.add(hex(nanoseconds));
-    return `${about}.${hex(nanoseconds)}`;
+    const used = this.suffixesAt(now);
+    while (used.has(hex(nanoseconds))) nanoseconds += 1013n;
+    used.add(hex(nanoseconds));
+    return `${subject}.${hex(nanoseconds)}`;
   }
 
   /** Returns the name suffixes in use at this instant. Only the first call has to search the cache. */
   private suffixesAt(now: number): Set<string> {
-    const known = latestSuffixes.get(this.told);
+    const known = latestSuffixes.get(this.cache);
     if (known?.at === now) return known.suffixes;
     const suffixes = new Set<string>();
     if (!known || known.at > now)
-      for (const { name, at } of Object.values(this.told))
+      for (const { name, at } of Object.values(this.cache))
         if (at === now) suffixes.add(name.slice(name.lastIndexOf('.') + 1));
-    latestSuffixes.set(this.told, { at: now, suffixes });
+    latestSuffixes.set(this.cache, { at: now, suffixes });
     return suffixes;
   }
 
   forget(now: number): void {
-    for (const identity in this.told)
-      if (now - (this.told[identity]?.at ?? 0) >= eventTtlMs) delete this.told[identity];
+    for (const identity in this.cache)
+      if (now - (this.cache[identity]?.at ?? 0) >= eventTtlMs) delete this.cache[identity];
   }
 }
 
@@ -154,16 +154,16 @@ export function recordEvent(
     recordInSeries({ client, now, recorder }, component, event, event.during);
     return;
   }
-  const { about, type, reason, fieldPath, host } = event;
-  const namespace = about.metadata.namespace ?? 'default';
-  const source = [component, host ?? '', about.kind, about.metadata.uid, type].join('\u0000');
+  const { involvedObject: subject, type, reason, fieldPath, host } = event;
+  const namespace = subject.metadata.namespace ?? 'default';
+  const source = [component, host ?? '', subject.kind, subject.metadata.uid, type].join('\u0000');
   const aggregateKey = `${source}\u0000${reason}`;
   const messageKey = `${aggregateKey}\u0000${fieldPath ?? ''}\u0000${event.message}`;
   const isCombined = recorder.isFlooded(aggregateKey, messageKey, now);
   const message = isCombined ? `(combined from similar events): ${event.message}` : event.message;
   const { name, count } = recorder.count(
     isCombined ? `${aggregateKey}\u0000combined` : messageKey,
-    about.metadata.name,
+    subject.metadata.name,
     now,
   );
   if (!recorder.mayWrite(source, now)) return;
@@ -173,7 +173,7 @@ export function recordEvent(
     apiVersion: 'v1',
     kind: 'Event',
     metadata: { name, namespace },
-    involvedObject: referenceTo(about, fieldPath),
+    involvedObject: referenceTo(subject, fieldPath),
     reason,
     message,
     source: { component, ...(host ? { host } : {}) },
@@ -219,19 +219,19 @@ function recordInSeries(
   event: EventToRecord,
   { action, on, related }: NonNullable<EventToRecord['during']>,
 ): void {
-  const { about, type, reason, message, fieldPath } = event;
-  const namespace = about.metadata.namespace ?? 'default';
+  const { involvedObject: subject, type, reason, message, fieldPath } = event;
+  const namespace = subject.metadata.namespace ?? 'default';
   const identity = [
     component,
     action,
-    about.kind,
-    about.metadata.uid,
-    about.metadata.resourceVersion ?? '',
+    subject.kind,
+    subject.metadata.uid,
+    subject.metadata.resourceVersion ?? '',
     type,
     reason,
     related?.metadata.uid ?? '',
   ].join('\u0000');
-  const { name, count, last } = recorder.count(identity, about.metadata.name, now, seriesTimeoutMs);
+  const { name, count, last } = recorder.count(identity, subject.metadata.name, now, seriesTimeoutMs);
   if (count > 2 && Math.floor(now / seriesRefresh) === Math.floor(last / seriesRefresh)) return;
   const series = count > 1 ? { series: { count, lastObservedTime: formatMicroTime(now) } } : {};
   if (count > 1 && tryPatchEvent(client, 'events.events.k8s.io', name, namespace, series)) return;
@@ -245,7 +245,7 @@ function recordInSeries(
     reportingInstance: `${component}-${on}`,
     action,
     reason,
-    regarding: referenceTo(about, fieldPath),
+    regarding: referenceTo(subject, fieldPath),
     ...(related ? { related: referenceTo(related, undefined) } : {}),
     note: message,
     type,

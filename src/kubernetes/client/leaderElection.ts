@@ -43,18 +43,18 @@ interface Elector {
 /** A failed Lease request. `says` is client-go's log message and `cause` is the API server's error. */
 export class LeaseRequestError extends Error {
   constructor(
-    readonly says: string,
+    readonly logMessage: string,
     override readonly cause: Error,
   ) {
     super(cause.message);
   }
 }
 
-function wrapLeaseError<Made>(says: string, request: () => Made): Made {
+function wrapLeaseError<Value>(logMessage: string, request: () => Value): Value {
   try {
     return request();
   } catch (error) {
-    throw error instanceof Error ? new LeaseRequestError(says, error) : error;
+    throw error instanceof Error ? new LeaseRequestError(logMessage, error) : error;
   }
 }
 
@@ -92,7 +92,7 @@ export function tryAcquireLease(
   if (!isOwn && spec.holderIdentity && isLeaseValid(elector, spec, now))
     return (elector.seen?.at ?? now) + spec.leaseDurationSeconds * 1000;
   const { leads = now, transitions = known ? (spec.leaseTransitions ?? 0) + 1 : 0 } = elector;
-  const held = {
+  const record = {
     acquireTime: formatMicroTime(leads),
     holderIdentity: elector.identity,
     leaseDurationSeconds: leaseDuration / 1000,
@@ -101,7 +101,7 @@ export function tryAcquireLease(
   };
   if (known)
     wrapLeaseError('Failed to update lease', () =>
-      client.replace(leasesResource, { ...known, spec: { ...spec, ...held } }),
+      client.replace(leasesResource, { ...known, spec: { ...spec, ...record } }),
     );
   else
     wrapLeaseError('Error initially creating lease lock', () =>
@@ -109,7 +109,7 @@ export function tryAcquireLease(
         apiVersion: 'coordination.k8s.io/v1',
         kind: 'Lease',
         metadata: lock,
-        spec: held,
+        spec: record,
       }),
     );
   Object.assign(elector, { leads, transitions });

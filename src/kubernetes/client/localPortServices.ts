@@ -15,7 +15,7 @@ export interface ProxyService {
   /** The ports to listen on, on the host where kubectl runs. */
   ports(): readonly number[];
   /** Returns a local response, or the path to request from the API server. */
-  route(asked: { method: string; path: string; host: string }): LocalProxyResponse | { path: string };
+  route(incoming: { method: string; path: string; host: string }): LocalProxyResponse | { path: string };
   prepare(request: Omit<ApiRequest, 'credential'>): ApiRequest;
   /** Throws if the API server is unreachable. */
   transport(): Transport;

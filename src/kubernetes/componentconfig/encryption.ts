@@ -19,8 +19,8 @@ const keySizes: Readonly<Record<string, readonly number[]>> = {
   secretbox: [32],
 };
 
-const atLeastOne = (at: FieldPath, what: string = String(at)): FieldError =>
-  required(at, `at least one ${what} is required`);
+const atLeastOne = (at: FieldPath, subject: string = String(at)): FieldError =>
+  required(at, `at least one ${subject} is required`);
 const mandatory = (at: FieldPath, field: string, owner: string): FieldError =>
   required(at.child(field), `${field} is a mandatory field for a ${owner}`);
 

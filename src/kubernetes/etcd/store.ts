@@ -82,7 +82,7 @@ export const emptyEtcd = (): EtcdState => ({
 export class Etcd {
   private sorted: string[] = [];
   /** Cached results of `folder` by prefix, invalidated when a key under the prefix changes. */
-  private readonly folders = new Map<string, KeyValue[]>();
+  private readonly prefixCache = new Map<string, KeyValue[]>();
   /** A lower bound for the next lease expiry. It stays valid because a lease is only ever extended. */
   private noExpiryBefore = 0;
   /** Called before a key is written, while its old value is still readable. */
@@ -96,7 +96,7 @@ export class Etcd {
   open(state: EtcdState): void {
     this.state = state;
     this.sorted = Object.keys(state.keys).sort();
-    this.folders.clear();
+    this.prefixCache.clear();
     this.noExpiryBefore = 0;
   }
 
@@ -117,10 +117,10 @@ export class Etcd {
    * them changes.
    */
   entriesUnder(path: string): readonly KeyValue[] {
-    let kvs = this.folders.get(path);
+    let kvs = this.prefixCache.get(path);
     if (!kvs) {
       kvs = this.range(path).kvs;
-      this.folders.set(path, kvs);
+      this.prefixCache.set(path, kvs);
     }
     return kvs;
   }
@@ -128,7 +128,7 @@ export class Etcd {
   /** Returns the entries with `prefix` in key order, starting after the key `from`. A `limit` of 0 means no limit. */
   range(prefix: string, limit = 0, from?: string): { kvs: KeyValue[]; more: boolean } {
     const kvs: KeyValue[] = [];
-    for (let i = this.place(from === undefined ? prefix : `${from}\u0000`); i < this.sorted.length; i++) {
+    for (let i = this.searchKey(from === undefined ? prefix : `${from}\u0000`); i < this.sorted.length; i++) {
       const key = this.sorted[i] as string;
       if (!key.startsWith(prefix)) break;
       if (limit > 0 && kvs.length === limit) return { kvs, more: true };
@@ -151,13 +151,13 @@ export class Etcd {
   /** Returns the entries in [from, end), or through the last key if `end` is undefined. */
   between(from: string, end?: string): KeyValue[] {
     return this.sorted
-      .slice(this.place(from), end === undefined ? undefined : this.place(end))
+      .slice(this.searchKey(from), end === undefined ? undefined : this.searchKey(end))
       .map((key) => this.state.keys[key] as KeyValue);
   }
 
   /** Counts the keys with `prefix`. */
   count(prefix: string): number {
-    return this.place(`${prefix}\uffff`) - this.place(prefix);
+    return this.searchKey(`${prefix}\uffff`) - this.searchKey(prefix);
   }
 
   put(key: string, value: unknown, lease?: number): number {
@@ -257,9 +257,9 @@ export class Etcd {
       kv.lease = lease;
       this.state.leases.findLast(({ id }) => id === lease)?.keys.push(key);
     }
-    if (!prev) this.sorted.splice(this.place(key), 0, key);
+    if (!prev) this.sorted.splice(this.searchKey(key), 0, key);
     this.state.keys[key] = kv;
-    this.forgetFoldersOf(key);
+    this.invalidatePrefixesOf(key);
     return prev ? { type: 'PUT', revision, kv, prev } : { type: 'PUT', revision, kv };
   }
 
@@ -267,8 +267,8 @@ export class Etcd {
     const prev = this.state.keys[key];
     if (!prev) return [];
     delete this.state.keys[key];
-    this.sorted.splice(this.place(key), 1);
-    this.forgetFoldersOf(key);
+    this.sorted.splice(this.searchKey(key), 1);
+    this.invalidatePrefixesOf(key);
     return [
       {
         type: 'DELETE',
@@ -279,13 +279,13 @@ export class Etcd {
     ];
   }
 
-  private forgetFoldersOf(key: string): void {
+  private invalidatePrefixesOf(key: string): void {
     for (let end = key.lastIndexOf('/'); end >= 0; end = end === 0 ? -1 : key.lastIndexOf('/', end - 1))
-      this.folders.delete(key.slice(0, end + 1));
+      this.prefixCache.delete(key.slice(0, end + 1));
   }
 
   /** Returns the index of `key` in the sorted keys, or its insertion point. */
-  private place(key: string): number {
+  private searchKey(key: string): number {
     let low = 0;
     let high = this.sorted.length;
     while (low < high) {

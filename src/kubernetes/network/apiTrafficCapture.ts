@@ -4,7 +4,7 @@ import type { FlowExchange, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
 
 function toExchange(
   { method, path, query = {}, body }: ApiRequest,
-  { code, body: answer }: ApiResponse,
+  { code, body: response }: ApiResponse,
   client: string,
 ): FlowExchange {
   const search = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`);
@@ -17,14 +17,14 @@ function toExchange(
       client,
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     },
-    answer: { status: code, body: typeof answer === 'string' ? answer : (JSON.stringify(answer) ?? '') },
+    answer: { status: code, body: typeof response === 'string' ? response : (JSON.stringify(response) ?? '') },
   };
 }
 
 /** `server` is a URL with an IP and port, such as `https://172.30.1.2:6443`. */
 export function withTrafficCapture(
   wires: NetworkPath | undefined,
-  talk: Pick<NetworkFlow, 'at' | 'client'>,
+  flow: Pick<NetworkFlow, 'at' | 'client'>,
   server: string,
   transport: Transport,
 ): Transport {
@@ -36,10 +36,10 @@ export function withTrafficCapture(
     poll: (cursor) => transport.poll(cursor),
     request(request) {
       if (exchanges.length === 0)
-        wires.record({ ...talk, protocol: 'TCP', asked: { ip, port: Number(port) }, outcome: 'open', exchanges });
-      const answer = transport.request(request);
-      exchanges.push(toExchange(request, answer, talk.client));
-      return answer;
+        wires.record({ ...flow, protocol: 'TCP', asked: { ip, port: Number(port) }, outcome: 'open', exchanges });
+      const response = transport.request(request);
+      exchanges.push(toExchange(request, response, flow.client));
+      return response;
     },
   };
 }

@@ -25,9 +25,9 @@ export type { ServiceProxyRule } from './proxyRules.ts';
 export interface ClusterNetwork {
   from(pod: KubeObject | undefined, ip: string, node: string | undefined): NetworkClient;
   /** The rule for every Service port, as kube-proxy has programmed it on a node. */
-  portals(node: string, at: number): readonly ServiceProxyRule[];
+  serviceRules(node: string, at: number): readonly ServiceProxyRule[];
   /** Resolves a host and port to backend IPs: the endpoints of a Service, or the address itself. */
-  behind(host: string, port: number, namespace: string, at: number): string[];
+  resolveBackends(host: string, port: number, namespace: string, at: number): string[];
   /** The packet filtering and capture layer between hosts, if one is needed. */
   wires(): NetworkPath | undefined;
 }
@@ -37,7 +37,7 @@ export interface ClusterNetworkDeps extends NetworkObjectSource {
   inPod(pod: KubeObject, port: number, at: number): PortListener | undefined;
   onNode(node: string, port: number, at: number, isLoopback?: boolean): PortListener | undefined;
   /** Returns the name of the host with this IP, including hosts that are not nodes. */
-  machineAt?(ip: string): string | undefined;
+  hostNameAt?(ip: string): string | undefined;
   /** The stale rules on a node where kube-proxy is not running; undefined where it keeps them up to date. */
   staleRulesOn(node: string): readonly ServiceProxyRule[] | undefined;
   /** Whether an agent on the node enforces NetworkPolicies. */
@@ -49,7 +49,7 @@ export interface ClusterNetworkDeps extends NetworkObjectSource {
   /** The packet filtering and capture layer between hosts, if one is needed. */
   wires?(): NetworkPath | undefined;
   /** The client IP that the server sees, after any source NAT along the route. */
-  observedSourceIp?(talk: Omit<NetworkFlow, 'outcome' | 'exchanges'>): string | undefined;
+  observedSourceIp?(flow: Omit<NetworkFlow, 'outcome' | 'exchanges'>): string | undefined;
 }
 
 /** The outcome of a connection attempt and how far it was routed. */
@@ -65,18 +65,18 @@ const isLoopback = (ip: string): boolean => ip.startsWith('127.') || ip === '::1
 class ClusterNetworkClient implements NetworkClient {
   constructor(
     private readonly view: NetworkObjectCache,
-    private readonly around: ClusterNetworkDeps,
+    private readonly deps: ClusterNetworkDeps,
     private readonly own: ConnectionPeer,
     private readonly node: string | undefined,
     private readonly isSeen = true,
   ) {}
 
   get unseen(): NetworkClient {
-    return new ClusterNetworkClient(this.view, this.around, this.own, this.node, false);
+    return new ClusterNetworkClient(this.view, this.deps, this.own, this.node, false);
   }
 
   private get wires(): NetworkPath | undefined {
-    const wires = this.around.wires?.();
+    const wires = this.deps.wires?.();
     return wires && !this.isSeen ? { lost: wires.lost, record: () => {} } : wires;
   }
 
@@ -91,18 +91,18 @@ class ClusterNetworkClient implements NetworkClient {
     const { namespace = 'default' } = pod.metadata;
     const { serviceAccountName = 'default' } = pod.spec;
     return this.view.once(`${namespace}/${serviceAccountName} watch errors`, () =>
-      this.around.watchErrors(namespace, serviceAccountName),
+      this.deps.watchErrors(namespace, serviceAccountName),
     );
   }
 
   connect(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP' = 'TCP', sequence = 0): Connection {
-    const { found, ...how } = this.lead(ip, port, at, protocol, sequence);
-    const talk = { at, protocol, client: this.own.ip, asked: { ip, port }, ...how };
+    const { found, ...route } = this.lead(ip, port, at, protocol, sequence);
+    const flow = { at, protocol, client: this.own.ip, asked: { ip, port }, ...route };
     return transmitConnection(
       this.wires,
-      talk,
+      flow,
       found.outcome === 'open'
-        ? { ...found, listener: withSourceAddress(found.listener, () => this.around.observedSourceIp?.(talk)) }
+        ? { ...found, listener: withSourceAddress(found.listener, () => this.deps.observedSourceIp?.(flow)) }
         : found,
     );
   }
@@ -110,22 +110,22 @@ class ClusterNetworkClient implements NetworkClient {
   private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
     if (isLoopback(ip)) return this.onLoopback(ip, port, at, protocol, sequence);
     if (this.isGuest && this.isInside(ip)) return { found: { outcome: 'timeout' } };
-    const portal = this.portalAt(ip, port, protocol, at);
-    if (!portal)
+    const rule = this.findServiceRule(ip, port, protocol, at);
+    if (!rule)
       return isServiceAddress(this.view, ip) ? { found: { outcome: 'timeout' } } : this.direct(ip, port, at, protocol);
-    if (portal.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service' };
-    const isLocal = portal.clusterIP === ip ? portal.internalLocal : portal.externalLocal;
-    const gate = this.gate(portal, ip, isLocal);
+    if (rule.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service' };
+    const isLocal = rule.clusterIP === ip ? rule.internalLocal : rule.externalLocal;
+    const gate = this.gate(rule, ip, isLocal);
     // For clients inside the cluster, a load balancer IP behaves like any other Service IP.
-    const all = isLocal && gate ? portal.endpoints.filter(({ node }) => node === gate.metadata.name) : portal.endpoints;
-    const chosen = all[this.choice(portal, at, sequence, all.length)];
+    const all = isLocal && gate ? rule.endpoints.filter(({ node }) => node === gate.metadata.name) : rule.endpoints;
+    const chosen = all[this.choice(rule, at, sequence, all.length)];
     if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service' };
-    const how = {
+    const route = {
       server: { ip: chosen.ip, port: chosen.port },
       ...(isLocal ? { keepsClient: true as const } : {}),
       ...(gate ? { gate: nodeAddressOf(gate) } : {}),
     };
-    return { ...how, ...this.direct(chosen.ip, chosen.port, at, protocol) };
+    return { ...route, ...this.direct(chosen.ip, chosen.port, at, protocol) };
   }
 
   /**
@@ -142,12 +142,12 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   /** Finds the Service rule for a connection: on the destination node for a node IP, otherwise on the source node. */
-  private portalAt(ip: string, port: number, protocol: string, at: number): ServiceProxyRule | undefined {
+  private findServiceRule(ip: string, port: number, protocol: string, at: number): ServiceProxyRule | undefined {
     const isNode = this.isNode(ip);
     const node = isNode ? this.entry(ip) : this.node;
     return findProxyRule(
       this.view,
-      node === undefined ? undefined : this.around.staleRulesOn(node),
+      node === undefined ? undefined : this.deps.staleRulesOn(node),
       { ip, port, protocol, isNode },
       at,
     );
@@ -157,11 +157,11 @@ class ClusterNetworkClient implements NetworkClient {
   private onLoopback(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
     const { pod } = this.own;
     if (pod && !pod.spec.hostNetwork)
-      return { found: connectToListener(this.own.ip, port, this.around.inPod(pod, port, at)) };
-    const found = connectToListener(ip, port, this.around.onNode(this.node ?? '', port, at, true));
+      return { found: connectToListener(this.own.ip, port, this.deps.inPod(pod, port, at)) };
+    const found = connectToListener(ip, port, this.deps.onNode(this.node ?? '', port, at, true));
     const address = this.view.nodes().find(({ metadata }) => metadata.name === this.node)?.status
       ?.addresses?.[0]?.address;
-    return found.outcome === 'refused' && address && this.portalAt(address, port, protocol, at)
+    return found.outcome === 'refused' && address && this.findServiceRule(address, port, protocol, at)
       ? this.lead(address, port, at, protocol, sequence)
       : { found };
   }
@@ -174,18 +174,18 @@ class ClusterNetworkClient implements NetworkClient {
       asked: { ip, port: 0 },
       ...(echo ? { echo } : {}),
     } as const;
-    const found: Connection = this.isThere(ip, at)
+    const found: Connection = this.isAddressInUse(ip, at)
       ? { outcome: 'open', ip, port: 0, listener: {} }
       : { outcome: 'timeout' };
     return transmitConnection(this.wires, ping, found).outcome === 'open';
   }
 
-  private isThere(ip: string, at: number): boolean {
+  private isAddressInUse(ip: string, at: number): boolean {
     if (isLoopback(ip) || ip === this.own.ip) return true;
     if (this.isGuest && this.isInside(ip)) return false;
     const pod = this.view.podAt(ip);
     if (pod) return !this.stoppedBy({ ip, pod }, 0, 'ICMP');
-    if (this.machineAt(ip) !== undefined) return true;
+    if (this.hostNameAt(ip) !== undefined) return true;
     return (
       !this.view.services().some(({ spec }) => spec.clusterIP === ip) &&
       isPublicAddress(ip) &&
@@ -211,8 +211,8 @@ class ClusterNetworkClient implements NetworkClient {
     return this.nodeAt(ip)?.metadata.name ?? this.node;
   }
 
-  private machineAt(ip: string): string | undefined {
-    return this.nodeAt(ip)?.metadata.name ?? this.around.machineAt?.(ip);
+  private hostNameAt(ip: string): string | undefined {
+    return this.nodeAt(ip)?.metadata.name ?? this.deps.hostNameAt?.(ip);
   }
 
   private isNode(ip: string): boolean {
@@ -229,18 +229,18 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   private stoppedBy(to: ConnectionPeer, port: number, protocol: string): NetworkFlow['stoppedBy'] {
-    return findBlockingDirection({ view: this.view, enforces: this.around.enforces }, this.own, to, port, protocol);
+    return findBlockingDirection({ view: this.view, enforces: this.deps.enforces }, this.own, to, port, protocol);
   }
 
   private direct(ip: string, port: number, at: number, protocol: string): RouteResult {
     const pod = this.view.podAt(ip);
     const stopped = this.stoppedBy({ ip, pod }, port, protocol);
     if (stopped) return { found: { outcome: 'timeout' }, stoppedBy: stopped };
-    if (pod) return { found: connectToListener(ip, port, this.around.inPod(pod, port, at)) };
-    const machine = this.machineAt(ip);
-    if (machine !== undefined) return { found: connectToListener(ip, port, this.around.onNode(machine, port, at)) };
+    if (pod) return { found: connectToListener(ip, port, this.deps.inPod(pod, port, at)) };
+    const host = this.hostNameAt(ip);
+    if (host !== undefined) return { found: connectToListener(ip, port, this.deps.onNode(host, port, at)) };
     if (!isPublicAddress(ip)) return { found: { outcome: 'unreachable' } };
-    const listener = findExternalListener(port, this.around.pages ?? (() => undefined));
+    const listener = findExternalListener(port, this.deps.pages ?? (() => undefined));
     return { found: listener ? { outcome: 'open', ip, port, listener } : { outcome: 'timeout' } };
   }
 }
@@ -252,9 +252,9 @@ class ClusterNetworkClient implements NetworkClient {
 function withSourceAddress(listener: PortListener, seen: () => string | undefined): PortListener {
   let client: { address: string | undefined } | undefined;
   const as =
-    (ask: (request: WebRequest) => WebResponse) =>
+    (handler: (request: WebRequest) => WebResponse) =>
     (request: WebRequest): WebResponse =>
-      ask.call(listener, {
+      handler.call(listener, {
         ...request,
         get client() {
           client ??= { address: seen() };
@@ -270,13 +270,13 @@ function withSourceAddress(listener: PortListener, seen: () => string | undefine
 const connectToListener = (ip: string, port: number, listener: PortListener | undefined): Connection =>
   listener ? { outcome: 'open', ip, port, listener } : { outcome: 'refused' };
 
-export function createClusterNetwork(around: ClusterNetworkDeps): ClusterNetwork {
-  const view = new NetworkObjectCache(around);
+export function createClusterNetwork(deps: ClusterNetworkDeps): ClusterNetwork {
+  const view = new NetworkObjectCache(deps);
   return {
-    from: (pod, ip, node) => new ClusterNetworkClient(view, around, { ip, pod }, node),
-    portals: (node, at) => around.staleRulesOn(node) ?? buildProxyRules(view, at),
-    wires: () => around.wires?.(),
-    behind(host, port, namespace, at) {
+    from: (pod, ip, node) => new ClusterNetworkClient(view, deps, { ip, pod }, node),
+    serviceRules: (node, at) => deps.staleRulesOn(node) ?? buildProxyRules(view, at),
+    wires: () => deps.wires?.(),
+    resolveBackends(host, port, namespace, at) {
       const [name = '', serviceNamespace = namespace] = host.split('.');
       const service = isIPv4Address(host) ? undefined : view.service(serviceNamespace, name, at);
       if (service?.spec.clusterIP === 'None')

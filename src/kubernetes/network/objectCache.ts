@@ -39,10 +39,10 @@ export class NetworkObjectCache {
   }
 
   /** Memoizes a value derived only from the objects, until they change. */
-  once<Made>(name: string, make: () => Made): Made {
+  once<Value>(name: string, make: () => Value): Value {
     this.refresh();
     if (!this.cache.has(name)) this.cache.set(name, make());
-    return this.cache.get(name) as Made;
+    return this.cache.get(name) as Value;
   }
 
   private all(resource: string): StoredObject[] {

@@ -110,11 +110,11 @@ const matchesDestination = (head: ServicePortInfo, { ip, port, protocol, isNode 
 export function findProxyRule(
   view: NetworkObjectCache,
   left: readonly ServiceProxyRule[] | undefined,
-  place: ConnectionDestination,
+  destination: ConnectionDestination,
   at: number,
 ): ServiceProxyRule | undefined {
-  if (left) return left.find((portal) => matchesDestination(portal, place));
-  const found = listServicePorts(view).find(({ head }) => matchesDestination(head, place));
+  if (left) return left.find((rule) => matchesDestination(rule, destination));
+  const found = listServicePorts(view).find(({ head }) => matchesDestination(head, destination));
   return found && { ...found.head, endpoints: endpointsOf(view, found, at) };
 }
 

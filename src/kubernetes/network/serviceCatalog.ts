@@ -55,7 +55,7 @@ export const createServiceCatalog = (view: NetworkObjectCache): ServiceCatalog =
     const found = view.services().find(({ spec }) => spec.clusterIP === address);
     return found && toKnownService(found);
   },
-  behind: (address, at) =>
+  servicesWithEndpoint: (address, at) =>
     view.services().flatMap((service) =>
       endpointsIn(view, service, at)
         .filter((endpoint) => endpoint.address === address)

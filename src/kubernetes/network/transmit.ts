@@ -7,29 +7,33 @@ type RequestHandler = (request: WebRequest) => WebResponse;
 
 export function transmitConnection(
   wires: NetworkPath | undefined,
-  about: Omit<NetworkFlow, 'outcome' | 'exchanges'>,
+  flowFields: Omit<NetworkFlow, 'outcome' | 'exchanges'>,
   found: Connection,
 ): Connection {
   if (!wires && found.outcome === 'open') return found;
-  const talk: NetworkFlow = { ...about, outcome: found.outcome, exchanges: [] };
-  const lost = wires?.lost(talk);
-  if (lost) talk.outcome = lost === 'refused' ? 'refused' : 'timeout';
-  wires?.record(talk);
+  const flow: NetworkFlow = { ...flowFields, outcome: found.outcome, exchanges: [] };
+  const lost = wires?.lost(flow);
+  if (lost) flow.outcome = lost === 'refused' ? 'refused' : 'timeout';
+  wires?.record(flow);
   // The request reaches the server; only the responses are dropped.
-  const hears = lost === 'back' && found.outcome === 'open' ? { hears: found.listener } : {};
-  if (talk.outcome !== 'open') return { outcome: talk.outcome, talk, ...hears };
+  const oneWayListener = lost === 'back' && found.outcome === 'open' ? { oneWayListener: found.listener } : {};
+  if (flow.outcome !== 'open') return { outcome: flow.outcome, talk: flow, ...oneWayListener };
   if (found.outcome !== 'open') return found;
   const { respond, converse } = found.listener;
   const withRecording =
-    (ask: RequestHandler): RequestHandler =>
+    (handler: RequestHandler): RequestHandler =>
     (request) => {
-      const answer = ask.call(found.listener, request);
+      const response = handler.call(found.listener, request);
       if (!request.isImagined)
-        talk.exchanges.push({
+        flow.exchanges.push({
           request,
-          answer: { status: answer.status, body: answer.body, ...(answer.headers ? { headers: answer.headers } : {}) },
+          answer: {
+            status: response.status,
+            body: response.body,
+            ...(response.headers ? { headers: response.headers } : {}),
+          },
         });
-      return answer;
+      return response;
     };
   return {
     ...found,

@@ -80,9 +80,9 @@ function schedule(
 /** Counts nominated Pods of equal or higher priority as if they were already on their nominated nodes. */
 function withNominated(nodes: NodeInfo[], pod: Pod, lister: SchedulerLister): NodeInfo[] {
   const expected = lister.list('pods').filter((other) => {
-    const itself = other.metadata.uid === pod.metadata.uid;
+    const isSamePod = other.metadata.uid === pod.metadata.uid;
     return (
-      !itself &&
+      !isSamePod &&
       !other.spec.nodeName &&
       other.status?.nominatedNodeName &&
       !other.metadata.deletionTimestamp &&
@@ -117,7 +117,7 @@ function bind(name: string, pod: Pod, info: NodeInfo, lister: SchedulerLister, c
     'binding',
   );
   recordEvent(context, name, {
-    about: pod,
+    involvedObject: pod,
     type: 'Normal',
     reason: 'Scheduled',
     message: `Successfully assigned ${namespace}/${podName} to ${info.name}`,
@@ -163,7 +163,7 @@ function recordFailedScheduling(
   const waited = unschedulableDuration(pod, context);
   if (podScheduledConditionOf(pod)?.message === message && (waited === 0 || waited % retryIntervalMs !== 0)) return;
   recordEvent(context, name, {
-    about: pod,
+    involvedObject: pod,
     type: 'Warning',
     reason: 'FailedScheduling',
     message,
@@ -224,7 +224,7 @@ function preemptVictims(
       });
       client.delete('pods', victim.metadata.name, victim.metadata.namespace);
       recordEvent(context, name, {
-        about: victim,
+        involvedObject: victim,
         type: 'Normal',
         reason: 'Preempted',
         message: `Preempted by pod ${pod.metadata.uid} on node ${node}`,

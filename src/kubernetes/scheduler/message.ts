@@ -31,8 +31,8 @@ export function formatSchedulingFailure(
 ): string {
   if (total === 0) return 'no nodes available to schedule pods';
   if (diagnosis.reject) return `0/${total} nodes are available: ${diagnosis.reject.reasons.join(', ')}. ${notPrepared}`;
-  const why = formatUnavailableNodes(total, diagnosis.nodes.values());
-  if (message) return `${why} ${features.omitsDeallocationNote ? '' : `${noClaims}, `}preemption: ${message}`;
-  if (!node || !features.reportsPreemptionPlacement) return why;
-  return `${why} preemption: found a potential placement for pod on node ${node}, preempting ${victims.length} victims`;
+  const reason = formatUnavailableNodes(total, diagnosis.nodes.values());
+  if (message) return `${reason} ${features.omitsDeallocationNote ? '' : `${noClaims}, `}preemption: ${message}`;
+  if (!node || !features.reportsPreemptionPlacement) return reason;
+  return `${reason} preemption: found a potential placement for pod on node ${node}, preempting ${victims.length} victims`;
 }

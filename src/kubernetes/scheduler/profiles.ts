@@ -3,7 +3,7 @@ import { type ComponentContext, commandLineOf } from '../client/index.ts';
 import { tryLoad } from '../componentconfig/errors.ts';
 import { decodeSchedulerConfig } from '../componentconfig/scheduler.ts';
 import type { SchedulerPlugin } from './framework.ts';
-import { defaultSchedulerPlugins as usual } from './plugins/index.ts';
+import { defaultSchedulerPlugins as defaultPlugins } from './plugins/index.ts';
 
 export interface SchedulerProfile {
   name: string;
@@ -30,7 +30,7 @@ const isDisabled = ({ disabled, enabled }: PluginSet = {}, name: string): boolea
   names(disabled).includes(name) || (names(disabled).includes('*') && !names(enabled).includes(name));
 
 function pluginsFor({ multiPoint, filter, score }: PluginsConfig = {}): SchedulerPlugin[] {
-  return usual
+  return defaultPlugins
     .filter(({ name }) => !isDisabled(multiPoint, name))
     .map((plugin) => {
       const weight = (score?.enabled ?? []).find((each) => each.name === plugin.name)?.weight;
@@ -60,12 +60,12 @@ export function getSchedulerProfiles(context: ComponentContext, name: string): r
   const key = `${name}\n${text}`;
   const known = profileCache.get(key);
   if (known) return known;
-  const wanted: { schedulerName?: string; plugins?: PluginsConfig }[] =
+  const declared: { schedulerName?: string; plugins?: PluginsConfig }[] =
     text === '' ? [] : (tryLoad(() => decodeSchedulerConfig(text)).value?.profiles ?? []);
   const profiles =
-    wanted.length > 0
-      ? wanted.map(({ schedulerName = name, plugins }) => ({ name: schedulerName, plugins: pluginsFor(plugins) }))
-      : [{ name, plugins: usual }];
+    declared.length > 0
+      ? declared.map(({ schedulerName = name, plugins }) => ({ name: schedulerName, plugins: pluginsFor(plugins) }))
+      : [{ name, plugins: defaultPlugins }];
   if (profileCache.size > 20) profileCache.clear();
   profileCache.set(key, profiles);
   return profiles;

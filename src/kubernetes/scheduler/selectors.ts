@@ -36,8 +36,8 @@ export function matchesLabelSelector(labels: Labels | undefined, selector: Label
 }
 
 /** Whether `labels` contains every label in `wanted`. */
-export const matchesLabels = (labels: Labels | undefined, wanted: Labels | undefined): boolean =>
-  matchesLabelSelector(labels, { matchLabels: wanted ?? {} });
+export const matchesLabels = (labels: Labels | undefined, requested: Labels | undefined): boolean =>
+  matchesLabelSelector(labels, { matchLabels: requested ?? {} });
 
 /** Matches one node selector term. A term without requirements matches no node. */
 export function matchesNodeTerm(labels: Labels, name: string, term: NodeSelectorTerm | undefined): boolean {

@@ -19,9 +19,9 @@ export function editDistance(a: string, b: string): number {
 }
 
 /** Whether `found` is a likely typo of `wanted`, or one is a prefix of the other. */
-export function isSimilarName(found: string, wanted: string): boolean {
-  if (found.startsWith(wanted) || (wanted.startsWith(found) && found.length > 2)) return true;
-  return editDistance(found, wanted) <= Math.max(1, Math.floor(wanted.length / 4));
+export function isSimilarName(found: string, requested: string): boolean {
+  if (found.startsWith(requested) || (requested.startsWith(found) && found.length > 2)) return true;
+  return editDistance(found, requested) <= Math.max(1, Math.floor(requested.length / 4));
 }
 
 /** Returns a " Did you mean ...?" suggestion for an unknown name, or an empty string if no name is similar. */

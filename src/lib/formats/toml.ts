@@ -22,7 +22,7 @@ type TomlErrorKind =
  * Message formatters by error kind. `found` is the offending character, empty at the end of input. `about` is the
  * expected character or the offending key or value.
  */
-export type TomlErrorMessages = Readonly<Record<TomlErrorKind, (found: string, about: string) => string>>;
+export type TomlErrorMessages = Readonly<Record<TomlErrorKind, (found: string, subject: string) => string>>;
 
 export interface TomlParserOptions {
   words: TomlErrorMessages;
@@ -67,11 +67,11 @@ function parseNumberOrDate(word: string, { whole }: TomlParserOptions): unknown 
 class Reader {
   private at = 0;
   /** The path of the current table and of the key being parsed. */
-  private place: readonly string[] = [];
+  private keyPath: readonly string[] = [];
 
   constructor(
     private readonly text: string,
-    private readonly manner: TomlParserOptions,
+    private readonly options: TomlParserOptions,
   ) {}
 
   document(): TomlTable {
@@ -87,14 +87,14 @@ class Reader {
     }
   }
 
-  private fail(fault: TomlErrorKind, about = '', at = this.at): never {
+  private fail(fault: TomlErrorKind, subject = '', at = this.at): never {
     // An error at the end of input is reported at the last character.
     const before = this.text.slice(0, Math.min(at, this.text.length - 1)).split('\n');
     throw new TomlError(
-      this.manner.words[fault](this.text[at] ?? '', about),
+      this.options.words[fault](this.text[at] ?? '', subject),
       before.length,
       (before.at(-1) as string).length + 1,
-      this.place.join('.'),
+      this.keyPath.join('.'),
     );
   }
 
@@ -116,7 +116,7 @@ class Reader {
     const isList = this.text.startsWith('[[', this.at);
     this.at += isList ? 2 : 1;
     const path = this.key();
-    this.place = [...path];
+    this.keyPath = [...path];
     for (const _ of isList ? ']]' : ']') this.expect(']');
     const last = path.pop() as string;
     const parent = this.tableAt(root, path);
@@ -144,10 +144,10 @@ class Reader {
     const last = path.pop() as string;
     const parent = this.tableAt(table, path);
     if (Object.hasOwn(parent, last)) this.fail('twice', last, from);
-    const outer = this.place;
-    this.place = [...outer, ...path, last];
+    const outer = this.keyPath;
+    this.keyPath = [...outer, ...path, last];
     parent[last] = this.value();
-    this.place = outer;
+    this.keyPath = outer;
   }
 
   private key(): string[] {
@@ -170,7 +170,7 @@ class Reader {
     const from = this.at;
     const word = this.take(/0o[0-7_]+|0b[01_]+|[+-]?(\d[\w.:+-]*|[A-Za-z]+)/y) ?? '';
     if (word === 'true' || word === 'false') return word === 'true';
-    return parseNumberOrDate(word.replaceAll('_', ''), this.manner) ?? this.fail('value', word || first, from);
+    return parseNumberOrDate(word.replaceAll('_', ''), this.options) ?? this.fail('value', word || first, from);
   }
 
   private string(quote: string): string {
@@ -214,4 +214,4 @@ class Reader {
   }
 }
 
-export const parseToml = (text: string, manner: TomlParserOptions): TomlTable => new Reader(text, manner).document();
+export const parseToml = (text: string, options: TomlParserOptions): TomlTable => new Reader(text, options).document();

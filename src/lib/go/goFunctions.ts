@@ -60,8 +60,8 @@ export function convertConstant(value: Json, source: string, type: string): Json
     if (takesNil(type)) return undefined;
     throw new GoArgumentError(`cannot assign nil to ${type}`);
   }
-  const wanted = expected[type];
-  if (!wanted) throw new GoArgumentError(`can't handle ${source} for arg of type ${type}`);
-  if (!wanted.suits(value)) throw new GoArgumentError(`expected ${wanted.name}; found ${source}`);
+  const expectedType = expected[type];
+  if (!expectedType) throw new GoArgumentError(`can't handle ${source} for arg of type ${type}`);
+  if (!expectedType.suits(value)) throw new GoArgumentError(`expected ${expectedType.name}; found ${source}`);
   return value instanceof GoInt ? Number(value.value) : value;
 }

@@ -130,9 +130,9 @@ class Scanner {
   }
 }
 
-function attempt<T>(work: () => T): T | JsonSyntaxError {
+function attempt<T>(action: () => T): T | JsonSyntaxError {
   try {
-    return work();
+    return action();
   } catch (error) {
     if (error instanceof RangeError) return new JsonSyntaxError('exceeded max depth', 0);
     return error as JsonSyntaxError;

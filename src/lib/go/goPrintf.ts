@@ -73,9 +73,9 @@ const fixed = (value: number, digits: number): string =>
   Math.abs(value) < 1e21 ? value.toFixed(digits) : `${BigInt(value)}${digits > 0 ? `.${'0'.repeat(digits)}` : ''}`;
 
 function stringText(value: string, verb: string, flags: Flags): string | undefined {
-  const shown = flags.precision === undefined ? value : [...value].slice(0, flags.precision).join('');
-  if (verb === 's') return shown;
-  if (verb === 'q') return goQuote(shown);
+  const displayed = flags.precision === undefined ? value : [...value].slice(0, flags.precision).join('');
+  if (verb === 's') return displayed;
+  if (verb === 'q') return goQuote(displayed);
   if (verb === 'x' || verb === 'X') {
     const hex = Buffer.from(value).toString('hex');
     return verb === 'X' ? hex.toUpperCase() : hex;

@@ -153,10 +153,10 @@ class Sorter<T> {
       const [middle] = inOrder(high, third);
       return inOrder(low, middle)[1];
     };
-    let places = [1, 2, 3].map((i) => start + quarter * i) as [number, number, number];
+    let positions = [1, 2, 3].map((i) => start + quarter * i) as [number, number, number];
     if (length >= minNintherLength)
-      places = places.map((place) => median(place - 1, place, place + 1)) as typeof places;
-    return { pivot: median(...places), swaps };
+      positions = positions.map((position) => median(position - 1, position, position + 1)) as typeof positions;
+    return { pivot: median(...positions), swaps };
   }
 
   private heap(start: number, end: number): void {

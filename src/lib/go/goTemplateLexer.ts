@@ -76,8 +76,8 @@ class Lexer {
       const end = open < 0 ? this.input.length : open;
       const trims = open >= 0 && this.input[open + 2] === '-' && isSpace(this.input[open + 3]);
       const text = this.input.slice(this.at, end);
-      const shown = trims ? trimTrailingSpace(text) : text;
-      if (shown !== '') this.push('text', this.at, shown);
+      const displayed = trims ? trimTrailingSpace(text) : text;
+      if (displayed !== '') this.push('text', this.at, displayed);
       if (open < 0) {
         this.at = end;
         this.push('eof', end, '');

@@ -98,28 +98,28 @@ class Parser {
     return token;
   }
 
-  private peekSolid(): GoTemplateToken {
+  private peekNonSpace(): GoTemplateToken {
     while (this.peek().kind === 'space') this.position++;
     return this.peek();
   }
 
-  private nextSolid(): GoTemplateToken {
-    this.peekSolid();
+  private nextNonSpace(): GoTemplateToken {
+    this.peekNonSpace();
     return this.next();
   }
 
   private expect(kind: GoTemplateTokenKind, context: string): GoTemplateToken {
-    const token = this.nextSolid();
+    const token = this.nextNonSpace();
     return token.kind === kind ? token : this.unexpected(token, context);
   }
 
   /** Parses a text node or an action. Returns `end` or `else` when it closes the enclosing list. */
   private node(isTop: boolean): TemplateNode | 'end' | 'else' | undefined {
-    const token = this.nextSolid();
+    const token = this.nextNonSpace();
     if (token.kind === 'text') return { kind: 'text', text: token.text, at: token.at, source: token.text };
     if (token.kind !== 'left') return this.unexpected(token, 'input');
     this.actionAt = token.at;
-    const first = this.peekSolid();
+    const first = this.peekNonSpace();
     if (first.kind !== 'keyword') return this.actionNode(first);
     this.next();
     return this.keyword(first, isTop);
@@ -142,14 +142,14 @@ class Parser {
         this.expect('right', 'end');
         return 'end';
       case 'else': {
-        const after = this.peekSolid();
+        const after = this.peekNonSpace();
         if (after.kind === 'keyword' && (after.text === 'if' || after.text === 'with')) return 'else';
         this.expect('right', 'else');
         return 'else';
       }
       case 'break':
       case 'continue': {
-        const close = this.nextSolid();
+        const close = this.nextNonSpace();
         if (close.kind !== 'right') this.unexpected(close, `{{${token.text}}}`);
         if (this.rangeDepth === 0) this.fail(`{{${token.text}}} outside {{range}}`);
         return { kind: token.text, at: token.at, source: `{{${token.text}}}` };
@@ -177,7 +177,7 @@ class Parser {
   }
 
   private otherwise(kind: 'if' | 'with' | 'range'): TemplateNode[] {
-    const chained = this.peekSolid();
+    const chained = this.peekNonSpace();
     if (chained.kind === 'keyword' && chained.text === kind) {
       this.next();
       // `else if` is an `if` nested in the `else` that shares its `end`.
@@ -190,7 +190,7 @@ class Parser {
 
   private list(): [nodes: TemplateNode[], close: 'end' | 'else'] {
     const nodes: TemplateNode[] = [];
-    while (this.peekSolid().kind !== 'eof') {
+    while (this.peekNonSpace().kind !== 'eof') {
       const node = this.node(false);
       if (node === 'end' || node === 'else') return [nodes, node];
       if (node) nodes.push(node);
@@ -200,14 +200,14 @@ class Parser {
   }
 
   private templateName(context: string): { name: string; at: number } {
-    const token = this.nextSolid();
+    const token = this.nextNonSpace();
     if (token.kind !== 'string' && token.kind !== 'rawString') this.unexpected(token, context);
     return { name: unquote(token.text) ?? '', at: token.at };
   }
 
   private templateNode(context: string): TemplateNode {
     const { name, at } = this.templateName(context);
-    if (this.peekSolid().kind === 'right') {
+    if (this.peekNonSpace().kind === 'right') {
       this.next();
       return { kind: 'template', name, pipe: undefined, at, source: `{{template ${goQuote(name)}}}` };
     }
@@ -240,10 +240,10 @@ class Parser {
     const variables: string[] = [];
     for (;;) {
       const start = this.position;
-      const token = this.peekSolid();
+      const token = this.peekNonSpace();
       if (token.kind !== 'variable') return { variables, isAssign: false };
       this.next();
-      const sign = this.peekSolid();
+      const sign = this.peekNonSpace();
       if (sign.kind === 'assign' || sign.kind === 'declare') {
         this.next();
         variables.push(token.text);
@@ -258,17 +258,17 @@ class Parser {
       variables.push(token.text);
       this.variables.push(token.text);
       if (context !== 'range' || variables.length > 1) this.fail(`too many declarations in ${context}`);
-      if (!['variable', 'right', 'rparen'].includes(this.peekSolid().kind))
+      if (!['variable', 'right', 'rparen'].includes(this.peekNonSpace().kind))
         this.fail('range can only initialize variables');
     }
   }
 
   private pipe(context: string, end: 'right' | 'rparen'): GoTemplatePipeline {
-    const { at } = this.peekSolid();
+    const { at } = this.peekNonSpace();
     const { variables, isAssign } = this.declaration(context);
     const commands: GoTemplateCommand[] = [];
     for (;;) {
-      const token = this.nextSolid();
+      const token = this.nextNonSpace();
       if (token.kind === end) break;
       if (!operandKinds.has(token.kind)) this.unexpected(token, context);
       this.position--;
@@ -291,10 +291,10 @@ class Parser {
   }
 
   private command(): GoTemplateCommand {
-    const { at } = this.peekSolid();
+    const { at } = this.peekNonSpace();
     const args: GoTemplateOperand[] = [];
     for (;;) {
-      this.peekSolid();
+      this.peekNonSpace();
       const operand = this.operand();
       if (operand) args.push(operand);
       const token = this.next();
@@ -323,7 +323,7 @@ class Parser {
   }
 
   private term(): GoTemplateOperand | undefined {
-    const token = this.nextSolid();
+    const token = this.nextNonSpace();
     const { at, text: source } = token;
     switch (token.kind) {
       case 'identifier':

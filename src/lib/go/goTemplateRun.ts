@@ -99,7 +99,7 @@ class GoTemplateExecutor {
   output = '';
   private readonly variables: (BoundValue & { name: string })[];
   private dot: BoundValue;
-  private place: SourcePosition | undefined;
+  private position: SourcePosition | undefined;
 
   constructor(
     private readonly templates: GoTemplates,
@@ -125,12 +125,12 @@ class GoTemplateExecutor {
 
   private fail(message: string, cause?: unknown): never {
     const { text, source, name } = this.template;
-    if (!this.place) throw new GoTemplateError(`template: ${name}: ${message}`, this.output, cause);
-    const before = text.slice(0, this.place.at);
+    if (!this.position) throw new GoTemplateError(`template: ${name}: ${message}`, this.output, cause);
+    const before = text.slice(0, this.position.at);
     const start = before.lastIndexOf('\n') + 1;
     const at = `${before.split('\n').length}:${Buffer.byteLength(before.slice(start))}`;
     throw new GoTemplateError(
-      `template: ${source}:${at}: executing ${goQuote(name)} at <${this.place.source}>: ${message}`,
+      `template: ${source}:${at}: executing ${goQuote(name)} at <${this.position.source}>: ${message}`,
       this.output,
       cause,
     );
@@ -146,7 +146,7 @@ class GoTemplateExecutor {
   }
 
   private node(node: TemplateNode): Signal {
-    this.place = node;
+    this.position = node;
     switch (node.kind) {
       case 'text':
         this.output += node.text;
@@ -197,10 +197,10 @@ class GoTemplateExecutor {
     for (const [key, item] of rounds) {
       checkTemplateIterations(++this.templates.usage.iterations);
       this.variables.length = scope;
-      const held = { value: item, isBoxed };
-      const named = pipe.variables.length > 1 ? [{ value: key, isBoxed: false }, held] : [held];
+      const bound = { value: item, isBoxed };
+      const named = pipe.variables.length > 1 ? [{ value: key, isBoxed: false }, bound] : [bound];
       pipe.variables.forEach((name, i) => this.name(name, named[i] as BoundValue, pipe.isAssign));
-      if (this.within(held, node.then) === 'break') break;
+      if (this.within(bound, node.then) === 'break') break;
     }
     this.variables.length = scope;
     return rounds.length === 0 ? this.run(node.otherwise ?? []) : undefined;
@@ -221,20 +221,20 @@ class GoTemplateExecutor {
     } catch (error) {
       // The JavaScript stack overflows long before Go's depth limit.
       if (!isStackOverflow(error) || this.depth < infiniteRecursionDepth) throw error;
-      this.place = node;
+      this.position = node;
       this.fail(`exceeded maximum template depth (${goMaxDepth})`);
     }
     this.output = inner.output;
   }
 
-  private name(name: string, held: BoundValue, isAssign: boolean): void {
+  private name(name: string, bound: BoundValue, isAssign: boolean): void {
     if (!isAssign) {
-      this.variables.push({ name, ...held });
+      this.variables.push({ name, ...bound });
       return;
     }
     const variable = this.variables.findLast((candidate) => candidate.name === name);
     if (!variable) this.fail(`undefined variable: ${name}`);
-    Object.assign(variable, held);
+    Object.assign(variable, bound);
   }
 
   private pipe(pipe: GoTemplatePipeline): Json {
@@ -244,7 +244,7 @@ class GoTemplateExecutor {
   }
 
   private commands(pipe: GoTemplatePipeline): Json {
-    this.place = pipe;
+    this.position = pipe;
     let value: Json = absent;
     for (const command of pipe.commands) value = nullToUndefined(this.command(command, value));
     return value;
@@ -255,7 +255,7 @@ class GoTemplateExecutor {
     if (first.kind === 'function') return this.named(first, command, rest, final);
     if (first.kind === 'field' || first.kind === 'chain' || first.kind === 'variable')
       return this.chain(first, rest, final);
-    if (first.kind !== 'pipe') this.place = first;
+    if (first.kind !== 'pipe') this.position = first;
     if (rest.length > 0 || final !== absent) this.fail(`can't give argument to non-function ${first.source}`);
     if (first.kind === 'nil') this.fail('nil is not a command');
     return this.operand(first);
@@ -268,7 +268,7 @@ class GoTemplateExecutor {
     final: Json,
   ): Json {
     const fn = this.templates.functions[first.name];
-    this.place = first;
+    this.position = first;
     return fn
       ? this.call(fn, first.name, node, rest, final)
       : this.fail(`${goQuote(first.name)} is not a defined function`);
@@ -301,7 +301,7 @@ class GoTemplateExecutor {
       return checkTemplateValue(fn.call(...args));
     } catch (error) {
       if (isStackOverflow(error)) throw error;
-      this.place = node;
+      this.position = node;
       return this.fail(`error calling ${name}: ${errorMessage(error)}`, error);
     }
   }
@@ -316,7 +316,7 @@ class GoTemplateExecutor {
   }
 
   private argument(operand: GoTemplateOperand, type: string): Json {
-    this.place = operand;
+    this.position = operand;
     if (operand.kind === 'constant' || operand.kind === 'nil') {
       const value = operand.kind === 'nil' ? undefined : operand.value;
       return this.suitable(() => convertConstant(value, operand.source, type));
@@ -353,7 +353,7 @@ class GoTemplateExecutor {
 
   /** Evaluates a field chain. The last name may be a method, which receives the arguments. */
   private chain(chain: Chain, rest: readonly GoTemplateOperand[], final: Json): Json {
-    this.place = chain;
+    this.position = chain;
     let { value, isBoxed } = this.startOf(chain);
     const last = chain.names.length - 1;
     if (last < 0 && (rest.length > 0 || final !== absent))

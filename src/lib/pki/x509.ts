@@ -245,9 +245,9 @@ export const fingerprint = (certificate: Certificate): string =>
     .digest('hex');
 
 const isFor =
-  (wanted: string) =>
+  (expected: string) =>
   ({ extendedUsages }: Certificate): boolean =>
-    !extendedUsages || extendedUsages.some((usage) => usage === wanted || usage === oids.anyUsage);
+    !extendedUsages || extendedUsages.some((usage) => usage === expected || usage === oids.anyUsage);
 
 /** Whether the certificate is valid for client authentication. */
 export const allowsClientAuth = isFor(oids.clientAuth);

@@ -21,21 +21,21 @@ const isEarlier = (a: EventQueueEntry, b: EventQueueEntry): boolean => a.at < b.
  * kept.
  */
 export class EventQueue {
-  private readonly booked = new Map<string, EventQueueEntry>();
+  private readonly entriesByKey = new Map<string, EventQueueEntry>();
 
   /** `entries` is part of the saved cluster state and is kept sorted in place. */
   constructor(private readonly entries: EventQueueEntry[]) {
-    for (const entry of entries) this.booked.set(`${entry.process}\n${entry.key}`, entry);
+    for (const entry of entries) this.entriesByKey.set(`${entry.process}\n${entry.key}`, entry);
   }
 
   enqueue(entry: EventQueueEntry): void {
     const name = `${entry.process}\n${entry.key}`;
-    const known = this.booked.get(name);
+    const known = this.entriesByKey.get(name);
     if (known) {
       if (known.at <= entry.at) return;
       this.entries.splice(this.entries.indexOf(known), 1);
     }
-    this.booked.set(name, entry);
+    this.entriesByKey.set(name, entry);
     this.entries.splice(this.insertionIndex(entry), 0, entry);
   }
 
@@ -44,7 +44,7 @@ export class EventQueue {
     const first = this.entries[0];
     if (!first || first.at > until) return undefined;
     this.entries.shift();
-    this.booked.delete(`${first.process}\n${first.key}`);
+    this.entriesByKey.delete(`${first.process}\n${first.key}`);
     return first;
   }
 
@@ -73,7 +73,7 @@ export class EventQueue {
       const entry = this.entries[i];
       if (entry?.process !== process) continue;
       this.entries.splice(i, 1);
-      this.booked.delete(`${entry.process}\n${entry.key}`);
+      this.entriesByKey.delete(`${entry.process}\n${entry.key}`);
     }
   }
 

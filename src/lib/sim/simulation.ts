@@ -93,7 +93,7 @@ export class Simulation {
   private readonly reconcileCounts = new Map<string, number>();
   private highestCount = 0;
   /** For each key that was in a hot loop, the time until which it is paused. */
-  private readonly resting = new Map<string, Instant>();
+  private readonly pausedUntil = new Map<string, Instant>();
   private noRoundsBefore = 0;
   /** Whether the last advance was paused before it had run all due entries. */
   isPaused = false;
@@ -156,8 +156,8 @@ export class Simulation {
     this.reconcileCounts.set(name, times);
     this.highestCount = Math.max(this.highestCount, times);
     if (times > maxReconcilesPerInstant) this.endLoop(entry);
-    const rested = this.resting.get(name) ?? this.now;
-    if (rested > this.now) this.enqueue(entry.process, key, rested, failures);
+    const pausedUntil = this.pausedUntil.get(name) ?? this.now;
+    if (pausedUntil > this.now) this.enqueue(entry.process, key, pausedUntil, failures);
     else this.reconcile(process, entry, mayThrottle);
   }
 
@@ -168,7 +168,7 @@ export class Simulation {
       .map(([name]) => name);
     for (const name of busy) {
       this.reconcileCounts.delete(name);
-      this.resting.set(name, this.now + hotLoopPause);
+      this.pausedUntil.set(name, this.now + hotLoopPause);
     }
     this.driver.failed(entry, new LoopError(busy));
   }

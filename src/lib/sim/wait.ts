@@ -28,7 +28,7 @@ export const interruptKey = '\x03';
 interface InstantWait {
   for: 'instant';
   at: Instant;
-  hearsInterrupt?: boolean;
+  handlesInterrupt?: boolean;
   /** As in ChangeWait. */
   catches?: readonly string[];
 }
@@ -36,7 +36,7 @@ interface InstantWait {
 /** Waits for a line of input. Resumes with the line without its newline, undefined at end of input, or Ctrl-C. */
 interface LineWait {
   for: 'line';
-  hearsInterrupt?: boolean;
+  handlesInterrupt?: boolean;
   /** Do not echo the input. */
   silent?: boolean;
 }

@@ -8,9 +8,9 @@ export const formatLimitNotice = (subject: string, alternative = ''): string =>
   `cka-lab: ${subject} is not simulated. This is a limit of the lab.${alternative && ` ${alternative}`}\n`;
 
 /** Most real images lack the programs that are installed separately, so in a container they get no notice. */
-export function explainMissingProgram(name: string, place: 'host' | 'container' = 'host'): string | undefined {
+export function explainMissingProgram(name: string, location: 'host' | 'container' = 'host'): string | undefined {
   if (basePrograms.includes(name)) return formatLimitNotice(name);
-  const found = place === 'host' ? hostPrograms.find(([names]) => names.includes(name)) : undefined;
+  const found = location === 'host' ? hostPrograms.find(([names]) => names.includes(name)) : undefined;
   return found && formatLimitNotice(name, found[1]);
 }
 

@@ -24,13 +24,16 @@ export interface StandInVersion {
  * A stand-in's index lists only some versions, newest first, but every version between the oldest and the newest
  * exists. Returns that version, with the app version of the nearest listed one.
  */
-export function resolveStandInVersion(listed: readonly StandInVersion[], wanted: string): StandInVersion | undefined {
-  const rank = rankOf(wanted);
+export function resolveStandInVersion(
+  listed: readonly StandInVersion[],
+  requested: string,
+): StandInVersion | undefined {
+  const rank = rankOf(requested);
   const above = listed.findLast(({ version }) => rankOf(version) >= rank);
   const below = listed.find(({ version }) => rankOf(version) <= rank);
   if (!above || !below) return undefined;
   const nearest = Math.floor(rankOf(above.version) / 100) === Math.floor(rank / 100) ? above : below;
-  const inStyleOf = (other: string): string => wanted.replace(/^v?/, other.startsWith('v') ? 'v' : '');
+  const inStyleOf = (other: string): string => requested.replace(/^v?/, other.startsWith('v') ? 'v' : '');
   const { version, appVersion = '' } = nearest;
   const tracksApp = rankOf(version) === rankOf(appVersion);
   return { version: inStyleOf(version), appVersion: tracksApp ? inStyleOf(appVersion) : appVersion };

@@ -48,7 +48,7 @@ export interface NetworkFlow {
 
 /** A traffic observer. It is notified when a flow starts, and exchanges are added to the flow as they happen. */
 interface NetworkTap {
-  record(talk: NetworkFlow): void;
+  record(flow: NetworkFlow): void;
 }
 
 /**
@@ -58,5 +58,5 @@ export type PacketLoss = 'there' | 'back' | 'refused';
 
 /** The packet filters and traffic observers on the path between two endpoints. */
 export interface NetworkPath extends NetworkTap {
-  lost(talk: NetworkFlow): PacketLoss | undefined;
+  lost(flow: NetworkFlow): PacketLoss | undefined;
 }

@@ -20,7 +20,7 @@ export interface ConnectFailure {
   /** The flow as observers captured it. A client that keeps retrying adds to it. */
   talk?: NetworkFlow;
   /** A listener that receives the client's packets although its responses are lost. */
-  hears?: PortListener;
+  oneWayListener?: PortListener;
 }
 
 export interface NamedPort {
@@ -57,7 +57,7 @@ export interface ServiceCatalog {
   /** Returns the Service that owns the address. */
   serviceAt(address: string): CatalogService | undefined;
   /** Returns the Services that have the address as an endpoint. */
-  behind(address: string, at: number): readonly { service: CatalogService; endpoint: CatalogEndpoint }[];
+  servicesWithEndpoint(address: string, at: number): readonly { service: CatalogService; endpoint: CatalogEndpoint }[];
   /** Returns the namespace of the Pod with the address. */
   namespaceOf(address: string): string | undefined;
 }

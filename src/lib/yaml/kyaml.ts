@@ -40,13 +40,13 @@ function quoteString(text: string, level: number): string {
   if (!text.includes('\n')) return `"${escapedText(text)}"`;
   const lines = text.split('\n');
   const last = lines.length - 1;
-  const shown = lines.map((line, i) => {
+  const displayed = lines.map((line, i) => {
     const end = i < last ? `\\n${fold}` : fold;
     if (i === last && line === '') return '';
     // Leading whitespace would be lost, so it is escaped. Other lines are indented by one space to stay aligned.
     return `${pad(level)}${/^\s/.test(line) ? '\\' : ' '}${escapedText(line)}${end}`;
   });
-  return `"${fold}${shown.join('')}${pad(level)}"`;
+  return `"${fold}${displayed.join('')}${pad(level)}"`;
 }
 
 const yamlWords = new Set([

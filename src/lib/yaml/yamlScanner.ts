@@ -53,7 +53,7 @@ const noKey = (): SimpleKey => ({
 export class YamlScanner {
   private readonly cursor: YamlCursor;
   private readonly queue: YamlToken[] = [];
-  private taken = 0;
+  private tokensTaken = 0;
   private isDone = false;
   private indent = -1;
   private readonly indents: number[] = [];
@@ -78,13 +78,15 @@ export class YamlScanner {
   next(): YamlToken {
     const token = this.peek();
     this.queue.shift();
-    this.taken++;
+    this.tokensTaken++;
     return token;
   }
 
   private needsMore(): boolean {
     if (this.queue.length === 0) return !this.isDone;
-    return this.keys.some((key) => key.isPossible && key.token === this.taken && this.isStillKey(key)) && !this.isDone;
+    return (
+      this.keys.some((key) => key.isPossible && key.token === this.tokensTaken && this.isStillKey(key)) && !this.isDone
+    );
   }
 
   /** A simple key must end on the same line, within 1024 characters. */
@@ -157,7 +159,7 @@ export class YamlScanner {
     if (this.inFlow || this.indent >= column) return;
     this.indents.push(this.indent);
     this.indent = column;
-    this.queue.splice(token === undefined ? this.queue.length : token - this.taken, 0, {
+    this.queue.splice(token === undefined ? this.queue.length : token - this.tokensTaken, 0, {
       kind,
       mark,
       text: '',
@@ -181,7 +183,7 @@ export class YamlScanner {
     this.keys[this.keys.length - 1] = {
       isPossible: true,
       isRequired,
-      token: this.taken + this.queue.length,
+      token: this.tokensTaken + this.queue.length,
       mark: this.cursor.mark,
     };
   }
@@ -270,7 +272,7 @@ export class YamlScanner {
   private value(): void {
     const { key, cursor } = this;
     if (this.isStillKey(key)) {
-      this.queue.splice(key.token - this.taken, 0, { kind: 'key', mark: key.mark, text: '', isPlain: false });
+      this.queue.splice(key.token - this.tokensTaken, 0, { kind: 'key', mark: key.mark, text: '', isPlain: false });
       this.roll(key.mark.column, 'blockMapping', key.mark, key.token);
       key.isPossible = false;
       this.mayStartKey = false;

@@ -73,7 +73,7 @@ export function queryDnsServer(
     ...(isImagined ? { isImagined } : {}),
   };
   if (reached.outcome !== 'open') {
-    const answer = reached.hears?.converse?.(request);
+    const answer = reached.oneWayListener?.converse?.(request);
     reached.talk?.exchanges.push({ request, ...(answer ? { answer } : {}) });
     return reached.outcome;
   }

@@ -211,7 +211,7 @@ export class TaskScheduler<Call> {
     const reached = [...new Set([main, ...this.all])].filter(
       ({ lineage }) => !lineage.some(({ background }) => background),
     );
-    const hearing = reached.filter(({ wait }) => wait && 'hearsInterrupt' in wait && wait.hearsInterrupt);
+    const hearing = reached.filter(({ wait }) => wait && 'handlesInterrupt' in wait && wait.handlesInterrupt);
     for (const task of hearing) task.reply(interruptKey);
     if (hearing.length === 0) deliver(reached, 'INT');
     for (const task of reached) if (task.done) this.all.delete(task);

@@ -15,7 +15,7 @@ const headers = {
 
 function virtualServers(machine: HostMachine): string {
   const { host, environment } = machine;
-  const portals = proxyModeOn(machine) === 'ipvs' ? environment.network().portals(host.name, machine.now()) : [];
+  const portals = proxyModeOn(machine) === 'ipvs' ? environment.network().serviceRules(host.name, machine.now()) : [];
   const rows = portals.flatMap(({ protocol, clusterIP, port, nodePort, endpoints }) => {
     const servers = endpoints
       .map(({ ip, port: target }) => `  -> ${`${ip}:${target}`.padEnd(28)} Masq    1      0          0         \n`)

@@ -175,7 +175,7 @@ export function rejectIfInadmissible(
   logRejection(attributes, refusal);
   if (host.runtime !== 'hollow')
     ifReachable(() =>
-      recordEvent(context, 'kubelet', { about: pod, type: 'Warning', ...refusal, host: nodeNameOf(host) }),
+      recordEvent(context, 'kubelet', { involvedObject: pod, type: 'Warning', ...refusal, host: nodeNameOf(host) }),
     );
   if (shown)
     context.client.updateStatus('pods', shown, (draft) =>

@@ -21,7 +21,7 @@ export function recordNodeEvent(
   type: 'Normal' | 'Warning' = 'Normal',
 ): void {
   ifReachable(() =>
-    recordEvent(context, 'kubelet', { about: nodeOf(host), type, reason, message, host: nodeNameOf(host) }),
+    recordEvent(context, 'kubelet', { involvedObject: nodeOf(host), type, reason, message, host: nodeNameOf(host) }),
   );
 }
 

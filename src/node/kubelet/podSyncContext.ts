@@ -116,7 +116,7 @@ export function recordPodEvent(sync: PodSyncContext, { type = 'Normal', reason, 
   const fieldPath = container && list ? { fieldPath: `spec.${list}{${container.name}}` } : {};
   ifReachable(() =>
     recordEvent(sync.context, 'kubelet', {
-      about: sync.pod,
+      involvedObject: sync.pod,
       type,
       reason,
       message,

@@ -137,7 +137,7 @@ spec:
   template:
     metadata: {labels: {app: stubborn}}
     spec: {nodeName: node01, containers: [{name: web, image: nginx}]}`);
-  expect(cluster.mistakes[0]).toMatch(
+  expect(cluster.internalErrors[0]).toMatch(
     /^these components keep triggering each other and are paused for one minute: .*replicaset-controller default\/stubborn-/,
   );
   type('taint node node01 disk-');

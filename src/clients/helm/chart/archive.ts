@@ -22,9 +22,9 @@ function decompressArchive(archive: Uint8Array): string {
 
 /** Converts an archive entry's name to a chart-relative path, rejecting paths outside the chart. */
 function toChartPath(name: string): string {
-  const [folder, ...parts] = name.replaceAll('\\', '/').split('/');
+  const [directory, ...parts] = name.replaceAll('\\', '/').split('/');
   const chartPath = parts.filter((part) => part !== '' && part !== '.').join('/');
-  if (folder === 'Chart.yaml') throw new Error('chart yaml not in base directory');
+  if (directory === 'Chart.yaml') throw new Error('chart yaml not in base directory');
   if (parts[0] === '' && chartPath !== '') throw new Error('chart illegally contains absolute paths');
   if (chartPath === '')
     throw new Error(`chart illegally contains content outside the base directory: ${JSON.stringify(name)}`);
@@ -45,7 +45,7 @@ export function unpackChartArchive(archive: Uint8Array): ChartFile[] {
   });
 }
 
-function collectChartFiles(chart: Chart, folder: string): ChartFile[] {
+function collectChartFiles(chart: Chart, directory: string): ChartFile[] {
   const { metadata, lock, raw, schema, templates, files, dependencies } = chart;
   const encode = (value: object): Uint8Array => Buffer.from(toYaml(value));
   const isV1 = metadata.apiVersion === 'v1';
@@ -58,7 +58,7 @@ function collectChartFiles(chart: Chart, folder: string): ChartFile[] {
     ...templates,
     ...files,
   ];
-  const chartPath = `${folder}${metadata.name}/`;
+  const chartPath = `${directory}${metadata.name}/`;
   return [
     ...all.map(({ name, data }) => ({ name: chartPath + name, data })),
     ...dependencies.flatMap((each) => collectChartFiles(each, `${chartPath}charts/`)),

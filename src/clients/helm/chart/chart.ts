@@ -149,26 +149,26 @@ function startsWithBom(data: Uint8Array): boolean {
 }
 
 /** Reads a directory recursively, skipping files that .helmignore excludes. */
-function readChartDirectory(files: KubectlFileSystem, folder: string, log: HelmLogger = silent): ChartFile[] {
-  const names = files.readDir(folder);
-  const isIgnored = createIgnoreMatcher(names.includes('.helmignore') ? files.readFile(`${folder}/.helmignore`) : '');
+function readChartDirectory(files: KubectlFileSystem, dir: string, log: HelmLogger = silent): ChartFile[] {
+  const names = files.readDir(dir);
+  const isIgnored = createIgnoreMatcher(names.includes('.helmignore') ? files.readFile(`${dir}/.helmignore`) : '');
   const walk = (path: string, found: readonly string[]): ChartFile[] =>
     found.flatMap((each) => {
       const name = path + each;
-      const link = files.readLink?.(`${folder}/${name}`);
-      const { directory, special } = files.stat(`${folder}/${name}`);
+      const link = files.readLink?.(`${dir}/${name}`);
+      const { directory, special } = files.stat(`${dir}/${name}`);
       if (link)
         log('INFO', 'found symbolic link in path. Contents of linked file included and used', {
           path: link.path,
           resolved: link.resolved,
         });
       if (isIgnored(name, directory)) return [];
-      if (directory) return walk(`${name}/`, files.readDir(`${folder}/${name}`));
+      if (directory) return walk(`${name}/`, files.readDir(`${dir}/${name}`));
       if (special)
         throw new Error(
-          `cannot load irregular file ${link?.path ?? `${folder}/${name}`} as it has file mode type bits set`,
+          `cannot load irregular file ${link?.path ?? `${dir}/${name}`} as it has file mode type bits set`,
         );
-      const data = readFileBytes(files, `${folder}/${name}`);
+      const data = readFileBytes(files, `${dir}/${name}`);
       return [{ name, data: startsWithBom(data) ? data.subarray(3) : data }];
     });
   return walk('', names);
@@ -199,9 +199,9 @@ export function detectChart(
   files: KubectlFileSystem,
   path: string,
   log?: HelmLogger,
-  isFolder = files.stat(path).directory,
+  isDirectory = files.stat(path).directory,
 ): Chart {
-  if (isFolder) {
+  if (isDirectory) {
     const file = `${path}/Chart.yaml`;
     try {
       files.readFile(file);

@@ -3,7 +3,7 @@ import { compilePathPattern } from './patterns.ts';
 
 interface IgnoreRule {
   isNegative: boolean;
-  isForFolders: boolean;
+  isDirectoryOnly: boolean;
   fits(path: string): boolean;
 }
 
@@ -12,12 +12,12 @@ function parseIgnoreRule(line: string): IgnoreRule | undefined {
   if (text === '' || text.startsWith('#')) return undefined;
   if (text.includes('**')) throw new Error('double-star (**) syntax is not supported');
   const isNegative = text.startsWith('!');
-  const isForFolders = text.endsWith('/');
-  const pattern = text.slice(isNegative ? 1 : 0, isForFolders ? -1 : undefined);
+  const isDirectoryOnly = text.endsWith('/');
+  const pattern = text.slice(isNegative ? 1 : 0, isDirectoryOnly ? -1 : undefined);
   const fits = compilePathPattern(pattern.replace(/^\//, ''));
   return {
     isNegative,
-    isForFolders,
+    isDirectoryOnly,
     fits: pattern.includes('/') ? fits : (path) => fits(path.slice(path.lastIndexOf('/') + 1)),
   };
 }
@@ -26,12 +26,12 @@ function parseIgnoreRule(line: string): IgnoreRule | undefined {
  * Returns a predicate for whether a chart-relative path is ignored. As upstream, a `!` rule ignores every path that it
  * does not match.
  */
-export function createIgnoreMatcher(text: string): (path: string, isFolder: boolean) => boolean {
+export function createIgnoreMatcher(text: string): (path: string, isDirectory: boolean) => boolean {
   const rules = [...text.replace(/^\ufeff/, '').split('\n'), 'templates/.?*'].flatMap(
     (line) => parseIgnoreRule(line) ?? [],
   );
-  return (path, isFolder) =>
-    rules.some(({ isNegative, isForFolders, fits }) =>
-      isForFolders && !isFolder ? isNegative : fits(path) !== isNegative,
+  return (path, isDirectory) =>
+    rules.some(({ isNegative, isDirectoryOnly: isForFolders, fits }) =>
+      isForFolders && !isDirectory ? isNegative : fits(path) !== isNegative,
     );
 }

@@ -57,10 +57,10 @@ export const create: HelmCommand = {
     files.stat(directoryOf(path));
     if (exists(environment, path) && !files.stat(path).directory)
       throw new Error(`file ${path} already exists and is not a directory`);
-    const made = flags.string('starter')
+    const generated = flags.string('starter')
       ? loadStarterFiles(call, name)
       : { ...scaffoldBaseFiles, ...scaffoldTemplates };
-    for (const [file, text] of Object.entries(made)) {
+    for (const [file, text] of Object.entries(generated)) {
       const filePath = `${path}/${file}`;
       if (exists(environment, filePath)) print(`WARNING: File ${goQuote(filePath)} already exists. Overwriting.\n`);
       files.mkdir(directoryOf(filePath));

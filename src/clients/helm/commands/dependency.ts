@@ -13,9 +13,9 @@ type Files = HelmCall['environment']['files'];
 
 const chartPathOf = ({ args }: HelmCall): string => clean(args[0] ?? '.');
 
-function readDirOrEmpty(files: Files, folder: string): string[] {
+function readDirOrEmpty(files: Files, directory: string): string[] {
   try {
-    return files.readDir(folder);
+    return files.readDir(directory);
   } catch {
     return [];
   }
@@ -43,28 +43,28 @@ function archiveStatus(files: Files, path: string, dependency: ChartDependency):
     : 'misnamed';
 }
 
-function statusOf(files: Files, folder: string, dependency: ChartDependency, chart: Chart): string {
+function statusOf(files: Files, directory: string, dependency: ChartDependency, chart: Chart): string {
   const fits = compilePathPattern(`${dependency.name}-*.tgz`);
-  const archives = readDirOrEmpty(files, folder).filter(fits);
+  const archives = readDirOrEmpty(files, directory).filter(fits);
   const exact =
     archives.length > 1
       ? archives.filter((name) => isStrictVersion(name.slice(dependency.name.length + 1, -'.tgz'.length)))
       : archives;
   if (exact.length > 1) return 'too many matches';
-  if (exact[0]) return archiveStatus(files, `${folder}/${exact[0]}`, dependency);
+  if (exact[0]) return archiveStatus(files, `${directory}/${exact[0]}`, dependency);
   const unpacked = chart.dependencies.find(({ metadata }) => metadata.name === dependency.name);
   return unpacked ? (checkVersion(unpacked.metadata.version, dependency) ?? 'unpacked') : 'missing';
 }
 
 /** Returns warnings for entries in charts/ that are not charts or are not listed in Chart.yaml. */
-function formatUnlistedChartWarnings(files: Files, folder: string, wanted: readonly ChartDependency[]): string {
-  return readDirOrEmpty(files, folder)
-    .map((name) => `${folder}/${name}`)
+function formatUnlistedChartWarnings(files: Files, directory: string, declared: readonly ChartDependency[]): string {
+  return readDirOrEmpty(files, directory)
+    .map((name) => `${directory}/${name}`)
     .filter((path) => path.endsWith('.tgz') || files.stat(path).directory)
     .map((path) => {
       try {
         const { name } = loadChart(files, path).metadata;
-        return wanted.some((each) => each.name === name)
+        return declared.some((each) => each.name === name)
           ? ''
           : `WARNING: ${JSON.stringify(path)} is not in Chart.yaml.\n`;
       } catch {
@@ -82,17 +82,17 @@ const list: HelmCommand = {
     const { files } = environment;
     const path = chartPathOf(call);
     const chart = loadChart(files, path, createLogger(call));
-    const folder = clean(`${path}/charts`);
-    const wanted = chart.metadata.dependencies;
-    if (!wanted) return print(`WARNING: no dependencies at ${folder}\n`);
-    const rows = wanted.map((each) => [
+    const directory = clean(`${path}/charts`);
+    const declared = chart.metadata.dependencies;
+    if (!declared) return print(`WARNING: no dependencies at ${directory}\n`);
+    const rows = declared.map((each) => [
       each.name,
       each.version ?? '',
       each.repository ?? '',
-      statusOf(files, folder, each, chart),
+      statusOf(files, directory, each, chart),
     ]);
     print(
-      `${formatUiTable([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], flags.int('max-col-width'))}\n${formatUnlistedChartWarnings(files, folder, wanted)}`,
+      `${formatUiTable([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], flags.int('max-col-width'))}\n${formatUnlistedChartWarnings(files, directory, declared)}`,
     );
   },
 };

@@ -13,8 +13,8 @@ export const history: HelmCommand = {
     const [name = ''] = call.args;
     const { releases } = connectReleaseContext(call);
     if (validateReleaseName(name)) throw new Error(`release name is invalid: ${name}`);
-    const shown = sortNewestFirst(releases.history(name)).slice(0, call.flags.int('max')).reverse();
-    const rows = shown.map((release) => ({
+    const displayed = sortNewestFirst(releases.history(name)).slice(0, call.flags.int('max')).reverse();
+    const rows = displayed.map((release) => ({
       revision: release.version,
       updated: release.info.last_deployed,
       status: release.info.status,

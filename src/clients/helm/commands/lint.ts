@@ -9,16 +9,16 @@ import { readUserValues, type HelmValues } from '../values/index.ts';
 import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 /** Yields the paths of all chart directories and archives under a directory. */
-function* findSubcharts(files: KubectlFileSystem, folder: string): Generator<string> {
+function* findSubcharts(files: KubectlFileSystem, directory: string): Generator<string> {
   let names: string[];
   try {
-    names = files.readDir(folder);
+    names = files.readDir(directory);
   } catch {
     return;
   }
-  if (names.includes('Chart.yaml')) yield folder;
+  if (names.includes('Chart.yaml')) yield directory;
   for (const name of names) {
-    const path = `${folder}/${name}`;
+    const path = `${directory}/${name}`;
     if (files.stat(path).directory) yield* findSubcharts(files, path);
     else if (/\.(tgz|tar\.gz)$/.test(name)) yield path;
   }
@@ -26,7 +26,7 @@ function* findSubcharts(files: KubectlFileSystem, folder: string): Generator<str
 
 interface LintResult {
   text: string;
-  isFine: boolean;
+  passed: boolean;
   hasFailed: boolean;
 }
 
@@ -48,14 +48,14 @@ function lintChart(call: HelmCall, path: string, values: HelmValues, kubeVersion
     const warningsAndErrors = findings.filter(({ severity }) => severity !== 'INFO');
     return {
       text: (isQuiet ? warningsAndErrors : findings)
-        .map(({ severity, path: place, message }) => `[${severity}] ${place}: ${message}\n`)
+        .map(({ severity, path: location, message }) => `[${severity}] ${location}: ${message}\n`)
         .join(''),
-      isFine: warningsAndErrors.length === 0,
+      passed: warningsAndErrors.length === 0,
       hasFailed: warningsAndErrors.some(({ severity }) => severity === 'ERROR' || isStrict),
     };
   } catch (error) {
     if (error instanceof TypeError || error instanceof RangeError) throw error;
-    return { text: `Error ${errorMessage(error)}\n`, isFine: false, hasFailed: true };
+    return { text: `Error ${errorMessage(error)}\n`, passed: false, hasFailed: true };
   }
 }
 
@@ -76,11 +76,11 @@ export const lint: HelmCommand = {
       : defaultCapabilitiesOf(clientReleaseOf(call.environment)).kubeVersion;
     const values = yield* readUserValues(flags, environment);
     const results = paths.map((path) => ({ path, ...lintChart(call, path, values, kubeVersion) }));
-    const shown = results.filter(({ isFine }) => !flags.bool('quiet') || !isFine);
-    print(shown.map(({ path, text }) => `==> Linting ${path}\n${text}\n`).join(''));
+    const displayed = results.filter(({ passed }) => !flags.bool('quiet') || !passed);
+    print(displayed.map(({ path, text }) => `==> Linting ${path}\n${text}\n`).join(''));
     const failed = results.filter(({ hasFailed }) => hasFailed).length;
     const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`;
     if (failed > 0) throw new CobraError(summary);
-    if (shown.length > 0) print(`${summary}\n`);
+    if (displayed.length > 0) print(`${summary}\n`);
   },
 };

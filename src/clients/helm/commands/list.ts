@@ -33,7 +33,7 @@ function selectReleases(call: HelmCall): HelmRelease[] {
     .list()
     .filter(({ name }) => !filter || filter.test(name));
   const statusFlags = Object.keys(statusesByFlag).filter((flag) => flags.bool(flag));
-  const wanted = (statusFlags.length > 0 ? statusFlags : Object.keys(statusesByFlag)).flatMap(
+  const requested = (statusFlags.length > 0 ? statusFlags : Object.keys(statusesByFlag)).flatMap(
     (flag) => statusesByFlag[flag] ?? [],
   );
   const selector = parseSelector(flags.string('selector'));
@@ -42,7 +42,7 @@ function selectReleases(call: HelmCall): HelmRelease[] {
   return all.filter(
     (release) =>
       (includesOldRevisions || isNewest(release, all)) &&
-      wanted.includes(release.info.status) &&
+      requested.includes(release.info.status) &&
       selector.matches(release.labels),
   );
 }

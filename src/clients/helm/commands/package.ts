@@ -15,14 +15,14 @@ import { parseVersion } from '../semver.ts';
 function saveChartArchive(
   { environment: { files, now } }: Pick<HelmCall, 'environment'>,
   chart: Chart,
-  folder: string,
+  directory: string,
 ): string {
   try {
     checkMetadata(chart.metadata);
   } catch (error) {
     throw new Error(`chart validation: ${errorMessage(error)}`);
   }
-  const path = join(folder, `${chart.metadata.name}-${chart.metadata.version}.tgz`);
+  const path = join(directory, `${chart.metadata.name}-${chart.metadata.version}.tgz`);
   files.mkdir(directoryOf(path));
   files.writeBytes?.(path, packChartArchive(chart, now()));
   return path;

@@ -6,20 +6,20 @@ import { loadChartArchive, replaceArchive } from '../chart/chart.ts';
 import { downloadChart } from '../repositories/locate.ts';
 
 /** Resolves a path against a directory, unless it is absolute. */
-const resolveAgainst = (folder: string, path: string): string =>
-  path.startsWith('/') ? path : [folder, path].filter((part) => part !== '.' && part !== '').join('/') || '.';
+const resolveAgainst = (directory: string, path: string): string =>
+  path.startsWith('/') ? path : [directory, path].filter((part) => part !== '.' && part !== '').join('/') || '.';
 
 /** Unpacks the chart into a directory named after it. */
 function unpack(call: HelmCall, archive: Uint8Array, reference: string): void {
   const { flags, environment } = call;
   const { files } = environment;
-  const folder = resolveAgainst(flags.string('destination'), flags.string('untardir'));
-  const taken = resolveAgainst(folder, reference.replace(/^.*\//, ''));
-  if (exists(environment, taken))
-    throw new Error(`failed to untar: a file or directory with the name ${taken} already exists`);
+  const directory = resolveAgainst(flags.string('destination'), flags.string('untardir'));
+  const existingPath = resolveAgainst(directory, reference.replace(/^.*\//, ''));
+  if (exists(environment, existingPath))
+    throw new Error(`failed to untar: a file or directory with the name ${existingPath} already exists`);
   const { name } = loadChartArchive(archive).metadata;
   for (const file of unpackChartArchive(archive)) {
-    const path = resolveAgainst(folder, `${name}/${file.name}`);
+    const path = resolveAgainst(directory, `${name}/${file.name}`);
     files.mkdir(path.replace(/\/[^/]*$/, ''));
     files.writeBytes?.(path, file.data);
   }

@@ -129,10 +129,10 @@ const index: HelmCommand = {
   path: 'repo index',
   takes: exactly(1),
   run({ args, flags, environment }) {
-    const [folder = ''] = args;
+    const [directory = ''] = args;
     const { files } = environment;
     const inFormat = (value: Json): string => (flags.bool('json') ? toJson(value, false, '  ') : toYaml(value));
-    let found = indexDirectory(environment, folder, flags.string('url'));
+    let found = indexDirectory(environment, directory, flags.string('url'));
     const other = flags.string('merge');
     if (other) {
       let text: string | undefined;
@@ -147,7 +147,7 @@ const index: HelmCommand = {
         throw new Error(`merge failed: error loading ${other}: ${errorMessage(error)}`);
       }
     }
-    files.writeFile(`${folder}/index.yaml`, inFormat(sortIndex(found) as Json));
+    files.writeFile(`${directory}/index.yaml`, inFormat(sortIndex(found) as Json));
   },
 };
 

@@ -2,7 +2,7 @@
 import { goQuote } from '#kubernetes/apimachinery/index.ts';
 import { atLeast, type HelmCommand } from '../call.ts';
 import { parseDryRunFlag, checkExclusiveFlags } from '../releases/options.ts';
-import { rollback as bringBack } from '../releases/rollback.ts';
+import { rollback as rollBackRelease } from '../releases/rollback.ts';
 import { parseWaitOptions, connectReleaseContext } from '../releases/releaseContext.ts';
 
 function parseRevision(text: string): number {
@@ -32,7 +32,7 @@ export const rollback: HelmCommand = {
     releaseContext.releases.maxHistory = flags.changed('history-max')
       ? flags.int('history-max')
       : call.settings.maxHistory;
-    yield* bringBack(releaseContext, name, options);
+    yield* rollBackRelease(releaseContext, name, options);
     print('Rollback was a success! Happy Helming!\n');
   },
 };

@@ -45,10 +45,10 @@ function selectDocuments(
   { flags }: HelmCall,
   { crds, manifests, hooks }: RenderedChart,
 ): { objects: RenderedDocument[]; hooks: RenderedDocument[] } {
-  const wanted = hooks.filter(({ events }) => !flags.bool('skip-tests') || !events.includes('test'));
+  const selected = hooks.filter(({ events }) => !flags.bool('skip-tests') || !events.includes('test'));
   return {
     objects: [...(flags.bool('include-crds') ? crds : []), ...manifests],
-    hooks: flags.bool('no-hooks') ? [] : wanted,
+    hooks: flags.bool('no-hooks') ? [] : selected,
   };
 }
 
@@ -74,12 +74,12 @@ function filterByTemplate(text: string, patterns: readonly string[]): string {
 /** Implements --output-dir: writes one file per template. */
 function writeOutputDirectory(
   { environment: { files }, print }: HelmCall,
-  folder: string,
+  directory: string,
   pieces: readonly RenderedDocument[],
 ): void {
   const written = new Map<string, string>();
   for (const { source, text } of pieces) {
-    const path = `${folder}/${source}`;
+    const path = `${directory}/${source}`;
     written.set(path, (written.get(path) ?? '') + addSourceHeader(source, text));
     files.mkdir(directoryOf(path));
     files.writeFile(path, written.get(path) as string);
@@ -131,9 +131,12 @@ export const template: HelmCommand = {
       );
     }
     const { objects, hooks } = selectDocuments(call, rendered);
-    const folder = flags.string('output-dir');
-    if (folder) {
-      writeOutputDirectory(call, flags.bool('release-name') ? `${folder}/${name}` : folder, [...objects, ...hooks]);
+    const directory = flags.string('output-dir');
+    if (directory) {
+      writeOutputDirectory(call, flags.bool('release-name') ? `${directory}/${name}` : directory, [
+        ...objects,
+        ...hooks,
+      ]);
       return print('\n');
     }
     const text = `${joinDocuments(objects).trim()}\n${joinDocuments(hooks)}`;

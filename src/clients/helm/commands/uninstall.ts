@@ -2,7 +2,7 @@
 import { getOwn } from '#lib/json.ts';
 import { atLeast, type HelmCommand } from '../call.ts';
 import { ReleaseNotFound } from '../releases/storage.ts';
-import { type HelmUninstallOptions, uninstall as takeAway } from '../releases/uninstall.ts';
+import { type HelmUninstallOptions, uninstall as uninstallRelease } from '../releases/uninstall.ts';
 import { findRelease, parseWaitOptions, connectReleaseContext } from '../releases/releaseContext.ts';
 
 const cascades: Readonly<Record<string, HelmUninstallOptions['cascade']>> = {
@@ -33,7 +33,7 @@ export const uninstall: HelmCommand = {
       try {
         if (flags.bool('dry-run')) findRelease(releaseContext, name);
         else {
-          const kept = yield* takeAway(releaseContext, name, options);
+          const kept = yield* uninstallRelease(releaseContext, name, options);
           if (kept) print(`${kept}\n`);
         }
       } catch (error) {

@@ -104,10 +104,10 @@ const release = byPosition(releases);
 
 const byCommand: Readonly<Record<string, Completer>> = {
   ...Object.fromEntries(
-    ['all', 'hooks', 'manifest', 'metadata', 'notes', 'values'].map((what) => [`get ${what}`, release]),
+    ['all', 'hooks', 'manifest', 'metadata', 'notes', 'values'].map((subject) => [`get ${subject}`, release]),
   ),
   ...Object.fromEntries(
-    ['all', 'chart', 'crds', 'readme', 'values'].map((what) => [`show ${what}`, byPosition(charts(true))]),
+    ['all', 'chart', 'crds', 'readme', 'values'].map((subject) => [`show ${subject}`, byPosition(charts(true))]),
   ),
   env: byPosition((call) => toCandidates(Object.keys(getHelmEnvVars(call)))),
   history: release,

@@ -110,9 +110,9 @@ export class ChartDependencySources {
     const { name, repository, version = '' } = dependency;
     if (isOciReference(repository))
       return pullFromRegistry(this.call, `${trimTrailingSlashes(repository)}/${name}`, version);
-    const wanted = parseVersion(version);
+    const requested = parseVersion(version);
     const found = this.listVersions(dependency)?.find(
-      (each) => each.version === version || satisfiesRange(`=${wanted.original}`, each.version),
+      (each) => each.version === version || satisfiesRange(`=${requested.original}`, each.version),
     );
     const [url] = found?.urls ?? [];
     if (!url) throw new Error(`could not find : chart ${name} not found in ${repository}: no matching version`);

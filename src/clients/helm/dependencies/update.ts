@@ -27,20 +27,20 @@ const toGoFieldOrder = (dependencies: readonly ChartDependency[]): object[] =>
     ),
   );
 
-const digestOf = (wanted: readonly ChartDependency[], locked: readonly ChartDependency[]): string =>
+const digestOf = (declared: readonly ChartDependency[], locked: readonly ChartDependency[]): string =>
   `sha256:${createHash('sha256')
-    .update(toCompactJson([toGoFieldOrder(wanted), toGoFieldOrder(locked)], false))
+    .update(toCompactJson([toGoFieldOrder(declared), toGoFieldOrder(locked)], false))
     .digest('hex')}`;
 
 function loadUnpackedChart(call: HelmCall, path: string): Chart {
   const { files } = call.environment;
-  let isFolder: boolean;
+  let isDirectory: boolean;
   try {
-    isFolder = files.stat(path).directory;
+    isDirectory = files.stat(path).directory;
   } catch (error) {
     throw new Error(`could not find ${path}: ${errorMessage(error)}`);
   }
-  if (!isFolder) throw new Error('only unpacked charts can be updated');
+  if (!isDirectory) throw new Error('only unpacked charts can be updated');
   return loadChart(files, path, createLogger(call));
 }
 
@@ -50,13 +50,13 @@ function findLocalDependencyDir(
   path: string,
   { name, repository }: ChartDependency,
 ): string {
-  const folder = join(path, repository ? repository.replace('file://', '') : `charts/${name}`);
+  const directory = join(path, repository ? repository.replace('file://', '') : `charts/${name}`);
   try {
-    files.stat(folder);
+    files.stat(directory);
   } catch {
-    throw new Error(`directory ${folder} not found`);
+    throw new Error(`directory ${directory} not found`);
   }
-  return folder;
+  return directory;
 }
 
 function rangeOf({ name, version = '' }: ChartDependency): SemverRange {
@@ -71,17 +71,17 @@ function rangeOf({ name, version = '' }: ChartDependency): SemverRange {
 function resolveVersions(
   call: HelmCall,
   path: string,
-  wanted: readonly ChartDependency[],
+  declared: readonly ChartDependency[],
   sources: ChartDependencySources,
 ): ChartDependency[] {
   const missing: string[] = [];
-  const locked = wanted.map((each): ChartDependency => {
+  const locked = declared.map((each): ChartDependency => {
     const { name, repository = '', version = '' } = each;
     const range = rangeOf(each);
-    const folder = isLocalDependency(each) ? findLocalDependencyDir(call, path, each) : undefined;
+    const directory = isLocalDependency(each) ? findLocalDependencyDir(call, path, each) : undefined;
     if (repository === '') return { name, repository, version };
-    const own = folder && loadChart(call.environment.files, folder).metadata.version;
-    const found = folder ? (own && range.has(parseVersion(own)) ? own : undefined) : sources.newest(each);
+    const own = directory && loadChart(call.environment.files, directory).metadata.version;
+    const found = directory ? (own && range.has(parseVersion(own)) ? own : undefined) : sources.newest(each);
     if (!found) missing.push(`${goQuote(name)} (repository ${goQuote(repository)}, version ${goQuote(version)})`);
     return { name, repository, version: found ?? version };
   });
@@ -120,13 +120,13 @@ function fetchDependencyArchive(
 /** Deletes the archives of charts that are no longer dependencies. */
 function deleteOutdatedCharts(
   { environment: { files }, print }: HelmCall,
-  folder: string,
+  directory: string,
   kept: ReadonlySet<string>,
   inside: ReadonlySet<string>,
 ): void {
   print('Deleting outdated charts\n');
-  for (const name of files.readDir(folder)) {
-    const path = `${folder}/${name}`;
+  for (const name of files.readDir(directory)) {
+    const path = `${directory}/${name}`;
     if (kept.has(name) || files.stat(path).directory) continue;
     try {
       if (!inside.has(loadChartArchive(readFileBytes(files, path)).metadata.name)) files.remove(path);
@@ -143,8 +143,8 @@ function saveDependencies(
   sources: ChartDependencySources,
 ): void {
   const { files } = call.environment;
-  const folder = `${path}/charts`;
-  files.mkdir(folder);
+  const directory = `${path}/charts`;
+  files.mkdir(directory);
   call.print(`Saving ${locked.length} charts\n`);
   const archives = new Map<string, Uint8Array>();
   try {
@@ -159,10 +159,10 @@ function saveDependencies(
     call.print(`Save error occurred:  ${errorMessage(error)}\n`);
     throw error;
   }
-  for (const [name, archive] of archives) replaceArchive(files, `${folder}/${name}`, archive);
+  for (const [name, archive] of archives) replaceArchive(files, `${directory}/${name}`, archive);
   deleteOutdatedCharts(
     call,
-    folder,
+    directory,
     new Set(archives.keys()),
     new Set(locked.filter(({ repository }) => repository === '').map(({ name }) => name)),
   );
@@ -173,14 +173,14 @@ const shouldRefresh = ({ flags }: HelmCall): boolean => !flags.has('skip-refresh
 /** Implements `helm dependency update`: downloads the newest matching versions and writes the lock file. */
 export function updateDependencies(call: HelmCall, path: string): void {
   const { metadata, lock } = loadUnpackedChart(call, path);
-  const { dependencies: wanted, apiVersion } = metadata;
-  if (!wanted) return;
+  const { dependencies: declared, apiVersion } = metadata;
+  if (!declared) return;
   const sources = new ChartDependencySources(call);
-  sources.name(wanted);
-  if (shouldRefresh(call)) sources.refresh(wanted);
-  const locked = resolveVersions(call, path, wanted, sources);
+  sources.name(declared);
+  if (shouldRefresh(call)) sources.refresh(declared);
+  const locked = resolveVersions(call, path, declared, sources);
   saveDependencies(call, path, locked, sources);
-  const digest = digestOf(wanted, locked);
+  const digest = digestOf(declared, locked);
   if (lock?.digest === digest) return;
   const { files } = call.environment;
   const lockFile = apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
@@ -199,16 +199,16 @@ export function buildDependencies(call: HelmCall, path: string): void {
     updateDependencies(call, path);
     return;
   }
-  const wanted = metadata.dependencies ?? [];
+  const declared = metadata.dependencies ?? [];
   const sources = new ChartDependencySources(call);
-  sources.name(wanted);
+  sources.name(declared);
   const isV1 = metadata.apiVersion === 'v1';
-  if (digestOf(wanted, lock.dependencies ?? []) !== lock.digest) {
-    const [lockFile, file, how] = isV1
+  if (digestOf(declared, lock.dependencies ?? []) !== lock.digest) {
+    const [lockFile, file, verb] = isV1
       ? ['requirements.lock', 'requirements.yaml', '']
       : ['Chart.lock', 'Chart.yaml', " with 'helm dependency update'"];
     throw new Error(
-      `the lock file (${lockFile}) is out of sync with the dependencies file (${file}). Please update the dependencies${how}`,
+      `the lock file (${lockFile}) is out of sync with the dependencies file (${file}). Please update the dependencies${verb}`,
     );
   }
   sources.check(lock.dependencies);

@@ -21,11 +21,11 @@ function formatMultilineError(message: string): string | undefined {
       message,
     );
   if (!match?.groups) return undefined;
-  const { place, name, source, why = '', where, what = '' } = match.groups;
+  const { place: location, name, source, why: reason = '', where, what: detail = '' } = match.groups;
   const cut = (text: string): string => text.replace(/ template:.*$/s, '');
-  return place === undefined
-    ? `${where}\n  ${cut(what)}`
-    : `${place}\n  executing "${name}" at <${source}>:\n    ${cut(why)}`;
+  return location === undefined
+    ? `${where}\n  ${cut(detail)}`
+    : `${location}\n  executing "${name}" at <${source}>:\n    ${cut(reason)}`;
 }
 
 function* causeChainOf(error: unknown): Generator<Error> {

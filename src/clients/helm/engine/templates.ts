@@ -74,11 +74,11 @@ function createIncludeFunctions(
       { missingKey: 'zero', functions: createIncludeFunctions(() => inner, depths) },
       templates(),
     );
-    const phase = <Result>(what: string, work: () => Result): Result => {
+    const phase = <Result>(action: string, operation: () => Result): Result => {
       try {
-        return work();
+        return operation();
       } catch (error) {
-        throw new Error(`${what} ${goQuote(text)}: ${errorMessage(error)}`, { cause: error });
+        throw new Error(`${action} ${goQuote(text)}: ${errorMessage(error)}`, { cause: error });
       }
     };
     const template = phase('cannot parse template', () => inner.parse('gotpl', text));

@@ -29,11 +29,11 @@ export function joinErrors(errors: readonly Error[], between = '\n'): Error | un
 }
 
 /** Calls `work` for every object even if some calls fail, then throws the combined errors. */
-function forEachResource(infos: readonly ResourceInfo[], work: (info: ResourceInfo) => void): void {
+function forEachResource(infos: readonly ResourceInfo[], action: (info: ResourceInfo) => void): void {
   const errors: Error[] = [];
   for (const info of infos) {
     try {
-      work(info);
+      action(info);
     } catch (error) {
       errors.push(toError(error));
     }

@@ -16,31 +16,31 @@ const conditionOf = (object: Json, type: string): Json | undefined =>
 
 /** Returns an InProgress status for the first count that is too low, such as `Ready: 0/1`. */
 function checkMinimumCounts(
-  counts: readonly (readonly [name: string, count: number | undefined, wanted: number])[],
+  counts: readonly (readonly [name: string, count: number | undefined, expected: number])[],
 ): KstatusResult | undefined {
-  const short = counts.find(([, count = 0, wanted]) => count < wanted);
+  const short = counts.find(([, count = 0, expected]) => count < expected);
   return short && inProgress(`${short[0]}: ${short[1] ?? 0}/${short[2]}`);
 }
 
-const checkExtraReplicas = (count = 0, wanted = 0): KstatusResult | undefined =>
-  count > wanted ? inProgress(`Pending termination: ${count - wanted}`) : undefined;
+const checkExtraReplicas = (count = 0, expected = 0): KstatusResult | undefined =>
+  count > expected ? inProgress(`Pending termination: ${count - expected}`) : undefined;
 
 function deployment({ spec, status = {} }: Json): KstatusResult {
   const progressing = conditionOf({ status }, 'Progressing');
   if (progressing?.reason === 'ProgressDeadlineExceeded') return failed('Progress deadline exceeded');
-  const { replicas: wanted = 1 } = spec;
+  const { replicas: expected = 1 } = spec;
   const isDone =
     spec.progressDeadlineSeconds === undefined ||
     (progressing?.status === 'True' && progressing.reason === 'NewReplicaSetAvailable');
   return (
     checkMinimumCounts([
-      ['Replicas', status.replicas, wanted],
-      ['Updated', status.updatedReplicas, wanted],
+      ['Replicas', status.replicas, expected],
+      ['Updated', status.updatedReplicas, expected],
     ]) ??
-    checkExtraReplicas(status.replicas, wanted) ??
+    checkExtraReplicas(status.replicas, expected) ??
     checkMinimumCounts([
       ['Available', status.availableReplicas, status.updatedReplicas ?? 0],
-      ['Ready', status.readyReplicas, wanted],
+      ['Ready', status.readyReplicas, expected],
     ]) ??
     (isDone ? undefined : inProgress('ReplicaSet not Available')) ??
     (conditionOf({ status }, 'Available')?.status === 'True' ? undefined : inProgress('Deployment not Available')) ??
@@ -50,26 +50,26 @@ function deployment({ spec, status = {} }: Json): KstatusResult {
 
 function statefulSet({ spec, status = {} }: Json): KstatusResult {
   if (spec.updateStrategy?.type === 'OnDelete') return current('StatefulSet is using the ondelete update strategy');
-  const { replicas: wanted = 1 } = spec;
+  const { replicas: expected = 1 } = spec;
   const partition = spec.updateStrategy?.rollingUpdate?.partition;
   const short =
     checkMinimumCounts([
-      ['Replicas', status.replicas, wanted],
-      ['Ready', status.readyReplicas, wanted],
-    ]) ?? checkExtraReplicas(status.replicas, wanted);
+      ['Replicas', status.replicas, expected],
+      ['Ready', status.readyReplicas, expected],
+    ]) ?? checkExtraReplicas(status.replicas, expected);
   if (short) return short;
   if (partition !== undefined)
     return (
-      checkMinimumCounts([['updated', status.updatedReplicas, wanted - partition]]) ??
+      checkMinimumCounts([['updated', status.updatedReplicas, expected - partition]]) ??
       current(`Partition rollout complete. updated: ${status.updatedReplicas ?? 0}`)
     );
   if (status.currentRevision !== status.updateRevision)
     return (
-      checkMinimumCounts([['current', status.currentReplicas, wanted]]) ??
+      checkMinimumCounts([['current', status.currentReplicas, expected]]) ??
       inProgress('Waiting for updated revision to match current')
     );
   return (
-    checkMinimumCounts([['current', status.currentReplicas, wanted]]) ??
+    checkMinimumCounts([['current', status.currentReplicas, expected]]) ??
     current(`All replicas scheduled as expected. Replicas: ${status.replicas ?? 0}`)
   );
 }
@@ -77,29 +77,29 @@ function statefulSet({ spec, status = {} }: Json): KstatusResult {
 function replicaSet({ spec, status = {} }: Json): KstatusResult {
   if (conditionOf({ status }, 'ReplicaFailure')?.status === 'True')
     return inProgress('Replica Failure condition. Check Pods');
-  const { replicas: wanted = 1 } = spec;
+  const { replicas: expected = 1 } = spec;
   return (
     checkMinimumCounts([
-      ['Labelled', status.fullyLabeledReplicas, wanted],
-      ['Available', status.availableReplicas, wanted],
-      ['Ready', status.readyReplicas, wanted],
+      ['Labelled', status.fullyLabeledReplicas, expected],
+      ['Available', status.availableReplicas, expected],
+      ['Ready', status.readyReplicas, expected],
     ]) ??
-    checkExtraReplicas(status.replicas, wanted) ??
+    checkExtraReplicas(status.replicas, expected) ??
     current(`ReplicaSet is available. Replicas: ${status.replicas ?? 0}`)
   );
 }
 
 function daemonSet({ kind, status = {} }: Json): KstatusResult {
   if (status.observedGeneration === undefined) return inProgress(`${kind} status.observedGeneration not found`);
-  const wanted = status.desiredNumberScheduled;
-  if (wanted === undefined) return inProgress('Missing .status.desiredNumberScheduled');
+  const expected = status.desiredNumberScheduled;
+  if (expected === undefined) return inProgress('Missing .status.desiredNumberScheduled');
   return (
     checkMinimumCounts([
-      ['Current', status.currentNumberScheduled, wanted],
-      ['Updated', status.updatedNumberScheduled, wanted],
-      ['Available', status.numberAvailable, wanted],
-      ['Ready', status.numberReady, wanted],
-    ]) ?? current(`All replicas scheduled as expected. Replicas: ${wanted}`)
+      ['Current', status.currentNumberScheduled, expected],
+      ['Updated', status.updatedNumberScheduled, expected],
+      ['Available', status.numberAvailable, expected],
+      ['Ready', status.numberReady, expected],
+    ]) ?? current(`All replicas scheduled as expected. Replicas: ${expected}`)
   );
 }
 
@@ -135,11 +135,11 @@ function pod(object: Json, now: number): KstatusResult {
 
 /** Returns the status of a completed or failed Job, or undefined if it has not finished. */
 function finishedJobStatus({ spec, status = {} }: Json): KstatusResult | undefined {
-  const wanted = spec.completions ?? spec.parallelism ?? 1;
+  const expected = spec.completions ?? spec.parallelism ?? 1;
   if (conditionOf({ status }, 'Complete')?.status === 'True')
-    return current(`Job Completed. succeeded: ${status.succeeded ?? 0}/${wanted}`);
+    return current(`Job Completed. succeeded: ${status.succeeded ?? 0}/${expected}`);
   return conditionOf({ status }, 'Failed')?.status === 'True'
-    ? failed(`Job Failed. failed: ${status.failed ?? 0}/${wanted}`)
+    ? failed(`Job Failed. failed: ${status.failed ?? 0}/${expected}`)
     : undefined;
 }
 
@@ -195,11 +195,11 @@ function checkGenericStatus({ kind, metadata, status }: Json): KstatusResult | u
   const [generation, observed] = [metadata.generation, status?.observedGeneration];
   if (generation !== undefined && observed !== undefined && generation !== observed)
     return inProgress(`${kind} generation is ${generation}, but latest observed generation is ${observed}`);
-  const told = conditionsOf({ status }).find(
+  const condition = conditionsOf({ status }).find(
     ({ type, status: is }) => is === 'True' && (type === 'Reconciling' || type === 'Stalled'),
   );
-  if (!told) return undefined;
-  return told.type === 'Stalled' ? failed(told.message) : inProgress(told.message);
+  if (!condition) return undefined;
+  return condition.type === 'Stalled' ? failed(condition.message) : inProgress(condition.message);
 }
 
 export function computeResourceStatus(object: Json, now: number): KstatusResult {

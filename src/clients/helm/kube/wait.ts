@@ -53,12 +53,12 @@ function* watch(
   rule: StatusRule,
   isPending: (condition: KstatusResult) => boolean,
   timeout: number,
-): Program<{ seen: KstatusResult[]; late: boolean }> {
+): Program<{ seen: KstatusResult[]; timedOut: boolean }> {
   const end = cluster.environment.now() + (timeout || defaultTimeoutMs);
   for (;;) {
     const seen = infos.map((info) => readStatus(cluster, info, rule));
-    const late = cluster.environment.now() >= end;
-    if (late || !seen.some(isPending)) return { seen, late };
+    const timedOut = cluster.environment.now() >= end;
+    if (timedOut || !seen.some(isPending)) return { seen, timedOut };
     yield { for: 'change', until: end };
   }
 }
@@ -69,7 +69,7 @@ const deadlineExceededMessage = 'context deadline exceeded';
 function throwIfIncomplete(
   infos: readonly ResourceInfo[],
   seen: readonly KstatusResult[],
-  late: boolean,
+  timedOut: boolean,
   problem: string,
   isExpected: (condition: KstatusResult) => boolean,
 ): void {
@@ -79,7 +79,7 @@ function throwIfIncomplete(
       ? []
       : [`resource ${nameOf(info)} ${problem}. status: ${status}, message: ${message}`];
   });
-  const lines = [...wrong, ...(late ? [deadlineExceededMessage] : [])];
+  const lines = [...wrong, ...(timedOut ? [deadlineExceededMessage] : [])];
   if (lines.length > 0) throw new Error(lines.join('\n'));
 }
 
@@ -93,14 +93,14 @@ function* waitForStatus(
   rule: StatusRule,
   timeout: number,
 ): Program<void> {
-  const { seen, late } = yield* watch(
+  const { seen, timedOut } = yield* watch(
     cluster,
     infos,
     rule,
     ({ status }) => status !== 'Current' && status !== 'Failed',
     timeout,
   );
-  throwIfIncomplete(infos, seen, late, 'not ready', ({ status }) => status === 'Current');
+  throwIfIncomplete(infos, seen, timedOut, 'not ready', ({ status }) => status === 'Current');
 }
 
 /** Waits like Helm 3, which polls every two seconds and reports only that the timeout expired. */
@@ -110,8 +110,8 @@ function* waitLegacy(
   rule: StatusRule,
   timeout: number,
 ): Program<void> {
-  const { late } = yield* watch(cluster, infos, rule, ({ status }) => status !== 'Current', timeout);
-  if (late) throw new Error(deadlineExceededMessage);
+  const { timedOut } = yield* watch(cluster, infos, rule, ({ status }) => status !== 'Current', timeout);
+  if (timedOut) throw new Error(deadlineExceededMessage);
 }
 
 /** Waits for applied objects to become ready. Paused Deployments are skipped. */
@@ -139,13 +139,13 @@ export function* waitUntilDeleted(
   { strategy, timeout }: { strategy: HelmWaitStrategy; timeout: number },
 ): Program<void> {
   if (strategy === 'hookOnly') return;
-  const { seen, late } = yield* watch(
+  const { seen, timedOut } = yield* watch(
     cluster,
     infos,
     computeResourceStatus,
     ({ status }) => status !== 'NotFound',
     timeout,
   );
-  if (strategy === 'legacy' && late) throw new Error(deadlineExceededMessage);
-  throwIfIncomplete(infos, seen, late, 'still exists', ({ status }) => status === 'NotFound');
+  if (strategy === 'legacy' && timedOut) throw new Error(deadlineExceededMessage);
+  throwIfIncomplete(infos, seen, timedOut, 'still exists', ({ status }) => status === 'NotFound');
 }

@@ -12,14 +12,14 @@ export interface LintChartSource {
   /** Returns the contents of a file, or undefined if it does not exist. */
   read(name: string): string | undefined;
   /** Returns whether the path is a directory or a file, or undefined if it does not exist. */
-  kindOf(name: string): 'folder' | 'file' | undefined;
+  kindOf(name: string): 'directory' | 'file' | undefined;
   /** Loads a fresh copy of the chart. Throws if the chart is invalid. */
   chart(): Chart;
 }
 
-function tryOrUndefined<Value>(work: () => Value): Value | undefined {
+function tryOrUndefined<Value>(action: () => Value): Value | undefined {
   try {
-    return work();
+    return action();
   } catch {
     return undefined;
   }
@@ -47,7 +47,7 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
       path: join(cwd, chartPath),
       read: (name) => tryOrUndefined(() => chartFileText(find(name) as NonNullable<ReturnType<typeof find>>)),
       kindOf: (name) =>
-        find(name) ? 'file' : inside.some((file) => file.name.startsWith(`${name}/`)) ? 'folder' : undefined,
+        find(name) ? 'file' : inside.some((file) => file.name.startsWith(`${name}/`)) ? 'directory' : undefined,
       chart: () => loadChartFiles(inside, log),
     };
   }
@@ -60,7 +60,7 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
   return {
     path: join(cwd, path),
     read: (name) => tryOrUndefined(() => files.readFile(`${path}/${name}`)),
-    kindOf: (name) => tryOrUndefined(() => (files.stat(`${path}/${name}`).directory ? 'folder' : 'file')),
+    kindOf: (name) => tryOrUndefined(() => (files.stat(`${path}/${name}`).directory ? 'directory' : 'file')),
     chart: () => loadChart(files, path, log),
   };
 }

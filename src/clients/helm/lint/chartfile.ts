@@ -56,14 +56,14 @@ function validateStringField(written: Json, field: string): string | undefined {
     : `${field} should be of type string but it's of type ${goTypeOf(value)}`;
 }
 
-export function lintChartfile(findings: LintFindings, folder: LintChartSource): void {
+export function lintChartfile(findings: LintFindings, directory: LintChartSource): void {
   const path = 'Chart.yaml';
-  findings.add('ERROR', path, folder.kindOf(path) === 'folder' ? 'should be a file, not a directory' : undefined);
+  findings.add('ERROR', path, directory.kindOf(path) === 'directory' ? 'should be a file, not a directory' : undefined);
   const decoder = new HelmStructDecoder();
   let written: Json;
   let metadata: ChartMetadata;
   try {
-    written = readYaml(folder.read(path) ?? '');
+    written = readYaml(directory.read(path) ?? '');
     metadata = decoder.read(written, metadataShape) ?? {};
   } catch (error) {
     findings.add('ERROR', path, `unable to parse YAML\n\t${errorMessage(error)}`);

@@ -45,8 +45,8 @@ function lintDependencies(findings: LintFindings, source: LintChartSource): void
     findings.add('ERROR', '', `unable to load chart\n\t${errorMessage(error)}`);
     return;
   }
-  const wanted = chart.metadata.dependencies ?? [];
-  const named = wanted.map(({ name }) => name);
+  const declared = chart.metadata.dependencies ?? [];
+  const named = declared.map(({ name }) => name);
   const present = chart.dependencies.map(({ metadata }) => metadata.name);
   const [unnamed, missing] = [joinMissingNames(present, named), joinMissingNames(named, present)];
   findings.add('ERROR', source.path, unnamed && `chart metadata is missing these dependencies: ${unnamed}`);

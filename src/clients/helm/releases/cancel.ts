@@ -8,11 +8,11 @@ import type { HelmCall, Program } from '../call.ts';
 export function* cancelable(call: HelmCall, name: string, operation: Program<void>): Program<void> {
   for (let step = operation.next(); !step.done; ) {
     const wait = step.value;
-    const answer: WaitResult = yield wait.for === 'change' ? { ...wait, catches: ['INT', 'TERM'] } : wait;
-    if (answer === interruptKey) {
+    const reply: WaitResult = yield wait.for === 'change' ? { ...wait, catches: ['INT', 'TERM'] } : wait;
+    if (reply === interruptKey) {
       call.print(`Release ${name} has been cancelled.\n`);
       throw new Error('context canceled');
     }
-    step = operation.next(answer);
+    step = operation.next(reply);
   }
 }

@@ -52,19 +52,19 @@ function findLastRevision({ releases }: ReleaseContext, name: string): HelmRelea
 }
 
 /** Throws if the release name is invalid or still in use. */
-function checkName(work: ReleaseContext, name: string, { dryRun, replace }: HelmInstallOptions): void {
+function checkName(context: ReleaseContext, name: string, { dryRun, replace }: HelmInstallOptions): void {
   const problem = validateReleaseName(name);
   if (problem) throw new Error(`release name ${JSON.stringify(name)}: ${problem}`);
   if (dryRun !== 'none') return;
-  const last = findLastRevision(work, name);
+  const last = findLastRevision(context, name);
   if (last && !(replace && ['uninstalled', 'failed'].includes(last.info.status)))
     throw new Error('cannot reuse a name that is still in use');
 }
 
 /** Runs a preliminary check. Like Helm, logs a failure before rethrowing it with a prefix. */
-function runLoggedCheck<Result>({ call }: ReleaseContext, prefix: string, work: () => Result): Result {
+function runLoggedCheck<Result>({ call }: ReleaseContext, prefix: string, context: () => Result): Result {
   try {
-    return work();
+    return context();
   } catch (error) {
     log(call, 'ERROR', prefix, { error: errorMessage(error) });
     throw new Error(`${prefix}: ${errorMessage(error)}`);
@@ -107,28 +107,28 @@ function createNamespace(cluster: HelmKubeClient, name: string, serverSide: bool
 }
 
 /** Makes the release the next revision of an uninstalled or failed release with the same name. */
-function replaceRelease(work: ReleaseContext, release: HelmRelease): void {
-  const last = findLastRevision(work, release.name);
+function replaceRelease(context: ReleaseContext, release: HelmRelease): void {
+  const last = findLastRevision(context, release.name);
   if (!last) return;
   release.version = last.version + 1;
   if (last.info.status === 'failed') return;
   setReleaseStatus(last, 'superseded', 'superseded by new release');
-  work.releases.update(last);
+  context.releases.update(last);
 }
 
 function* performInstall(
-  work: ReleaseContext,
+  context: ReleaseContext,
   release: HelmRelease,
   infos: readonly ResourceInfo[],
   adopted: readonly ResourceInfo[],
   options: HelmInstallOptions,
 ): Program<void> {
-  const { cluster } = work;
+  const { cluster } = context;
   const { serverSide, forceReplace, forceConflicts, takeOwnership, hooks, description } = options;
   const hook = function* (event: 'pre-install' | 'post-install'): Program<void> {
     if (!hooks) return;
     try {
-      yield* runHooks(work, release, event, options);
+      yield* runHooks(context, release, event, options);
     } catch (error) {
       throw new Error(`failed ${event}: ${errorMessage(error)}`);
     }
@@ -150,18 +150,18 @@ function* performInstall(
 
 /** Records the release as failed, or uninstalls it if --rollback-on-failure is set. Always throws. */
 function* failInstall(
-  work: ReleaseContext,
+  context: ReleaseContext,
   release: HelmRelease,
   error: Error,
   options: HelmInstallOptions,
 ): Program<never> {
   setReleaseStatus(release, 'failed', `Release ${JSON.stringify(release.name)} failed: ${error.message}`);
   if (!options.rollbackOnFailure) {
-    ignoreErrors(() => work.releases.update(release));
+    ignoreErrors(() => context.releases.update(release));
     throw error;
   }
   try {
-    yield* uninstall(work, release.name, { ...options, cascade: 'Background', keepHistory: false, description: '' });
+    yield* uninstall(context, release.name, { ...options, cascade: 'Background', keepHistory: false, description: '' });
   } catch (another) {
     throw new Error(
       `an error occurred while uninstalling the release. original install error: ${error.message}: ${errorMessage(another)}`,
@@ -181,27 +181,27 @@ export function rejectSystemLabels(labels: Record<string, string>): void {
 
 /** Renders and validates the release. Only the chart's CRDs are written to the cluster. */
 function* prepareInstall(
-  work: ReleaseContext,
+  context: ReleaseContext,
   name: string,
   chart: Chart,
   values: HelmValues,
   options: HelmInstallOptions,
 ): Program<{ release: HelmRelease; infos: ResourceInfo[]; adopted: ResourceInfo[] }> {
-  const { cluster, call } = work;
+  const { cluster, call } = context;
   const { dryRun, serverSide, labels } = options;
   const definitions = options.crds && dryRun !== 'client' ? crdsOf(chart) : [];
   if (definitions.length > 0 && dryRun === 'server')
     log(call, 'WARN', 'This chart or one of its subcharts contains CRDs. Rendering may fail or contain inaccuracies.');
   else if (definitions.length > 0)
     yield* installCrds(
-      work,
+      context,
       definitions.map(({ file }) => file).sort((a, b) => byCodePoint(a.name, b.name)),
       options,
     );
   const now = currentTimestamp(call.environment);
   const identity = { name, namespace: cluster.namespace };
   const { manifest, hooks, notes } = renderRelease(
-    work,
+    context,
     chart,
     values,
     { ...identity, revision: 1, isInstall: true, isUpgrade: false },
@@ -241,32 +241,32 @@ function* prepareInstall(
 }
 
 export function* install(
-  work: ReleaseContext,
+  context: ReleaseContext,
   name: string,
   chart: Chart,
   values: HelmValues,
   options: HelmInstallOptions,
 ): Program<HelmRelease> {
-  const { cluster, releases } = work;
-  runLoggedCheck(work, 'release name check failed', () => checkName(work, name, options));
-  const { release, infos, adopted } = yield* prepareInstall(work, name, chart, values, options);
+  const { cluster, releases } = context;
+  runLoggedCheck(context, 'release name check failed', () => checkName(context, name, options));
+  const { release, infos, adopted } = yield* prepareInstall(context, name, chart, values, options);
   if (options.dryRun !== 'none') {
     release.info.description = 'Dry run complete';
     return release;
   }
   if (options.createNamespace) createNamespace(cluster, release.namespace, options.serverSide);
-  if (options.replace) replaceRelease(work, release);
+  if (options.replace) replaceRelease(context, release);
   releases.create(release);
   const effectiveOptions: HelmInstallOptions =
     options.rollbackOnFailure && options.strategy === 'hookOnly' ? { ...options, strategy: 'watcher' } : options;
   try {
     yield* cancelable(
-      work.call,
-      work.call.args[0] ?? name,
-      performInstall(work, release, infos, adopted, effectiveOptions),
+      context.call,
+      context.call.args[0] ?? name,
+      performInstall(context, release, infos, adopted, effectiveOptions),
     );
   } catch (error) {
-    yield* failInstall(work, release, toError(error), effectiveOptions);
+    yield* failInstall(context, release, toError(error), effectiveOptions);
   }
   ignoreErrors(() => releases.update(release));
   return release;

@@ -4,12 +4,12 @@ import type { Json } from '#lib/json.ts';
 import type { HelmKubeClient, ResourceInfo } from '../kube/client.ts';
 import type { HelmRelease } from './release.ts';
 
-function validateMetadataValue(set: Json, key: string, wanted: string): string | undefined {
+function validateMetadataValue(set: Json, key: string, expected: string): string | undefined {
   const found = set?.[key];
-  if (found === undefined) return `missing key ${JSON.stringify(key)}: must be set to ${JSON.stringify(wanted)}`;
-  return found === wanted
+  if (found === undefined) return `missing key ${JSON.stringify(key)}: must be set to ${JSON.stringify(expected)}`;
+  return found === expected
     ? undefined
-    : `key ${JSON.stringify(key)} must equal ${JSON.stringify(wanted)}: current value is ${JSON.stringify(found)}`;
+    : `key ${JSON.stringify(key)} must equal ${JSON.stringify(expected)}: current value is ${JSON.stringify(found)}`;
 }
 
 function validateOwnership(

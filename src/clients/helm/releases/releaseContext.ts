@@ -79,9 +79,9 @@ export function setReleaseStatus(release: HelmRelease, status: ReleaseStatus, de
 }
 
 /** Runs a best-effort action and ignores its errors, typically because an earlier error is being reported. */
-export function ignoreErrors(act: () => void): void {
+export function ignoreErrors(action: () => void): void {
   try {
-    act();
+    action();
   } catch {
     // Ignored so that it does not mask an earlier error.
   }

@@ -43,15 +43,15 @@ function prepareRollback(
   if (validateReleaseName(name)) throw new Error(`prepareRollback: Release name is invalid: ${name}`);
   if (revision < 0) throw new Error('invalid release revision');
   const current = releases.last(name);
-  const wanted = revision || current.version - 1;
-  if (!releases.history(name).some(({ version }) => version === wanted))
-    throw new Error(`release has no ${wanted} version`);
-  const previous = releases.get(name, wanted);
+  const requested = revision || current.version - 1;
+  if (!releases.history(name).some(({ version }) => version === requested))
+    throw new Error(`release has no ${requested} version`);
+  const previous = releases.get(name, requested);
   const { first_deployed } = current.info;
   const info: HelmRelease['info'] = {
     last_deployed: currentTimestamp(call.environment),
     status: 'pending-rollback',
-    description: `Rollback to ${wanted}`,
+    description: `Rollback to ${requested}`,
   };
   if (first_deployed) info.first_deployed = first_deployed;
   if (previous.info.notes) info.notes = previous.info.notes;

@@ -57,9 +57,9 @@ const drivers: Readonly<Record<string, StorageDriver>> = {
 const keyOf = (name: string, version: number): string => `sh.helm.release.v1.${name}.v${version}`;
 
 /** Runs `work` and prefixes the message of an API error with the driver's context. */
-function withErrorPrefix<Result>(prefix: string, work: () => Result): Result {
+function withErrorPrefix<Result>(prefix: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     if (error instanceof ApiError) throw Object.assign(new Error(`${prefix}: ${error.message}`), { cause: error });
     throw error;

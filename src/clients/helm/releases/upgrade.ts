@@ -200,24 +200,29 @@ function* performUpgrade(
 function* rollBackFailedUpgrade(
   context: ReleaseContext,
   name: string,
-  why: string,
+  reason: string,
   options: HelmUpgradeOptions,
 ): Program<never> {
-  const good = sortNewestFirst(context.releases.history(name)).find(({ info }) =>
+  const lastSuccessful = sortNewestFirst(context.releases.history(name)).find(({ info }) =>
     ['superseded', 'deployed'].includes(info.status),
   );
-  if (!good)
+  if (!lastSuccessful)
     throw new Error(
-      `unable to find a previously successful release when attempting to rollback. original upgrade error: ${why}`,
+      `unable to find a previously successful release when attempting to rollback. original upgrade error: ${reason}`,
     );
   try {
-    yield* rollback(context, name, { ...options, revision: good.version, dryRun: false, cleanupOnFail: false });
+    yield* rollback(context, name, {
+      ...options,
+      revision: lastSuccessful.version,
+      dryRun: false,
+      cleanupOnFail: false,
+    });
   } catch (another) {
     throw new Error(
-      `an error occurred while rolling back the release. original upgrade error: ${why}: ${errorMessage(another)}`,
+      `an error occurred while rolling back the release. original upgrade error: ${reason}: ${errorMessage(another)}`,
     );
   }
-  throw new Error(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${why}`);
+  throw new Error(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${reason}`);
 }
 
 function* failUpgrade(

@@ -49,9 +49,9 @@ const cachePathOf = ({ settings }: RepositoryContext, name: string, suffix: 'ind
   `${settings.repositoryCache}/${name}-${suffix}`;
 
 /** Runs `work` and wraps any error in Helm's message for an invalid or unreachable repository. */
-export function withRepositoryError<Result>(url: string, work: () => Result): Result {
+export function withRepositoryError<Result>(url: string, action: () => Result): Result {
   try {
-    return work();
+    return action();
   } catch (error) {
     throw new Error(
       `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: ${errorMessage(error)}`,
@@ -64,18 +64,18 @@ export const fetchIndexText = ({ environment }: Pick<RepositoryContext, 'environ
   fetchText(environment, resolveRepositoryUrl(url, 'index.yaml'));
 
 /** Downloads the index of a repository and caches it. */
-export function updateIndex(place: RepositoryContext, { name, url }: Pick<HelmRepository, 'name' | 'url'>): void {
-  const text = fetchIndexText(place, url);
+export function updateIndex(context: RepositoryContext, { name, url }: Pick<HelmRepository, 'name' | 'url'>): void {
+  const text = fetchIndexText(context, url);
   const index = readIndex(text);
-  const { files } = place.environment;
-  files.mkdir(place.settings.repositoryCache);
+  const { files } = context.environment;
+  files.mkdir(context.settings.repositoryCache);
   files.writeFile(
-    cachePathOf(place, name, 'charts.txt'),
+    cachePathOf(context, name, 'charts.txt'),
     Object.keys(index.entries)
       .map((chart) => `${chart}\n`)
       .join(''),
   );
-  files.writeFile(cachePathOf(place, name, 'index.yaml'), text);
+  files.writeFile(cachePathOf(context, name, 'index.yaml'), text);
 }
 
 /** Updates the index of each repository and prints the result. Returns the repositories that failed. */
@@ -91,9 +91,9 @@ export function updateIndexes(
       call.print(`...Successfully got an update from the ${JSON.stringify(name)} chart repository\n`);
       return false;
     } catch (error) {
-      const place = name === repository.url ? '' : ` (${repository.url})`;
+      const context = name === repository.url ? '' : ` (${repository.url})`;
       call.print(
-        `...Unable to get an update from the ${JSON.stringify(name)} chart repository${place}:\n\t${errorMessage(error)}\n`,
+        `...Unable to get an update from the ${JSON.stringify(name)} chart repository${context}:\n\t${errorMessage(error)}\n`,
       );
       return true;
     }
@@ -101,9 +101,9 @@ export function updateIndexes(
 }
 
 /** Reads the cached index of a repository. */
-export function readCachedIndex(place: RepositoryContext, { name }: HelmRepository): HelmRepositoryIndex {
-  const path = cachePathOf(place, name, 'index.yaml');
-  const text = place.environment.files.readFile(path);
+export function readCachedIndex(context: RepositoryContext, { name }: HelmRepository): HelmRepositoryIndex {
+  const path = cachePathOf(context, name, 'index.yaml');
+  const text = context.environment.files.readFile(path);
   try {
     return readIndex(text);
   } catch (error) {
@@ -111,10 +111,10 @@ export function readCachedIndex(place: RepositoryContext, { name }: HelmReposito
   }
 }
 
-export function removeCachedIndex(place: RepositoryContext, name: string): void {
+export function removeCachedIndex(context: RepositoryContext, name: string): void {
   for (const suffix of ['charts.txt', 'index.yaml'] as const) {
     try {
-      place.environment.files.remove(cachePathOf(place, name, suffix));
+      context.environment.files.remove(cachePathOf(context, name, suffix));
     } catch {
       // The index was never downloaded.
     }

@@ -70,21 +70,24 @@ function coalesceChartDefaults(
 }
 
 function coalesceGlobals(values: HelmValues, from: HelmValues, log: HelmLogger, path: string): void {
-  const [mine, given] = [values.global ?? {}, from.global ?? {}];
-  if (!isTable(mine) || !isTable(given)) {
-    log('INFO', `warning: skipping globals because ${isTable(mine) ? 'source' : 'destination'} global is not a table.`);
+  const [chartGlobals, given] = [values.global ?? {}, from.global ?? {}];
+  if (!isTable(chartGlobals) || !isTable(given)) {
+    log(
+      'INFO',
+      `warning: skipping globals because ${isTable(chartGlobals) ? 'source' : 'destination'} global is not a table.`,
+    );
     return;
   }
   for (const [key, value] of Object.entries(given)) {
-    const own = mine[key];
+    const own = chartGlobals[key];
     if (!isTable(value)) {
       if (isTable(own)) log('INFO', `key ${key} is table. Skipping`);
-      else mine[key] = value;
-    } else if (own === undefined) mine[key] = { ...value };
-    else if (isTable(own)) mine[key] = coalesceTables({ ...value }, own, log, true, joinKeyPath(path, key));
+      else chartGlobals[key] = value;
+    } else if (own === undefined) chartGlobals[key] = { ...value };
+    else if (isTable(own)) chartGlobals[key] = coalesceTables({ ...value }, own, log, true, joinKeyPath(path, key));
     else log('INFO', `Conflict: cannot merge map onto non-map for ${JSON.stringify(key)}. Skipping.`);
   }
-  values.global = mine;
+  values.global = chartGlobals;
 }
 
 function coalesceRecursively(

@@ -53,7 +53,7 @@ export function* readUserValues(flags: ParsedFlags, environment: KubectlEnvironm
   }
   for (const text of flags.list('set-json')) values = applySetJson(values, text);
   const read = (path: string): Json => readSetFile(environment, path);
-  const settings: readonly [flag: string, way: SetValueMode][] = [
+  const settings: readonly [flag: string, setMode: SetValueMode][] = [
     ['set', setValueModes.typed],
     ['set-string', setValueModes.text],
     ['set-file', { read }],

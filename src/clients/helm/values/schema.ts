@@ -128,23 +128,23 @@ class Validator {
   ): SchemaError[] {
     const names = Object.keys(value).sort(byCodePoint);
     const errors: SchemaError[] = [];
-    const missingOf = (wanted: Json): string[] =>
-      Array.isArray(wanted) ? wanted.filter((name) => !Object.hasOwn(value, name)) : [];
+    const missingOf = (expected: Json): string[] =>
+      Array.isArray(expected) ? expected.filter((name) => !Object.hasOwn(value, name)) : [];
     if (names.length < schema.minProperties) add(`minProperties: got ${names.length}, want ${schema.minProperties}`);
     if (names.length > schema.maxProperties) add(`maxProperties: got ${names.length}, want ${schema.maxProperties}`);
     const missing = missingOf(schema.required);
     if (missing.length > 0)
       add(`missing ${missing.length > 1 ? 'properties' : 'property'} ${missing.map(quoteSchemaString).join(', ')}`);
-    for (const [name, wanted] of Object.entries({
+    for (const [name, expected] of Object.entries({
       ...schema.dependencies,
       ...schema.dependentRequired,
       ...schema.dependentSchemas,
     })) {
       if (!Object.hasOwn(value, name)) continue;
-      const others = missingOf(wanted);
+      const others = missingOf(expected);
       if (others.length > 0)
         add(`properties ${others.map(quoteSchemaString).join(', ')} required, if ${quoteSchemaString(name)} exists`);
-      else if (!Array.isArray(wanted)) pushIfDefined(errors, this.fault(wanted, value, at, known));
+      else if (!Array.isArray(expected)) pushIfDefined(errors, this.fault(expected, value, at, known));
     }
     errors.push(...this.properties(schema, value, names, at, known, add));
     if (schema.propertyNames === undefined) return errors;
@@ -173,11 +173,14 @@ class Validator {
     const patterns = Object.entries(schema.patternProperties ?? {});
     for (const name of names) {
       const own = Object.hasOwn(schema.properties ?? {}, name) ? [schema.properties[name]] : [];
-      const wanted = [...own, ...patterns.filter(([pattern]) => goRegexp(pattern).test(name)).map(([, each]) => each)];
-      if (wanted.length > 0 || schema.additionalProperties !== undefined) known.add(name);
-      if (wanted.length === 0 && schema.additionalProperties === false) others.push(name);
+      const expected = [
+        ...own,
+        ...patterns.filter(([pattern]) => goRegexp(pattern).test(name)).map(([, each]) => each),
+      ];
+      if (expected.length > 0 || schema.additionalProperties !== undefined) known.add(name);
+      if (expected.length === 0 && schema.additionalProperties === false) others.push(name);
       else
-        for (const each of wanted.length > 0 ? wanted : [schema.additionalProperties])
+        for (const each of expected.length > 0 ? expected : [schema.additionalProperties])
           pushIfDefined(errors, this.fault(each, getOwn(value, name), [...at, name]));
     }
     if (others.length > 0) add(`additional properties ${others.map(quoteSchemaString).join(', ')} not allowed`);
@@ -251,13 +254,13 @@ function checkUniqueItems(items: readonly Json[]): string | undefined {
 
 function formatContainsError(
   bound: 'min' | 'max',
-  wanted: number,
+  expected: number,
   fitting: readonly number[],
   isPlain: boolean,
 ): string {
   if (isPlain) return 'no items match contains schema';
   const found = fitting.length === 0 ? 'none matched' : `matched ${fitting.length} items at ${fitting.join(' ')}`;
-  return `${bound} ${wanted} items required to match contains schema, but ${found}`;
+  return `${bound} ${expected} items required to match contains schema, but ${found}`;
 }
 
 function validateString(schema: Schema, text: string): string[] {
@@ -276,9 +279,9 @@ function validateString(schema: Schema, text: string): string[] {
  */
 function validateNumber(schema: Schema, given: number | bigint): string[] {
   const value = Number(given);
-  const checkLimit = (name: string, wanted: Json, isWrong: (limit: number) => boolean): string[] =>
-    typeof wanted === 'number' && isWrong(wanted)
-      ? [`${name}: got ${formatSchemaNumber(value)}, want ${formatSchemaNumber(wanted)}`]
+  const checkLimit = (name: string, expected: Json, isWrong: (limit: number) => boolean): string[] =>
+    typeof expected === 'number' && isWrong(expected)
+      ? [`${name}: got ${formatSchemaNumber(value)}, want ${formatSchemaNumber(expected)}`]
       : [];
   const [above, below] = [schema.exclusiveMinimum, schema.exclusiveMaximum];
   return [

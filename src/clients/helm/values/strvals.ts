@@ -42,7 +42,7 @@ class SetFlagParser {
 
   constructor(
     text: string,
-    private readonly way: SetValueMode,
+    private readonly mode: SetValueMode,
   ) {
     this.chars = [...text];
   }
@@ -57,7 +57,7 @@ class SetFlagParser {
     while (this.at < this.chars.length) {
       const char = this.chars[this.at++] as string;
       if (stops.includes(char)) return { text, stop: char };
-      if (char === '\\' && !this.way.isLiteral) {
+      if (char === '\\' && !this.mode.isLiteral) {
         if (this.at === this.chars.length) break;
         text += this.chars[this.at++];
       } else text += char;
@@ -67,7 +67,7 @@ class SetFlagParser {
 
   /** Parses one key and its value into the map. Returns true at the end of the input. */
   private name(values: HelmValues, depth: number): boolean {
-    const { text: key, stop } = this.until(this.way.isLiteral ? '=[.' : '=[,.');
+    const { text: key, stop } = this.until(this.mode.isLiteral ? '=[.' : '=[,.');
     const put = (value: Json): void => {
       if (key !== '') values[key] = value;
     };
@@ -144,14 +144,14 @@ class SetFlagParser {
 
   private value(): { value: Json; isLast: boolean } {
     const isLast = this.at >= this.chars.length;
-    if (this.way.isJson) return { value: this.json(), isLast: false };
-    if (this.way.isLiteral) {
+    if (this.mode.isJson) return { value: this.json(), isLast: false };
+    if (this.mode.isLiteral) {
       const rest = this.chars.slice(this.at).join('');
       this.at = this.chars.length;
       return { value: rest, isLast: false };
     }
     if (isLast) return { value: '', isLast };
-    if (this.chars[this.at] !== '{') return { value: this.way.read(this.until(',').text), isLast: false };
+    if (this.chars[this.at] !== '{') return { value: this.mode.read(this.until(',').text), isLast: false };
     this.at++;
     return { value: this.list(), isLast: false };
   }
@@ -161,7 +161,7 @@ class SetFlagParser {
     for (;;) {
       const { text, stop } = this.until(',}');
       if (stop === undefined) throw new Error("list must terminate with '}'");
-      items.push(this.way.read(text));
+      items.push(this.mode.read(text));
       if (stop === ',') continue;
       if (this.chars[this.at] === ',') this.at++;
       return items;
@@ -189,5 +189,5 @@ class SetFlagParser {
 }
 
 /** Applies the assignments in `text` to `values`. Throws errors with Helm's messages. */
-export const setValues = (values: HelmValues, text: string, way: SetValueMode): void =>
-  new SetFlagParser(text, way).into(values);
+export const setValues = (values: HelmValues, text: string, mode: SetValueMode): void =>
+  new SetFlagParser(text, mode).into(values);

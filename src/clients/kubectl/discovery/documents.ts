@@ -8,7 +8,7 @@ export type FetchDiscoveryDocument = (path: string) => Json | undefined;
 
 /** The on-disk discovery cache of one server, such as `~/.kube/cache/discovery/172.30.1.2_6443`. */
 export interface DiscoveryCache {
-  folder: string;
+  directory: string;
   files: Pick<KubectlFileSystem, 'readFile' | 'writeFile' | 'mkdir'>;
   /** Whether all documents are cached. Otherwise only the group list is, which records that discovery has run. */
   isWhole: boolean;
@@ -42,18 +42,18 @@ const coreGroup = {
 
 export class DiscoveryDocuments {
   private known = new Map<string, Json | undefined>();
-  private kept: boolean | undefined;
+  private cached: boolean | undefined;
   /** Set by `invalidate`: the disk cache is no longer read. */
   private refused = false;
 
   constructor(
-    private readonly ask: FetchDiscoveryDocument,
+    private readonly fetchDocument: FetchDiscoveryDocument,
     private readonly cache: DiscoveryCache | undefined,
   ) {}
 
   /** Whether all documents so far came from the server during this command, rather than from the disk cache. */
   get isFresh(): boolean {
-    return this.refused || !this.kept;
+    return this.refused || !this.cached;
   }
 
   /** Discards the loaded documents and bypasses the disk cache from now on. */
@@ -64,23 +64,23 @@ export class DiscoveryDocuments {
 
   at(path: string): Json | undefined {
     if (this.known.has(path)) return this.known.get(path);
-    const document = this.isKept() ? (this.read(cacheFileOf(path)) ?? this.ask(path)) : this.fetch(path);
+    const document = this.isCached() ? (this.read(cacheFileOf(path)) ?? this.fetchDocument(path)) : this.fetch(path);
     this.known.set(path, document);
     return document;
   }
 
-  private isKept(): boolean {
+  private isCached(): boolean {
     if (this.refused || !this.cache) return false;
-    if (this.kept === undefined) {
+    if (this.cached === undefined) {
       const fetched = Date.parse(this.read(groupsFile)?.fetched ?? '');
-      this.kept = fetched <= this.cache.now() && this.cache.age(fetched) < cacheTtlMs;
+      this.cached = fetched <= this.cache.now() && this.cache.age(fetched) < cacheTtlMs;
     }
-    return this.kept;
+    return this.cached;
   }
 
   private read(file: string): Json | undefined {
     try {
-      return JSON.parse(this.cache?.files.readFile(`${this.cache.folder}/${file}`) ?? '');
+      return JSON.parse(this.cache?.files.readFile(`${this.cache.directory}/${file}`) ?? '');
     } catch {
       return undefined;
     }
@@ -88,24 +88,24 @@ export class DiscoveryDocuments {
 
   /** Fetches a document from the server. With a disk cache, fetches all documents to be cached at once. */
   private fetch(path: string): Json | undefined {
-    if (!this.cache) return this.ask(path);
-    const core = this.ask('/api/v1');
-    const list = this.ask('/apis');
+    if (!this.cache) return this.fetchDocument(path);
+    const core = this.fetchDocument('/api/v1');
+    const list = this.fetchDocument('/apis');
     if (!core || !list) return path === '/apis' ? list : core;
     this.known.set('/api/v1', core).set('/apis', list);
     if (this.cache.isWhole)
       for (const group of list.groups as Json[])
         for (const { groupVersion } of group.versions)
-          this.known.set(pathOfVersion(groupVersion), this.ask(pathOfVersion(groupVersion)));
+          this.known.set(pathOfVersion(groupVersion), this.fetchDocument(pathOfVersion(groupVersion)));
     this.writeCache(this.cache, list);
-    return this.known.has(path) ? this.known.get(path) : this.ask(path);
+    return this.known.has(path) ? this.known.get(path) : this.fetchDocument(path);
   }
 
   /** Writes the disk cache. Write errors are ignored. */
-  private writeCache({ files, folder, isWhole, now }: DiscoveryCache, list: Json): void {
+  private writeCache({ files, directory, isWhole, now }: DiscoveryCache, list: Json): void {
     const write = (file: string, document: Json): void => {
-      files.mkdir(`${folder}/${file}`.replace(/\/[^/]+$/, ''), 0o750);
-      files.writeFile(`${folder}/${file}`, JSON.stringify(document), 0o660);
+      files.mkdir(`${directory}/${file}`.replace(/\/[^/]+$/, ''), 0o750);
+      files.writeFile(`${directory}/${file}`, JSON.stringify(document), 0o660);
     };
     try {
       if (isWhole)

@@ -44,9 +44,9 @@ export class DiscoveryMapper implements RestMapper {
    * Runs a lookup and, if the server is unreachable, reports the error `steps` times. Upstream's mappers retry
    * discovery at each step, so kubectl logs the failure several times.
    */
-  private asking<Found>(steps: number, ask: () => Found): Found {
+  private withDiscoveryAttempts<Found>(steps: number, send: () => Found): Found {
     try {
-      return ask();
+      return send();
     } catch (error) {
       if (error instanceof Unreachable && this.documents.isFresh)
         for (let i = 0; i < steps; i += 1) this.unanswered(error);
@@ -61,7 +61,7 @@ export class DiscoveryMapper implements RestMapper {
   }
 
   /** Runs a search and, if it finds no match in cached documents, repeats it with fresh ones from the server. */
-  private sought<Found>(search: () => Found | undefined): Found | undefined {
+  private searchWithRefresh<Found>(search: () => Found | undefined): Found | undefined {
     const found = search();
     if (found !== undefined || this.documents.isFresh) return found;
     this.reset();
@@ -88,7 +88,7 @@ export class DiscoveryMapper implements RestMapper {
   }
 
   groupVersions(): string[] {
-    return this.asking(1, () =>
+    return this.withDiscoveryAttempts(1, () =>
       [...this.groups()].flatMap(({ name: group, versions }) =>
         versions
           .filter((version) => this.documents.at(pathOfVersion(group, version)))
@@ -98,7 +98,7 @@ export class DiscoveryMapper implements RestMapper {
   }
 
   all(): RestMapping[] {
-    return this.asking(1, () => this.preferred());
+    return this.withDiscoveryAttempts(1, () => this.preferred());
   }
 
   private preferred(): RestMapping[] {
@@ -119,7 +119,7 @@ export class DiscoveryMapper implements RestMapper {
   category(name: string): RestMapping[] | undefined {
     try {
       // A resource name is never treated as a category.
-      const found = this.asking(1, () =>
+      const found = this.withDiscoveryAttempts(1, () =>
         this.read(name, false) || name.includes('.')
           ? []
           : this.preferred().filter((mapping) => mapping.categories.includes(name)),
@@ -157,40 +157,40 @@ export class DiscoveryMapper implements RestMapper {
   }
 
   private named(name: string, kinds: boolean, steps: number): RestMapping | undefined {
-    const found = this.asking(steps, () => this.sought(() => this.read(name, kinds)));
+    const found = this.withDiscoveryAttempts(steps, () => this.searchWithRefresh(() => this.read(name, kinds)));
     if (found?.shortNames.includes(name)) this.warnOfOthers(name, found);
     return found;
   }
 
   private read(name: string, kinds: boolean): RestMapping | undefined {
-    for (const wanted of parseResourceArgument(name)) {
-      const found = this.search(wanted, matchesResource);
+    for (const requested of parseResourceArgument(name)) {
+      const found = this.search(requested, matchesResource);
       // A short name identifies a group and resource; any version in the argument is ignored.
-      if (found?.shortNames.includes(wanted.resource) && wanted.version)
+      if (found?.shortNames.includes(requested.resource) && requested.version)
         return this.search({ resource: found.resource, group: found.group, version: '' }, matchesResource);
       if (found) return found;
     }
     if (!kinds) return undefined;
-    for (const wanted of parseResourceArgument(name)) {
-      const found = this.search(wanted, matchesKind);
+    for (const requested of parseResourceArgument(name)) {
+      const found = this.search(requested, matchesKind);
       if (found) return found;
     }
     return undefined;
   }
 
   private search(
-    wanted: ResourceQuery,
+    requested: ResourceQuery,
     matches: (mapping: RestMapping, name: string) => boolean,
   ): RestMapping | undefined {
-    const groupFits = wanted.group
-      ? [(name: string) => name === wanted.group, (name: string) => name.startsWith(wanted.group)]
+    const groupFits = requested.group
+      ? [(name: string) => name === requested.group, (name: string) => name.startsWith(requested.group)]
       : [() => true];
     for (const fits of groupFits) {
       for (const group of this.groups()) {
         if (!fits(group.name)) continue;
         for (const version of group.versions) {
-          if (wanted.version && version !== wanted.version) continue;
-          const found = this.resources(group.name, version).find((mapping) => matches(mapping, wanted.resource));
+          if (requested.version && version !== requested.version) continue;
+          const found = this.resources(group.name, version).find((mapping) => matches(mapping, requested.resource));
           if (found) return found;
         }
       }
@@ -201,8 +201,8 @@ export class DiscoveryMapper implements RestMapper {
   forKind(apiVersion: string, kind: string, { typed }: MapperLookupOptions = {}): RestMapping {
     const slash = apiVersion.indexOf('/');
     const group = slash < 0 ? '' : apiVersion.slice(0, slash);
-    const found = this.asking(typed ? 0 : 1, () =>
-      this.sought(() =>
+    const found = this.withDiscoveryAttempts(typed ? 0 : 1, () =>
+      this.searchWithRefresh(() =>
         this.resources(group, apiVersion.slice(slash + 1)).find((mapping) => matchesKind(mapping, kind)),
       ),
     );

@@ -59,8 +59,8 @@ function defaultText(flag: FlagDefinition): string {
 }
 
 function flagLines(command: KubectlCommandFact, flags: readonly FlagDefinition[]): string {
-  const shown = flags.filter((flag) => !flag.hidden);
-  return shown
+  const displayed = flags.filter((flag) => !flag.hidden);
+  return displayed
     .map(
       (flag) =>
         `    ${flag.short ? `-${flag.short}, ` : ''}--${flag.name}=${defaultText(flag)}:\n\t${flagDescription(command.command, flag.name)}\n\n`,

@@ -233,12 +233,12 @@ export class EffectiveConfig {
     throw new CommandError('EOF');
   }
 
-  private unreadable(what: string, path: string, name: string): string[] {
+  private unreadable(subject: string, path: string, name: string): string[] {
     try {
       this.environment.files.readFile(path);
       return [];
     } catch (error) {
-      return [`unable to read ${what} ${path} for ${name} due to ${errorMessage(error)}`];
+      return [`unable to read ${subject} ${path} for ${name} due to ${errorMessage(error)}`];
     }
   }
 

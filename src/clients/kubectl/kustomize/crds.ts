@@ -12,8 +12,8 @@ type Definitions = Readonly<Record<string, Json>>;
 const extension = (name: string): string => `x-kubernetes-${name}`;
 
 /** Builds the parse error. `why` is Go's message, which differs between JSON and YAML files. */
-function parseError(file: string, why: string): CommandError {
-  return new CommandError(`unable to parse open API definition from '${file}': ${why}`);
+function parseError(file: string, reason: string): CommandError {
+  return new CommandError(`unable to parse open API definition from '${file}': ${reason}`);
 }
 
 function parse(text: string, file: string): Json {

@@ -35,46 +35,46 @@ function firstMissing(environment: KubectlEnvironment, path: string): string {
 }
 
 /** `evalsymlink failure on 'x' : lstat /work/x: no such file or directory` */
-const missingPathError = (environment: KubectlEnvironment, path: string, shown = path): CommandError =>
+const missingPathError = (environment: KubectlEnvironment, path: string, displayed = path): CommandError =>
   new CommandError(
-    `evalsymlink failure on '${shown}' : lstat ${firstMissing(environment, path)}: no such file or directory`,
+    `evalsymlink failure on '${displayed}' : lstat ${firstMissing(environment, path)}: no such file or directory`,
   );
 
 /** Throws unless the path is a directory. */
-export function assertDirectory(environment: KubectlEnvironment, path: string, shown = path): void {
+export function assertDirectory(environment: KubectlEnvironment, path: string, displayed = path): void {
   const kind = fileTypeOf(environment, path);
   if (!kind)
     throw new CommandError(
-      `must build at directory: not a valid directory: ${missingPathError(environment, path, shown).message}`,
+      `must build at directory: not a valid directory: ${missingPathError(environment, path, displayed).message}`,
     );
-  if (kind === 'file') throw new CommandError(`must build at directory: '${shown}': file is not directory`);
+  if (kind === 'file') throw new CommandError(`must build at directory: '${displayed}': file is not directory`);
 }
 
 /** Reads a file relative to a directory. By default, throws if the file is outside that directory. */
-export function loadFile(environment: KustomizeEnvironment, folder: string, path: string): string {
-  const at = resolveKustomizePath(folder, path);
+export function loadFile(environment: KustomizeEnvironment, directory: string, path: string): string {
+  const at = resolveKustomizePath(directory, path);
   const kind = fileTypeOf(environment, at);
   if (!kind) throw missingPathError(environment, at);
   if (kind === 'directory') throw new CommandError(`'${at}' must resolve to a file`);
-  if (!environment.allowsOutsideFiles && !at.startsWith(folder.endsWith('/') ? folder : `${folder}/`))
-    throw new CommandError(`security; file '${at}' is not in or below '${folder}'`);
+  if (!environment.allowsOutsideFiles && !at.startsWith(directory.endsWith('/') ? directory : `${directory}/`))
+    throw new CommandError(`security; file '${at}' is not in or below '${directory}'`);
   return readYamlText(environment, at);
 }
 
-export function loadBytes(environment: KubectlEnvironment, folder: string, path: string): Uint8Array {
-  const text = loadFile(environment, folder, path);
-  return environment.files.readBytes?.(resolveKustomizePath(folder, path)) ?? Buffer.from(text);
+export function loadBytes(environment: KubectlEnvironment, directory: string, path: string): Uint8Array {
+  const text = loadFile(environment, directory, path);
+  return environment.files.readBytes?.(resolveKustomizePath(directory, path)) ?? Buffer.from(text);
 }
 
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 /** Returns the name of a directory's kustomization file. Throws unless there is exactly one. */
-export function findKustomizationFile(environment: KubectlEnvironment, folder: string): string {
-  const found = names.filter((name) => fileTypeOf(environment, resolveKustomizePath(folder, name)) === 'file');
+export function findKustomizationFile(environment: KubectlEnvironment, directory: string): string {
+  const found = names.filter((name) => fileTypeOf(environment, resolveKustomizePath(directory, name)) === 'file');
   if (found.length === 0)
     throw new CommandError(
-      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
+      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
     );
-  if (found.length > 1) throw new CommandError(`Found multiple kustomization files under: ${folder}\n`);
+  if (found.length > 1) throw new CommandError(`Found multiple kustomization files under: ${directory}\n`);
   return found[0] as string;
 }

@@ -61,21 +61,21 @@ function envPairs({ environment, path }: GeneratorDirectory, source: string): Pa
   return pairs;
 }
 
-function readSources<T>(what: string, sources: readonly string[], read: (source: string) => T): T[] {
+function readSources<T>(subject: string, sources: readonly string[], read: (source: string) => T): T[] {
   return sources.map((source) => {
     try {
       return read(source);
     } catch (error) {
-      throw new CommandError(`loading KV pairs: ${what}: [${sources.join(' ')}]: ${errorMessage(error)}`);
+      throw new CommandError(`loading KV pairs: ${subject}: [${sources.join(' ')}]: ${errorMessage(error)}`);
     }
   });
 }
 
-function pairsOf(folder: GeneratorDirectory, args: Json, kind: string): Map<string, Uint8Array> {
+function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<string, Uint8Array> {
   const envs: string[] = [...(args.envs ?? []), ...(args.env ? [args.env] : [])];
   const literals: string[] = args.literals ?? [];
   const pairs = [
-    ...readSources('env source files', envs, (source) => envPairs(folder, source)).flat(),
+    ...readSources('env source files', envs, (source) => envPairs(directory, source)).flat(),
     ...literals.map((source) => {
       try {
         return literalPair(source);
@@ -83,7 +83,7 @@ function pairsOf(folder: GeneratorDirectory, args: Json, kind: string): Map<stri
         throw new CommandError(`loading KV pairs: literal sources [${literals.join(' ')}]: ${errorMessage(error)}`);
       }
     }),
-    ...readSources('file sources', args.files ?? [], (source) => filePair(folder, source)),
+    ...readSources('file sources', args.files ?? [], (source) => filePair(directory, source)),
   ];
   const data = new Map<string, Uint8Array>();
   for (const [key, value] of pairs) {
@@ -150,11 +150,11 @@ export function generateResource(
   args: Json,
   common: Json,
 ): GeneratedResource {
-  const folder: GeneratorDirectory = { environment, path: resolveKustomizePath('/', path) };
+  const directory: GeneratorDirectory = { environment, path: resolveKustomizePath('/', path) };
   const lower = kind.toLowerCase();
   if (!args.name) throw new CommandError(`a ${lower} must have a name`);
   const { labels, annotations, immutable, hash } = mergeOptions(common, args.options);
-  const pairs = pairsOf(folder, args, lower);
+  const pairs = pairsOf(directory, args, lower);
   const metadata: Json = { name: args.name, ...(args.namespace ? { namespace: args.namespace } : {}) };
   if (Object.keys(labels).length > 0) metadata.labels = labels;
   if (Object.keys(annotations).length > 0) metadata.annotations = annotations;

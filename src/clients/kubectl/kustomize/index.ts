@@ -52,12 +52,12 @@ export function buildKustomization(environment: KustomizeEnvironment, pathArgume
   const root: KustomizeTarget = { environment, path, from: [], vars: [], configurations: emptyTransformerConfig() };
   const kustomization = loadKustomization(root);
   const buildMetadata: readonly string[] = kustomization.buildMetadata ?? [];
-  const folder = buildMetadata.length > 0 ? { ...root, origin: '' } : root;
+  const dir = buildMetadata.length > 0 ? { ...root, origin: '' } : root;
   const resources: KustomizeResource[] = [];
-  accumulate(folder, kustomization, resources);
+  accumulate(dir, kustomization, resources);
   addHashes(resources);
-  fixBackReferences(resources, folder.configurations.nameReferences);
-  replaceVars(environment, resources, folder.vars, folder.configurations.varReference);
+  fixBackReferences(resources, dir.configurations.nameReferences);
+  replaceVars(environment, resources, dir.vars, dir.configurations.varReference);
   const built = sortResources(resources, kustomization);
   if (buildMetadata.includes('managedByLabel'))
     addLabels(built, { pairs: { 'app.kubernetes.io/managed-by': `kustomize-${kustomizeVersion}` } });

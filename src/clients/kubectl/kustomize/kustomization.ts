@@ -20,7 +20,10 @@ const deprecated: readonly [field: string, instead: string, note?: string][] = [
 const notContent = new Set(['apiVersion', 'kind', 'metadata']);
 
 /** Parses a kustomization, maps deprecated fields to their replacements and returns the deprecation warnings. */
-export function readKustomization(text: string, folder: string): { kustomization: Kustomization; warnings: string[] } {
+export function readKustomization(
+  text: string,
+  directory: string,
+): { kustomization: Kustomization; warnings: string[] } {
   let read: Json;
   try {
     read = parseYaml(text);
@@ -45,7 +48,7 @@ export function readKustomization(text: string, folder: string): { kustomization
   const version = kind === 'Component' ? 'kustomize.config.k8s.io/v1alpha1' : 'kustomize.config.k8s.io/v1beta1';
   if (apiVersion && apiVersion !== version) errors.push(`apiVersion for ${kind} should be ${version}`);
   if (errors.length > 0)
-    throw new CommandError(`Failed to read kustomization file under ${folder}:\n${errors.join('\n')}`);
+    throw new CommandError(`Failed to read kustomization file under ${directory}:\n${errors.join('\n')}`);
   return {
     kustomization: {
       ...kustomization,

@@ -32,8 +32,8 @@ function inPods(
 
 const referencesTo = (
   target: NameReference['target'],
-  places: readonly [kind: string, path: string][],
-): NameReference[] => places.map(([kind, path]) => ({ target, kind, path }));
+  referrers: readonly [kind: string, path: string][],
+): NameReference[] => referrers.map(([kind, path]) => ({ target, kind, path }));
 
 const inContainers = (path: string): string[] => ['containers', 'initContainers'].map((field) => `${field}/${path}`);
 const rbac = 'rbac.authorization.k8s.io';

@@ -76,18 +76,18 @@ function findPatchTarget(resources: readonly KustomizeResource[], patch: Json): 
   return found[0] as KustomizeResource;
 }
 
-const pluginConfigError = (plugin: string, config: Json, why: string): CommandError =>
-  new CommandError(`trouble configuring builtin ${plugin} with config: \`\n${toYaml(config)}\`: ${why}`);
+const pluginConfigError = (plugin: string, config: Json, reason: string): CommandError =>
+  new CommandError(`trouble configuring builtin ${plugin} with config: \`\n${toYaml(config)}\`: ${reason}`);
 
 function loadPatchText(
   environment: KubectlEnvironment,
-  folder: string,
+  directory: string,
   { path, patch }: Json,
-  refuse: (why: string) => CommandError,
+  refuse: (reason: string) => CommandError,
 ): string {
   if (!path) return patch;
   try {
-    return loadFile(environment, folder, path);
+    return loadFile(environment, directory, path);
   } catch (error) {
     throw refuse(`failed to get the patch file from path(${path}): ${errorMessage(error)}`);
   }
@@ -96,16 +96,16 @@ function loadPatchText(
 /** Applies one entry of `patches` or of the deprecated `patchesJson6902`. */
 export function applyPatch(
   environment: KubectlEnvironment,
-  folder: string,
+  directory: string,
   resources: KustomizeResource[],
   entry: Json,
   plugin = 'PatchTransformer',
 ): void {
-  const refuse = (why: string): CommandError => pluginConfigError(plugin, entry, why);
+  const refuse = (reason: string): CommandError => pluginConfigError(plugin, entry, reason);
   if (!entry.path && !entry.patch) throw refuse(`must specify one of patch and path in\n${toYaml(entry).trimEnd()}`);
   if (entry.path && entry.patch)
     throw refuse(`patch and path can't be set at the same time\n${toYaml(entry).trimEnd()}`);
-  const text = loadPatchText(environment, folder, entry, refuse);
+  const text = loadPatchText(environment, directory, entry, refuse);
   const parsed = parse(text);
   const origin = `[${entry.path ? `path: ${goQuote(entry.path)}` : `patch: ${goQuote(text)}`}]`;
   if (!parsed) throw refuse(`unable to parse SM or JSON patch from ${origin}`);
@@ -123,14 +123,14 @@ export function applyPatch(
 /** Applies one entry of the deprecated `patchesStrategicMerge`: a file path or an inline patch. */
 export function applyMergePatch(
   environment: KubectlEnvironment,
-  folder: string,
+  directory: string,
   resources: KustomizeResource[],
   entry: string,
 ): void {
   const inline = entry.includes('\n') || entry.includes('{');
   let text = entry;
   try {
-    if (!inline) text = loadFile(environment, folder, entry);
+    if (!inline) text = loadFile(environment, directory, entry);
   } catch (error) {
     throw pluginConfigError('PatchStrategicMergeTransformer', { paths: [entry] }, errorMessage(error));
   }

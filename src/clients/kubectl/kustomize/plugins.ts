@@ -44,8 +44,12 @@ const affix =
     addAffix(resources, config[side] ?? '', side);
   };
 
-const patchWith: Transformer = (resources, { patch, path, target, options, jsonOp }, { environment, path: folder }) =>
-  applyPatch(environment, folder, resources, {
+const patchWith: Transformer = (
+  resources,
+  { patch, path, target, options, jsonOp },
+  { environment, path: directory },
+) =>
+  applyPatch(environment, directory, resources, {
     ...(path ? { path } : { patch: patch ?? jsonOp }),
     ...(target ? { target } : {}),
     ...(options ? { options } : {}),
@@ -79,8 +83,8 @@ const transformers: Readonly<Record<string, Transformer>> = {
   },
 };
 
-const pluginConfigError = (config: Json, why: string): CommandError =>
-  new CommandError(`plugin ${formatResourceId(idOf(newResource(config)))} fails configuration: ${why}`);
+const pluginConfigError = (config: Json, reason: string): CommandError =>
+  new CommandError(`plugin ${formatResourceId(idOf(newResource(config)))} fails configuration: ${reason}`);
 
 const isInline = ({ environment, path }: PluginContext, entry: string): boolean =>
   (entry.includes('\n') || fileTypeOf(environment, resolveKustomizePath(path, entry)) === undefined) &&
@@ -142,15 +146,15 @@ export function runGeneratorPlugins(context: PluginContext, entries: readonly st
       const kind = config.apiVersion === 'builtin' ? getOwn(kinds, config.kind) : undefined;
       if (!kind) throw unknownPluginError(config);
       const { name, namespace } = config.metadata ?? {};
-      const made = generateResource(
+      const generated = generateResource(
         context.environment,
         context.path,
         kind,
         { ...config, name, ...(namespace ? { namespace } : {}) },
         {},
       );
-      if (context.origin !== undefined) made.resource.origin = originOf(context, entry, config);
-      return made;
+      if (context.origin !== undefined) generated.resource.origin = originOf(context, entry, config);
+      return generated;
     }),
   );
 }

@@ -101,10 +101,10 @@ function sourceOf(resources: readonly KustomizeResource[], { source, sourceValue
     );
   if (found.length > 1) throw new CommandError(`multiple matches for selector ${formatSelector(source)}`);
   const { fieldPath = 'metadata.name' } = source;
-  const [place] = findFields((found[0] as KustomizeResource).object, splitFieldPath(fieldPath), false);
-  if (!place)
+  const [field] = findFields((found[0] as KustomizeResource).object, splitFieldPath(fieldPath), false);
+  if (!field)
     throw new CommandError(`fieldPath \`${fieldPath}\` is missing for replacement source ${formatSelector(source)}`);
-  return extractPart(place.holder[place.key], source.options);
+  return extractPart(field.holder[field.key], source.options);
 }
 
 /**
@@ -139,9 +139,9 @@ function coerceToFieldType(old: Json, value: Json): Json {
 function applyTo(resource: KustomizeResource, target: Json, value: Json): void {
   const { fieldPaths = ['metadata.name'], options = {} } = target;
   for (const path of fieldPaths) {
-    const places = findFields(resource.object, splitFieldPath(path), options.create ?? false);
-    if (places.length === 0) throw new CommandError(`unable to find field ${goQuote(path)} in replacement target`);
-    for (const { holder, key } of places)
+    const fields = findFields(resource.object, splitFieldPath(path), options.create ?? false);
+    if (fields.length === 0) throw new CommandError(`unable to find field ${goQuote(path)} in replacement target`);
+    for (const { holder, key } of fields)
       holder[key] = coerceToFieldType(holder[key], insertPart(holder[key], value, options));
   }
 }
@@ -163,10 +163,10 @@ function replace(resources: readonly KustomizeResource[], replacement: Json): vo
 
 export function applyReplacement(
   environment: KubectlEnvironment,
-  folder: string,
+  directory: string,
   resources: readonly KustomizeResource[],
   entry: Json,
 ): void {
-  const read = entry.path ? parseYaml(loadFile(environment, folder, entry.path)) : entry;
+  const read = entry.path ? parseYaml(loadFile(environment, directory, entry.path)) : entry;
   for (const replacement of Array.isArray(read) ? read : [read]) replace(resources, replacement);
 }

@@ -87,8 +87,8 @@ export function addVars(
   added: readonly KustomizeVar[],
   resources: readonly KustomizeResource[],
 ): void {
-  const refuse = (why: string): CommandError =>
-    new CommandError(`merging vars [${added.map(formatVarAsWritten).join(' ')}]: ${why}`);
+  const refuse = (reason: string): CommandError =>
+    new CommandError(`merging vars [${added.map(formatVarAsWritten).join(' ')}]: ${reason}`);
   for (const one of added) {
     const id = referencedId(one);
     const referenced = resources.filter((resource) =>
@@ -107,15 +107,15 @@ export function addVars(
 }
 
 function resolveVarValue(one: KustomizeVar, resources: readonly KustomizeResource[]): Json {
-  const shown = formatVar(one, referencedId(one), fieldOf(one));
+  const displayed = formatVar(one, referencedId(one), fieldOf(one));
   const found = resources.find(({ vars }) => vars?.includes(one.name ?? ''));
-  if (!found) throw new CommandError(`var '${shown}' cannot be mapped to a field in the set of known resources`);
+  if (!found) throw new CommandError(`var '${displayed}' cannot be mapped to a field in the set of known resources`);
   const value = fieldOf(one)
     .split(/\.|\[(\d+)\]/)
     .filter(Boolean)
     .reduce<Json>((at, part) => at?.[part], found.object);
   if (value === undefined)
-    throw new CommandError(`field specified in var '${shown}' not found in corresponding resource`);
+    throw new CommandError(`field specified in var '${displayed}' not found in corresponding resource`);
   return value;
 }
 

@@ -12,7 +12,7 @@ import type { Release } from '#releases/index.ts';
 export interface CommandWithPreferences {
   found: ResolvedKubectlCommand;
   /** Values for flags that are not on the command line, each with the error to throw if it is invalid. */
-  options: readonly { flag: FlagDefinition; text: string; failure(why: string): Error }[];
+  options: readonly { flag: FlagDefinition; text: string; failure(reason: string): Error }[];
 }
 
 const preferencesError = (error: unknown): Error =>
@@ -89,8 +89,8 @@ function expandAlias(
   );
   const options = optionsFor(found, alias.options, argv, {
     unknown: (name) => `invalid alias flag ${name} in alias kubectl`,
-    unfit: ({ name, default: value }, why) =>
-      `could not apply value ${value} to flag ${name} in alias kubectl err: ${why}`,
+    unfit: ({ name, default: value }, reason) =>
+      `could not apply value ${value} to flag ${name} in alias kubectl err: ${reason}`,
   });
   return { found, options };
 }
@@ -111,15 +111,15 @@ function defaultsFor(
     if (findCommand(words).command.name !== found.command.name) return [];
     return optionsFor(found, options, argv, {
       unknown: (name) => `invalid flag ${name} for command ${command}`,
-      unfit: ({ name, default: value }, why) =>
-        `could not apply override value ${value} to flag ${name} in command ${command} err: ${why}`,
+      unfit: ({ name, default: value }, reason) =>
+        `could not apply override value ${value} to flag ${name} in command ${command} err: ${reason}`,
     });
   });
 }
 
 interface OptionErrorMessages {
   unknown(name: string): string;
-  unfit(option: KubercOption, why: string): string;
+  unfit(option: KubercOption, reason: string): string;
 }
 
 function optionsFor(
@@ -136,7 +136,7 @@ function optionsFor(
       {
         flag,
         text: option.default,
-        failure: (why: string) => preferencesError(new CommandError(messages.unfit(option, why))),
+        failure: (reason: string) => preferencesError(new CommandError(messages.unfit(option, reason))),
       },
     ];
   });

@@ -81,8 +81,8 @@ function printRows(
   write: PrinterWrite,
 ): void {
   const columns = decoratedColumns(table.columnDefinitions, options);
-  const shown = columns.map((column) => options.wide || !column.priority);
-  const line = (cells: readonly string[]): void => write(`${cells.filter((_, i) => shown[i]).join('\t')}\n`);
+  const displayed = columns.map((column) => options.wide || !column.priority);
+  const line = (cells: readonly string[]): void => write(`${cells.filter((_, i) => displayed[i]).join('\t')}\n`);
   if (headers && table.rows.length > 0) {
     if (event !== undefined) write('EVENT\t');
     line(columns.map((column) => column.name.toUpperCase()));
@@ -126,10 +126,10 @@ export function tablePrinter(options: TablePrinterOptions): ResourcePrinter {
   return {
     print(object, write) {
       const event = isWatchEvent(object) ? object.type : undefined;
-      const shown = isWatchEvent(object) ? object.object : object;
-      const table: PrintableTable = isTable(shown)
-        ? { ...shown, columnDefinitions: shown.columnDefinitions ?? [], rows: shown.rows ?? [] }
-        : tableOf(shown, options.now);
+      const displayed = isWatchEvent(object) ? object.object : object;
+      const table: PrintableTable = isTable(displayed)
+        ? { ...displayed, columnDefinitions: displayed.columnDefinitions ?? [], rows: displayed.rows ?? [] }
+        : tableOf(displayed, options.now);
       if (table.columnDefinitions.length === 0) table.columnDefinitions = lastColumns;
       const known = printedHeaders && deepEqual(table.columnDefinitions, lastColumns);
       lastColumns = table.columnDefinitions;

@@ -32,9 +32,9 @@ export function goTemplatePrinter(text: string, allowMissingKeys: boolean): Reso
   };
 }
 
-function withErrorPrefix<T>(before: string, work: () => T): T {
+function withErrorPrefix<T>(before: string, action: () => T): T {
   try {
-    return work();
+    return action();
   } catch (error) {
     throw new CommandError(`${before}${errorMessage(error)}`);
   }

@@ -32,8 +32,8 @@ export function throwValidationErrors(errors: readonly string[], source: string)
     throw validationError(source, errors.length === 1 ? (errors[0] as string) : `[${[...new Set(errors)].join(', ')}]`);
 }
 
-export const validationError = (source: string, why: string): CommandError =>
-  new CommandError(`error validating ${goQuote(source)}: error validating data: ${why}; ${stopValidation}`);
+export const validationError = (source: string, reason: string): CommandError =>
+  new CommandError(`error validating ${goQuote(source)}: error validating data: ${reason}; ${stopValidation}`);
 
 const mismatch = (value: Json, field: string, type: string): string =>
   `json: cannot unmarshal ${jsonKind(value)} into Go struct field ${field} of type ${type}`;

@@ -69,9 +69,9 @@ export function* buildResources(
   return new VisitorResult(context, options, planVisit(context, options, parsedArgs, sources));
 }
 
-function collect(errors: Error[], act: () => void): void {
+function collect(errors: Error[], action: () => void): void {
   try {
-    act();
+    action();
   } catch (error) {
     errors.push(toError(error));
   }

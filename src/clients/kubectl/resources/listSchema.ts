@@ -31,7 +31,7 @@ const isCompatibleType = (given: string, expected: string): boolean =>
   (expected === 'integer' && given === 'number') ||
   (expected === 'number' && given === 'integer');
 
-const formatError = ({ at }: ValidationPath, why: string): string => `ValidationError(${at}): ${why}`;
+const formatError = ({ at }: ValidationPath, reason: string): string => `ValidationError(${at}): ${reason}`;
 
 const stringTypes: readonly string[] = [
   specialTypeNames.quantity,

@@ -89,11 +89,11 @@ function selectorFailure(error: unknown, options: ResourceBuilderOptions, mappin
     return toError(error);
   const resource = goQuote(`${mapping.group}/${mapping.version}, Resource=${mapping.resource}`);
   const { labelSelector = '', fieldSelector = '' } = options;
-  const what =
+  const subject =
     labelSelector || fieldSelector
       ? `find ${resource} that match label selector ${goQuote(labelSelector)}, field selector ${goQuote(fieldSelector)}`
       : `list ${resource}`;
-  return new ApiError({ ...error.status, message: `Unable to ${what}: ${error.message}` });
+  return new ApiError({ ...error.status, message: `Unable to ${subject}: ${error.message}` });
 }
 
 /** Yields the pages of a list request with the selectors. */

@@ -24,8 +24,8 @@ function validateFlags(call: KubectlCall): void {
 
 function resourceFilter(call: KubectlCall): (mapping: RestMapping) => boolean {
   const { flags } = call;
-  const all = (held: readonly string[], required: readonly string[]): boolean =>
-    required.every((each) => held.includes(each));
+  const all = (supported: readonly string[], required: readonly string[]): boolean =>
+    required.every((each) => supported.includes(each));
   return (mapping) => {
     if (flags.changed('api-group') && mapping.group !== flags.string('api-group')) return false;
     if (flags.changed('namespaced') && mapping.namespaced !== flags.bool('namespaced')) return false;

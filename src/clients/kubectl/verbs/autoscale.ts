@@ -116,10 +116,10 @@ function autoscaleOne(call: KubectlCall, info: ResourceInfo): void {
     createOrPrint(call, buildAutoscaler(call, info, 'v2'));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    const why = v1Incompatibility(call);
-    if (why)
+    const reason = v1Incompatibility(call);
+    if (reason)
       throw new CommandError(
-        `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${why}`,
+        `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${reason}`,
       );
     createOrPrint(call, buildAutoscaler(call, info, 'v1'));
   }

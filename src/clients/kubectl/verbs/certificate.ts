@@ -82,8 +82,8 @@ const verb = (decision: Decision): KubectlVerb => ({
   },
 });
 
-const conditionMessage = (what: string): string =>
-  `This CSR was ${what} by kubectl certificate ${what === 'approved' ? 'approve' : 'deny'}.`;
+const conditionMessage = (action: string): string =>
+  `This CSR was ${action} by kubectl certificate ${action === 'approved' ? 'approve' : 'deny'}.`;
 
 export const certificateVerbs: readonly KubectlVerb[] = [
   verb({

@@ -58,7 +58,7 @@ const dirname = (path: string): string => {
   const slash = clean(path).lastIndexOf('/');
   return slash < 0 ? '.' : slash === 0 ? '/' : clean(path).slice(0, slash);
 };
-const join = (folder: string, name: string): string => (name === '' ? folder : clean(`${folder}/${name}`));
+const join = (directory: string, name: string): string => (name === '' ? directory : clean(`${directory}/${name}`));
 
 function stat(call: KubectlCall, path: string): FileStat | undefined {
   try {

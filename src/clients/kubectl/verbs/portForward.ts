@@ -166,9 +166,9 @@ function serviceFor(call: KubectlCall, pod: KubeObject, routes: Routes, onLost: 
     failed(local, error) {
       const { environment } = call;
       const remote = routes.get(local);
-      const why = `an error occurred forwarding ${local} -> ${remote}: error forwarding port ${remote} to pod ${pod.metadata.uid}, uid : ${errorMessage(error)}`;
+      const reason = `an error occurred forwarding ${local} -> ${remote}: error forwarding port ${remote} to pod ${pod.metadata.uid}, uid : ${errorMessage(error)}`;
       environment.stderr(
-        logLine('E', environment.now(), 'portforward.go:413', `"Unhandled Error" err=${goQuote(why)}`),
+        logLine('E', environment.now(), 'portforward.go:413', `"Unhandled Error" err=${goQuote(reason)}`),
       );
       onLost();
       return false;

@@ -134,11 +134,11 @@ function serviceOf(call: KubectlCall, ports: readonly number[]): ProxyService {
     transport: () => factory.transport(),
     failed() {
       const host = server.replace(/^[a-z]+:\/\//, '').replace(/\/.*$/, '');
-      const why = `dial tcp ${host.replace('localhost', '127.0.0.1')}: connect: connection refused`;
+      const reason = `dial tcp ${host.replace('localhost', '127.0.0.1')}: connect: connection refused`;
       environment.stderr(
-        logLine('E', environment.now(), 'proxy_server.go:147', `Error while proxying request: ${why}`),
+        logLine('E', environment.now(), 'proxy_server.go:147', `Error while proxying request: ${reason}`),
       );
-      return why;
+      return reason;
     },
   };
 }
@@ -170,12 +170,12 @@ export const proxy: KubectlVerb = {
     if (!socket && (port < 0 || port > 65535)) throw new CommandError(`listen tcp: address ${port}: invalid port`);
     const address = flags.string('address');
     const network = socket ? 'unix' : address.includes(':') ? 'tcp6' : 'tcp4';
-    const shown = address.includes(':') ? `[${address}]` : address;
+    const displayed = address.includes(':') ? `[${address}]` : address;
     if (socket) checkSocketDirectory(call, socket);
     const opened = (yield { for: 'listen', network, address: socket || address, port }) as ListenResult;
-    if (opened.error) throw listenError(socket ? `unix ${socket}` : `tcp ${shown}:${port}`, opened);
+    if (opened.error) throw listenError(socket ? `unix ${socket}` : `tcp ${displayed}:${port}`, opened);
     ports.push(opened.port);
-    call.print(`Starting to serve on ${socket || `${shown}:${opened.port}`}`);
+    call.print(`Starting to serve on ${socket || `${displayed}:${opened.port}`}`);
     yield { for: 'serve', service };
     throw exitError(interrupted);
   },

@@ -61,11 +61,11 @@ function kindAt({ factory }: KubectlCall, path: string): string | undefined {
 /** The server's error for a body that is not JSON. kubectl sends no content type, so the server expects JSON. */
 function invalidBodyError(text: string, kind: string | undefined): Error {
   const bytes = Buffer.from(text);
-  const shown = `${bytes.subarray(0, shownBytes).toString('hex')}${bytes.length > shownBytes ? ' ...' : ''}`;
+  const displayed = `${bytes.subarray(0, shownBytes).toString('hex')}${bytes.length > shownBytes ? ' ...' : ''}`;
   const checked = checkJson(text);
-  const wanted = kind === undefined ? '' : `the object provided is unrecognized (must be of type ${kind}): `;
+  const message = kind === undefined ? '' : `the object provided is unrecognized (must be of type ${kind}): `;
   return badRequest(
-    `${wanted}couldn't get version/kind; json parse error: ${'error' in checked ? checked.error : ''} (${shown || '<empty>'})`,
+    `${message}couldn't get version/kind; json parse error: ${'error' in checked ? checked.error : ''} (${displayed || '<empty>'})`,
   );
 }
 

@@ -73,13 +73,13 @@ function* deleteFirst(call: KubectlCall, result: ResourceResult): Program<void> 
   };
   const deleted: DeletedObject[] = [];
   yield* result.visit((info) => {
-    const { code, body: answer } = factory.response('DELETE', pathOfInfo(info), { body });
+    const { code, body: response } = factory.response('DELETE', pathOfInfo(info), { body });
     if (code === 404) return;
-    if (code >= 400) throw new CommandError(answer.message);
+    if (code >= 400) throw new CommandError(response.message);
     const { group, kind } = info.mapping;
     const where = info.mapping.namespaced ? ` from ${info.namespace} namespace` : '';
     call.print(`${kind.toLowerCase()}${group ? `.${group}` : ''} ${goQuote(info.name)} deleted${where}`);
-    deleted.push({ info, uid: answer.kind === 'Status' ? answer.details?.uid : answer.metadata?.uid });
+    deleted.push({ info, uid: response.kind === 'Status' ? response.details?.uid : response.metadata?.uid });
   });
   yield* waitUntilGone(call, deleted, flags.duration('timeout'));
 }

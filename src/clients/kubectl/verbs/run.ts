@@ -34,9 +34,9 @@ const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const isAttached = ({ flags }: KubectlCall): boolean =>
   flags.bool('attach') || (flags.bool('stdin') && !flags.changed('attach'));
 
-function checkPolicy(what: string, value: string, valid: readonly string[]): void {
+function checkPolicy(subject: string, value: string, valid: readonly string[]): void {
   if (value !== '' && !valid.includes(value))
-    throw new CommandError(`invalid ${what} policy: ${value}, valid values are: ${valid.join(', ')}`);
+    throw new CommandError(`invalid ${subject} policy: ${value}, valid values are: ${valid.join(', ')}`);
 }
 
 /** Parses all flag values before it checks how they are combined, like RunOptions.Complete and Validate. */

@@ -62,10 +62,10 @@ function* exitStatus(call: KubectlCall, created: KubeObject): Program<number> {
     policy === 'Never' ? isPodTerminal(each) : each.status?.phase === 'Succeeded',
   );
   if (pod.status.phase === 'Succeeded') return 0;
-  const what = `pod ${pod.metadata.namespace}/${pod.metadata.name}`;
+  const subject = `pod ${pod.metadata.namespace}/${pod.metadata.name}`;
   const ended = pod.status.containerStatuses?.[0]?.state?.terminated;
-  if (!ended?.exitCode) throw new CommandError(`${what} failed with unknown exit code`);
-  throw exitError(ended.exitCode, `${what} terminated (${ended.reason ?? ''})\n${ended.message ?? ''}`);
+  if (!ended?.exitCode) throw new CommandError(`${subject} failed with unknown exit code`);
+  throw exitError(ended.exitCode, `${subject} terminated (${ended.reason ?? ''})\n${ended.message ?? ''}`);
 }
 
 /** For --rm: deletes the created objects, whether or not the command succeeded. */

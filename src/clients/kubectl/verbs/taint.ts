@@ -25,8 +25,8 @@ interface TaintChanges {
 }
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
-const invalidSpec = (text: string, why: readonly string[] = []): CommandError =>
-  new CommandError(`invalid taint spec: ${text}${why.length > 0 ? `, ${why.join('; ')}` : ''}`);
+const invalidSpec = (text: string, reason: readonly string[] = []): CommandError =>
+  new CommandError(`invalid taint spec: ${text}${reason.length > 0 ? `, ${reason.join('; ')}` : ''}`);
 
 /** Parses `key=value:effect`, `key:effect` or `key`. */
 function parseTaint(text: string): Taint {

@@ -38,7 +38,7 @@ export const blocksOf = (client: Client, node: string): string[] =>
  * undefined if no pool has a free block.
  */
 export function claimBlock(client: Client, node: string): string | undefined {
-  const taken = new Set(client.list(blocks).map(({ spec }) => spec.cidr));
+  const used = new Set(client.list(blocks).map(({ spec }) => spec.cidr));
   for (const { spec } of client.list(ipPoolsResource)) {
     const pool = parseIpPrefix(spec.cidr);
     if (!pool || spec.disabled) continue;
@@ -51,7 +51,7 @@ export function claimBlock(client: Client, node: string): string | undefined {
         length,
         bits: networkOf(pool).bits + BigInt((first + i) % count) * 2n ** BigInt(32 - length),
       });
-      if (taken.has(cidr)) continue;
+      if (used.has(cidr)) continue;
       const name = cidr.replaceAll(/[./]/g, '-');
       client.create(
         affinities,

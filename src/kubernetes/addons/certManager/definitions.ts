@@ -51,7 +51,7 @@ const issuerKind = { outline: issuers.issuer, columns: [conditionColumn('Ready')
 const kinds: readonly (Omit<CrdOptions, 'group' | 'version'> & { outline: string; isAcme?: true })[] = [
   {
     kind: 'CertificateRequest',
-    about: 'A CertificateRequest is a single attempt to have a certificate signed by an issuer.',
+    description: 'A CertificateRequest is a single attempt to have a certificate signed by an issuer.',
     shortNames: ['cr', 'crs'],
     outline: certificates.certificateRequest,
     columns: [
@@ -63,7 +63,7 @@ const kinds: readonly (Omit<CrdOptions, 'group' | 'version'> & { outline: string
   },
   {
     kind: 'Certificate',
-    about:
+    description:
       'A Certificate keeps a signed X.509 certificate in the Secret spec.secretName, and renews it before it expires.',
     shortNames: ['cert', 'certs'],
     outline: certificates.certificate,
@@ -76,7 +76,7 @@ const kinds: readonly (Omit<CrdOptions, 'group' | 'version'> & { outline: string
   },
   {
     kind: 'Challenge',
-    about: 'A Challenge proves control of one DNS name to an ACME server.',
+    description: 'A Challenge proves control of one DNS name to an ACME server.',
     isAcme: true,
     outline: certificates.challenge,
     columns: acmeColumns(column('Domain', '.spec.dnsName')),
@@ -84,19 +84,19 @@ const kinds: readonly (Omit<CrdOptions, 'group' | 'version'> & { outline: string
   {
     ...issuerKind,
     kind: 'ClusterIssuer',
-    about: 'A ClusterIssuer is a certificate authority that Certificates in all namespaces can refer to.',
+    description: 'A ClusterIssuer is a certificate authority that Certificates in all namespaces can refer to.',
     shortNames: ['ciss'],
     scope: 'Cluster',
   },
   {
     ...issuerKind,
     kind: 'Issuer',
-    about: 'An Issuer is a certificate authority that Certificates in the same namespace can refer to.',
+    description: 'An Issuer is a certificate authority that Certificates in the same namespace can refer to.',
     shortNames: ['iss'],
   },
   {
     kind: 'Order',
-    about: 'An Order requests one certificate from an ACME server.',
+    description: 'An Order requests one certificate from an ACME server.',
     isAcme: true,
     outline: certificates.order,
     columns: acmeColumns(wideColumn('Issuer', '.spec.issuerRef.name')),

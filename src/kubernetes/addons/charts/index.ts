@@ -77,13 +77,13 @@ function manifestOf(source: ChartSource, version: string): Json {
 
 /** Serves the read-only part of the OCI registry API. */
 function serveRegistry(source: ChartSource, requestPath: string): WebResponse {
-  const [what, which = ''] = requestPath.split('/');
+  const [subject, which = ''] = requestPath.split('/');
   const versions = versionsOf(source);
   if (requestPath === 'tags/list') return json({ name: source.name, tags: versions });
-  if (what === 'manifests' && findChartVersion(source, which)) return json(manifestOf(source, which));
-  if (what === 'blobs' && digestOf(lastArchive) === which) return page(lastArchive, 'application/octet-stream');
+  if (subject === 'manifests' && findChartVersion(source, which)) return json(manifestOf(source, which));
+  if (subject === 'blobs' && digestOf(lastArchive) === which) return page(lastArchive, 'application/octet-stream');
   const blob =
-    what === 'blobs'
+    subject === 'blobs'
       ? versions.map((version) => archiveOf(source, version)).find((archive) => digestOf(archive) === which)
       : undefined;
   return blob === undefined ? missing : page(blob, 'application/octet-stream');
@@ -121,11 +121,11 @@ export function serveChartUrl(address: string): WebResponse | undefined {
   for (const [root, charts] of Object.entries(repositories))
     if (path.startsWith(`${root}/`)) return serveRepository(charts, path.slice(root.length + 1));
   for (const [root, charts] of Object.entries(registries)) {
-    const [host = '', ...folders] = root.split('/');
+    const [host = '', ...directories] = root.split('/');
     const api = `${host}/v2/`;
     if (path === api) return json({});
-    const source = charts.find(({ name }) => path.startsWith(`${api}${folders.join('/')}/${name}/`));
-    if (source) return serveRegistry(source, path.slice(`${api}${folders.join('/')}/${source.name}/`.length));
+    const source = charts.find(({ name }) => path.startsWith(`${api}${directories.join('/')}/${name}/`));
+    if (source) return serveRegistry(source, path.slice(`${api}${directories.join('/')}/${source.name}/`.length));
   }
   return undefined;
 }

@@ -8,7 +8,7 @@ const buildVaultletCrd = () =>
     kind: 'Vaultlet',
     shortNames: ['vl'],
     version: 'v1',
-    about: 'Vaultlet is a small replicated secret store.',
+    description: 'Vaultlet is a small replicated secret store.',
     needsSpec: true,
     spec: {
       description: 'The desired state of the secret store.',

@@ -17,9 +17,9 @@ export interface AddonController {
   /** Custom resources that count as empty if their CRD is not installed. */
   optionalWatches?: readonly string[];
   /** Components in other Pods that this controller communicates with. */
-  tells?: readonly string[];
+  notifies?: readonly string[];
   /** Reconciles on behalf of one running instance. */
-  sync(instance: ComponentInstance, held: InformerCache, context: ComponentContext): RequeueAt;
+  sync(instance: ComponentInstance, cache: InformerCache, context: ComponentContext): RequeueAt;
 }
 
 const resyncKey = 'everything';
@@ -67,9 +67,9 @@ function syncInstance(instance: ComponentInstance, controller: AddonController, 
 }
 
 export function createAddonComponent(controller: AddonController): Component {
-  const { name, watches, optionalWatches = [], tells = [] } = controller;
+  const { name, watches, optionalWatches = [], notifies = [] } = controller;
   const isOwn = ({ metadata }: KubeObject, { instances }: ComponentContext): boolean =>
-    [name, ...tells].some((each) => instances?.(each, metadata).length);
+    [name, ...notifies].some((each) => instances?.(each, metadata).length);
   return {
     name,
     credential: { kind: 'none' },

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ComponentContext, type ComponentInstance, recordEvent } from '../../client/index.ts';
 
 export interface ObjectLimit {
-  about: KubeObject;
+  involvedObject: KubeObject;
   /** From `formatLimitNotice`. */
   notice: string;
 }
@@ -16,12 +16,17 @@ export function reportLimits(
   limits: readonly ObjectLimit[],
   reported: readonly string[] = [],
 ): string[] {
-  return limits.map(({ about, notice }) => {
+  return limits.map(({ involvedObject, notice }) => {
     const message = notice.trimEnd();
-    const key = `${about.metadata.uid} ${message}`;
+    const key = `${involvedObject.metadata.uid} ${message}`;
     if (reported.includes(key)) return key;
     log(message);
-    recordEvent({ ...context, client }, component, { about, type: 'Warning', reason: 'NotSimulated', message });
+    recordEvent({ ...context, client }, component, {
+      involvedObject,
+      type: 'Warning',
+      reason: 'NotSimulated',
+      message,
+    });
     return key;
   });
 }

@@ -17,7 +17,7 @@ const targetResources: Readonly<Record<string, string>> = {
 };
 
 /** The highest step of a ladder whose threshold is reached, or the lowest step if none is. */
-function climbLadder(steps: Json, count: number): number {
+function replicasFromLadder(steps: Json, count: number): number {
   const sorted: number[][] = Array.isArray(steps) ? steps.filter(Array.isArray).sort(([a], [b]) => a - b) : [];
   return (sorted.findLast(([threshold = 0]) => threshold <= count) ?? sorted[0])?.[1] ?? 0;
 }
@@ -28,8 +28,8 @@ function computeReplicas(mode: string, parameters: Json, all: readonly Node[]): 
   const cores = nodes.reduce((sum, { status }) => sum + parseQuantity(status?.allocatable?.cpu ?? '0').value(), 0);
   if (mode === 'ladder')
     return Math.max(
-      climbLadder(parameters.coresToReplicas, cores),
-      climbLadder(parameters.nodesToReplicas, nodes.length),
+      replicasFromLadder(parameters.coresToReplicas, cores),
+      replicasFromLadder(parameters.nodesToReplicas, nodes.length),
     );
   const share = (count: number, perReplica: Json): number =>
     perReplica > 0

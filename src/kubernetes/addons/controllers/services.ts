@@ -34,8 +34,8 @@ export function listReadyEndpoints(
   reference: ServicePortReference,
   { services, slices }: { services: readonly Service[]; slices: readonly EndpointSlice[] },
 ): string[] {
-  const wanted = findServicePort(findServiceByName(services, reference), reference.port);
-  if (!wanted) return [];
+  const requested = findServicePort(findServiceByName(services, reference), reference.port);
+  if (!requested) return [];
   const found = slices
     .filter(
       ({ metadata }) =>
@@ -43,7 +43,7 @@ export function listReadyEndpoints(
         metadata.labels?.['kubernetes.io/service-name'] === reference.name,
     )
     .flatMap((slice) => {
-      const port = (slice.ports ?? []).find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
+      const port = (slice.ports ?? []).find((each) => (each.name ?? '') === (requested.name ?? ''))?.port;
       const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
       return port === undefined
         ? []

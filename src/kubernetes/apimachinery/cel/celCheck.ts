@@ -108,10 +108,10 @@ class CelChecker implements CelCheckContext {
     return found !== undefined;
   }
 
-  within<T>(names: Readonly<Record<string, CelType>>, work: () => T): T {
+  within<T>(names: Readonly<Record<string, CelType>>, action: () => T): T {
     const before = this.scope;
     this.scope = { ...before, ...names };
-    const result = work();
+    const result = action();
     this.scope = before;
     return result;
   }
@@ -122,7 +122,7 @@ class CelChecker implements CelCheckContext {
     return at < 0 ? after : at;
   }
 
-  place(node: CelNode): number {
+  offsetOf(node: CelNode): number {
     const { op, args, start, end } = node;
     if (op === '.' || op === '.?') return this.sign(args[0].end, '.');
     if (op === 'call') return this.sign(start, '(');
@@ -146,7 +146,7 @@ class CelChecker implements CelCheckContext {
     if (op === 'value') return literalType(args);
     if (op === 'id') return this.ident(node);
     if (op === '.') return this.select(node);
-    if (op === '.?') return optionalType(this.field(this.place(node), this.check(args[0]), args[1]));
+    if (op === '.?') return optionalType(this.field(this.offsetOf(node), this.check(args[0]), args[1]));
     if (op === 'list') return this.list(args);
     if (op === 'map') return this.map(args);
     if (op === 'call') return this.call(node, args[0], undefined, args[1]);
@@ -168,7 +168,7 @@ class CelChecker implements CelCheckContext {
     if (named) return typeType(named);
     const variable = name === '' ? undefined : getOwn(this.scope, name);
     if (variable) return variable;
-    return this.selection(node, this.place(node));
+    return this.selection(node, this.offsetOf(node));
   }
 
   selection(node: CelNode, at: number): CelType {
@@ -212,7 +212,7 @@ class CelChecker implements CelCheckContext {
 
   mismatch(node: CelNode, expected: CelType, found: CelType): CelType {
     return this.report(
-      this.place(node),
+      this.offsetOf(node),
       `expected type '${formatCelType(this.resolved(expected))}' but found '${formatCelType(this.resolved(found))}'`,
     );
   }
@@ -231,7 +231,7 @@ class CelChecker implements CelCheckContext {
     const name =
       binary[op] ?? { '[]': '_[_]', '[?]': '_[?_]', '?:': '_?_:_', in: '@in', '!_': '!_', '-_': '-_' }[op] ?? op;
     return this.resolve(
-      this.place(node),
+      this.offsetOf(node),
       name,
       args.map((arg) => this.check(arg)),
       false,
@@ -242,7 +242,7 @@ class CelChecker implements CelCheckContext {
     const macro = macros[`${target ? '.' : ''}${name}/${args.length}`];
     if (macro) return macro(this, node, args, target);
     const given = args.map((arg) => this.check(arg));
-    const at = this.place(node);
+    const at = this.offsetOf(node);
     const targetType = target ? [this.check(target)] : [];
     if (!overloadsOf(name)) return this.report(at, `undeclared reference to '${name}' (in container '')`);
     return this.resolve(at, name, [...targetType, ...given], target !== undefined);
@@ -254,7 +254,7 @@ class CelChecker implements CelCheckContext {
     const whole = prefix === undefined ? undefined : `${prefix}.${name}`;
     if (whole !== undefined && overloadsOf(whole)) {
       return this.resolve(
-        this.place(node),
+        this.offsetOf(node),
         whole,
         args.map((arg: CelNode) => this.check(arg)),
         false,
@@ -281,8 +281,8 @@ class CelChecker implements CelCheckContext {
       else if (result.kind !== 'dyn' && formatCelType(result) !== formatCelType(found)) result = dynType;
     }
     if (result) return result;
-    const shown = given.map((type) => formatCelType(substitute(this.bindings, type, true)));
-    const signature = isMember ? `${shown[0]}.(${shown.slice(1).join(', ')})` : `(${shown.join(', ')})`;
+    const displayed = given.map((type) => formatCelType(substitute(this.bindings, type, true)));
+    const signature = isMember ? `${displayed[0]}.(${displayed.slice(1).join(', ')})` : `(${displayed.join(', ')})`;
     return this.report(at, `found no matching overload for '${name}' applied to '${signature}'`);
   }
 }

@@ -16,9 +16,9 @@ export interface CelCheckContext {
   resolved(type: CelType): CelType;
   assigns(given: readonly CelType[], expected: readonly CelType[]): boolean;
   /** Runs `work` with additional variables in scope. */
-  within<T>(names: Readonly<Record<string, CelType>>, work: () => T): T;
+  within<T>(names: Readonly<Record<string, CelType>>, action: () => T): T;
   /** Returns the offset that cel-go reports for an expression: its operator, dot or bracket. */
-  place(node: CelNode): number;
+  offsetOf(node: CelNode): number;
   check(node: CelNode): CelType;
   /** Checks a field selection and reports errors at `at`, so that has() can use the position of its call. */
   selection(node: CelNode, at: number): CelType;

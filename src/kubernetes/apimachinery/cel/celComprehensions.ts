@@ -68,7 +68,7 @@ const comprehensions: Readonly<Record<string, Comprehension>> = {
   'transformMap(ast, ast, ast, ast): map': (entries, each) => new Map(transformEntries(entries, each, true)),
 };
 
-function macroFor(type: string, comprehension: Comprehension): (made: Macro) => object {
+function macroFor(type: string, comprehension: Comprehension): (environment: Macro) => object {
   const typeCheck = (checker: Checker, macro: Macro, scope: Scope): unknown => {
     const [key, value, ...parts] = macro.args as [CelNode, CelNode, ...CelNode[]];
     const dyn = checker.getType('dyn');
@@ -90,8 +90,8 @@ function macroFor(type: string, comprehension: Comprehension): (made: Macro) => 
   return ({ ast, receiver, args }) => ({ ast, receiver, args, typeCheck, evaluate, async: false });
 }
 
-export function registerComprehensions(made: Environment): Environment {
+export function registerComprehensions(macro: Environment): Environment {
   for (const [signature, comprehension] of Object.entries(comprehensions))
-    made.registerFunction(`list.${signature}`, macroFor(signature.split(': ')[1] as string, comprehension) as never);
-  return made;
+    macro.registerFunction(`list.${signature}`, macroFor(signature.split(': ')[1] as string, comprehension) as never);
+  return macro;
 }

@@ -34,7 +34,7 @@ function rangeTypes(checker: CelCheckContext, target: CelNode): { first: CelType
     return { first: dynType, pair: [dynType, dynType] };
   }
   checker.report(
-    checker.place(target),
+    checker.offsetOf(target),
     `expression of type '${formatCelType(type)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
   );
   return { first: errorType, pair: [errorType, errorType] };
@@ -50,7 +50,7 @@ interface Scope {
 function scopeOf(checker: CelCheckContext, args: readonly CelNode[], target: CelNode, count: 1 | 2): Scope | undefined {
   const wrong = args.slice(0, count).find((arg) => arg.op !== 'id');
   if (wrong) {
-    checker.report(checker.place(wrong), 'argument must be a simple name');
+    checker.report(checker.offsetOf(wrong), 'argument must be a simple name');
     return undefined;
   }
   const { first, pair } = rangeTypes(checker, target);
@@ -59,10 +59,10 @@ function scopeOf(checker: CelCheckContext, args: readonly CelNode[], target: Cel
 }
 
 const overRange =
-  (count: 1 | 2, work: (checker: CelCheckContext, node: CelNode, scope: Scope) => CelType): Macro =>
+  (count: 1 | 2, action: (checker: CelCheckContext, node: CelNode, scope: Scope) => CelType): Macro =>
   (checker, node, args, target) => {
     const scope = scopeOf(checker, args, target as CelNode, count);
-    return scope ? checker.within(scope.names, () => work(checker, node, scope)) : errorType;
+    return scope ? checker.within(scope.names, () => action(checker, node, scope)) : errorType;
   };
 
 /** Checks all and exists, which combine their predicates with && and ||. */
@@ -78,7 +78,7 @@ const condition = (count: 1 | 2): Macro =>
 function checkPredicate(checker: CelCheckContext, node: CelNode, predicate: CelNode, result: CelType): void {
   const type = checker.check(predicate);
   if (!checker.assigns([type], [boolType]))
-    checker.resolve(checker.place(node), '_?_:_', [type, result, result], false);
+    checker.resolve(checker.offsetOf(node), '_?_:_', [type, result, result], false);
 }
 
 const existsOne = (count: 1 | 2): Macro =>
@@ -102,10 +102,10 @@ const mapped =
 
 const has: Macro = (checker, node, [field]) => {
   if (field?.op !== '.') {
-    checker.report(field ? checker.place(field) : node.start, 'invalid argument to has() macro');
+    checker.report(field ? checker.offsetOf(field) : node.start, 'invalid argument to has() macro');
     return boolType;
   }
-  checker.selection(field, checker.place(node));
+  checker.selection(field, checker.offsetOf(node));
   return boolType;
 };
 

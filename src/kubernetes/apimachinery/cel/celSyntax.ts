@@ -5,11 +5,11 @@ const operands =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
 /** Formats an error as cel-go does, with dots and a caret under the source line. */
-export function formatCelError(expression: string, at: number, what: string): string {
+export function formatCelError(expression: string, at: number, detail: string): string {
   const before = expression.slice(0, at).split('\n');
   const column = (before.at(-1) as string).length;
   const line = expression.split('\n')[before.length - 1] ?? '';
-  return `ERROR: <input>:${before.length}:${column + 1}: ${what}\n | ${line}\n | ${'.'.repeat(column)}^`;
+  return `ERROR: <input>:${before.length}:${column + 1}: ${detail}\n | ${line}\n | ${'.'.repeat(column)}^`;
 }
 
 /** Messages for an unexpected end of input, keyed by the expected token. */
@@ -24,13 +24,13 @@ const tokenAt = (expression: string, at: number): string =>
   /^(\w+|[=!<>]=|&&|\|\||"[^"]*"|'[^']*'|.)/s.exec(expression.slice(at))?.[0] ?? '';
 
 /** Whether the text ends with an operator or opening bracket, so that an operand must follow. */
-const wantsOperand = (before: string): boolean => /(^|[-+*/%<>=!&|(,[{:?])\s*$/.test(before);
+const expectsOperand = (before: string): boolean => /(^|[-+*/%<>=!&|(,[{:?])\s*$/.test(before);
 
 const extraneousInputError = (expression: string, at: number, before = expression.slice(0, at)): string =>
   formatCelError(
     expression,
     at,
-    `Syntax error: extraneous input '${tokenAt(expression, at)}' expecting ${wantsOperand(before) ? operands : '<EOF>'}`,
+    `Syntax error: extraneous input '${tokenAt(expression, at)}' expecting ${expectsOperand(before) ? operands : '<EOF>'}`,
   );
 
 const atEnd = (expression: string): string =>
@@ -44,7 +44,7 @@ function tokenRecognitionError(expression: string, at: number, text: string): st
   const first = formatCelError(expression, at, `Syntax error: token recognition error at: '${text}'`);
   const rest = /\S/.exec(expression.slice(at + text.length));
   const before = expression.slice(0, at);
-  if (!rest) return wantsOperand(before) ? `${first}\n${atEnd(expression)}` : first;
+  if (!rest) return expectsOperand(before) ? `${first}\n${atEnd(expression)}` : first;
   return `${first}\n${extraneousInputError(expression, at + text.length + rest.index, before)}`;
 }
 

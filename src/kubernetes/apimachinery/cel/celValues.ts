@@ -52,7 +52,7 @@ export interface CelAuthorizationRequest {
   serviceAccount?: { namespace: string; name: string };
 }
 
-export type CelAuthorizeFunction = (question: CelAuthorizationRequest) => { allowed: boolean; reason: string };
+export type CelAuthorizeFunction = (request: CelAuthorizationRequest) => { allowed: boolean; reason: string };
 
 /**
  * The CEL `authorizer`. Each call in `authorizer.group('apps').resource('deployments').check('create').allowed()`
@@ -60,13 +60,13 @@ export type CelAuthorizeFunction = (question: CelAuthorizationRequest) => { allo
  */
 export class CelAuthorizer {
   constructor(
-    readonly ask: CelAuthorizeFunction,
-    readonly question: CelAuthorizationRequest = {},
+    readonly authorize: CelAuthorizeFunction,
+    readonly request: CelAuthorizationRequest = {},
     readonly requestResource?: CelAuthorizer,
   ) {}
 
   with(more: CelAuthorizationRequest): CelAuthorizer {
-    return new CelAuthorizer(this.ask, { ...this.question, ...more });
+    return new CelAuthorizer(this.authorize, { ...this.request, ...more });
   }
 }
 
@@ -74,8 +74,8 @@ class AuthorizerDecision {
   constructor(readonly value: { allowed: boolean; reason: string }) {}
 }
 
-function requireDefined<T>(value: T | undefined, why: string): T {
-  if (value === undefined) throw new Error(why);
+function requireDefined<T>(value: T | undefined, reason: string): T {
+  if (value === undefined) throw new Error(reason);
   return value;
 }
 
@@ -259,7 +259,7 @@ const authorizer = (celEnv: Environment): Environment => {
     .registerFunction('Authorizer.labelSelector(string): Authorizer', (a: CelAuthorizer) => a)
     .registerFunction(
       'Authorizer.check(string): AuthorizerDecision',
-      (a: CelAuthorizer, verb: string) => new AuthorizerDecision(a.ask({ ...a.question, verb })),
+      (a: CelAuthorizer, verb: string) => new AuthorizerDecision(a.authorize({ ...a.request, verb })),
     )
     .registerFunction('AuthorizerDecision.allowed(): bool', (d: AuthorizerDecision) => d.value.allowed)
     .registerFunction('AuthorizerDecision.reason(): string', (d: AuthorizerDecision) => d.value.reason)

@@ -106,11 +106,11 @@ function checkPolicyExpression(
 ): string | undefined {
   const { fault, type } = compileCel(expression, scope);
   if (fault) return `compilation failed: ${fault}`;
-  const shown = runtimeNames[type] ?? type;
-  if (expected.length === 0 || expected.includes(shown)) return undefined;
+  const displayed = runtimeNames[type] ?? type;
+  if (expected.length === 0 || expected.includes(displayed)) return undefined;
   return expected.length === 1
-    ? `must evaluate to ${expected[0]} but got ${shown}`
-    : `must evaluate to one of [${expected.join(' ')}] but got ${shown}`;
+    ? `must evaluate to ${expected[0]} but got ${displayed}`
+    : `must evaluate to one of [${expected.join(' ')}] but got ${displayed}`;
 }
 
 export function expressionErrors(

@@ -50,10 +50,10 @@ function resources(at: FieldPath, values: readonly string[]): FieldError[] {
 
 /** Validates a RuleWithOperations. */
 export function ruleErrors(at: FieldPath, rule: Json): FieldError[] {
-  const wanted: string[] = rule.operations ?? [];
+  const declared: string[] = rule.operations ?? [];
   return [
-    ...nonEmptyWithStar(at.child('operations'), wanted, "if '*' is present, must not specify other operations"),
-    ...validateEach(at.child('operations'), wanted, (item, operation) =>
+    ...nonEmptyWithStar(at.child('operations'), declared, "if '*' is present, must not specify other operations"),
+    ...validateEach(at.child('operations'), declared, (item, operation) =>
       operations.includes(operation) ? [] : [notSupported(item, operation, operations)],
     ),
     ...nonEmptyWithStar(

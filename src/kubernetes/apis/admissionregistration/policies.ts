@@ -65,11 +65,15 @@ function paramKind(at: FieldPath, kind: Json): FieldError[] {
     );
   }
   if (name === '') return [...errors, required(at.child('kind'))];
-  const strange = isDNS1035Label(name.toLowerCase());
-  return strange.length > 0
+  const nameErrors = isDNS1035Label(name.toLowerCase());
+  return nameErrors.length > 0
     ? [
         ...errors,
-        invalidValue(at.child('kind'), name, `may have mixed case, but should otherwise match: ${strange.join(',')}`),
+        invalidValue(
+          at.child('kind'),
+          name,
+          `may have mixed case, but should otherwise match: ${nameErrors.join(',')}`,
+        ),
       ]
     : errors;
 }

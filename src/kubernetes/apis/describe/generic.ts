@@ -33,9 +33,9 @@ function joinAcronyms(words: readonly string[]): string[] {
   for (let i = 0; i < words.length; i++) {
     const word = words[i] as string;
     const next = words[i + 1];
-    const stays = word.length >= 2 && isUpper(word) && next !== undefined && /^\p{Lu}/u.test(next);
-    out.push(stays ? word + next : word);
-    if (stays) i++;
+    const keepsCase = word.length >= 2 && isUpper(word) && next !== undefined && /^\p{Lu}/u.test(next);
+    out.push(keepsCase ? word + next : word);
+    if (keepsCase) i++;
   }
   return out;
 }

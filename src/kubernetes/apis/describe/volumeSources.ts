@@ -27,7 +27,7 @@ export type VolumeSourceField<Source> =
 export interface VolumeSourceFormat<Source> {
   type: string;
   fields?: readonly (readonly [label: string, field: VolumeSourceField<Source>])[];
-  more?: (out: DescribeWriter, source: Source) => void;
+  describeExtra?: (out: DescribeWriter, source: Source) => void;
 }
 
 /** The formats of the volume sources in `Holder`, by field name. */
@@ -126,7 +126,7 @@ const scaleIOFields = [
 ] as const;
 const glusterfs = { type: "Glusterfs (a Glusterfs mount on the host that shares a pod's lifetime)" };
 const azureFile = { type: 'AzureFile (an Azure File Service mount on the host and bind mount to the pod)' };
-const csi = { type: 'CSI (a Container Storage Interface (CSI) volume source)', more: writeAttributes };
+const csi = { type: 'CSI (a Container Storage Interface (CSI) volume source)', describeExtra: writeAttributes };
 
 type SharedSourceName = keyof Volume & keyof PersistentVolumeSpec;
 
@@ -272,12 +272,18 @@ export const podVolumeSourceFormats: VolumeSourceFormats<Volume> = {
   },
   ephemeral: {
     type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
-    more: (out, { volumeClaimTemplate }) => {
+    describeExtra: (out, { volumeClaimTemplate }) => {
       if (volumeClaimTemplate) writeClaimTemplate(out.nested(2), volumeClaimTemplate);
     },
   },
-  downwardAPI: { type: 'DownwardAPI (a volume populated by information about the pod)', more: writeDownwardItems },
-  projected: { type: 'Projected (a volume that contains injected data from multiple sources)', more: writeProjections },
+  downwardAPI: {
+    type: 'DownwardAPI (a volume populated by information about the pod)',
+    describeExtra: writeDownwardItems,
+  },
+  projected: {
+    type: 'Projected (a volume that contains injected data from multiple sources)',
+    describeExtra: writeProjections,
+  },
   image: {
     type: 'Image (a container image or OCI artifact)',
     fields: [

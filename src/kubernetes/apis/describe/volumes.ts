@@ -18,7 +18,7 @@ const formatSourceField = <Source>(source: Source, field: VolumeSourceField<Sour
 function writeSource<Source>(
   out: DescribeWriter,
   source: Source,
-  { type, fields = [], more }: VolumeSourceFormat<Source>,
+  { type, fields = [], describeExtra: more }: VolumeSourceFormat<Source>,
 ): void {
   out.field('Type', type, 2);
   for (const [label, field] of fields) out.row(2, label, formatSourceField(source, field));

@@ -68,12 +68,12 @@ export function validateBinding(binding: Json, namespaced: boolean): FieldError[
 /** roleRef is immutable: granting a different role requires a new binding. */
 export function validateRoleRefUnchanged(binding: Json, old: Json): FieldError[] {
   if (deepEqual(binding.roleRef, old.roleRef)) return [];
-  const shown = toGoStruct(binding.roleRef, [
+  const displayed = toGoStruct(binding.roleRef, [
     ['APIGroup', 'apiGroup', ''],
     ['Kind', 'kind', ''],
     ['Name', 'name', ''],
   ]);
-  return [invalidValue('roleRef', shown, 'cannot change roleRef')];
+  return [invalidValue('roleRef', displayed, 'cannot change roleRef')];
 }
 
 export function bindingRow(binding: RoleBinding | ClusterRoleBinding, now: number): TableRowCell[] {

@@ -18,12 +18,12 @@ const isMapped = (text: string): boolean => text.includes(':') && parseIpAddress
 export function validateIpField(at: FieldPath, value: string): FieldError[] {
   if (parseIpAddress(value))
     return isMapped(value) ? [invalidValue(at, value, 'must not be an IPv4-mapped IPv6 address')] : [];
-  const sloppy = parseIpAddress(stripLeadingZeros(value)) !== undefined;
+  const hasLeadingZeros = parseIpAddress(stripLeadingZeros(value)) !== undefined;
   return [
     invalidValue(
       at,
       value,
-      sloppy ? 'must not have leading 0s' : 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
+      hasLeadingZeros ? 'must not have leading 0s' : 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
     ),
   ];
 }

@@ -84,10 +84,10 @@ const iscsiName =
  * `afterPortal` is an extra check that runs after the targetPortal check.
  */
 export const createIscsiValidator =
-  (unknownForm: string, afterPortal: FieldValidator = () => []): FieldValidator =>
+  (unknownForm: string, afterServiceRule: FieldValidator = () => []): FieldValidator =>
   (at, source) => [
     ...requireFields('targetPortal')(at, source),
-    ...afterPortal(at, source),
+    ...afterServiceRule(at, source),
     ...(source.iqn ? iscsiName(unknownForm)(at.child('iqn'), source.iqn) : [required(at.child('iqn'))]),
     ...validateFieldIfSet('lun', lun)(at, source),
     ...((source.chapAuthDiscovery || source.chapAuthSession) && !source.secretRef

@@ -5,8 +5,8 @@ import { forbidden } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isWrite, createAdmissionReader, isRequestFor } from './types.ts';
 
-const throwForbidden = (request: AdmissionRequest, why: string): never => {
-  throw forbidden(request.resource, request.name, why);
+const throwForbidden = (request: AdmissionRequest, reason: string): never => {
+  throw forbidden(request.resource, request.name, reason);
 };
 
 const quote = (text: string): string => JSON.stringify(text);

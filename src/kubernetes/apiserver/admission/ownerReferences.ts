@@ -34,8 +34,8 @@ export const ownerReferencesPermissionEnforcement: AdmissionPlugin = {
     const now: OwnerReference[] = request.object.metadata.ownerReferences ?? [];
     if (deepEqual(before, now)) return;
     const { group, resource } = request.resource;
-    const refuse = (why: string): never => {
-      throw forbidden(request.resource, request.name, why);
+    const refuse = (reason: string): never => {
+      throw forbidden(request.resource, request.name, reason);
     };
     if (!isAuthorized(request, 'delete', { group, resource, subresource: '', name: request.name }))
       refuse("cannot set an ownerRef on a resource you can't delete: , <nil>");

@@ -25,15 +25,15 @@ export const podNodeSelector: AdmissionPlugin = {
   offByDefault: true,
   mutate(request) {
     if (!isNewPod(request)) return;
-    const wanted = parseLabelList(annotationOf(request, 'scheduler.alpha.kubernetes.io/node-selector') ?? '');
+    const requirements = parseLabelList(annotationOf(request, 'scheduler.alpha.kubernetes.io/node-selector') ?? '');
     const own: Record<string, string> = request.object.spec.nodeSelector ?? {};
-    if (Object.entries(wanted).some(([key, value]) => own[key] !== undefined && own[key] !== value))
+    if (Object.entries(requirements).some(([key, value]) => own[key] !== undefined && own[key] !== value))
       throw forbidden(
         request.resource,
         request.name,
         'pod node label selector conflicts with its namespace node label selector',
       );
-    if (Object.keys(wanted).length > 0) request.object.spec.nodeSelector = { ...own, ...wanted };
+    if (Object.keys(requirements).length > 0) request.object.spec.nodeSelector = { ...own, ...requirements };
   },
 };
 

@@ -21,9 +21,9 @@ export const podResizeValidator: AdmissionPlugin = {
       return;
     const node = createAdmissionReader(request).find('nodes', object.spec.nodeName);
     if (!node) throw forbidden(request.resource, name, `node "${object.spec.nodeName}" not found`);
-    const wanted = podResources(object, 'requests');
+    const required = podResources(object, 'requests');
     const shortfalls = (['cpu', 'memory'] as const).flatMap((measure) => {
-      const requested = (wanted.get(measure)?.nanos ?? 0n) / units[measure];
+      const requested = (required.get(measure)?.nanos ?? 0n) / units[measure];
       const allocatable = parseQuantity(node.status?.allocatable?.[measure] ?? '0').nanos / units[measure];
       return requested > allocatable ? [`${measure}, requested: ${requested}, allocatable: ${allocatable}`] : [];
     });

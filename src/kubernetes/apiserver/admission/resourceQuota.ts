@@ -50,7 +50,7 @@ function checkQuota(request: AdmissionRequest, quota: ResourceQuota, delta: Quot
   const names = Object.keys(delta)
     .filter((name) => quota.spec.hard?.[name] !== undefined)
     .sort();
-  const refuse = (why: string) => forbidden(request.resource, request.name, why);
+  const refuse = (reason: string) => forbidden(request.resource, request.name, reason);
   if (isRequestFor(request, 'pods') && !request.old) {
     const counted = Object.keys(quota.spec.hard ?? {})
       .filter((name) => resourceForQuotaName(name) === 'pods')

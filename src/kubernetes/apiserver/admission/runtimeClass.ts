@@ -6,10 +6,10 @@ import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isR
 
 function resolveRuntimeClass(request: AdmissionRequest<Pod>): RuntimeClass | undefined {
   const { operation, subresource, object, resource, name } = request;
-  const wanted = object?.spec?.runtimeClassName;
-  if (operation !== 'CREATE' || subresource || !wanted) return undefined;
-  const found = createAdmissionReader(request).find('runtimeclasses.node.k8s.io', wanted);
-  if (!found) throw forbidden(resource, name, `pod rejected: RuntimeClass ${JSON.stringify(wanted)} not found`);
+  const requested = object?.spec?.runtimeClassName;
+  if (operation !== 'CREATE' || subresource || !requested) return undefined;
+  const found = createAdmissionReader(request).find('runtimeclasses.node.k8s.io', requested);
+  if (!found) throw forbidden(resource, name, `pod rejected: RuntimeClass ${JSON.stringify(requested)} not found`);
   return found;
 }
 
@@ -25,7 +25,7 @@ function setScheduling(request: AdmissionRequest<Pod>, { nodeSelector, toleratio
     );
   }
   if (nodeSelector) spec.nodeSelector = { ...own, ...nodeSelector };
-  const added = (tolerations ?? []).filter((t) => !(spec.tolerations ?? []).some((mine) => deepEqual(mine, t)));
+  const added = (tolerations ?? []).filter((t) => !(spec.tolerations ?? []).some((existing) => deepEqual(existing, t)));
   if (added.length > 0) spec.tolerations = [...(spec.tolerations ?? []), ...structuredClone(added)];
 }
 

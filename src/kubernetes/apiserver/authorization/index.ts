@@ -40,9 +40,9 @@ export function formatForbiddenMessage(
   { user, verb, isResource, path, group, resource, subresource, namespace }: AuthorizationAttributes,
   reason = '',
 ): string {
-  const why = reason ? `: ${reason}` : '';
-  if (!isResource) return `User ${JSON.stringify(user.name)} cannot ${verb} path ${JSON.stringify(path)}${why}`;
+  const cause = reason ? `: ${reason}` : '';
+  if (!isResource) return `User ${JSON.stringify(user.name)} cannot ${verb} path ${JSON.stringify(path)}${cause}`;
   const resourcePath = subresource ? `${resource}/${subresource}` : resource;
   const where = namespace ? ` in the namespace ${JSON.stringify(namespace)}` : ' at the cluster scope';
-  return `User ${JSON.stringify(user.name)} cannot ${verb} resource ${JSON.stringify(resourcePath)} in API group ${JSON.stringify(group)}${where}${why}`;
+  return `User ${JSON.stringify(user.name)} cannot ${verb} resource ${JSON.stringify(resourcePath)} in API group ${JSON.stringify(group)}${where}${cause}`;
 }

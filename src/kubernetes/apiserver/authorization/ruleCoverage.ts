@@ -2,26 +2,28 @@
 // uncovered ones back into rules.
 import type { RbacRule } from './rbac.ts';
 
-const coversAll = (held: readonly string[] = [], wanted: readonly string[] = []): boolean =>
-  held.includes('*') || wanted.every((item) => held.includes(item));
+const coversAll = (granted: readonly string[] = [], required: readonly string[] = []): boolean =>
+  granted.includes('*') || required.every((item) => granted.includes(item));
 
-const coversResource = (held: readonly string[] = [], wanted: string): boolean => {
-  const slash = wanted.indexOf('/');
-  return held.includes('*') || held.includes(wanted) || (slash >= 0 && held.includes(`*${wanted.slice(slash)}`));
+const coversResource = (granted: readonly string[] = [], required: string): boolean => {
+  const slash = required.indexOf('/');
+  return (
+    granted.includes('*') || granted.includes(required) || (slash >= 0 && granted.includes(`*${required.slice(slash)}`))
+  );
 };
 
-const coversUrl = (held: readonly string[] = [], wanted: string): boolean =>
-  held.some((url) => url === wanted || (url.endsWith('*') && wanted.startsWith(url.slice(0, -1))));
+const coversUrl = (granted: readonly string[] = [], required: string): boolean =>
+  granted.some((url) => url === required || (url.endsWith('*') && required.startsWith(url.slice(0, -1))));
 
-function coversPermission(held: RbacRule, permission: RbacRule): boolean {
+function coversPermission(granted: RbacRule, permission: RbacRule): boolean {
   const names =
-    !held.resourceNames?.length ||
-    (permission.resourceNames?.length ? coversAll(held.resourceNames, permission.resourceNames) : false);
-  const resources = (permission.resources ?? []).every((resource) => coversResource(held.resources, resource));
-  const urls = (permission.nonResourceURLs ?? []).every((url) => coversUrl(held.nonResourceURLs, url));
+    !granted.resourceNames?.length ||
+    (permission.resourceNames?.length ? coversAll(granted.resourceNames, permission.resourceNames) : false);
+  const resources = (permission.resources ?? []).every((resource) => coversResource(granted.resources, resource));
+  const urls = (permission.nonResourceURLs ?? []).every((url) => coversUrl(granted.nonResourceURLs, url));
   return (
-    coversAll(held.verbs, permission.verbs) &&
-    coversAll(held.apiGroups, permission.apiGroups) &&
+    coversAll(granted.verbs, permission.verbs) &&
+    coversAll(granted.apiGroups, permission.apiGroups) &&
     resources &&
     urls &&
     names
@@ -69,9 +71,9 @@ function compact(permissions: readonly RbacRule[]): RbacRule[] {
 }
 
 /** Returns the permissions in `wanted` that `held` does not grant. */
-export function findUncoveredRules(held: readonly RbacRule[], wanted: readonly RbacRule[]): RbacRule[] {
+export function findUncoveredRules(granted: readonly RbacRule[], required: readonly RbacRule[]): RbacRule[] {
   return compact(
-    wanted.flatMap(breakDownRule).filter((permission) => !held.some((rule) => coversPermission(rule, permission))),
+    required.flatMap(breakDownRule).filter((permission) => !granted.some((rule) => coversPermission(rule, permission))),
   );
 }
 
@@ -84,8 +86,8 @@ export function formatPolicyRule({ apiGroups, resources, nonResourceURLs, resour
     ['ResourceNames', resourceNames],
     ['Verbs', verbs],
   ];
-  const shown = parts
+  const displayed = parts
     .filter(([, list]) => list?.length)
     .map(([name, list]) => `${name}:[${list?.map((item) => JSON.stringify(item)).join(' ')}]`);
-  return `{${shown.join(', ')}}`;
+  return `{${displayed.join(', ')}}`;
 }

@@ -26,7 +26,7 @@ const reasons: Readonly<Record<string, string>> = {
 const toArray = (value: Json): string[] => (Array.isArray(value) ? value : value ? [value] : []);
 
 /** Returns the names that other CRDs in the group already use. Resource names and kinds are checked separately. */
-function takenNames(others: readonly KubeObject[], fields: readonly string[]): Set<string> {
+function usedNames(others: readonly KubeObject[], fields: readonly string[]): Set<string> {
   return new Set(others.flatMap(({ status }) => fields.flatMap((field) => toArray(status?.acceptedNames?.[field]))));
 }
 
@@ -43,15 +43,15 @@ function formatNameConflict(used: readonly string[]): string {
 function acceptNames(definition: KubeObject, others: readonly KubeObject[]): Names {
   const { names } = definition.spec;
   const before = definition.status?.acceptedNames ?? {};
-  const taken = {
-    resources: takenNames(others, ['plural', 'singular', 'shortNames']),
-    kinds: takenNames(others, ['kind', 'listKind']),
+  const inUse = {
+    resources: usedNames(others, ['plural', 'singular', 'shortNames']),
+    kinds: usedNames(others, ['kind', 'listKind']),
   };
   const accepted: Json = names.categories ? { categories: names.categories } : {};
   let conflict: { reason: string; message: string } | undefined;
   for (const field of nameFields) {
     const used = toArray(names[field]).filter((name) =>
-      (field === 'kind' || field === 'listKind' ? taken.kinds : taken.resources).has(name),
+      (field === 'kind' || field === 'listKind' ? inUse.kinds : inUse.resources).has(name),
     );
     // If there are several conflicts, the last one is reported.
     if (used.length > 0) conflict = { reason: reasons[field] as string, message: formatNameConflict(used) };

@@ -28,7 +28,7 @@ const shared = ({ tag, id, action, kind }: OpenApiOperation): Json => ({
 });
 
 function operationV3(operation: OpenApiOperation): Json {
-  const { method, query, body, answer } = operation;
+  const { method, query, body, response } = operation;
   const content = (types: readonly string[], type: string): Json =>
     Object.fromEntries(types.map((each) => [each, { schema: { $ref: `${v3.prefix}${type}` } }]));
   return {
@@ -43,13 +43,13 @@ function operationV3(operation: OpenApiOperation): Json {
         }
       : {}),
     responses: Object.fromEntries(
-      codesOf(method).map((code) => [code, { description: 'OK', content: content(responseContentTypes, answer) }]),
+      codesOf(method).map((code) => [code, { description: 'OK', content: content(responseContentTypes, response) }]),
     ),
   };
 }
 
 function operationV2(operation: OpenApiOperation): Json {
-  const { method, query, body, answer } = operation;
+  const { method, query, body, response } = operation;
   const fields = query.map(({ name, type }: OpenApiParameter) => ({ name, in: 'query', type, uniqueItems: true }));
   return {
     ...shared(operation),
@@ -70,7 +70,7 @@ function operationV2(operation: OpenApiOperation): Json {
       ...fields,
     ],
     responses: Object.fromEntries(
-      codesOf(method).map((code) => [code, { description: 'OK', schema: { $ref: `${v2.prefix}${answer}` } }]),
+      codesOf(method).map((code) => [code, { description: 'OK', schema: { $ref: `${v2.prefix}${response}` } }]),
     ),
   };
 }

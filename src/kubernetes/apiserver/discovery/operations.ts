@@ -12,7 +12,7 @@ export interface OpenApiOperation {
   query: readonly OpenApiParameter[];
   /** The type of the request body and its accepted content types. */
   body?: { type: string; accepts: readonly string[] };
-  answer: string;
+  response: string;
   tag: string;
   id: string;
 }
@@ -61,23 +61,23 @@ const any = ['*/*'];
 
 type Shape = Pick<OpenApiOperation, 'method' | 'action' | 'query'> & {
   of?: 'itself' | 'patch' | 'deleteOptions';
-  answers?: 'list' | 'status';
+  responseKind?: 'list' | 'status';
 };
 
 const shapes: Readonly<Record<string, Shape>> = {
-  list: { method: 'get', action: 'list', query: listing, answers: 'list' },
+  list: { method: 'get', action: 'list', query: listing, responseKind: 'list' },
   create: { method: 'post', action: 'post', query: writing, of: 'itself' },
   deletecollection: {
     method: 'delete',
     action: 'deletecollection',
     query: [...deleting, ...listing],
     of: 'deleteOptions',
-    answers: 'status',
+    responseKind: 'status',
   },
   get: { method: 'get', action: 'get', query: [] },
   update: { method: 'put', action: 'put', query: writing, of: 'itself' },
   patch: { method: 'patch', action: 'patch', query: [...writing, ...booleanParams('force')], of: 'patch' },
-  delete: { method: 'delete', action: 'delete', query: deleting, of: 'deleteOptions', answers: 'status' },
+  delete: { method: 'delete', action: 'delete', query: deleting, of: 'deleteOptions', responseKind: 'status' },
 };
 
 const onCollection = ['list', 'create', 'deletecollection'];
@@ -91,7 +91,7 @@ interface Subject {
 }
 
 function operationOf({ resource, kind, type, part }: Subject, verb: string, isNamespaced: boolean): OpenApiOperation {
-  const { of, answers, ...shape } = shapes[verb] as Shape;
+  const { of, responseKind, ...shape } = shapes[verb] as Shape;
   const bodies = {
     itself: { type, accepts: any },
     patch: {
@@ -107,7 +107,7 @@ function operationOf({ resource, kind, type, part }: Subject, verb: string, isNa
     query: [...pretty, ...shape.query],
     kind,
     ...(of ? { body: bodies[of] } : {}),
-    answer: answers === 'list' ? listTypeNameOf(resource) : answers === 'status' ? statusType : type,
+    response: responseKind === 'list' ? listTypeNameOf(resource) : responseKind === 'status' ? statusType : type,
     tag: `${group}_${resource.version}`,
     id: `${verb}${camel(group)}${camel(resource.version)}${isNamespaced ? 'Namespaced' : ''}${resource.kind}${camel(part)}`,
   };

@@ -73,7 +73,7 @@ export function collectOpenApiSchemas(
     {},
     ...resources.filter((r) => r.isCustom).map((r) => buildCustomResourceSchemas(r, dialect.version)),
   );
-  const wanted = [
+  const requested = [
     ...resources.flatMap((r) => [
       r.typeName,
       listTypeNameOf(r),
@@ -82,7 +82,7 @@ export function collectOpenApiSchemas(
     ...(resources.some((r) => r.verbs.length > 0) ? [patchType, deleteOptionsType, statusType] : []),
   ].filter(Boolean);
   const schemas: Record<string, Json> = {};
-  const seen = new Set(wanted);
+  const seen = new Set(requested);
   for (const name of seen) {
     const schema = own[name] ?? getDescribedSchema(name, release);
     if (schema) schemas[name] = convertSchema(schema, dialect, (other) => seen.add(other));

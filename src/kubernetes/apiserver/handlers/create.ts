@@ -17,8 +17,8 @@ export function handleCreate(context: ResourceContext): ApiHandlerResult {
   const object = decodeObject(context);
   ensureRequestNamespace(context, object);
   if (resource.namespaced && !info.namespace) throw badRequest('an empty namespace may not be set during creation');
-  const { answer } = registryHooksOf(resource);
-  if (answer) return { code: 201, body: answer(context, object) };
+  const { toResponse } = registryHooksOf(resource);
+  if (toResponse) return { code: 201, body: toResponse(context, object) };
   return { code: 201, body: toServed(resource, createObject(context, object)) };
 }
 
@@ -30,11 +30,11 @@ function checkUid({ resource, info }: ResourceContext, object: Json, old: KubeOb
   const { uid } = object.metadata;
   const name = info.name as string;
   if (!uid || uid === old?.metadata.uid) return;
-  const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old?.metadata.uid ?? ''}`;
+  const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old?.metadata.uid ?? ''}`;
   throw conflict(
     resource,
     name,
-    `StorageError: invalid object, Code: 4, Key: ${storageKeyOf(resource, info.namespace, name)}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`,
+    `StorageError: invalid object, Code: 4, Key: ${storageKeyOf(resource, info.namespace, name)}, ResourceVersion: 0, AdditionalErrorMsg: ${reason}`,
   );
 }
 

@@ -29,7 +29,8 @@ function checkPreconditions({ resource }: ResourceContext, object: KubeObject, o
   const { uid, resourceVersion } = options.preconditions ?? {};
   const { name, uid: ownUid, resourceVersion: ownVersion } = object.metadata;
   // As upstream, the error names the kind instead of the resource.
-  const preconditionConflict = (why: string) => conflict({ group: resource.group, resource: resource.kind }, name, why);
+  const preconditionConflict = (reason: string) =>
+    conflict({ group: resource.group, resource: resource.kind }, name, reason);
   if (uid && uid !== ownUid)
     throw preconditionConflict(
       `the UID in the precondition (${uid}) does not match the UID in record (${ownUid}). The object might have been deleted and then recreated`,
@@ -114,7 +115,7 @@ export function handleDelete(context: ResourceContext): ApiHandlerResult {
     kind: resource.resource,
     uid: object.metadata.uid,
   };
-  if (registryHooksOf(resource).answersWithDeleted) return { code: 200, body: object };
+  if (registryHooksOf(resource).returnsDeletedObject) return { code: 200, body: object };
   return { code: 200, body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details } };
 }
 

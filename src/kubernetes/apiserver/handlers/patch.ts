@@ -138,12 +138,14 @@ function sortTouchedKeys(value: Json, patch: Json): Json {
  * Builds the error for a result that does not match its type. It shows the patch for a strategic merge patch, and the
  * patched object otherwise.
  */
-function invalidPatchError({ request }: ResourceContext, result: Json, why: string): ApiError {
+function invalidPatchError({ request }: ResourceContext, result: Json, reason: string): ApiError {
   const { body, headers } = request;
   const isStrategic = (headers?.contentType ?? strategic) === strategic;
   const text = (): string =>
     toCompactJson(sortTouchedKeys(inFieldOrder(result), Array.isArray(body) ? touchedPaths(body) : body), false);
-  return invalid({ group: '', resource: '' }, '', [invalidValue('patch', isStrategic ? goValue(body) : text(), why)]);
+  return invalid({ group: '', resource: '' }, '', [
+    invalidValue('patch', isStrategic ? goValue(body) : text(), reason),
+  ]);
 }
 
 export function handlePatch(context: ResourceContext): ApiHandlerResult {
@@ -152,7 +154,7 @@ export function handlePatch(context: ResourceContext): ApiHandlerResult {
   const stored = getObject(context);
   const old = toServed(context.resource, stored);
   const result = applyRequestPatch(context, old);
-  const draft = decodeObject(context, result, (why) => invalidPatchError(context, result, why));
+  const draft = decodeObject(context, result, (reason) => invalidPatchError(context, result, reason));
   ensureRequestNamespace(context, draft);
   if (draft.metadata.name !== old.metadata.name)
     throw badRequest(

@@ -29,10 +29,10 @@ function toWatchEvent(change: StoredChange, matches: (object: KubeObject) => boo
   const wasIn = change.old !== undefined && matches(change.old);
   if (isIn) return { type: wasIn ? 'MODIFIED' : 'ADDED', object: change.object };
   if (!wasIn) return undefined;
-  const gone = change.object
+  const removed = change.object
     ? { ...change.old, metadata: { ...change.old?.metadata, resourceVersion: change.object.metadata.resourceVersion } }
     : change.old;
-  return { type: 'DELETED', object: gone };
+  return { type: 'DELETED', object: removed };
 }
 
 function changesSince(context: ResourceContext, revision: number): ClientWatchEvent[] {

@@ -13,7 +13,8 @@ export function bindPodToNode(context: ResourceContext, podName: string, binding
   const pod = pods && server.storage.get(pods, info.namespace, podName);
   const gr = { group: '', resource: 'pods' };
   if (!pods || !pod) throw notFound(gr, podName);
-  const refuse = (why: string) => conflict({ group: '', resource: 'pods/binding' }, podName, `pod ${podName} ${why}`);
+  const refuse = (reason: string) =>
+    conflict({ group: '', resource: 'pods/binding' }, podName, `pod ${podName} ${reason}`);
   if (pod.metadata.deletionTimestamp) throw refuse('is being deleted, cannot be assigned to a host');
   if (pod.spec.nodeName) throw refuse(`is already assigned to node ${JSON.stringify(pod.spec.nodeName)}`);
   if (pod.spec.schedulingGates?.length) throw refuse('has non-empty .spec.schedulingGates');
@@ -48,7 +49,7 @@ export function bindPodToNode(context: ResourceContext, podName: string, binding
 }
 
 export const bindings: RegistryHooks = {
-  answer(context, binding) {
+  toResponse(context, binding) {
     bindPodToNode(context, binding.metadata.name, binding);
     return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
   },

@@ -46,8 +46,8 @@ function listReadyRanges({ server }: ResourceContext): IpRange[] {
 }
 
 /** An address is in use if another Service has it, or if a user has reserved it with an IPAddress. */
-function isInUse({ server }: ResourceContext, address: string, taken: ReadonlySet<string>): boolean {
-  if (taken.has(address)) return true;
+function isInUse({ server }: ResourceContext, address: string, used: ReadonlySet<string>): boolean {
+  if (used.has(address)) return true;
   const reservation = server.storage.get(networkingResource('ipaddresses'), undefined, address);
   return reservation !== undefined && !isManagedByAllocator(reservation);
 }
@@ -65,7 +65,7 @@ function* candidateAddresses({ base, size }: IpRange, draw: (limit: number) => n
 }
 
 /** Picks a free address. As upstream, any ready range may be tried first. `taken` has the other Services' addresses. */
-export function pickClusterIp(context: ResourceContext, { metadata }: Json, taken: ReadonlySet<string>): string {
+export function pickClusterIp(context: ResourceContext, { metadata }: Json, used: ReadonlySet<string>): string {
   const ranges = listReadyRanges(context);
   const draw = (purpose: string, limit: number): number =>
     seededInt(limit, context.server.options.seed, purpose, metadata.namespace, metadata.name);
@@ -74,7 +74,7 @@ export function pickClusterIp(context: ResourceContext, { metadata }: Json, take
     // A dry run does not allocate an address.
     if (context.dryRun) return numberToIp(range.base);
     for (const address of candidateAddresses(range, (limit) => draw('cluster-ip', limit)))
-      if (!isInUse(context, address, taken)) return address;
+      if (!isInUse(context, address, used)) return address;
   }
   throw internalError('failed to allocate a serviceIP: range is full');
 }
@@ -83,12 +83,12 @@ export function pickClusterIp(context: ResourceContext, { metadata }: Json, take
 export function checkClusterIp(
   context: ResourceContext,
   address: string,
-  taken: ReadonlySet<string>,
+  used: ReadonlySet<string>,
 ): string | undefined {
   const ranges = listReadyRanges(context);
   const n = ipToNumber(address);
   if (ranges.some(({ base, size }) => n > base && n < base + size - 1))
-    return !context.dryRun && isInUse(context, address, taken) ? 'provided IP is already allocated' : undefined;
+    return !context.dryRun && isInUse(context, address, used) ? 'provided IP is already allocated' : undefined;
   // The message differs: a dry run checks against a single range, while a real request looks for a matching range.
   return context.dryRun && ranges[0]
     ? `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${ranges[0].cidr}`

@@ -15,7 +15,7 @@ export interface RegistryHooks {
   /** Finalizers added to the object when it is marked for deletion. */
   readonly deletionFinalizers?: readonly string[];
   /** DELETE responds with the deleted object instead of a Status. */
-  readonly answersWithDeleted?: boolean;
+  readonly returnsDeletedObject?: boolean;
   /** PUT creates the object if it does not exist. */
   readonly createsOnUpdate?: boolean;
   /** Create keeps the status sent in the request. */
@@ -23,5 +23,5 @@ export interface RegistryHooks {
   /** For virtual (unstored) resources: `find` and `list` serve reads, and `answer` builds the response to a create. */
   find?(context: ResourceContext, name: string): KubeObject | undefined;
   list?(context: ResourceContext): KubeObject[];
-  answer?(context: ResourceContext, object: Json): Json;
+  toResponse?(context: ResourceContext, object: Json): Json;
 }

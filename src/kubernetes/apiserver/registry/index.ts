@@ -12,7 +12,7 @@ import { roleHooks, roleBindingHooks } from './roles.ts';
 import { services } from './services.ts';
 import type { RegistryHooks } from './hooks.ts';
 
-const returnsDeletedObject: RegistryHooks = { answersWithDeleted: true };
+const returnsDeletedObject: RegistryHooks = { returnsDeletedObject: true };
 const createsOnUpdate: RegistryHooks = { createsOnUpdate: true };
 
 /** Keyed by group-qualified resource name. Keep each entry on one line. */
@@ -30,7 +30,7 @@ const hooks: Readonly<Record<string, RegistryHooks>> = {
   podtemplates: returnsDeletedObject,
   resourcequotas: returnsDeletedObject,
   serviceaccounts: returnsDeletedObject,
-  services: { ...services, answersWithDeleted: true, createsOnUpdate: true },
+  services: { ...services, returnsDeletedObject: true, createsOnUpdate: true },
   'clusterrolebindings.rbac.authorization.k8s.io': { ...roleBindingHooks, createsOnUpdate: true },
   'clusterroles.rbac.authorization.k8s.io': { ...roleHooks, createsOnUpdate: true },
   'csidrivers.storage.k8s.io': returnsDeletedObject,

@@ -96,11 +96,11 @@ function evaluateAccessReview(context: ResourceContext, review: Json, user: Auth
 }
 
 export const selfAccessReview: RegistryHooks = {
-  answer: (context, review) => evaluateAccessReview(context, review, context.user),
+  toResponse: (context, review) => evaluateAccessReview(context, review, context.user),
 };
 
 export const accessReview: RegistryHooks = {
-  answer: (context, review) =>
+  toResponse: (context, review) =>
     evaluateAccessReview(context, review, { name: review.spec.user ?? '', groups: review.spec.groups ?? [] }),
 };
 
@@ -112,11 +112,11 @@ const userStatus = ({ name, uid, groups, extra }: AuthenticatedUser): Json => ({
 });
 
 export const selfReview: RegistryHooks = {
-  answer: (context, review) => ({ ...review, status: { userInfo: userStatus(context.user) } }),
+  toResponse: (context, review) => ({ ...review, status: { userInfo: userStatus(context.user) } }),
 };
 
 export const tokenReview: RegistryHooks = {
-  answer(context, review) {
+  toResponse(context, review) {
     const { token, audiences } = review.spec;
     if (!token) throw badRequest('token is required for TokenReview in authentication');
     try {
@@ -135,7 +135,7 @@ export const tokenReview: RegistryHooks = {
 
 /** Lists the rules that the RBAC authorizer grants the requesting user in a namespace. */
 export const selfRulesReview: RegistryHooks = {
-  answer(context, review) {
+  toResponse(context, review) {
     const resourceRules: Json[] = [];
     const nonResourceRules: Json[] = [];
     if (context.user.groups.includes('system:masters')) {

@@ -45,12 +45,12 @@ function changesOnlyReferences(object: Json, old: KubeObject | undefined): boole
 function confirmNoEscalation(context: ResourceContext, object: Json, rules: readonly RbacRule[]): void {
   const { user, info, server, resource } = context;
   const errors: string[] = [];
-  const held: RbacRule[] = [];
+  const granted: RbacRule[] = [];
   for (const grant of iterateRbacGrants(user, info.namespace, server.rules)) {
     if (grant.missing) errors.push(grant.missing);
-    held.push(...grant.rules);
+    granted.push(...grant.rules);
   }
-  const missing = findUncoveredRules(held, rules);
+  const missing = findUncoveredRules(granted, rules);
   if (missing.length === 0) return;
   const groups = `[${user.groups.map((name) => JSON.stringify(name)).join(' ')}]`;
   const lines = [...new Set(missing.map(formatPolicyRule))].sort();

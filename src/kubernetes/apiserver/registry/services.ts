@@ -15,8 +15,8 @@ const listOtherServices = (context: ResourceContext, object: Json): KubeObject[]
     .list(context.resource, undefined)
     .filter((s) => s.metadata.name !== object.metadata.name || s.metadata.namespace !== object.metadata.namespace);
 
-const invalidServiceError = (object: Json, field: string, value: unknown, why: string) =>
-  invalid({ group: '', resource: 'Service' }, object.metadata.name, [invalidValue(field, value, why)]);
+const invalidServiceError = (object: Json, field: string, value: unknown, reason: string) =>
+  invalid({ group: '', resource: 'Service' }, object.metadata.name, [invalidValue(field, value, reason)]);
 
 function allocateAddress(context: ResourceContext, object: Json, old: KubeObject | undefined): void {
   const { spec } = object;
@@ -29,12 +29,17 @@ function allocateAddress(context: ResourceContext, object: Json, old: KubeObject
   spec.clusterIP ||= spec.clusterIPs?.[0];
   // An allocated address is immutable. Validation rejects any attempt to change it.
   if (spec.clusterIP !== 'None' && !old?.spec.clusterIP) {
-    const taken = new Set(listOtherServices(context, object).map((s) => s.spec.clusterIP));
+    const used = new Set(listOtherServices(context, object).map((s) => s.spec.clusterIP));
     const requested: string = spec.clusterIP ?? '';
-    const why = /^\d+(\.\d+){3}$/.test(requested) && checkClusterIp(context, requested, taken);
-    if (why)
-      throw invalidServiceError(object, 'spec.clusterIPs', [requested], `failed to allocate IP ${requested}: ${why}`);
-    spec.clusterIP ||= pickClusterIp(context, object, taken);
+    const reason = /^\d+(\.\d+){3}$/.test(requested) && checkClusterIp(context, requested, used);
+    if (reason)
+      throw invalidServiceError(
+        object,
+        'spec.clusterIPs',
+        [requested],
+        `failed to allocate IP ${requested}: ${reason}`,
+      );
+    spec.clusterIP ||= pickClusterIp(context, object, used);
   }
   spec.clusterIPs ??= [spec.clusterIP];
   if (spec.clusterIPs.length === 0) spec.clusterIPs = [spec.clusterIP];
@@ -56,7 +61,7 @@ function pickNodePort(
   context: ResourceContext,
   object: Json,
   port: Json,
-  taken: ReadonlySet<number>,
+  used: ReadonlySet<number>,
   given: readonly number[],
 ): number {
   if (context.dryRun) return given.length > 0 ? Math.max(...given) + 1 : firstDummyPort;
@@ -73,7 +78,7 @@ function pickNodePort(
   );
   for (let i = 0; i < size; i++) {
     const candidate = first + ((start + i) % size);
-    if (!taken.has(candidate)) return candidate;
+    if (!used.has(candidate)) return candidate;
   }
   throw internalError('failed to allocate a nodePort: range is full');
 }
@@ -83,7 +88,7 @@ function checkNodePort(
   object: Json,
   index: number,
   nodePort: number,
-  taken: ReadonlySet<number>,
+  used: ReadonlySet<number>,
 ): void {
   const { first, last } = context.server.options.flags().nodePorts;
   const field = `spec.ports[${index}].nodePort`;
@@ -94,14 +99,14 @@ function checkNodePort(
       nodePort,
       `provided port is not in the valid range. The range of valid ports is ${first}-${last}`,
     );
-  if (taken.has(nodePort)) throw invalidServiceError(object, field, nodePort, 'provided port is already allocated');
+  if (used.has(nodePort)) throw invalidServiceError(object, field, nodePort, 'provided port is already allocated');
 }
 
 /**
  * On a new Service, ports with the same port number share a node port regardless of protocol, as in upstream's
  * initNodePorts.
  */
-function initNodePorts(context: ResourceContext, object: Json, taken: Set<number>): void {
+function initNodePorts(context: ResourceContext, object: Json, used: Set<number>): void {
   const ports: Json[] = object.spec.ports ?? [];
   const shared = new Map<number, number>();
   const given: number[] = [];
@@ -109,11 +114,11 @@ function initNodePorts(context: ResourceContext, object: Json, taken: Set<number
     const known = shared.get(port.port);
     port.nodePort ||= known ?? ports.find((other) => other.port === port.port && other.nodePort)?.nodePort;
     if (port.nodePort && port.nodePort === known) continue;
-    if (port.nodePort) checkNodePort(context, object, index, port.nodePort, taken);
-    else port.nodePort = pickNodePort(context, object, port, taken, given);
+    if (port.nodePort) checkNodePort(context, object, index, port.nodePort, used);
+    else port.nodePort = pickNodePort(context, object, port, used, given);
     if (known === undefined) shared.set(port.port, port.nodePort);
     given.push(port.nodePort);
-    taken.add(port.nodePort);
+    used.add(port.nodePort);
   }
 }
 
@@ -126,9 +131,9 @@ function allocateNodePorts(context: ResourceContext, object: Json, old: KubeObje
       if (old && usesNodePorts(old.spec) && before.some((b) => b.nodePort === port.nodePort)) delete port.nodePort;
     return;
   }
-  const taken = new Set(listOtherServices(context, object).flatMap(portsOf));
+  const used = new Set(listOtherServices(context, object).flatMap(portsOf));
   if (!old) {
-    initNodePorts(context, object, taken);
+    initNodePorts(context, object, used);
     return;
   }
   const own = new Set(portsOf(old));
@@ -137,10 +142,10 @@ function allocateNodePorts(context: ResourceContext, object: Json, old: KubeObje
     port.nodePort ||= before.find((b) => b.port === port.port && b.protocol === port.protocol)?.nodePort;
     if (port.nodePort) {
       if (own.has(port.nodePort) || given.includes(port.nodePort)) continue;
-      checkNodePort(context, object, index, port.nodePort, taken);
-    } else port.nodePort = pickNodePort(context, object, port, taken, given);
+      checkNodePort(context, object, index, port.nodePort, used);
+    } else port.nodePort = pickNodePort(context, object, port, used, given);
     given.push(port.nodePort);
-    taken.add(port.nodePort);
+    used.add(port.nodePort);
   }
 }
 
@@ -157,7 +162,7 @@ function allocateHealthCheckPort(context: ResourceContext, object: Json, old: Ku
   }
   if (old?.spec.healthCheckNodePort) spec.healthCheckNodePort ||= old.spec.healthCheckNodePort;
   if (spec.healthCheckNodePort && spec.healthCheckNodePort === old?.spec.healthCheckNodePort) return;
-  const taken = new Set(
+  const used = new Set(
     [...listOtherServices(context, object), object]
       .flatMap((service) => (service.spec.ports ?? []).map((port: Json) => port.nodePort))
       .concat(listOtherServices(context, object).map((s) => s.spec.healthCheckNodePort)),
@@ -167,10 +172,10 @@ function allocateHealthCheckPort(context: ResourceContext, object: Json, old: Ku
       context,
       object,
       { port: 'health-check' },
-      taken,
+      used,
       portsOf(object as KubeObject),
     );
-  else if (taken.has(spec.healthCheckNodePort))
+  else if (used.has(spec.healthCheckNodePort))
     throw internalError(
       `failed to allocate requested HealthCheck NodePort ${spec.healthCheckNodePort}: provided port is already allocated`,
     );

@@ -14,7 +14,7 @@ export const attach: SubresourceHandlers = {
     if (isProbe) return preflightOkResponse;
     const open = queryFlag(context.request, 'stdin');
     const request = { terminal: queryFlag(context.request, 'tty'), session, ...(open ? { input: stdin } : {}) };
-    const answer = kubelet.attach(pod, container, request);
-    return { code: 200, body: open ? answer : { follow: true } };
+    const response = kubelet.attach(pod, container, request);
+    return { code: 200, body: open ? response : { follow: true } };
   },
 };

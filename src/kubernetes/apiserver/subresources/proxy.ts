@@ -51,9 +51,10 @@ function forwardToPod(context: ResourceContext, pod: KubeObject, port: number, t
     client: '',
     ...(request.body === undefined ? {} : { body: JSON.stringify(request.body) }),
   };
-  const answer: WebResponse | undefined = kubeletFor(context, pod.spec.nodeName).requestPod(pod, port, forwarded);
-  if (!answer) throw unavailable(`error trying to reach service: dial tcp ${ip}:${port}: connect: connection refused`);
-  return { code: answer.status, body: answer.body };
+  const response: WebResponse | undefined = kubeletFor(context, pod.spec.nodeName).requestPod(pod, port, forwarded);
+  if (!response)
+    throw unavailable(`error trying to reach service: dial tcp ${ip}:${port}: connect: connection refused`);
+  return { code: response.status, body: response.body };
 }
 
 const firstPort = ({ spec }: KubeObject): number => spec.containers[0]?.ports?.[0]?.containerPort ?? 80;
@@ -68,12 +69,13 @@ function proxyToService(context: ResourceContext): ApiHandlerResult {
   const { tls, name, port } = parseProxyTarget(context.info.name as string);
   const service = find(context, 'services', context.info.namespace, name);
   const ports: Json[] = service.spec.ports ?? [];
-  const wanted = port
+  const requested = port
     ? ports.find((each) => String(each.port) === port || each.name === port)
     : ports.length === 1
       ? ports[0]
       : ports.find((each) => !each.name);
-  if (!wanted) throw unavailable(`no service port ${JSON.stringify(port)} found for service ${JSON.stringify(name)}`);
+  if (!requested)
+    throw unavailable(`no service port ${JSON.stringify(port)} found for service ${JSON.stringify(name)}`);
   const slices = context.server.resourceNamed('endpointslices.discovery.k8s.io');
   const own = slices
     ? context.server.storage
@@ -81,7 +83,7 @@ function proxyToService(context: ResourceContext): ApiHandlerResult {
         .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
     : [];
   for (const slice of own) {
-    const target = (slice.ports ?? []).find((each: Json) => (each.name ?? '') === (wanted.name ?? ''))?.port;
+    const target = (slice.ports ?? []).find((each: Json) => (each.name ?? '') === (requested.name ?? ''))?.port;
     const endpoint = ((slice.endpoints ?? []) as Json[]).find(
       (each) => each.conditions?.ready !== false && each.targetRef?.kind === 'Pod',
     );

@@ -24,9 +24,9 @@ const extendedExpirationSeconds = 365 * 24 * 3600;
 
 function checkExpiration(request: Json): void {
   const seconds = request.spec.expirationSeconds;
-  const refuse = (why: string) =>
+  const refuse = (reason: string) =>
     invalid({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, '', [
-      invalidValue('spec.expirationSeconds', seconds, why),
+      invalidValue('spec.expirationSeconds', seconds, reason),
     ]);
   if (seconds < minExpirationSeconds) throw refuse('may not specify a duration less than 10 minutes');
   if (seconds > maxExpirationSeconds) throw refuse('may not specify a duration larger than 2^32 seconds');

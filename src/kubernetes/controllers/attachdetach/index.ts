@@ -37,13 +37,13 @@ const getAttachmentName = ({ spec: { csi } }: PersistentVolume, node: string): s
 
 function detachUnused(client: Client): void {
   const users = client.list('pods').filter((pod) => pod.spec.nodeName && !isPodTerminal(pod));
-  const wanted = new Set(
+  const desired = new Set(
     users.flatMap((pod) =>
       listAttachableVolumes(pod, client).map((volume) => getAttachmentName(volume, pod.spec.nodeName ?? '')),
     ),
   );
   for (const { metadata } of client.list(attachments))
-    if (metadata.name.startsWith('csi-') && !wanted.has(metadata.name)) client.delete(attachments, metadata.name);
+    if (metadata.name.startsWith('csi-') && !desired.has(metadata.name)) client.delete(attachments, metadata.name);
 }
 
 export const attachDetach: Component = {
@@ -82,13 +82,13 @@ export const attachDetach: Component = {
       if (status?.attached) return undefined;
       const waited = now - parseTime(metadata.creationTimestamp);
       const since = waited % (attachTimeoutMs + retryDelayMs);
-      const why = `timed out waiting for external-attacher of ${driver} CSI driver to attach volume ${volumeHandle}`;
+      const reason = `timed out waiting for external-attacher of ${driver} CSI driver to attach volume ${volumeHandle}`;
       if (since === attachTimeoutMs)
         tryRecordEvent(context, 'attachdetach-controller', {
-          about: pod,
+          involvedObject: pod,
           type: 'Warning',
           reason: 'FailedAttachVolume',
-          message: `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${why}`,
+          message: `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${reason}`,
         });
       return afterAwakeTime(
         context,

@@ -109,7 +109,7 @@ function issue(
   now: Instant,
   seed: string,
 ): string {
-  const wanted =
+  const requested =
     object.spec.expirationSeconds === undefined ? longest : Math.min(longest, object.spec.expirationSeconds * 1000);
   const { subject, dnsNames, ips, publicKey } = request;
   return issueCertificate({
@@ -117,7 +117,7 @@ function issue(
     issuer: parseCertificate(certificate).subject,
     serial: BigInt(`0x${Buffer.from(seededBytes(16, seed, 'certificate', object.metadata.uid ?? '')).toString('hex')}`),
     notBefore: now - backdate,
-    notAfter: now + wanted - (wanted > shortLivedThresholdMs ? backdate : 0),
+    notAfter: now + requested - (requested > shortLivedThresholdMs ? backdate : 0),
     publicKey,
     signKey: key,
     usages: (object.spec.usages ?? []) as KeyUsage[],

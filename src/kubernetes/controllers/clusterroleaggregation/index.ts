@@ -39,9 +39,9 @@ function aggregateRules(role: ClusterRole, roles: readonly ClusterRole[]): Polic
   const found = new Map<string, PolicyRule>();
   const sorted = [...roles].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   for (const selector of role.aggregationRule!.clusterRoleSelectors ?? []) {
-    const taken = fromLabelSelector(selector);
+    const requirements = fromLabelSelector(selector);
     for (const other of sorted) {
-      if (other.metadata.name === role.metadata.name || !taken.matches(other.metadata.labels)) continue;
+      if (other.metadata.name === role.metadata.name || !requirements.matches(other.metadata.labels)) continue;
       for (const rule of other.rules ?? [])
         if (!found.has(toCanonicalJson(rule))) found.set(toCanonicalJson(rule), rule);
     }

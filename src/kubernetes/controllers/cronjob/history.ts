@@ -17,7 +17,7 @@ export const recordCronJobEvent = (
   reason: string,
   message: string,
   context: ComponentContext,
-): void => tryRecordEvent(context, cronJobControllerName, { about: cronJob, type, reason, message });
+): void => tryRecordEvent(context, cronJobControllerName, { involvedObject: cronJob, type, reason, message });
 
 export function deleteJob(cronJob: CronJob, job: Job, context: ComponentContext): void {
   ignoreNotFound(() =>

@@ -143,7 +143,7 @@ function cleanUpNodePods(
     }
     const message = `Found ${failed ? 'failed' : 'succeeded'} daemon pod ${keyOf(pod)} on node ${node}, will try to ${failed ? 'kill' : 'delete'} it`;
     tryRecordEvent(context, source, {
-      about: set,
+      involvedObject: set,
       type: failed ? 'Warning' : 'Normal',
       reason: failed ? 'FailedDaemonPod' : 'SucceededDaemonPod',
       message,
@@ -169,7 +169,7 @@ function createDaemonPod(set: DaemonSet, node: string, hash: string, context: Co
       buildDaemonPod(set, node, hash, set.metadata.annotations?.[generationAnnotation] ?? '1'),
     );
     tryRecordEvent(context, source, {
-      about: set,
+      involvedObject: set,
       type: 'Normal',
       reason: 'SuccessfulCreate',
       message: `Created pod: ${pod.metadata.name}`,
@@ -178,7 +178,7 @@ function createDaemonPod(set: DaemonSet, node: string, hash: string, context: Co
     if (!(error instanceof ApiError)) throw error;
     if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
     tryRecordEvent(context, source, {
-      about: set,
+      involvedObject: set,
       type: 'Warning',
       reason: 'FailedCreate',
       message: `Error creating: ${error.message}`,
@@ -191,7 +191,7 @@ function deleteDaemonPod(set: DaemonSet, pod: Pod, context: ComponentContext): v
   if (pod.metadata.deletionTimestamp) return;
   ignoreNotFound(() => context.client.delete('pods', pod.metadata.name, pod.metadata.namespace));
   tryRecordEvent(context, source, {
-    about: set,
+    involvedObject: set,
     type: 'Normal',
     reason: 'SuccessfulDelete',
     message: `Deleted pod: ${pod.metadata.name}`,

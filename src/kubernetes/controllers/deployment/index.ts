@@ -51,7 +51,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   if (selectsEverything(object)) {
     const message = 'This deployment is selecting all pods. A non-empty selector is required.';
     tryRecordEvent(context, deploymentControllerName, {
-      about: object,
+      involvedObject: object,
       type: 'Warning',
       reason: 'SelectingAll',
       message,
@@ -114,14 +114,14 @@ function syncScaling(rollout: DeploymentRollout): RequeueAt {
 
 function scaleReplicaSets(rollout: DeploymentRollout): void {
   const { deployment: object, newSet } = rollout;
-  const wanted = replicasOf(object);
+  const desired = replicasOf(object);
   const active = rollout.all.filter((set) => replicasOf(set) > 0);
   if (active.length <= 1) {
     const latest =
       active[0] ??
       newSet ??
       [...rollout.oldSets].sort((a, b) => (creationTimestampOf(a) < creationTimestampOf(b) ? 1 : -1))[0];
-    if (latest && (active.length === 1 || replicasOf(latest) !== wanted)) rollout.scale(latest, wanted);
+    if (latest && (active.length === 1 || replicasOf(latest) !== desired)) rollout.scale(latest, desired);
     return;
   }
   if (newSet && isSaturated(object, newSet)) {

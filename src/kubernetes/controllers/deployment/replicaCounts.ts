@@ -43,11 +43,11 @@ export function computeNewReplicaSetSize(
   all: readonly NewObject<ReplicaSet>[],
   newSet: NewObject<ReplicaSet>,
 ): number {
-  const wanted = replicasOf(deployment);
-  if (!isRolling(deployment)) return wanted;
-  const headroom = wanted + maxSurge(deployment) - totalReplicas(all);
+  const desired = replicasOf(deployment);
+  if (!isRolling(deployment)) return desired;
+  const headroom = desired + maxSurge(deployment) - totalReplicas(all);
   if (headroom <= 0) return replicasOf(newSet);
-  return replicasOf(newSet) + Math.min(headroom, wanted - replicasOf(newSet));
+  return replicasOf(newSet) + Math.min(headroom, desired - replicasOf(newSet));
 }
 
 /**
@@ -73,8 +73,8 @@ export function computeProportionalSizes(
   deployment: Deployment,
   active: readonly ReplicaSet[],
 ): Map<ReplicaSet, number> {
-  const wanted = replicasOf(deployment);
-  const allowed = wanted > 0 ? wanted + maxSurge(deployment) : 0;
+  const desired = replicasOf(deployment);
+  const allowed = desired > 0 ? desired + maxSurge(deployment) : 0;
   const toAdd = allowed - totalReplicas(active);
   // Largest first. Ties go to the newest when scaling up and to the oldest when scaling down.
   const sets = [...active].sort(
@@ -100,9 +100,9 @@ function getProportion(deployment: Deployment, set: ReplicaSet, toAdd: number, a
 
 /** Returns the replica change that preserves the ReplicaSet's share of the Deployment's previous maximum. */
 function fractionOf(deployment: Deployment, set: ReplicaSet): number {
-  const wanted = replicasOf(deployment);
-  if (wanted === 0) return -replicasOf(set);
+  const desired = replicasOf(deployment);
+  if (desired === 0) return -replicasOf(set);
   const before = Number(set.metadata.annotations?.[maxReplicasAnnotation]) || deployment.status?.replicas;
   if (!before) return 0;
-  return Math.round((replicasOf(set) * (wanted + maxSurge(deployment))) / before) - replicasOf(set);
+  return Math.round((replicasOf(set) * (desired + maxSurge(deployment))) / before) - replicasOf(set);
 }

@@ -142,7 +142,7 @@ function createNewReplicaSet(rollout: DeploymentRollout, revision: number): void
   rollout.newUid = set.metadata.uid;
   if (replicasOf(set) > 0) {
     tryRecordEvent(context, deploymentControllerName, {
-      about: deployment,
+      involvedObject: deployment,
       type: 'Normal',
       reason: 'ScalingReplicaSet',
       message: `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`,
@@ -181,11 +181,11 @@ function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): NewOb
     },
   };
   draft.spec.replicas = computeNewReplicaSetSize(deployment, [...rollout.all, draft], draft);
-  const wanted = replicasOf(deployment);
+  const desired = replicasOf(deployment);
   draft.metadata.annotations = {
     ...buildReplicaSetAnnotations(deployment, draft, revision),
-    [desiredReplicasAnnotation]: String(wanted),
-    [maxReplicasAnnotation]: String(wanted + maxSurge(deployment)),
+    [desiredReplicasAnnotation]: String(desired),
+    [maxReplicasAnnotation]: String(desired + maxSurge(deployment)),
   };
   return draft;
 }
@@ -196,10 +196,14 @@ function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): NewOb
  */
 function handleNameCollision(rollout: DeploymentRollout, draft: NewObject<ReplicaSet>, error: unknown): void {
   const { deployment, context } = rollout;
-  const there = context.client.find('replicasets.apps', draft.metadata.name, draft.metadata.namespace);
-  if (there && isControlledBy(there, deployment) && sameTemplate(there.spec.template, deployment.spec.template)) {
-    rollout.remember(there);
-    rollout.newUid = there.metadata.uid;
+  const existing = context.client.find('replicasets.apps', draft.metadata.name, draft.metadata.namespace);
+  if (
+    existing &&
+    isControlledBy(existing, deployment) &&
+    sameTemplate(existing.spec.template, deployment.spec.template)
+  ) {
+    rollout.remember(existing);
+    rollout.newUid = existing.metadata.uid;
     return;
   }
   rollout.deployment = context.client.updateStatus('deployments.apps', deployment, (d) => {
@@ -224,7 +228,7 @@ function recordCreateFailure(rollout: DeploymentRollout, name: string, error: Ap
     });
   }
   tryRecordEvent(context, deploymentControllerName, {
-    about: deployment,
+    involvedObject: deployment,
     type: 'Warning',
     reason: 'ReplicaSetCreateError',
     message,

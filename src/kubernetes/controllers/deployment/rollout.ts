@@ -57,21 +57,21 @@ export class DeploymentRollout {
   scale(set: ReplicaSet, size: number): boolean {
     const { deployment, context } = this;
     const before = replicasOf(set);
-    const wanted = replicasOf(deployment);
+    const desired = replicasOf(deployment);
     this.remember(
       context.client.update('replicasets.apps', set, (draft) => {
         draft.spec.replicas = size;
         draft.metadata.annotations = {
           ...draft.metadata.annotations,
-          [desiredReplicasAnnotation]: String(wanted),
-          [maxReplicasAnnotation]: String(wanted + maxSurge(deployment)),
+          [desiredReplicasAnnotation]: String(desired),
+          [maxReplicasAnnotation]: String(desired + maxSurge(deployment)),
         };
       }),
     );
     if (size === before) return false;
     const message = `Scaled ${size > before ? 'up' : 'down'} replica set ${set.metadata.name} from ${before} to ${size}`;
     tryRecordEvent(context, deploymentControllerName, {
-      about: deployment,
+      involvedObject: deployment,
       type: 'Normal',
       reason: 'ScalingReplicaSet',
       message,

@@ -40,11 +40,11 @@ const oldPodsLeft = (rollout: DeploymentRollout): boolean =>
 function scaleNewReplicaSet(rollout: DeploymentRollout): boolean {
   const { newSet, deployment } = rollout;
   if (!newSet) return false;
-  const wanted = replicasOf(deployment);
-  if (replicasOf(newSet) === wanted) return false;
+  const desired = replicasOf(deployment);
+  if (replicasOf(newSet) === desired) return false;
   return rollout.scale(
     newSet,
-    replicasOf(newSet) > wanted ? wanted : computeNewReplicaSetSize(deployment, rollout.all, newSet),
+    replicasOf(newSet) > desired ? desired : computeNewReplicaSetSize(deployment, rollout.all, newSet),
   );
 }
 

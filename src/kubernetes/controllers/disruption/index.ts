@@ -102,7 +102,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
 function recordNoPodsEvent(budget: PodDisruptionBudget, context: ComponentContext): void {
   if (budget.status?.observedGeneration === budget.metadata.generation && budget.status?.expectedPods === 0) return;
   tryRecordEvent(context, source, {
-    about: budget,
+    involvedObject: budget,
     type: 'Normal',
     reason: 'NoPods',
     message: 'No matching pods found',
@@ -111,9 +111,9 @@ function recordNoPodsEvent(budget: PodDisruptionBudget, context: ComponentContex
 
 /** Warns about Pods without a controller, which have no replica count to base the budget on. */
 function recordUnmanagedPodsEvent(budget: PodDisruptionBudget, context: ComponentContext): void {
-  const advice = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
-  const message = `Pods selected by this PodDisruptionBudget (selector: ${formatGoLabelSelector(budget.spec.selector!)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ${advice}`;
-  tryRecordEvent(context, source, { about: budget, type: 'Warning', reason: 'UnmanagedPods', message });
+  const hint = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
+  const message = `Pods selected by this PodDisruptionBudget (selector: ${formatGoLabelSelector(budget.spec.selector!)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ${hint}`;
+  tryRecordEvent(context, source, { involvedObject: budget, type: 'Warning', reason: 'UnmanagedPods', message });
 }
 
 /** Returns the expected number of Pods and the number that must be healthy. */

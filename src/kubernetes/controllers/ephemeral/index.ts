@@ -42,15 +42,15 @@ function ensureClaim(pod: Pod, volume: Volume, context: ComponentContext): void 
   const { client } = context;
   const name = claimNameOf(pod, volume) as string;
   const claim = client.find(claims, name, pod.metadata.namespace);
-  const why = claim ? checkEphemeralClaimOwner(pod, volume, claim) : undefined;
-  if (why) {
+  const reason = claim ? checkEphemeralClaimOwner(pod, volume, claim) : undefined;
+  if (reason) {
     tryRecordEvent(context, 'ephemeral_volume', {
-      about: pod,
+      involvedObject: pod,
       type: 'Warning',
       reason: 'FailedBinding',
-      message: `ephemeral volume ${volume.name}: ${why}`,
+      message: `ephemeral volume ${volume.name}: ${reason}`,
     });
-    throw internalError(why);
+    throw internalError(reason);
   }
   if (claim) return;
   const { metadata, spec } = volume.ephemeral!.volumeClaimTemplate!;

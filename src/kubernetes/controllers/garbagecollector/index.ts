@@ -45,8 +45,9 @@ function keysOf(change: ObjectChange, { client }: ComponentContext): string[] {
     old &&
     old.metadata.deletionTimestamp === object.metadata.deletionTimestamp &&
     deepEqual(object.metadata.finalizers, old.metadata.finalizers);
-  const matters = (ownerReferences?.length && !sameOwners) || (object.metadata.deletionTimestamp && !sameDeletionState);
-  const keys = matters ? [itemKey(at.resource, namespace, object.metadata.name)] : [];
+  const isRelevant =
+    (ownerReferences?.length && !sameOwners) || (object.metadata.deletionTimestamp && !sameDeletionState);
+  const keys = isRelevant ? [itemKey(at.resource, namespace, object.metadata.name)] : [];
   return old && !sameOwners ? [...keys, ...ownersKeys(client, old)] : keys;
 }
 
@@ -119,7 +120,12 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
 function warnOnInvalidOwnerScope(object: KubeObject, ref: OwnerReference, context: ComponentContext): void {
   if (object.metadata.namespace || !resourceOfKind(context.client, ref)?.namespaced) return;
   const message = `ownerRef [${ref.apiVersion}/${ref.kind}, namespace: , name: ${ref.name}, uid: ${ref.uid}] does not exist in namespace ""`;
-  tryRecordEvent(context, name, { about: object, type: 'Warning', reason: 'OwnerRefInvalidNamespace', message });
+  tryRecordEvent(context, name, {
+    involvedObject: object,
+    type: 'Warning',
+    reason: 'OwnerRefInvalidNamespace',
+    message,
+  });
 }
 
 /** Foreground deletion: keeps the owner until its blocking dependents are gone. */

@@ -202,7 +202,7 @@ class HpaSync {
     return undefined;
   }
 
-  private resize(target: KubeObject, from: number, to: number, why: string, history: HpaHistory): void {
+  private resize(target: KubeObject, from: number, to: number, reason: string, history: HpaHistory): void {
     const { client, now } = this.context;
     const at = resourceOfKind(client, target);
     if (!at || from === to) return;
@@ -225,7 +225,7 @@ class HpaSync {
         'FailedUpdateScale',
         `the HPA controller was unable to update the target scale: ${error.message}`,
       );
-      this.recordEvent('Warning', 'FailedRescale', `New size: ${to}; reason: ${why}; error: ${error.message}`);
+      this.recordEvent('Warning', 'FailedRescale', `New size: ${to}; reason: ${reason}; error: ${error.message}`);
       throw error;
     }
     recordScaleEvent(history, to - from, now);
@@ -237,7 +237,7 @@ class HpaSync {
       'SucceededRescale',
       `the HPA controller was able to update the target scale to ${to}`,
     );
-    this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${why}`);
+    this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${reason}`);
   }
 
   /** An object that was created before the upgrade to a release with generations has none until its spec changes. */
@@ -256,6 +256,6 @@ class HpaSync {
   }
 
   private recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
-    tryRecordEvent(this.context, source, { about: this.hpa, type, reason, message });
+    tryRecordEvent(this.context, source, { involvedObject: this.hpa, type, reason, message });
   }
 }

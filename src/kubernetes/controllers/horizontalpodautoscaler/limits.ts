@@ -99,30 +99,30 @@ function stabilize(
 /**
  * Without `spec.behavior`, one step scales up to at most twice the current count or four replicas, whichever is more.
  */
-function applyDefaultLimits({ current, min, max }: Bounds, wanted: number): [number, ConditionReason] {
+function applyDefaultLimits({ current, min, max }: Bounds, desired: number): [number, ConditionReason] {
   const fastest = Math.max(2 * current, 4);
-  if (wanted < min) return [min, tooFew];
-  if (max > fastest && wanted > fastest) return [fastest, tooFast];
-  return wanted > max ? [max, tooMany] : [wanted, withinRange];
+  if (desired < min) return [min, tooFew];
+  if (max > fastest && desired > fastest) return [fastest, tooFast];
+  return desired > max ? [max, tooMany] : [desired, withinRange];
 }
 
 function applyBehaviorLimits(
   { scaleUp, scaleDown }: HorizontalPodAutoscalerBehavior,
   { current, min, max }: Bounds,
-  wanted: number,
+  desired: number,
   history: HpaHistory,
   now: Instant,
 ): [number, ConditionReason] {
-  if (wanted > current) {
+  if (desired > current) {
     const most = Math.max(current, computePolicyLimit(scaleUp, current, history, now, 1));
-    if (most < max && wanted > most) return [most, tooFast];
-    if (wanted > max) return [max, tooMany];
-  } else if (wanted < current) {
+    if (most < max && desired > most) return [most, tooFast];
+    if (desired > max) return [max, tooMany];
+  } else if (desired < current) {
     const least = Math.min(current, computePolicyLimit(scaleDown, current, history, now, -1));
-    if (least > min && wanted < least) return [least, tooFastDown];
-    if (wanted < min) return [min, tooFew];
+    if (least > min && desired < least) return [least, tooFastDown];
+    if (desired < min) return [min, tooFew];
   }
-  return [wanted, withinRange];
+  return [desired, withinRange];
 }
 
 const sumSince = (events: readonly ScaleEvent[], from: Instant): number =>

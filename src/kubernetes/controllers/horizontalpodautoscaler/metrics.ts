@@ -48,10 +48,10 @@ export function proposeReplicas(metric: MetricSpec, target: HpaScaleTarget, clie
     const { message, metric: name } = describeUnservedMetric(metric, target.namespace);
     throw new MetricError(`FailedGet${type}Metric`, message, name);
   }
-  const { name: resource, target: wanted } = type === 'Resource' ? metric.resource! : metric.containerResource!;
+  const { name: resource, target: requested } = type === 'Resource' ? metric.resource! : metric.containerResource!;
   const container = type === 'Resource' ? undefined : metric.containerResource!.container;
   const word = type === 'Resource' ? 'resource' : 'container resource';
-  const isUtilization = wanted.averageValue === undefined;
+  const isUtilization = requested.averageValue === undefined;
   try {
     const counted = groupPodsByMetrics(
       target.pods,
@@ -62,8 +62,8 @@ export function proposeReplicas(metric: MetricSpec, target: HpaScaleTarget, clie
       target.now,
     );
     const { replicas, current } = isUtilization
-      ? calculateByUtilization({ resource, container }, wanted.averageUtilization!, counted, target)
-      : calculateByAverageValue(wanted.averageValue!, counted, target);
+      ? calculateByUtilization({ resource, container }, requested.averageUtilization!, counted, target)
+      : calculateByAverageValue(requested.averageValue!, counted, target);
     const identity = { name: resource, ...(container === undefined ? {} : { container }) };
     return {
       replicas,
@@ -71,10 +71,10 @@ export function proposeReplicas(metric: MetricSpec, target: HpaScaleTarget, clie
       current: { type, [lowerFirst(type)]: { ...identity, current } },
     };
   } catch (error) {
-    const what = isUtilization ? 'utilization' : 'usage';
+    const subject = isUtilization ? 'utilization' : 'usage';
     throw new MetricError(
       `FailedGet${type}Metric`,
-      `failed to get ${resource} ${what}: ${errorMessage(error)}`,
+      `failed to get ${resource} ${subject}: ${errorMessage(error)}`,
       type === 'Resource' ? `${resource} resource` : `${resource} container`,
     );
   }
@@ -151,7 +151,7 @@ interface ReplicaCalculation {
 
 function calculateByUtilization(
   measure: ResourceMetricQuery,
-  wanted: number,
+  requested: number,
   counted: PodMetricGroups,
   target: HpaScaleTarget,
 ): ReplicaCalculation {
@@ -159,16 +159,20 @@ function calculateByUtilization(
   const request = (pod: Pod): number => requests.get(pod) ?? 0;
   const utilization = (used: ReadonlyMap<Pod, number>): number =>
     Math.trunc((sumOf(used.values()) * 100) / sumOf([...used.keys()].map(request)));
-  const full = (pod: Pod): number => (Math.max(100, wanted) * request(pod)) / 100;
-  const replicas = calculateReplicas(counted, (used) => utilization(used) / wanted, full, target);
+  const full = (pod: Pod): number => (Math.max(100, requested) * request(pod)) / 100;
+  const replicas = calculateReplicas(counted, (used) => utilization(used) / requested, full, target);
   return {
     replicas,
     current: { averageUtilization: utilization(counted.used), averageValue: formatAverage(counted.used) },
   };
 }
 
-function calculateByAverageValue(wanted: string, counted: PodMetricGroups, target: HpaScaleTarget): ReplicaCalculation {
-  const value = parseQuantity(wanted).milliValue();
+function calculateByAverageValue(
+  requested: string,
+  counted: PodMetricGroups,
+  target: HpaScaleTarget,
+): ReplicaCalculation {
+  const value = parseQuantity(requested).milliValue();
   const replicas = calculateReplicas(
     counted,
     (used) => Math.trunc(sumOf(used.values()) / used.size) / value,

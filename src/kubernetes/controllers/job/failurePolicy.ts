@@ -15,10 +15,10 @@ export interface PodFailurePolicyMatch {
 export function matchPodFailurePolicy(job: Job, pod: Pod): PodFailurePolicyMatch {
   const rules = job.spec.podFailurePolicy?.rules ?? [];
   for (const [index, rule] of rules.entries()) {
-    const why = rule.onExitCodes
+    const reason = rule.onExitCodes
       ? matchOnExitCodes(rule.onExitCodes, pod)
       : matchOnPodConditions(rule.onPodConditions ?? [], pod);
-    if (why) return { action: rule.action, message: `${why} matching ${rule.action} rule at index ${index}` };
+    if (reason) return { action: rule.action, message: `${reason} matching ${rule.action} rule at index ${index}` };
   }
   return { action: 'Count', message: '' };
 }

@@ -123,12 +123,12 @@ function syncStartTime(object: Job, conditions: JobCondition[], context: Compone
 }
 
 const recordJobEvent = (
-  about: Job,
+  involvedObject: Job,
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
   context: ComponentContext,
-): void => tryRecordEvent(context, jobControllerName, { about, type, reason, message });
+): void => tryRecordEvent(context, jobControllerName, { involvedObject, type, reason, message });
 
 /** Creates or deletes Pods to reach the desired active count. Returns when to requeue if backoff delays creation. */
 function manageActivePods(
@@ -137,15 +137,15 @@ function manageActivePods(
   counted: JobPodTally,
   context: ComponentContext,
 ): RequeueAt {
-  const wanted = object.spec.suspend ? 0 : wantedActive(object, counted);
-  const surplus = counted.active - wanted;
+  const desired = object.spec.suspend ? 0 : desiredActive(object, counted);
+  const surplus = counted.active - desired;
   if (surplus > 0) {
     for (const pod of untilThrottled(sortPodsForRemoval(counted.activePods).slice(0, surplus), context))
       deletePod(object, pod, false, context);
     return undefined;
   }
   const leaving = object.spec.podReplacementPolicy === 'Failed' ? counted.terminating : 0;
-  const missing = wanted - counted.active - leaving;
+  const missing = desired - counted.active - leaving;
   if (missing <= 0) return undefined;
   const start = hasBackoffLimitPerIndex(object) ? 0 : getJobBackoffEnd(pods, context);
   if (start > context.now) return start;
@@ -164,14 +164,14 @@ function createIndexedPods(
 ): RequeueAt {
   const leaving =
     object.spec.podReplacementPolicy === 'Failed' ? pods.filter(isPodTerminating).map(completionIndexOf) : [];
-  const taken = new Set([
+  const used = new Set([
     ...counted.completedIndexes,
     ...counted.failedIndexSet,
     ...counted.activePods.map(completionIndexOf),
     ...leaving,
   ]);
   const waits: number[] = [];
-  for (const index of untilThrottled(nextIndexes(missing, object.spec.completions!, taken), context)) {
+  for (const index of untilThrottled(nextIndexes(missing, object.spec.completions!, used), context)) {
     const last = counted.toReplace.get(index);
     const start = getIndexBackoffEnd(last, context);
     if (start > context.now) waits.push(start);
@@ -180,7 +180,7 @@ function createIndexedPods(
   return earliest(waits);
 }
 
-function wantedActive(object: Job, { active, succeeded }: JobPodTally): number {
+function desiredActive(object: Job, { active, succeeded }: JobPodTally): number {
   const parallelism = object.spec.parallelism ?? 1;
   const { completions } = object.spec;
   if (completions === undefined || completions === null)

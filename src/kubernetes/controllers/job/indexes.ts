@@ -31,8 +31,8 @@ export function formatIndexes(indexes: Iterable<number>): string {
 }
 
 /** Returns the lowest `count` indexes that are not in `taken`. */
-export function nextIndexes(count: number, completions: number, taken: ReadonlySet<number>): number[] {
+export function nextIndexes(count: number, completions: number, used: ReadonlySet<number>): number[] {
   const next: number[] = [];
-  for (let i = 0; i < completions && next.length < count; i++) if (!taken.has(i)) next.push(i);
+  for (let i = 0; i < completions && next.length < count; i++) if (!used.has(i)) next.push(i);
   return next;
 }

@@ -27,7 +27,7 @@ export function createPod(job: Job, context: ComponentContext, index?: number, l
   try {
     const pod = context.client.create('pods', draft);
     tryRecordEvent(context, jobControllerName, {
-      about: job,
+      involvedObject: job,
       type: 'Normal',
       reason: 'SuccessfulCreate',
       message: `Created pod: ${pod.metadata.name}`,
@@ -36,7 +36,7 @@ export function createPod(job: Job, context: ComponentContext, index?: number, l
     if (!(error instanceof ApiError)) throw error;
     if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
     tryRecordEvent(context, jobControllerName, {
-      about: job,
+      involvedObject: job,
       type: 'Warning',
       reason: 'FailedCreate',
       message: `Error creating: ${error.message}`,
@@ -70,7 +70,7 @@ export function deletePod(job: Job, pod: Pod, countsAsFailure: boolean, context:
   });
   if (done)
     tryRecordEvent(context, jobControllerName, {
-      about: job,
+      involvedObject: job,
       type: 'Normal',
       reason: 'SuccessfulDelete',
       message: `Deleted pod: ${pod.metadata.name}`,

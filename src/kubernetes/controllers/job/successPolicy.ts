@@ -14,7 +14,7 @@ function isMet(
   done: ReadonlySet<number>,
 ): boolean {
   if (succeededIndexes === undefined) return done.size >= succeededCount;
-  const wanted = parseIndexes(succeededIndexes);
-  const there = [...wanted].filter((index) => done.has(index)).length;
-  return wanted.size > 0 && (there === wanted.size || there >= succeededCount);
+  const required = parseIndexes(succeededIndexes);
+  const succeeded = [...required].filter((index) => done.has(index)).length;
+  return required.size > 0 && (succeeded === required.size || succeeded >= succeededCount);
 }

@@ -85,8 +85,8 @@ function failedIndexes(job: Job, rulings: readonly (PodFailurePolicyMatch & { po
  * counts.
  */
 function listPodsToRelease({ uncounted, toReplace }: JobPodTally, isOver: boolean): Pod[] {
-  const held = new Set(isOver ? [] : toReplace.values());
-  return [...uncounted.succeeded, ...uncounted.failed].filter((pod) => !held.has(pod));
+  const retained = new Set(isOver ? [] : toReplace.values());
+  return [...uncounted.succeeded, ...uncounted.failed].filter((pod) => !retained.has(pod));
 }
 
 /** Returns the status fields derived from the tally. */

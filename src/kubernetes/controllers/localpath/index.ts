@@ -44,9 +44,9 @@ export const localPathProvisioner: Component = {
 
 function reclaim(name: string, { client }: ComponentContext): RequeueAt {
   const volume = client.find('persistentvolumes', name);
-  const mine =
+  const owned =
     volume?.metadata.annotations?.[provisionedByAnnotation] === provisioner && !volume.metadata.deletionTimestamp;
-  if (mine && volume.status?.phase === 'Released' && volume.spec.persistentVolumeReclaimPolicy === 'Delete')
+  if (owned && volume.status?.phase === 'Released' && volume.spec.persistentVolumeReclaimPolicy === 'Delete')
     ignoreNotFound(() => client.delete('persistentvolumes', name));
   return undefined;
 }
@@ -66,11 +66,11 @@ function provision(namespace: string | undefined, name: string, context: Compone
   if (storageClass?.provisioner !== provisioner || (!node && storageClass.volumeBindingMode === 'WaitForFirstConsumer'))
     return undefined;
   const recordEvent = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void =>
-    tryRecordEvent(context, provisioner, { about: claim, type, reason, message });
+    tryRecordEvent(context, provisioner, { involvedObject: claim, type, reason, message });
   recordEvent('Provisioning', `External provisioner is provisioning volume for claim "${namespace}/${name}"`);
-  const why = validateClaim(claim) ?? (node ? undefined : 'configuration error, no node was specified');
-  if (why || !node) {
-    const message = `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${why}`;
+  const cause = validateClaim(claim) ?? (node ? undefined : 'configuration error, no node was specified');
+  if (cause || !node) {
+    const message = `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${cause}`;
     recordEvent('ProvisioningFailed', message, 'Warning');
     throw internalError(message);
   }

@@ -186,7 +186,7 @@ function buildRemainingConditions(left: readonly RemainingObjects[]): NamespaceC
   for (const { objects } of left)
     for (const o of objects)
       for (const f of o.metadata.finalizers ?? []) finalizers.set(f, (finalizers.get(f) ?? 0) + 1);
-  const held = [...finalizers].map(([f, n]) => `${f} in ${n} resource instances`).sort();
+  const remaining = [...finalizers].map(([f, n]) => `${f} in ${n} resource instances`).sort();
   return [
     counts.length > 0
       ? condition(
@@ -196,10 +196,10 @@ function buildRemainingConditions(left: readonly RemainingObjects[]): NamespaceC
           '',
         )
       : condition('NamespaceContentRemaining', undefined, 'ContentRemoved', 'All content successfully removed'),
-    held.length > 0
+    remaining.length > 0
       ? condition(
           'NamespaceFinalizersRemaining',
-          `Some content in the namespace has finalizers remaining: ${held.join(', ')}`,
+          `Some content in the namespace has finalizers remaining: ${remaining.join(', ')}`,
           'SomeFinalizersRemain',
           '',
         )

@@ -19,9 +19,9 @@ function findFreeCidr(cluster: IpPrefix, length: number, allocated: readonly IpP
   if (length < cluster.length) return undefined;
   const { bits: first, family } = networkOf(cluster);
   const [size, end] = [countAddresses({ family, length }), first + countAddresses(cluster)];
-  const taken = new Set(allocated.filter((each) => prefixContains(cluster, each)).map(({ bits }) => bits));
-  let bits = [...taken].reduce((last, each) => (each > last ? each : last), first - size) + size;
-  if (bits >= end) for (bits = first; taken.has(bits); ) bits += size;
+  const used = new Set(allocated.filter((each) => prefixContains(cluster, each)).map(({ bits }) => bits));
+  let bits = [...used].reduce((last, each) => (each > last ? each : last), first - size) + size;
+  if (bits >= end) for (bits = first; used.has(bits); ) bits += size;
   return bits < end ? formatIpPrefix({ family, bits, length }) : undefined;
 }
 

@@ -87,7 +87,7 @@ function recordRegisteredNode(node: Node, context: ComponentContext): RequeueAt 
   const selector = `involvedObject.kind=Node,involvedObject.name=${node.metadata.name},reason=RegisteredNode`;
   if (context.client.list('events', { namespace: 'default', fieldSelector: selector }).length > 0) return undefined;
   tryRecordEvent(context, source, {
-    about: node,
+    involvedObject: node,
     type: 'Normal',
     reason: 'RegisteredNode',
     message: `Node ${node.metadata.name} event: Registered Node ${node.metadata.name} in Controller`,
@@ -128,7 +128,7 @@ function markUnknown(node: Node, context: ComponentContext): Node {
   });
   if (wasReady)
     tryRecordEvent(context, source, {
-      about: node,
+      involvedObject: node,
       type: 'Normal',
       reason: 'NodeNotReady',
       message: `Node ${node.metadata.name} status is now: NodeNotReady`,
@@ -152,15 +152,16 @@ const taintsByCondition: readonly [type: string, status: string, key: string, ef
 const managedKeys = new Set([...taintsByCondition.map(([, , key]) => key), unschedulable]);
 
 function syncTaints(node: Node, context: ComponentContext): void {
-  const wanted: Taint[] = taintsByCondition
+  const desired: Taint[] = taintsByCondition
     .filter(([type, status]) => conditionOf(node, type)?.status === status)
     .flatMap(([, , key, effects]) => effects.map((effect) => ({ key, effect })));
-  if (node.spec?.unschedulable) wanted.push({ key: unschedulable, effect: 'NoSchedule' });
+  if (node.spec?.unschedulable) desired.push({ key: unschedulable, effect: 'NoSchedule' });
   const same = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
   const kept = taintsOf(node).filter(
-    (taint) => !managedKeys.has(taint.key) || taint.effect === 'PreferNoSchedule' || wanted.some((w) => same(w, taint)),
+    (taint) =>
+      !managedKeys.has(taint.key) || taint.effect === 'PreferNoSchedule' || desired.some((w) => same(w, taint)),
   );
-  const added = wanted
+  const added = desired
     .filter((w) => !kept.some((taint) => same(w, taint)))
     .map((taint) => ({ ...taint, timeAdded: formatTime(context.now) }));
   const taints = [...kept, ...added];
@@ -183,7 +184,7 @@ function markPodsNotReady(node: Node, context: ComponentContext): void {
       }),
     );
     tryRecordEvent(context, source, {
-      about: pod,
+      involvedObject: pod,
       type: 'Warning',
       reason: 'NodeNotReady',
       message: 'Node is not ready',

@@ -31,7 +31,7 @@ export function syncClaim(claim: PersistentVolumeClaim, context: ComponentContex
   return claim.spec.volumeName ? syncPreboundClaim(claim, context) : syncUnboundClaim(claim, context);
 }
 
-type ClaimEvent = Omit<EventToRecord, 'about'>;
+type ClaimEvent = Omit<EventToRecord, 'involvedObject'>;
 
 /**
  * Keeps the PVC Pending and records the reason as an Event, at most once per sync period. Returns the next resync time.
@@ -48,7 +48,7 @@ function keepPending(
       .list('events', { namespace: claim.metadata.namespace, fieldSelector: selector })
       .filter((e) => e.message === event.message);
     if (!recorded.some((e) => now - parseTime(e.lastTimestamp) < 15_000))
-      tryRecordEvent(context, pvControllerName, { about: claim, ...event });
+      tryRecordEvent(context, pvControllerName, { involvedObject: claim, ...event });
   }
   if (claim.status?.phase !== 'Pending') setClaimPhase(client, claim, 'Pending');
   return nextResync(parseTime(claim.metadata.creationTimestamp), now);
@@ -130,11 +130,11 @@ function syncPreboundClaim(claim: PersistentVolumeClaim, context: ComponentConte
   const volume = client.find(pvResource, claim.spec.volumeName!);
   if (!volume) return keepPending(claim, undefined, context);
   if (!volume.spec.claimRef) {
-    const why = findVolumeMismatch(volume, claim);
-    if (why)
+    const reason = findVolumeMismatch(volume, claim);
+    if (reason)
       return keepPending(
         claim,
-        warning('VolumeMismatch', `Cannot bind to requested volume "${volume.metadata.name}": ${why}`),
+        warning('VolumeMismatch', `Cannot bind to requested volume "${volume.metadata.name}": ${reason}`),
         context,
       );
   } else if (!isBoundTo(volume, claim)) {
@@ -188,5 +188,5 @@ function syncBoundClaim(claim: PersistentVolumeClaim, context: ComponentContext)
 function markClaimLost(claim: PersistentVolumeClaim, reason: string, message: string, context: ComponentContext): void {
   if (claim.status?.phase === 'Lost') return;
   setClaimPhase(context.client, claim, 'Lost');
-  tryRecordEvent(context, pvControllerName, { about: claim, ...warning(reason, message) });
+  tryRecordEvent(context, pvControllerName, { involvedObject: claim, ...warning(reason, message) });
 }

@@ -46,13 +46,13 @@ function buildRecyclerPod({ metadata, spec }: PersistentVolume): NewObject<Pod> 
 /** Advances recycling by one step. Returns true once the volume has been emptied. */
 export function recycleVolume(volume: PersistentVolume, context: ComponentContext): boolean {
   const { client } = context;
-  const fail = (why: string): false => {
-    setVolumePhase(client, volume, 'Failed', why);
+  const fail = (reason: string): false => {
+    setVolumePhase(client, volume, 'Failed', reason);
     tryRecordEvent(context, pvControllerName, {
-      about: volume,
+      involvedObject: volume,
       type: 'Warning',
       reason: 'VolumeFailedRecycle',
-      message: why,
+      message: reason,
     });
     return false;
   };
@@ -67,7 +67,7 @@ export function recycleVolume(volume: PersistentVolume, context: ComponentContex
       `Recycle failed: failed to recycle volume: ${pod?.status?.message ?? 'pod failed, pod.Status.Message unknown'}`,
     );
   tryRecordEvent(context, pvControllerName, {
-    about: volume,
+    involvedObject: volume,
     type: 'Normal',
     reason: 'VolumeRecycled',
     message: 'Volume recycled',

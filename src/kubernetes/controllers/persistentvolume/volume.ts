@@ -69,7 +69,7 @@ function release(volume: PersistentVolume, context: ComponentContext): void {
   }
   setVolumePhase(client, released, 'Failed', deletionError);
   tryRecordEvent(context, pvControllerName, {
-    about: volume,
+    involvedObject: volume,
     type: 'Warning',
     reason: 'VolumeFailedDelete',
     message: deletionError,

@@ -7,8 +7,8 @@ export const replicationController = createReplicaController({
   apiVersion: 'v1',
   kind: 'ReplicationController',
   selects: (owner, labels) => {
-    const wanted = Object.entries(owner.spec.selector ?? {});
-    return wanted.length > 0 && wanted.every(([name, value]) => labels?.[name] === value);
+    const required = Object.entries(owner.spec.selector ?? {});
+    return required.length > 0 && required.every(([name, value]) => labels?.[name] === value);
   },
   countsTerminating: false,
 });

@@ -23,12 +23,12 @@ const terminating: ReadyCondition = {
   message: 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 };
 
-function setReadyCondition({ client, now }: ComponentContext, range: ServiceCIDR, wanted: ReadyCondition): void {
+function setReadyCondition({ client, now }: ComponentContext, range: ServiceCIDR, desired: ReadyCondition): void {
   const conditions = range.status?.conditions ?? [];
-  if (conditions.some(({ type, status }) => type === 'Ready' && status === wanted.status)) return;
+  if (conditions.some(({ type, status }) => type === 'Ready' && status === desired.status)) return;
   client.updateStatus(resource, range, (draft) => {
     const others = conditions.filter(({ type }) => type !== 'Ready');
-    draft.status = { conditions: [...others, { type: 'Ready', ...wanted, lastTransitionTime: formatTime(now) }] };
+    draft.status = { conditions: [...others, { type: 'Ready', ...desired, lastTransitionTime: formatTime(now) }] };
   });
 }
 

@@ -14,8 +14,8 @@ export interface ResolvedEndpointPort {
 
 /** Returns the Pods that match a Service's selector. An empty selector matches all Pods, so check hasSelector first. */
 export function podsOfService(service: Service, pods: readonly Pod[]): Pod[] {
-  const wanted = Object.entries(service.spec.selector ?? {});
-  return pods.filter((pod) => wanted.every(([name, value]) => pod.metadata.labels?.[name] === value));
+  const required = Object.entries(service.spec.selector ?? {});
+  return pods.filter((pod) => required.every(([name, value]) => pod.metadata.labels?.[name] === value));
 }
 
 export const hasSelector = (service: Service): boolean =>

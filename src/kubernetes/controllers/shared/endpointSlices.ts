@@ -33,17 +33,17 @@ interface SlicePlan extends EndpointPortGroup {
 
 const identity = (endpoint: Endpoint): string => `${endpoint.targetRef?.uid ?? ''} ${endpoint.addresses[0]}`;
 
-export function syncSlices(client: Client, existing: readonly EndpointSlice[], wanted: DesiredEndpointSlices): void {
-  const mine = existing.filter(
-    (slice) => slice.addressType === wanted.addressType && !slice.metadata.deletionTimestamp,
+export function syncSlices(client: Client, existing: readonly EndpointSlice[], desired: DesiredEndpointSlices): void {
+  const owned = existing.filter(
+    (slice) => slice.addressType === desired.addressType && !slice.metadata.deletionTimestamp,
   );
-  const plans = wanted.groups
+  const plans = desired.groups
     .filter(({ endpoints }) => endpoints.length > 0)
-    .flatMap((group) => planGroup(group, mine, wanted.perSlice));
-  if (plans.length === 0 && wanted.placeholder)
-    plans.push({ ports: [], endpoints: [], slice: mine.find((slice) => !slice.endpoints?.length) });
-  const spare = mine.filter((slice) => !plans.some((plan) => plan.slice === slice));
-  for (const plan of plans) writeSlice(client, plan.slice ?? spare.shift(), plan, wanted);
+    .flatMap((group) => planGroup(group, owned, desired.perSlice));
+  if (plans.length === 0 && desired.placeholder)
+    plans.push({ ports: [], endpoints: [], slice: owned.find((slice) => !slice.endpoints?.length) });
+  const spare = owned.filter((slice) => !plans.some((plan) => plan.slice === slice));
+  for (const plan of plans) writeSlice(client, plan.slice ?? spare.shift(), plan, desired);
   for (const slice of spare)
     ignoreNotFound(() => client.delete(resource, slice.metadata.name, slice.metadata.namespace));
 }

@@ -100,7 +100,7 @@ function createPods(of: ReplicaKind, set: ReplicaOwner, count: number, context: 
     try {
       const pod = context.client.create('pods', podFromTemplate(set.spec.template, set, controllerReference(set)));
       tryRecordEvent(context, of.name, {
-        about: set,
+        involvedObject: set,
         type: 'Normal',
         reason: 'SuccessfulCreate',
         message: `Created pod: ${pod.metadata.name}`,
@@ -109,7 +109,7 @@ function createPods(of: ReplicaKind, set: ReplicaOwner, count: number, context: 
       if (!(error instanceof ApiError)) throw error;
       if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
       tryRecordEvent(context, of.name, {
-        about: set,
+        involvedObject: set,
         type: 'Warning',
         reason: 'FailedCreate',
         message: `Error creating: ${error.message}`,
@@ -123,7 +123,7 @@ function deletePod(of: ReplicaKind, set: ReplicaOwner, pod: Pod, context: Compon
   try {
     context.client.delete('pods', pod.metadata.name, pod.metadata.namespace);
     tryRecordEvent(context, of.name, {
-      about: set,
+      involvedObject: set,
       type: 'Normal',
       reason: 'SuccessfulDelete',
       message: `Deleted pod: ${pod.metadata.name}`,
@@ -132,7 +132,7 @@ function deletePod(of: ReplicaKind, set: ReplicaOwner, pod: Pod, context: Compon
     if (!(error instanceof ApiError)) throw error;
     if (error.reason === 'NotFound') return;
     tryRecordEvent(context, of.name, {
-      about: set,
+      involvedObject: set,
       type: 'Warning',
       reason: 'FailedDelete',
       message: `Error deleting: ${error.message}`,
@@ -149,13 +149,14 @@ function writeStatus(
   failure: unknown,
   context: ComponentContext,
 ): void {
-  const wanted = Object.entries(set.spec.template?.metadata?.labels ?? {});
+  const required = Object.entries(set.spec.template?.metadata?.labels ?? {});
   const minReady = set.spec.minReadySeconds ?? 0;
   const status: ReplicaSetStatus = {
     replicas: pods.length,
     ...withoutZeros({
-      fullyLabeledReplicas: pods.filter((pod) => wanted.every(([name, value]) => pod.metadata.labels?.[name] === value))
-        .length,
+      fullyLabeledReplicas: pods.filter((pod) =>
+        required.every(([name, value]) => pod.metadata.labels?.[name] === value),
+      ).length,
       readyReplicas: pods.filter(isReady).length,
       availableReplicas: pods.filter((pod) => isAvailable(pod, minReady, context)).length,
       observedGeneration: set.metadata.generation,

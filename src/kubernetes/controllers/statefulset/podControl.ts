@@ -18,7 +18,7 @@ const recordStatefulSetEvent = (
   reason: string,
   message: string,
   context: ComponentContext,
-): void => tryRecordEvent(context, statefulSetControllerName, { about: set, type, reason, message });
+): void => tryRecordEvent(context, statefulSetControllerName, { involvedObject: set, type, reason, message });
 
 export function createPod(set: StatefulSet, draft: NewObject<Pod>, context: ComponentContext): void {
   const { name } = set.metadata;
@@ -134,14 +134,14 @@ const ownerReference = ({ apiVersion, kind, metadata }: Pod | StatefulSet): Owne
 
 function setOwners(
   claim: PersistentVolumeClaim,
-  wanted: readonly OwnerReference[],
+  desired: readonly OwnerReference[],
   managed: readonly (Pod | StatefulSet)[],
   client: ComponentContext['client'],
 ): void {
   const others = (claim.metadata.ownerReferences ?? []).filter(
     (ref) => !managed.some(({ metadata }) => metadata.uid === ref.uid),
   );
-  const next = [...others, ...wanted];
+  const next = [...others, ...desired];
   if (deepEqual(next, claim.metadata.ownerReferences ?? [])) return;
   ignoreNotFound(() =>
     client.update(claims, claim, (draft) => {

@@ -63,7 +63,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
 }
 
 function recordEvictionEvent(pod: Pod, message: string, context: ComponentContext): undefined {
-  tryRecordEvent(context, name, { about: pod, type: 'Normal', reason: 'TaintManagerEviction', message });
+  tryRecordEvent(context, name, { involvedObject: pod, type: 'Normal', reason: 'TaintManagerEviction', message });
 }
 
 function markDisrupted(draft: Pod, now: number): void {

@@ -35,7 +35,7 @@ export const volumeExpand: Component = {
     )
       return undefined;
     tryRecordEvent(context, 'volume_expand', {
-      about: claim,
+      involvedObject: claim,
       type: 'Normal',
       reason: 'ExternalExpanding',
       message: 'waiting for an external controller to expand this PVC',

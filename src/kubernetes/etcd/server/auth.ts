@@ -245,8 +245,8 @@ export function admit(context: EtcdRequestContext, method: string, request: obje
   const users = authStateOf(context);
   if (!users.enabled) return;
   const isForAdministrators = adminMethodPattern.test(method);
-  const wanted = accessByMethod[method]?.(request) ?? [];
-  if (!isForAdministrators && wanted.length === 0) return;
+  const required = accessByMethod[method]?.(request) ?? [];
+  if (!isForAdministrators && required.length === 0) return;
   const name = userOf(context, users);
   if (name === undefined) throw etcdErrors.userEmpty();
   const roles = users.users[name]?.roles ?? [];
@@ -257,7 +257,7 @@ export function admit(context: EtcdRequestContext, method: string, request: obje
   if (
     isForAdministrators
       ? !roles.includes(rootRole) && !isOwn
-      : !wanted.every(([range, writes]) => isRangePermitted(users, name, range, writes))
+      : !required.every(([range, writes]) => isRangePermitted(users, name, range, writes))
   )
     throw etcdErrors.permissionDenied();
 }

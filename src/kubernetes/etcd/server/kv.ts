@@ -93,12 +93,12 @@ export function range(context: EtcdRequestContext, request: RangeRequest): Range
   } = request;
   const isWithin = ({ modRevision: mod, createRevision: create }: KeyValue): boolean =>
     mod >= minMod && mod <= (maxMod || mod) && create >= minCreate && create <= (maxCreate || create);
-  const wanted = request.count_only ? [] : sorted(context, all.filter(isWithin), request);
-  const kvs = limit > 0 ? wanted.slice(0, limit) : wanted;
+  const selected = request.count_only ? [] : sorted(context, all.filter(isWithin), request);
+  const kvs = limit > 0 ? selected.slice(0, limit) : selected;
   return {
     header: responseHeader(context),
     ...(kvs.length > 0 ? { kvs: kvs.map((kv) => toWireKeyValue(context, kv, request.keys_only)) } : {}),
-    ...(kvs.length < wanted.length ? { more: true } : {}),
+    ...(kvs.length < selected.length ? { more: true } : {}),
     ...(all.length > 0 ? { count: all.length } : {}),
   };
 }
@@ -139,12 +139,12 @@ export function put(context: EtcdRequestContext, request: PutRequest): PutRespon
 function planDeleteRange(
   context: EtcdRequestContext,
   request: DeleteRangeRequest,
-): { kvs: KeyValue[]; answer: Omit<DeleteRangeResponse, 'header'> } {
+): { kvs: KeyValue[]; response: Omit<DeleteRangeResponse, 'header'> } {
   if (!request.key) throw etcdErrors.emptyKey();
   const kvs = kvsOf(context.etcd, request);
   return {
     kvs,
-    answer: {
+    response: {
       ...(kvs.length > 0 ? { deleted: kvs.length } : {}),
       ...(request.prev_kv && kvs.length > 0 ? { prev_kvs: kvs.map((kv) => toWireKeyValue(context, kv)) } : {}),
     },
@@ -152,12 +152,12 @@ function planDeleteRange(
 }
 
 export function deleteRange(context: EtcdRequestContext, request: DeleteRangeRequest): DeleteRangeResponse {
-  const { kvs, answer } = planDeleteRange(context, request);
+  const { kvs, response } = planDeleteRange(context, request);
   context.etcd.txn(
     [],
     kvs.map(({ key }) => ({ delete: key })),
   );
-  return { header: responseHeader(context), ...answer };
+  return { header: responseHeader(context), ...response };
 }
 
 const operands: Readonly<
@@ -170,12 +170,14 @@ const operands: Readonly<
   LEASE: (kv) => kv?.lease ?? 0,
 };
 
-function evaluateCompare(context: EtcdRequestContext, { key, target, result, with: wanted }: EtcdCompare): boolean {
+function evaluateCompare(context: EtcdRequestContext, { key, target, result, with: selected }: EtcdCompare): boolean {
   const kv = context.etcd.get(key);
   // A value comparison on a missing key always fails.
   if (!kv && target === 'VALUE') return false;
-  const there = operands[target](kv, context);
-  return { '=': there === wanted, '!=': there !== wanted, '<': there < wanted, '>': there > wanted }[result];
+  const actual = operands[target](kv, context);
+  return { '=': actual === selected, '!=': actual !== selected, '<': actual < selected, '>': actual > selected }[
+    result
+  ];
 }
 
 /**
@@ -201,12 +203,12 @@ export function txn(context: EtcdRequestContext, { compare, success, failure }: 
       const prev = getPrevKv(context, step.request_put.key, step.request_put.prev_kv);
       return () => ({ response_put: { header: responseHeader(context), ...prev } });
     }
-    const { kvs, answer } = planDeleteRange(context, step.request_delete_range);
+    const { kvs, response } = planDeleteRange(context, step.request_delete_range);
     operations.push(...kvs.map(({ key }) => ({ delete: key })));
-    return () => ({ response_delete_range: { header: responseHeader(context), ...answer } });
+    return () => ({ response_delete_range: { header: responseHeader(context), ...response } });
   });
   if (operations.length > 0) context.etcd.txn([], operations);
-  const responses = responseBuilders.map((answer) => answer());
+  const responses = responseBuilders.map((response) => response());
   return {
     header: responseHeader(context),
     ...(succeeded ? { succeeded } : {}),

@@ -42,7 +42,7 @@ export function leaseTimeToLive(
 ): LeaseResponse {
   const lease = leaseOf(context, { ID });
   if (!lease) return { header: responseHeader(context), ID, TTL: -1 };
-  const held = lease.keys
+  const attached = lease.keys
     .filter((key, i) => context.etcd.get(key)?.lease === lease.id && lease.keys.indexOf(key) === i)
     .sort();
   return {
@@ -50,7 +50,7 @@ export function leaseTimeToLive(
     ID,
     TTL: Math.floor((lease.expiresAt - context.now) / 1000),
     grantedTTL: lease.ttl ?? 0,
-    ...(keys && held.length > 0 ? { keys: held } : {}),
+    ...(keys && attached.length > 0 ? { keys: attached } : {}),
   };
 }
 

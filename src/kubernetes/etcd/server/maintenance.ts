@@ -91,9 +91,9 @@ interface AlarmResponse {
 
 export function alarms(context: EtcdRequestContext, { action }: { action: 'GET' | 'DEACTIVATE' }): AlarmResponse {
   const { state } = context.etcd;
-  const there = state.alarms ?? [];
+  const existing = state.alarms ?? [];
   if (action === 'DEACTIVATE') delete state.alarms;
-  return { header: responseHeader(context), ...(there.length > 0 ? { alarms: there } : {}) };
+  return { header: responseHeader(context), ...(existing.length > 0 ? { alarms: existing } : {}) };
 }
 
 export const snapshot = (context: EtcdRequestContext): SnapshotResponse => ({

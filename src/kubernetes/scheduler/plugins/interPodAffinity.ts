@@ -44,13 +44,13 @@ type PreferredTermsReader = (
   sort: 'podAffinity' | 'podAntiAffinity',
 ) => { term: AffinityTerm; weight: number }[];
 
-function readersOf(cycle: SchedulingCycle): { terms: RequiredTermsReader; wishes: PreferredTermsReader } {
+function readersOf(cycle: SchedulingCycle): { terms: RequiredTermsReader; preferences: PreferredTermsReader } {
   const namespaceLabels = (name: string): Labels =>
     cycle.lister.list('namespaces').find((n) => n.metadata.name === name)?.metadata.labels ?? {};
   return {
     terms: (owner, sort) =>
       (owner.spec.affinity?.[sort]?.[required] ?? []).map((from) => termOf(owner, from, namespaceLabels)),
-    wishes: (owner, sort) =>
+    preferences: (owner, sort) =>
       (owner.spec.affinity?.[sort]?.[preferred] ?? []).map((from) => ({
         term: termOf(owner, from.podAffinityTerm, namespaceLabels),
         weight: from.weight,
@@ -111,12 +111,12 @@ const hardWeight = 1;
 
 function createScorer(
   cycle: SchedulingCycle,
-  { terms, wishes }: ReturnType<typeof readersOf>,
+  { terms, preferences }: ReturnType<typeof readersOf>,
 ): (nodes: readonly NodeInfo[]) => number[] {
   const { pod } = cycle;
   const own = [
-    ...wishes(pod, 'podAffinity').map((w) => ({ ...w })),
-    ...wishes(pod, 'podAntiAffinity').map((w) => ({ ...w, weight: -w.weight })),
+    ...preferences(pod, 'podAffinity').map((w) => ({ ...w })),
+    ...preferences(pod, 'podAntiAffinity').map((w) => ({ ...w, weight: -w.weight })),
   ];
   const domainScores = new Map<string, number>();
   const count = (key: string, info: NodeInfo, weight: number) => {
@@ -127,8 +127,9 @@ function createScorer(
     for (const other of info.pods) {
       for (const { term, weight } of own) if (term.matches(other)) count(term.key, info, weight);
       for (const term of terms(other, 'podAffinity')) if (term.matches(pod)) count(term.key, info, hardWeight);
-      for (const { term, weight } of wishes(other, 'podAffinity')) if (term.matches(pod)) count(term.key, info, weight);
-      for (const { term, weight } of wishes(other, 'podAntiAffinity'))
+      for (const { term, weight } of preferences(other, 'podAffinity'))
+        if (term.matches(pod)) count(term.key, info, weight);
+      for (const { term, weight } of preferences(other, 'podAntiAffinity'))
         if (term.matches(pod)) count(term.key, info, -weight);
     }
   }

@@ -25,12 +25,12 @@ const collide = (a: HostPort, b: HostPort): boolean =>
 export const nodePorts: SchedulerPlugin = {
   name: 'NodePorts',
   prepare: ({ spec }) => {
-    const wanted = hostPortsOf(spec);
-    if (!wanted.length) return undefined;
+    const requested = hostPortsOf(spec);
+    if (!requested.length) return undefined;
     return {
       filter: ({ pods }) => {
-        const taken = pods.flatMap((pod) => hostPortsOf(pod.spec));
-        return wanted.some((port) => taken.some((other) => collide(port, other)))
+        const used = pods.flatMap((pod) => hostPortsOf(pod.spec));
+        return requested.some((port) => used.some((other) => collide(port, other)))
           ? { reasons: ["node(s) didn't have free ports for the requested pod ports"] }
           : undefined;
       },

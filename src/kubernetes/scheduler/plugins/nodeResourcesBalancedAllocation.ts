@@ -11,9 +11,9 @@ function balance(used: (name: string) => number, { allocatable }: NodeInfo): num
   return Math.trunc((1 - Math.abs(cpu - memory) / 2) * maxNodeScore);
 }
 
-function scoreOn(wanted: ResourceAmounts, info: NodeInfo): number {
+function scoreOn(requested: ResourceAmounts, info: NodeInfo): number {
   const before = (name: string): number => info.requested[name] ?? 0;
-  const gain = balance((name) => before(name) + (wanted[name] ?? 0), info) - balance(before, info);
+  const gain = balance((name) => before(name) + (requested[name] ?? 0), info) - balance(before, info);
   return maxNodeScore / 2 + Math.trunc((maxNodeScore / 2 + gain) / 2);
 }
 
@@ -21,8 +21,10 @@ export const nodeResourcesBalancedAllocation: SchedulerPlugin = {
   name: 'NodeResourcesBalancedAllocation',
   weight: 1,
   prepare: ({ spec }) => {
-    const wanted = requestsOf(spec);
+    const requested = requestsOf(spec);
     // Skip Pods without requests, which would otherwise all go to the same node.
-    return wanted.cpu || wanted.memory ? { score: (nodes) => nodes.map((info) => scoreOn(wanted, info)) } : undefined;
+    return requested.cpu || requested.memory
+      ? { score: (nodes) => nodes.map((info) => scoreOn(requested, info)) }
+      : undefined;
   },
 };

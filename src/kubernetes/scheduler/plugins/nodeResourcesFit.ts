@@ -13,15 +13,15 @@ export interface InsufficientResource {
 }
 
 export function findInsufficientResources(
-  wanted: ResourceAmounts,
+  required: ResourceAmounts,
   { pods, allocatable, requested }: NodeInfo,
 ): InsufficientResource[] {
-  const others = Object.keys(wanted).filter((name) => !basic.includes(name) && name !== 'pods');
+  const others = Object.keys(required).filter((name) => !basic.includes(name) && name !== 'pods');
   const all = [
     { resource: 'pods', requested: 1, used: pods.length, capacity: allocatable.pods ?? 0 },
     ...[...basic, ...others.sort()].map((name) => ({
       resource: name,
-      requested: wanted[name] ?? 0,
+      requested: required[name] ?? 0,
       used: requested[name] ?? 0,
       capacity: allocatable[name] ?? 0,
     })),
@@ -29,8 +29,8 @@ export function findInsufficientResources(
   return all.filter((each) => each.requested > 0 && each.requested > each.capacity - each.used);
 }
 
-function checkFit(wanted: ResourceAmounts, info: NodeInfo): FilterRejection | undefined {
-  const short = findInsufficientResources(wanted, info);
+function checkFit(required: ResourceAmounts, info: NodeInfo): FilterRejection | undefined {
+  const short = findInsufficientResources(required, info);
   if (short.length === 0) return undefined;
   const reasons = short.map(({ resource }) => (resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`));
   return {
@@ -39,12 +39,12 @@ function checkFit(wanted: ResourceAmounts, info: NodeInfo): FilterRejection | un
   };
 }
 
-function leastAllocated(wanted: ResourceAmounts, info: NodeInfo): number {
+function leastAllocated(requested: ResourceAmounts, info: NodeInfo): number {
   const shares = ['cpu', 'memory']
     .filter((name) => (info.allocatable[name] ?? 0) > 0)
     .map((name) => {
       const has = info.allocatable[name] ?? 0;
-      const used = (info.requestedNonZero[name] ?? 0) + (wanted[name] ?? 0);
+      const used = (info.requestedNonZero[name] ?? 0) + (requested[name] ?? 0);
       return used > has ? 0 : Math.floor(((has - used) * maxNodeScore) / has);
     });
   return shares.length ? Math.floor(shares.reduce((a, b) => a + b, 0) / shares.length) : 0;
@@ -54,10 +54,10 @@ export const nodeResourcesFit: SchedulerPlugin = {
   name: 'NodeResourcesFit',
   weight: 1,
   prepare: ({ spec }) => {
-    const wanted = requestsOf(spec);
+    const requested = requestsOf(spec);
     const counted = nonZeroRequestsOf(spec);
     return {
-      filter: (info) => checkFit(wanted, info),
+      filter: (info) => checkFit(requested, info),
       score: (nodes) => nodes.map((info) => leastAllocated(counted, info)),
     };
   },

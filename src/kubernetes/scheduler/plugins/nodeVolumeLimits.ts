@@ -17,12 +17,12 @@ function attachmentsOf(pod: Pod, lister: SchedulerLister): Set<string> {
 export const nodeVolumeLimits: SchedulerPlugin = {
   name: 'NodeVolumeLimits',
   prepare: ({ pod, lister }) => {
-    const wanted = attachmentsOf(pod, lister);
-    if (!wanted.size) return undefined;
+    const requested = attachmentsOf(pod, lister);
+    if (!requested.size) return undefined;
     return {
       filter: (info) => {
         const drivers = lister.find('csinodes.storage.k8s.io', info.name)?.spec?.drivers ?? [];
-        const attached = new Set([...wanted, ...info.pods.flatMap((other) => [...attachmentsOf(other, lister)])]);
+        const attached = new Set([...requested, ...info.pods.flatMap((other) => [...attachmentsOf(other, lister)])]);
         const over = drivers.some(
           ({ name, allocatable }) =>
             allocatable?.count !== undefined &&

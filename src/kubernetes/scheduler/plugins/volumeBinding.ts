@@ -66,17 +66,17 @@ function findMatchingVolume(
   claim: PersistentVolumeClaim,
   info: NodeInfo,
   lister: SchedulerLister,
-  taken: ReadonlySet<string>,
+  used: ReadonlySet<string>,
 ): PersistentVolume | undefined {
   const size = (object: string | undefined): number => quantityToNumber(object ?? '0');
-  const wanted = size(claim.spec.resources?.requests?.storage);
+  const requested = size(claim.spec.resources?.requests?.storage);
   const refersToClaim = (ref: ObjectReference): boolean =>
     ref.name === claim.metadata.name &&
     ref.namespace === claim.metadata.namespace &&
     (!ref.uid || ref.uid === claim.metadata.uid);
   const fits = lister.list('persistentvolumes').filter((volume) => {
     const spec = volume.spec;
-    if (taken.has(volume.metadata.name) || volume.metadata.deletionTimestamp) return false;
+    if (used.has(volume.metadata.name) || volume.metadata.deletionTimestamp) return false;
     if (spec.claimRef ? !refersToClaim(spec.claimRef) : (volume.status?.phase ?? 'Available') !== 'Available')
       return false;
     if (
@@ -86,7 +86,7 @@ function findMatchingVolume(
       return false;
     if (!(claim.spec.accessModes ?? []).every((mode) => spec.accessModes?.includes(mode))) return false;
     if (claim.spec.selector && !matchesLabelSelector(volume.metadata.labels, claim.spec.selector)) return false;
-    return size(spec.capacity?.storage) >= wanted && isAccessibleFromNode(volume, info);
+    return size(spec.capacity?.storage) >= requested && isAccessibleFromNode(volume, info);
   });
   return fits.sort((a, b) => size(a.spec.capacity?.storage) - size(b.spec.capacity?.storage))[0];
 }
@@ -113,14 +113,14 @@ function planBindings(
   info: NodeInfo,
   lister: SchedulerLister,
 ): Map<PersistentVolumeClaim, PersistentVolume | undefined> | undefined {
-  const taken = new Set<string>();
+  const used = new Set<string>();
   const out = new Map<PersistentVolumeClaim, PersistentVolume | undefined>();
   for (const claim of waiting) {
     const volume = claim.metadata.annotations?.[selectedNode]
       ? undefined
-      : findMatchingVolume(claim, info, lister, taken);
+      : findMatchingVolume(claim, info, lister, used);
     if (!volume && !canProvision(claim, info, lister)) return undefined;
-    if (volume) taken.add(volume.metadata.name);
+    if (volume) used.add(volume.metadata.name);
     out.set(claim, volume);
   }
   return out;

@@ -18,8 +18,8 @@ export const volumeRestrictions: SchedulerPlugin = {
       lister.find('persistentvolumeclaims', name, namespace)?.spec?.accessModes?.includes('ReadWriteOncePod'),
     );
     if (!exclusiveClaims.length) return undefined;
-    const taken = (other: Pod) =>
+    const usesClaim = (other: Pod) =>
       other.metadata.namespace === namespace && claimNamesOf(other).some((name) => exclusiveClaims.includes(name));
-    return nodes.some(({ pods }) => pods.some(taken)) ? { filter: () => ({ reasons: [claimInUse] }) } : undefined;
+    return nodes.some(({ pods }) => pods.some(usesClaim)) ? { filter: () => ({ reasons: [claimInUse] }) } : undefined;
   },
 };

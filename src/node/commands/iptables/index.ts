@@ -39,7 +39,8 @@ function tablesOf({ shell }: CommandCall): Readonly<Record<string, IptablesTable
   const { host, environment } = machine;
   // The counters include what the Pods have sent until now.
   if (host.kernel?.filter) environment.gather();
-  const programmed = proxyModeOn(machine) === 'iptables' ? environment.network().portals(host.name, machine.now()) : [];
+  const programmed =
+    proxyModeOn(machine) === 'iptables' ? environment.network().serviceRules(host.name, machine.now()) : [];
   const portals = programmed.map((portal) => ({
     ...portal,
     endpoints: [...portal.endpoints].sort(compareEndpoints),

@@ -41,7 +41,7 @@ const app: CobraApp = {
   name: 'kubeadm',
   facts,
   takesUnderscores: true,
-  about: createCommandDescriber(facts),
+  describe: createCommandDescriber(facts),
   actions: {
     ...groups,
     ...certs,

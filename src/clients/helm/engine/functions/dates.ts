@@ -35,10 +35,10 @@ const zeroTime: GoTime = goTime(-62_135_596_800_000, 'UTC');
 
 /** Returns a function that calls `other` with the same arguments if `work` throws. */
 const orElse =
-  <Args extends readonly unknown[]>(work: (...args: Args) => GoTime, other: (...args: Args) => GoTime) =>
+  <Args extends readonly unknown[]>(action: (...args: Args) => GoTime, other: (...args: Args) => GoTime) =>
   (...args: Args): GoTime => {
     try {
-      return work(...args);
+      return action(...args);
     } catch {
       return other(...args);
     }

@@ -71,9 +71,9 @@ const number = (name: 'major' | 'minor' | 'patch'): GoFunction =>
 
 const createIncrementMethod = (change: (version: SemanticVersion) => Partial<SemanticVersion>): GoFunction =>
   goFunction('', (version: SemanticVersion) => {
-    const made = { ...version, pre: '', metadata: '', ...change(version) };
+    const updated = { ...version, pre: '', metadata: '', ...change(version) };
     return withGoType(
-      { ...made, original: `${version.original.startsWith('v') ? 'v' : ''}${formatSemanticVersion(made)}` },
+      { ...updated, original: `${version.original.startsWith('v') ? 'v' : ''}${formatSemanticVersion(updated)}` },
       versionType,
     );
   });

@@ -38,7 +38,8 @@ interface ApplySetScope {
 /** `Deployment.apps`, `Secret` */
 const formatGroupKind = ({ kind, group }: RestMapping): string => (group ? `${kind}.${group}` : kind);
 
-const wrapError = (what: string, error: unknown): CommandError => new CommandError(`${what}: ${errorMessage(error)}`);
+const wrapError = (action: string, error: unknown): CommandError =>
+  new CommandError(`${action}: ${errorMessage(error)}`);
 
 const unionOfScopes = (a: ApplySetScope, b: ApplySetScope): ApplySetScope => ({
   kinds: new Map([...a.kinds, ...b.kinds]),
@@ -49,8 +50,8 @@ const unionOfScopes = (a: ApplySetScope, b: ApplySetScope): ApplySetScope => ({
 function parseParentReference(call: KubectlCall, reference: string): { mapping: RestMapping; name: string } {
   const slash = reference.indexOf('/');
   const [resource, name] = slash < 0 ? ['secrets', reference] : [reference.slice(0, slash), reference.slice(slash + 1)];
-  const refuse = (why: string): CommandError =>
-    new CommandError(`invalid parent reference ${goQuote(reference)}: ${why}`);
+  const refuse = (reason: string): CommandError =>
+    new CommandError(`invalid parent reference ${goQuote(reference)}: ${reason}`);
   if (name === '') throw refuse('name cannot be blank');
   const mapping = call.factory.mapper().find(resource, { kinds: false });
   if (mapping) return { mapping, name };
@@ -140,15 +141,15 @@ export class ApplySet {
 
   /** Deletes objects that are no longer members, then updates the parent. */
   prune(uids: ReadonlySet<string>): void {
-    const places = [...this.before.kinds.values()].flatMap((mapping) =>
+    const scopes = [...this.before.kinds.values()].flatMap((mapping) =>
       (mapping.namespaced ? [...this.before.namespaces] : [undefined]).map((namespace) => ({ mapping, namespace })),
     );
-    const gone = places.flatMap(({ mapping, namespace }) =>
+    const removed = scopes.flatMap(({ mapping, namespace }) =>
       listMembers(this.call, mapping, namespace, `${partOf}=${this.id}`)
         .filter((object) => !uids.has(object.metadata.uid))
         .map((object) => ({ mapping, object })),
     );
-    for (const { mapping, object } of gone) pruneOne(this.call, mapping, object);
+    for (const { mapping, object } of removed) pruneOne(this.call, mapping, object);
     try {
       this.update(this.after);
     } catch (error) {

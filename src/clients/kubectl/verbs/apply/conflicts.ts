@@ -30,8 +30,8 @@ export function assertNoApplyConflicts(
   for (const document of ['openapi v3', 'openapi'])
     call.printError(`warning: error calculating patch from ${document} spec: ${message}\n`);
   const original = current.metadata.annotations?.[lastAppliedAnnotation] ?? '';
-  const [wanted, live] = [modified, current].map((object) => `${compactJson(sortedKeys(object))}\n`);
+  const [desired, live] = [modified, current].map((object) => `${compactJson(sortedKeys(object))}\n`);
   throw new CommandError(
-    `creating patch with:\noriginal:\n${original}\nmodified:\n${wanted}\ncurrent:\n${live}\nfor: ${message}`,
+    `creating patch with:\noriginal:\n${original}\nmodified:\n${desired}\ncurrent:\n${live}\nfor: ${message}`,
   );
 }

@@ -7,7 +7,7 @@ import type { ResourceInfo } from '../../resources/index.ts';
 import { patchInfo, writeQuery } from '../write.ts';
 import { type ServerSideApplier, defaultServerSideManager, keepLastApplied, migrateManagers } from './migrate.ts';
 
-const advice = `Please review the fields above--they currently have other managers. Here
+const hint = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
 * If you intend to manage all of these fields, please re-run the apply
   command with the \`--force-conflicts\` flag.
@@ -46,7 +46,7 @@ export function applyServerSide(call: KubectlCall, info: ResourceInfo): Json {
   try {
     object = send();
   } catch (error) {
-    if (isReason(error, 'Conflict')) throw new CommandError(`${errorMessage(error)}\n${advice}`);
+    if (isReason(error, 'Conflict')) throw new CommandError(`${errorMessage(error)}\n${hint}`);
     throw error;
   }
   let step: keyof typeof warnings = 'keep';

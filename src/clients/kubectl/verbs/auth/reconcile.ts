@@ -14,7 +14,7 @@ interface Change {
   /** The desired object. */
   object: Json;
   /** The report to print: headings with their lines. */
-  told: [string, string[]][];
+  report: [string, string[]][];
   /** Set if a binding's `roleRef` changed, because that field is immutable. */
   recreate?: boolean;
 }
@@ -22,51 +22,51 @@ interface Change {
 const subjectText = ({ kind = '', apiGroup = '', name = '', namespace = '' }: Json): string =>
   `{Kind:${kind} APIGroup:${apiGroup} Name:${name} Namespace:${namespace}}`;
 
-function roleChange(call: KubectlCall, wanted: Json, current: Json | undefined): Change {
-  const object = deepCopy(current ?? wanted);
-  const missing = current ? findUncoveredRules(current.rules ?? [], wanted.rules ?? []) : (wanted.rules ?? []);
+function roleChange(call: KubectlCall, desired: Json, current: Json | undefined): Change {
+  const object = deepCopy(current ?? desired);
+  const missing = current ? findUncoveredRules(current.rules ?? [], desired.rules ?? []) : (desired.rules ?? []);
   const removes = call.flags.bool('remove-extra-permissions');
-  const extra = removes ? findUncoveredRules(wanted.rules ?? [], current?.rules ?? []) : [];
-  if (removes && missing.length + extra.length > 0) object.rules = wanted.rules;
+  const extra = removes ? findUncoveredRules(desired.rules ?? [], current?.rules ?? []) : [];
+  if (removes && missing.length + extra.length > 0) object.rules = desired.rules;
   else if (current && missing.length > 0) object.rules = [...(current.rules ?? []), ...missing];
   return {
     object,
-    told: [
+    report: [
       ['missing rules added:', missing.map(formatPolicyRule)],
       ['extra rules removed:', extra.map(formatPolicyRule)],
     ],
   };
 }
 
-function bindingChange(call: KubectlCall, wanted: Json, current: Json | undefined): Change {
+function bindingChange(call: KubectlCall, desired: Json, current: Json | undefined): Change {
   const without = (a: Json[], b: Json[]): Json[] =>
     a.filter((one) => !b.some((other) => subjectText(one) === subjectText(other)));
-  const [before, after]: [Json[], Json[]] = [current?.subjects ?? [], wanted.subjects ?? []];
+  const [before, after]: [Json[], Json[]] = [current?.subjects ?? [], desired.subjects ?? []];
   const missing = without(after, before);
   const extra = call.flags.bool('remove-extra-subjects') ? without(before, after) : [];
-  const object = deepCopy(current ?? wanted);
+  const object = deepCopy(current ?? desired);
   if (current) object.subjects = [...without(before, extra), ...missing];
-  const told: Change['told'] = [
+  const report: Change['report'] = [
     ['missing subjects added:', missing.map(subjectText)],
     ['extra subjects removed:', extra.map(subjectText)],
   ];
-  if (!current || deepEqual(current.roleRef, wanted.roleRef)) return { object, told };
-  return { object: wanted, told: [], recreate: true };
+  if (!current || deepEqual(current.roleRef, desired.roleRef)) return { object, report };
+  return { object: desired, report: [], recreate: true };
 }
 
 /** Distinguishes bindings from roles by the presence of `roleRef`. */
-const changeOf = (call: KubectlCall, wanted: Json, current: Json | undefined): Change =>
-  wanted.roleRef ? bindingChange(call, wanted, current) : roleChange(call, wanted, current);
+const changeOf = (call: KubectlCall, desired: Json, current: Json | undefined): Change =>
+  desired.roleRef ? bindingChange(call, desired, current) : roleChange(call, desired, current);
 
 function reconcileOne(call: KubectlCall, info: ResourceInfo, printer: ResourcePrinter): void {
-  const wanted = typedInfo(info, clientReleaseOf(call.environment)).object;
+  const desired = typedInfo(info, clientReleaseOf(call.environment)).object;
   // Non-RBAC objects are skipped.
   if (info.mapping.group !== 'rbac.authorization.k8s.io') return;
   const { code, body } = call.factory.response('GET', pathOfInfo(info));
   const current = code === 404 ? undefined : body;
   if (code >= 400 && code !== 404) throw new ApiError(body);
-  const { object, told, recreate } = changeOf(call, wanted, current);
-  const changes = told.filter(([, lines]) => lines.length > 0);
+  const { object, report, recreate } = changeOf(call, desired, current);
+  const changes = report.filter(([, lines]) => lines.length > 0);
   const operation = !current ? 'create' : recreate ? 'recreate' : changes.length > 0 ? 'update' : '';
   printer.print(
     operation && getDryRunStrategy(call) === 'none' ? send(call, info, operation, object) : object,
@@ -95,7 +95,7 @@ function send(call: KubectlCall, info: ResourceInfo, operation: string, object: 
   return createInfo(call, info, object);
 }
 
-function printChanges(call: KubectlCall, operation: string, changes: Change['told']): void {
+function printChanges(call: KubectlCall, operation: string, changes: Change['report']): void {
   if (operation) call.printError(`\treconciliation required ${operation}`);
   for (const [headline, lines] of operation ? changes : [])
     call.printError([`\t${headline}`, ...lines.map((line) => `\t\t${line}`)].join('\n'));

@@ -81,5 +81,6 @@ function coversOne(owner: AuthPolicyRule, part: AuthPolicyRule): boolean {
 /** Returns the permissions that `wanted` grants and `owned` does not. */
 export const findUncoveredRules = (
   owned: readonly AuthPolicyRule[],
-  wanted: readonly AuthPolicyRule[],
-): AuthPolicyRule[] => wanted.flatMap(breakdownRule).filter((part) => !owned.some((owner) => coversOne(owner, part)));
+  requested: readonly AuthPolicyRule[],
+): AuthPolicyRule[] =>
+  requested.flatMap(breakdownRule).filter((part) => !owned.some((owner) => coversOne(owner, part)));

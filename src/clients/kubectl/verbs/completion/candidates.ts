@@ -118,11 +118,11 @@ function missingRequiredFlags({ found, parsed }: ParsedPrefix): FlagDefinition[]
  */
 function flagNames(prefix: ParsedPrefix, current: string): CompletionCandidates {
   const { found, parsed } = prefix;
-  const wanted = matching(
+  const selected = matching(
     missingRequiredFlags(prefix).flatMap((flag) => namesOf(found.command, flag)),
     current,
   );
-  if (wanted.length > 0) return { words: wanted, directive: completionDirectives.noFiles };
+  if (selected.length > 0) return { words: selected, directive: completionDirectives.noFiles };
   const help = found.flags.byName.get('help') as FlagDefinition;
   const own = [...found.flags.own, help]
     .filter(({ hidden, name }) => !hidden || name === 'help')

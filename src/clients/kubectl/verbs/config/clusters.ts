@@ -8,11 +8,11 @@ import { join } from '../../kubeconfig/paths.ts';
 import { changeConfig, requireArgs } from './access.ts';
 
 /** Reads a file as base64 for embedding in a kubeconfig. */
-export function readEmbeddedFile(call: KubectlCall, what: string, path: string): string {
+export function readEmbeddedFile(call: KubectlCall, subject: string, path: string): string {
   try {
     return Buffer.from(call.environment.files.readFile(path)).toString('base64');
   } catch (error) {
-    throw new CommandError(`could not stat ${what} file ${path}: ${errorMessage(error).replace(/^open /, 'stat ')}`);
+    throw new CommandError(`could not stat ${subject} file ${path}: ${errorMessage(error).replace(/^open /, 'stat ')}`);
   }
 }
 

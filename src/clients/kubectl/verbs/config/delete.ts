@@ -5,7 +5,7 @@ import type { KubeconfigSection } from '../../kubeconfig/config.ts';
 import { changeConfig, loadingRulesOf, showHelp } from './access.ts';
 
 /** Without a name, delete-user fails with a usage error, while the other two print the help. */
-function remove(call: KubectlCall, section: KubeconfigSection, what: string): number {
+function remove(call: KubectlCall, section: KubeconfigSection, subject: string): number {
   if (call.args.length !== 1 && section === 'users') throw usageError(call, 'user to delete is required');
   if (call.args.length !== 1) {
     showHelp(call);
@@ -14,14 +14,14 @@ function remove(call: KubectlCall, section: KubeconfigSection, what: string): nu
   const name = call.args[0] as string;
   const file = loadingRulesOf(call).defaultFile;
   changeConfig(call, (config) => {
-    if (!config[section].has(name)) throw new CommandError(`cannot delete ${what} ${name}, not in ${file}`);
+    if (!config[section].has(name)) throw new CommandError(`cannot delete ${subject} ${name}, not in ${file}`);
     if (section === 'contexts' && config.currentContext === name)
       call.printError(
         'warning: this removed your active context, use "kubectl config use-context" to select a different one',
       );
     config[section].delete(name);
   });
-  call.print(`deleted ${what} ${name} from ${file}`);
+  call.print(`deleted ${subject} ${name} from ${file}`);
   return 0;
 }
 

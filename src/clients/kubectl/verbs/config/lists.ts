@@ -41,9 +41,9 @@ function listContexts(call: KubectlCall): number {
       `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
     );
   const config = startingConfig(call);
-  const wanted = call.args.length > 0 ? call.args : [...config.contexts.keys()];
-  const missing = wanted.filter((name) => !config.contexts.has(name));
-  const names = wanted.filter((name) => config.contexts.has(name)).sort(byCodePoint);
+  const requested = call.args.length > 0 ? call.args : [...config.contexts.keys()];
+  const missing = requested.filter((name) => !config.contexts.has(name));
+  const names = requested.filter((name) => config.contexts.has(name)).sort(byCodePoint);
   const header = output === '' && !call.flags.bool('no-headers') ? 'CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n' : '';
   call.environment.stdout(
     alignColumns(header + names.map((name) => contextRow(config, name, output === 'name')).join('')),

@@ -49,13 +49,13 @@ function flatten(call: KubectlCall, config: KubeconfigModel): void {
 }
 
 function keepOnly(
-  what: string,
+  subject: string,
   entries: ReadonlyMap<string, KubeconfigEntry>,
   name: string,
 ): Map<string, KubeconfigEntry> {
   if (!name) return new Map();
   const entry = entries.get(name);
-  if (!entry) throw new CommandError(`cannot locate ${what} ${name}`);
+  if (!entry) throw new CommandError(`cannot locate ${subject} ${name}`);
   return new Map([[name, entry]]);
 }
 

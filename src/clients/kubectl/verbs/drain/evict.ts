@@ -134,9 +134,9 @@ export function checkPodDeleted(call: KubectlCall, pod: KubeObject, done: string
 
 function waitFor({ call, end }: DrainContext, eviction: PodEviction): void {
   const { name, namespace } = eviction.pod.metadata;
-  const explain = (why: string): Error =>
+  const explain = (reason: string): Error =>
     new Error(
-      `error when waiting for pod ${goQuote(name)} in namespace ${goQuote(namespace ?? '')} to terminate: ${why}`,
+      `error when waiting for pod ${goQuote(name)} in namespace ${goQuote(namespace ?? '')} to terminate: ${reason}`,
     );
   try {
     if (checkPodDeleted(call, eviction.pod, 'evicted', 'eviction failed')) eviction.step = 'done';

@@ -81,9 +81,9 @@ export interface PodDeleteList {
   errors: Error[];
 }
 
-function* groupMessages(judged: readonly { pod: KubeObject; text: string | undefined }[]): Generator<string> {
+function* groupMessages(results: readonly { pod: KubeObject; text: string | undefined }[]): Generator<string> {
   const byText = new Map<string, string[]>();
-  for (const { pod, text } of judged) {
+  for (const { pod, text } of results) {
     if (text !== undefined)
       byText.set(text, [...(byText.get(text) ?? []), `${pod.metadata.namespace}/${pod.metadata.name}`]);
   }
@@ -96,14 +96,14 @@ export function podsToDelete(call: KubectlCall, node: string): PodDeleteList {
   const list = call.factory.request('GET', '/api/v1/pods', {
     query: { fieldSelector: `spec.nodeName=${node}`, ...(selector ? { labelSelector: selector } : {}) },
   });
-  const judged = (list.items as KubeObject[]).map((item) => {
+  const results = (list.items as KubeObject[]).map((item) => {
     const pod = { ...item, apiVersion: 'v1', kind: 'Pod' };
     return { pod, verdict: verdictOn(pod, call) };
   });
   return {
-    pods: judged.filter(({ verdict }) => verdict.deletes).map(({ pod }) => pod),
-    warning: [...groupMessages(judged.map(({ pod, verdict }) => ({ pod, text: verdict.warning })))].join('; '),
-    errors: [...groupMessages(judged.map(({ pod, verdict }) => ({ pod, text: verdict.error })))].map(
+    pods: results.filter(({ verdict }) => verdict.deletes).map(({ pod }) => pod),
+    warning: [...groupMessages(results.map(({ pod, verdict }) => ({ pod, text: verdict.warning })))].join('; '),
+    errors: [...groupMessages(results.map(({ pod, verdict }) => ({ pod, text: verdict.error })))].map(
       (text) => new Error(`cannot delete ${text}`),
     ),
   };

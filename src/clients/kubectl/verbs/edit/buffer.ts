@@ -31,8 +31,9 @@ export const editHeaders = {
 
 /** Serializes the objects for editing. Several objects are wrapped in one List. */
 export function serializeForEditing(objects: readonly Json[], format: EditFormat): string {
-  const shown = objects.map((object) => sortedKeys(withoutManagedFields(object)));
-  const whole = shown.length === 1 ? shown[0] : { apiVersion: 'v1', items: shown, kind: 'List', metadata: {} };
+  const displayed = objects.map((object) => sortedKeys(withoutManagedFields(object)));
+  const whole =
+    displayed.length === 1 ? displayed[0] : { apiVersion: 'v1', items: displayed, kind: 'List', metadata: {} };
   return format === 'json' ? `${toJson(whole)}\n` : toYaml(whole);
 }
 

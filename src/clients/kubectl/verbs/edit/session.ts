@@ -163,11 +163,11 @@ export function* runEditSession(call: KubectlCall, session: EditSession): Progra
   let reasons: EditFailureReason[] = [];
   let failedFile: string | undefined;
   while (true) {
-    const shown = withHeader(content, format, of, reasons);
+    const displayed = withHeader(content, format, of, reasons);
     const isForWindows = failedFile === undefined && of !== 'new' && call.flags.bool('windows-line-endings');
     const { text: saved, path } = yield* openEditor(
       call,
-      isForWindows ? shown.replaceAll('\n', '\r\n') : shown,
+      isForWindows ? displayed.replaceAll('\n', '\r\n') : displayed,
       format,
     );
     const text = saved.replaceAll('\r\n', '\n');

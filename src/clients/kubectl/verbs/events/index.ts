@@ -23,9 +23,9 @@ interface EventsOptions {
 
 /** Builds the field selector for `--for pod/web`, which limits Events to one object. */
 function involvedObjectSelector(call: KubectlCall): string {
-  const about = call.flags.string('for');
-  if (!about) return '';
-  const [resource = '', name, ...more] = about.split('/');
+  const subject = call.flags.string('for');
+  if (!subject) return '';
+  const [resource = '', name, ...more] = subject.split('/');
   if (name === undefined) throw new CommandError('--for must be in resource/name form');
   if (more.length > 0) throw new CommandError('arguments in resource/name form may not have more than one slash');
   const mapping = call.factory.mapper().find(resource);

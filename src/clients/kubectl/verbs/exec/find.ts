@@ -35,8 +35,8 @@ export function* findAttachablePod(call: KubectlCall, info: ResourceInfo): Progr
   return pods[0] as KubeObject;
 }
 
-export function assertPodNotCompleted(pod: KubeObject, what: string): void {
+export function assertPodNotCompleted(pod: KubeObject, action: string): void {
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed')
-    throw new CommandError(`cannot ${what} a completed pod; current phase is ${phase}`);
+    throw new CommandError(`cannot ${action} a completed pod; current phase is ${phase}`);
 }

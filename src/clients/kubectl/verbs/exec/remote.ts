@@ -76,13 +76,14 @@ function* replayOutput(
   { environment }: RemoteSessionTerminal,
   { output, endsAt, exitCode, wants, since }: ExecResponse,
 ): Program<string | undefined> {
-  const hearsInterrupt = wants === 'line';
+  const handlesInterrupt = wants === 'line';
   for (const { at, text, stream } of output) {
-    if (at > environment.now() && (yield { for: 'instant', at, hearsInterrupt }) === interruptKey) return interruptKey;
+    if (at > environment.now() && (yield { for: 'instant', at, handlesInterrupt }) === interruptKey)
+      return interruptKey;
     environment[stream](text);
   }
-  if ((exitCode !== undefined || (hearsInterrupt && !since)) && endsAt > environment.now())
-    yield { for: 'instant', at: endsAt, hearsInterrupt };
+  if ((exitCode !== undefined || (handlesInterrupt && !since)) && endsAt > environment.now())
+    yield { for: 'instant', at: endsAt, handlesInterrupt };
   return undefined;
 }
 
@@ -125,7 +126,7 @@ function* typeLine(
   sendInput: (input: RemoteSessionInput) => ExecResponse,
 ): Program<ExecResponse> {
   call.environment.stdout(prompt);
-  const line = yield { for: 'line', hearsInterrupt: true };
+  const line = yield { for: 'line', handlesInterrupt: true };
   if (line === undefined && prompt) call.environment.stdout('\n');
   const input = { stdin: typeof line === 'string' ? line : endOfInputKey, session };
   let result = sendInput(input);
@@ -133,7 +134,7 @@ function* typeLine(
   while (result.wants === 'line' && result.since) {
     const isInterrupted =
       (yield* replayOutput(call, result)) === interruptKey ||
-      (yield { for: 'instant', at: result.endsAt, hearsInterrupt: true }) === interruptKey;
+      (yield { for: 'instant', at: result.endsAt, handlesInterrupt: true }) === interruptKey;
     result = sendInput({ ...input, since: { ...result.since, ...(isInterrupted ? { isInterrupted } : {}) } });
   }
   return result;

@@ -14,11 +14,11 @@ function withVersion(call: KubectlCall, mapping: RestMapping, apiVersion: string
   const parts = apiVersion.split('/');
   if (parts.length > 2) throw new CommandError(`unexpected GroupVersion string: ${apiVersion}`);
   const [version = '', group = ''] = parts.reverse();
-  const there = call.factory
+  const existing = call.factory
     .mapper()
     .all()
     .find((each) => each.group === group && each.resource === resource);
-  return { group, version, resource, kind: (there ?? mapping).kind };
+  return { group, version, resource, kind: (existing ?? mapping).kind };
 }
 
 const formats = ['plaintext', 'plaintext-openapiv2'];

@@ -16,8 +16,8 @@ const shownValues = (values: readonly string[]): string[] => values.map((value) 
 
 function enumLine(values: readonly string[], columns: number): string {
   if (values.length === 0) return '';
-  const shown = shownValues(values.slice(0, enumsInLine)).join(', ');
-  return `${indent(`enum: ${shown}${values.length > enumsInLine ? ', ....' : ''}`, columns)}\n`;
+  const displayed = shownValues(values.slice(0, enumsInLine)).join(', ');
+  return `${indent(`enum: ${displayed}${values.length > enumsInLine ? ', ....' : ''}`, columns)}\n`;
 }
 
 /** `seen` holds the ancestor schemas, so that a recursive schema is expanded only once. */

@@ -51,8 +51,8 @@ function* offerDefaultKuberc(call: KubectlCall, path: string): Program<number> {
   call.environment.stdout(
     `kuberc file not found at ${path}\nWould you like to generate a default kuberc file with recommended options? (y/N): `,
   );
-  const answer = yield { for: 'line' };
-  if (typeof answer === 'string' && answer.toLowerCase() === 'y') save(call, path, preferenceOf(recommended));
+  const reply = yield { for: 'line' };
+  if (typeof reply === 'string' && reply.toLowerCase() === 'y') save(call, path, preferenceOf(recommended));
   return 0;
 }
 

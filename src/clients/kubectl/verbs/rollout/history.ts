@@ -54,8 +54,8 @@ function printObjects(
   revisions: readonly WorkloadRevision[],
   number: number,
 ): void {
-  const shown = number > 0 ? [requireRevisionNumber(revisions, number)] : revisions;
-  for (const { object } of shown) printer.print(object, call.environment.stdout);
+  const displayed = number > 0 ? [requireRevisionNumber(revisions, number)] : revisions;
+  for (const { object } of displayed) printer.print(object, call.environment.stdout);
 }
 
 export const history: KubectlVerb = {

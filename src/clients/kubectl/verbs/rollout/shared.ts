@@ -53,11 +53,12 @@ export const rolloutFor = (mapping: RestMapping): RolloutHandler | undefined => 
  * Like `rolloutFor`, but throws if the kind is unsupported. As upstream, kinds with a Pod spec get a different error
  * from all others. `what` names the missing feature and `gerund` the attempted operation.
  */
-export function requireRollout(mapping: RestMapping, what: string, gerund: string): RolloutHandler {
+export function requireRollout(mapping: RestMapping, action: string, gerund: string): RolloutHandler {
   const found = rolloutFor(mapping);
   if (found) return found;
   const kind = goQuote(formatGroupKind(mapping));
-  if (podSpecPath(formatGroupResource(mapping))) throw new CommandError(`no ${what} has been implemented for ${kind}`);
+  if (podSpecPath(formatGroupResource(mapping)))
+    throw new CommandError(`no ${action} has been implemented for ${kind}`);
   throw new CommandError(
     `error ${gerund} for ${kind}, no visitor method exists for {${mapping.group} ${mapping.kind}}`,
   );
@@ -102,10 +103,10 @@ export function* patchEachTarget(
   }
   for (const info of infos) {
     try {
-      const wanted = change(info);
-      if ('refusal' in wanted)
-        throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${wanted.refusal}`);
-      print(patchOne(call, info, wanted.patch));
+      const outcome = change(info);
+      if ('refusal' in outcome)
+        throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${outcome.refusal}`);
+      print(patchOne(call, info, outcome.patch));
     } catch (error) {
       errors.push(toError(error));
     }

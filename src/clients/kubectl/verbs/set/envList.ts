@@ -15,11 +15,11 @@ function formatValueFrom({ configMapKeyRef, secretKeyRef, fieldRef, resourceFiel
   return 'invalid valueFrom';
 }
 
-function fetchKeyValue(call: KubectlCall, resource: string, { name, key }: Json, what: string): string {
+function fetchKeyValue(call: KubectlCall, resource: string, { name, key }: Json, subject: string): string {
   const { namespace } = call.factory.namespace();
   const object = call.factory.request('GET', `/api/v1/namespaces/${namespace}/${resource}/${name}`);
   const value = object.data?.[key];
-  if (value === undefined) throw new CommandError(`key ${key} not found in ${what} ${name}`);
+  if (value === undefined) throw new CommandError(`key ${key} not found in ${subject} ${name}`);
   return value;
 }
 
@@ -83,12 +83,12 @@ export function listVariables(call: KubectlCall, info: ResourceInfo, container: 
       );
     } catch (error) {
       stdout(`# ${name} from ${formatValueFrom(valueFrom)}\n`);
-      const why = errorMessage(error);
-      failures.set(why, [...(failures.get(why) ?? []), name]);
+      const reason = errorMessage(error);
+      failures.set(reason, [...(failures.get(reason) ?? []), name]);
     }
   }
   const lines = [...failures].map(
-    ([why, names]) => `error retrieving reference for ${names.sort(byCodePoint).join(', ')}: ${why}`,
+    ([reason, names]) => `error retrieving reference for ${names.sort(byCodePoint).join(', ')}: ${reason}`,
   );
   for (const line of lines.sort(byCodePoint)) call.printError(line);
   return failures.size === 0;

@@ -33,9 +33,9 @@ function setSelector(draft: Json, { mapping }: ResourceInfo, { matchLabels = {},
   ensurePodSpec(draft, path.slice(0, -1))[path.at(-1) as string] = { ...matchLabels };
 }
 
-function changeOne(call: KubectlCall, found: ResourceInfo, wanted: Json): Json {
+function changeOne(call: KubectlCall, found: ResourceInfo, desired: Json): Json {
   const version = call.flags.string('resource-version');
-  const { draft, patch } = calculatePatch(found, (object, info) => setSelector(object, info, wanted));
+  const { draft, patch } = calculatePatch(found, (object, info) => setSelector(object, info, desired));
   if (isLocal(call) || getDryRunStrategy(call) === 'client') return draft;
   return patchInfo(
     call,
@@ -50,13 +50,13 @@ export const selector: KubectlVerb = {
   *run(call): Program<number> {
     getDryRunStrategy(call);
     const text = call.args.at(-1);
-    const wanted = text === undefined ? undefined : selectorOf(text);
+    const desired = text === undefined ? undefined : selectorOf(text);
     const printer = typedPrinter(call, 'selector updated');
-    if (!wanted) throw new CommandError('one selector is required');
+    if (!desired) throw new CommandError('one selector is required');
     const errors: Error[] = [];
     for (const info of yield* findObjects(call, call.args.slice(0, -1))) {
       try {
-        printer.print(changeOne(call, info, wanted), call.environment.stdout);
+        printer.print(changeOne(call, info, desired), call.environment.stdout);
       } catch (error) {
         errors.push(toError(error));
       }

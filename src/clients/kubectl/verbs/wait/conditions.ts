@@ -17,10 +17,12 @@ function isStale(object: Json, condition: Json): boolean {
 function namedCondition(text: string): WaitCondition {
   const equals = text.indexOf('=');
   const name = equals < 0 ? text : text.slice(0, equals);
-  const wanted = equals < 0 ? 'true' : text.slice(equals + 1);
+  const expected = equals < 0 ? 'true' : text.slice(equals + 1);
   const met = (object: Json): boolean => {
     const condition = (object.status?.conditions ?? []).find((one: Json) => String(one?.type).toLowerCase() === name);
-    return condition !== undefined && !isStale(object, condition) && String(condition.status).toLowerCase() === wanted;
+    return (
+      condition !== undefined && !isStale(object, condition) && String(condition.status).toLowerCase() === expected
+    );
   };
   return { kind: 'met', met };
 }
@@ -53,16 +55,16 @@ function jsonPathCondition(text: string): WaitCondition {
   if (parts.length > 2)
     throw new CommandError(`jsonpath wait format must be ${format} or --for=jsonpath='{.status.readyReplicas}'`);
   const relaxed = relaxedJsonPath(expression);
-  const wanted = given?.replace(/^['"]+|['"]+$/g, '');
-  if (wanted === '') throw new CommandError(`jsonpath wait has to have a value after equal sign, like ${format}`);
+  const expected = given?.replace(/^['"]+|['"]+$/g, '');
+  if (expected === '') throw new CommandError(`jsonpath wait has to have a value after equal sign, like ${format}`);
   if (relaxed === '') throw new CommandError('jsonpath expression cannot be empty');
   const path = parseJsonPath(relaxed, { allowMissingKeys: true });
   const met = (object: Json): boolean => {
     const { found, value } = valueAt(path, object);
-    if (!found || wanted === undefined) return found;
+    if (!found || expected === undefined) return found;
     if (value !== null && typeof value === 'object')
       throw new CommandError('jsonpath leads to a nested object or list which is not supported');
-    return goValue(value).trim() === wanted.trim();
+    return goValue(value).trim() === expected.trim();
   };
   return { kind: 'met', met };
 }

@@ -25,8 +25,8 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
   };
   for (const application of applications)
     instance.client.updateStatus('applications.argoproj.io', application, (draft) => Object.assign(draft, { status }));
-  const limits = [...applications, ...cache('applicationsets.argoproj.io')].map((about) => ({
-    about,
+  const limits = [...applications, ...cache('applicationsets.argoproj.io')].map((involvedObject) => ({
+    involvedObject,
     notice: argoCdLimit,
   }));
   const reported = instance.memory as string[] | undefined;

@@ -18,9 +18,9 @@ const defaultPoolCidrOf = ({ client, env }: ComponentInstance): string =>
 export const calicoNode: Component = createAddonComponent({
   name: 'calico-node',
   watches: { nodes: '*v1.Node', [ipPoolsResource]: '*v1.IPPool' },
-  sync(instance, held, { now }) {
+  sync(instance, cache, { now }) {
     const { client, env } = instance;
-    const node = nodeOf(instance, held);
+    const node = nodeOf(instance, cache);
     if (!node) return undefined;
     const { name } = node.metadata;
     if (env.NO_DEFAULT_POOLS !== 'true' && client.list(ipPoolsResource).length === 0)

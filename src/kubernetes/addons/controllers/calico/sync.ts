@@ -83,7 +83,7 @@ function readReplicaCounts(
   client: Client,
   kind: 'DaemonSet' | 'Deployment',
   { name, namespace }: ObjectMeta,
-): [wanted: number | undefined, available: number | undefined] {
+): [desired: number | undefined, available: number | undefined] {
   if (kind === 'DaemonSet') {
     const status = client.find('daemonsets.apps', name, namespace)?.status;
     return [status?.desiredNumberScheduled, status?.numberAvailable];
@@ -96,11 +96,11 @@ function readReplicaCounts(
 function describeUnavailableWorkload(client: Client, objects: readonly KubeObject[]): string | undefined {
   for (const { kind, metadata } of objects) {
     if (kind !== 'Deployment' && kind !== 'DaemonSet') continue;
-    const [wanted = 1, available = 0] = readReplicaCounts(client, kind, metadata);
-    if (available >= wanted && wanted > 0) continue;
+    const [desired = 1, available = 0] = readReplicaCounts(client, kind, metadata);
+    if (available >= desired && desired > 0) continue;
     return kind === 'DaemonSet'
-      ? `DaemonSet "${metadata.namespace}/${metadata.name}" is not available (awaiting ${wanted - available} nodes)`
-      : `Deployment "${metadata.namespace}/${metadata.name}" is not available (awaiting ${wanted - available} replicas)`;
+      ? `DaemonSet "${metadata.namespace}/${metadata.name}" is not available (awaiting ${desired - available} nodes)`
+      : `Deployment "${metadata.namespace}/${metadata.name}" is not available (awaiting ${desired - available} replicas)`;
   }
   return undefined;
 }

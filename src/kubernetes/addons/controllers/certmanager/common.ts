@@ -46,9 +46,9 @@ export function writeStatus(
 export const recordNormalEvent = (
   context: CertManagerContext,
   controller: string,
-  about: KubeObject,
+  involvedObject: KubeObject,
   [reason, message]: readonly [string, string],
-): void => recordEvent(context, `cert-manager-${controller}`, { about, type: 'Normal', reason, message });
+): void => recordEvent(context, `cert-manager-${controller}`, { involvedObject, type: 'Normal', reason, message });
 
 export const encodeBase64 = (text: string): string => Buffer.from(text).toString('base64');
 export const decodeBase64 = (text = ''): string => Buffer.from(text, 'base64').toString();

@@ -45,13 +45,13 @@ function reconcileIngress(context: CertManagerContext, ingress: Ingress): void {
       client.delete(certificates, metadata.name, namespace);
 }
 
-function listLimits(context: CertManagerContext, about: KubeObject): ObjectLimit[] {
-  const issuer = findIssuer(context, about);
+function listLimits(context: CertManagerContext, involvedObject: KubeObject): ObjectLimit[] {
+  const issuer = findIssuer(context, involvedObject);
   const readiness = issuer && findCondition(issuer, 'Ready');
-  if (readiness?.reason === 'NotSimulated') return [{ about, notice: readiness.message ?? '' }];
-  const fields = listUnsimulatedFields(about.spec).join(', ');
-  const advice = 'The certificate is issued with the default instead.';
-  return fields ? [{ about, notice: formatLimitNotice(`setting ${fields}`, advice) }] : [];
+  if (readiness?.reason === 'NotSimulated') return [{ involvedObject, notice: readiness.message ?? '' }];
+  const fields = listUnsimulatedFields(involvedObject.spec).join(', ');
+  const hint = 'The certificate is issued with the default instead.';
+  return fields ? [{ involvedObject, notice: formatLimitNotice(`setting ${fields}`, hint) }] : [];
 }
 
 export function sync(instance: ComponentInstance, cache: InformerCache, component: ComponentContext): RequeueAt {

@@ -53,7 +53,7 @@ export function checkDriverCapacity(
   kind: string | undefined,
   provisioned: readonly PersistentVolume[],
 ): string | undefined {
-  const refuse = (code: string, why: string): string => `rpc error: code = ${code} desc = ${why}`;
+  const refuse = (code: string, reason: string): string => `rpc error: code = ${code} desc = ${reason}`;
   if (capacity.size === 0)
     return kind
       ? refuse('InvalidArgument', `capacity tracking disabled, specifying kind ${JSON.stringify(kind)} is invalid`)

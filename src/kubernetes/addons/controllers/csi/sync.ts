@@ -36,7 +36,7 @@ const stateOf = ({ memory }: ComponentInstance): ProvisionerState => (memory ?? 
 interface ProvisionerContext {
   instance: ComponentInstance;
   driver: CsiHostPathDriver;
-  held: InformerCache;
+  cache: InformerCache;
   context: ComponentContext;
 }
 
@@ -51,7 +51,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     );
     return context.now + connectRetryMs;
   }
-  const provisioner = { instance, driver, held: cache, context };
+  const provisioner = { instance, driver, cache, context };
   for (const volume of cache('persistentvolumes')) reclaim(volume, provisioner);
   return earliest(
     cache('persistentvolumeclaims').map((claim) =>
@@ -69,7 +69,7 @@ const isNodeDeployment = ({ flags }: ComponentInstance): boolean => flags.isOn('
 const classFor = (claim: PersistentVolumeClaim, cache: InformerCache): StorageClass | undefined =>
   cache('storageclasses.storage.k8s.io').find(({ metadata }) => metadata.name === classOf(claim));
 
-function shouldProvision(claim: PersistentVolumeClaim, { instance, driver, held: cache }: ProvisionerContext): boolean {
+function shouldProvision(claim: PersistentVolumeClaim, { instance, driver, cache }: ProvisionerContext): boolean {
   const { annotations = {}, deletionTimestamp, uid } = claim.metadata;
   if (
     claim.spec.volumeName ||
@@ -83,7 +83,7 @@ function shouldProvision(claim: PersistentVolumeClaim, { instance, driver, held:
 }
 
 function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext): RequeueAt {
-  const { instance, driver, held: cache, context } = provisioner;
+  const { instance, driver, cache, context } = provisioner;
   const { client } = instance;
   const { uid = '', namespace, name } = claim.metadata;
   const { failures = {} } = stateOf(instance);
@@ -97,7 +97,7 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
     );
     const identity = seededUuid(uid, instance.pod.metadata.uid ?? '', instance.since);
     recordEvent({ ...context, client }, `${driver.name}_${instance.pod.metadata.name}_${identity}`, {
-      about: claim,
+      involvedObject: claim,
       type,
       reason,
       message,
@@ -110,12 +110,12 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
   );
   const size = parseQuantity(claim.spec.resources!.requests!.storage!).value();
   const own = cache('persistentvolumes').filter((volume) => isProvisionedHere(volume, provisioner));
-  const why = checkDriverCapacity(driver, size, storageClass.parameters?.kind, own);
-  if (why) {
+  const cause = checkDriverCapacity(driver, size, storageClass.parameters?.kind, own);
+  if (cause) {
     recordClaimEvent(
       'Warning',
       'ProvisioningFailed',
-      `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${why}`,
+      `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${cause}`,
     );
     const times = (failure?.times ?? 0) + 1;
     const at = context.now + Math.min(initialBackoffMs * 2 ** (times - 1), maxBackoffMs);

@@ -49,8 +49,8 @@ function validateBackendRef(
       formatFieldError(notSupported(`${field}.kind`, kind, ['Service', 'InferencePool'])),
     );
   if (!isReferenceAllowed(grants, from, { kind: 'Service', namespace, name })) {
-    const why = `Backend ref to Service ${namespace}/${name} not permitted by any ReferenceGrant`;
-    return unresolved('RefNotPermitted', formatFieldError(forbiddenField(`${field}.namespace`, why)));
+    const reason = `Backend ref to Service ${namespace}/${name} not permitted by any ReferenceGrant`;
+    return unresolved('RefNotPermitted', formatFieldError(forbiddenField(`${field}.namespace`, reason)));
   }
   if (port === undefined)
     return unresolved('UnsupportedValue', formatFieldError(required(`${field}.port`, 'port cannot be nil')));

@@ -18,6 +18,6 @@ export const gatewayFabric: Component = createAddonComponent({
     namespaces: '*v1.Namespace',
     'endpointslices.discovery.k8s.io': '*v1.EndpointSlice',
   },
-  tells: [nginxAgentName],
+  notifies: [nginxAgentName],
   sync,
 });

@@ -47,10 +47,10 @@ const secretsField = 'tls.certificateRefs';
 
 function resolveRouteKinds({ protocol, allowedRoutes }: Json): { kinds: Json[]; conditions: GatewayCondition[] } {
   const supported = getOwn(protocols, protocol) ?? [];
-  const wanted: Json[] | undefined = allowedRoutes?.kinds;
-  if (!wanted) return { kinds: supported.map((kind) => ({ group, kind })), conditions: [] };
+  const requested: Json[] | undefined = allowedRoutes?.kinds;
+  if (!requested) return { kinds: supported.map((kind) => ({ group, kind })), conditions: [] };
   const isSupported = (each: Json): boolean => (each.group ?? group) === group && supported.includes(each.kind);
-  const conditions = wanted
+  const conditions = requested
     .filter((each) => !isSupported(each))
     .flatMap((each) => {
       const message = `Unsupported route kind for protocol ${protocol} "${each.group ?? group}/${each.kind}"`;
@@ -59,7 +59,7 @@ function resolveRouteKinds({ protocol, allowedRoutes }: Json): { kinds: Json[]; 
         falseCondition('Programmed', 'Invalid', message),
       ];
     });
-  return { kinds: wanted.filter(isSupported), conditions };
+  return { kinds: requested.filter(isSupported), conditions };
 }
 
 const unsupported = (error: FieldError): GatewayCondition[] =>
@@ -108,13 +108,15 @@ function resolveCertificate(
       'RefNotPermitted',
     );
   const secret = secrets.find(({ metadata }) => metadata.name === name && metadata.namespace === home);
-  const why = !secret
+  const reason = !secret
     ? 'secret does not exist'
     : secret.type === 'kubernetes.io/tls'
       ? undefined
       : `unsupported secret type ${JSON.stringify(secret.type)}`;
-  if (why)
-    return invalidCertificateConditions(formatFieldError(invalidValue(`${secretsField}[0]`, `${home}/${name}`, why)));
+  if (reason)
+    return invalidCertificateConditions(
+      formatFieldError(invalidValue(`${secretsField}[0]`, `${home}/${name}`, reason)),
+    );
   return Buffer.from(secret?.data?.['tls.crt'] ?? '', 'base64').toString();
 }
 

@@ -13,7 +13,7 @@ function rank({ fit: { path, method, headers = [], query = [] } }: ProxyRoute): 
 export function sortByPrecedence(routes: readonly ProxyRoute[]): ProxyRoute[] {
   const ranked = routes.map((route) => ({ route, rank: rank(route) }));
   ranked.sort((a, b) => {
-    const i = a.rank.findIndex((value, place) => value !== b.rank[place]);
+    const i = a.rank.findIndex((value, position) => value !== b.rank[position]);
     return i < 0 ? 0 : (b.rank[i] as number) - (a.rank[i] as number);
   });
   return ranked.map(({ route }) => route);

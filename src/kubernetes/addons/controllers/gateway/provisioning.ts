@@ -232,18 +232,18 @@ function buildDesiredObjects(gateway: KubeObject, config: NginxProvisionerConfig
 }
 
 /** Whether `found` contains everything in `wanted`. Fields added by the API server are ignored. */
-function containsFields(found: Json, wanted: Json): boolean {
-  if (Array.isArray(wanted))
+function containsFields(found: Json, desired: Json): boolean {
+  if (Array.isArray(desired))
     return (
       Array.isArray(found) &&
-      found.length === wanted.length &&
-      wanted.every((each, i) => containsFields(found[i], each))
+      found.length === desired.length &&
+      desired.every((each, i) => containsFields(found[i], each))
     );
-  if (typeof wanted !== 'object' || wanted === null) return deepEqual(found, wanted);
+  if (typeof desired !== 'object' || desired === null) return deepEqual(found, desired);
   return (
     typeof found === 'object' &&
     found !== null &&
-    Object.entries(wanted).every(([name, value]) => containsFields(found[name], value))
+    Object.entries(desired).every(([name, value]) => containsFields(found[name], value))
   );
 }
 

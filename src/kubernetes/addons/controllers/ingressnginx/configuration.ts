@@ -27,10 +27,10 @@ function upstreamFor(
   isSecure: boolean,
 ): ProxyUpstream {
   const name = backend.service?.name;
-  const wanted = backend.service?.port?.name ?? backend.service?.port?.number;
-  const reference = { namespace, name, port: wanted };
+  const requested = backend.service?.port?.name ?? backend.service?.port?.number;
+  const reference = { namespace, name, port: requested };
   return {
-    name: `${namespace}-${name}-${wanted}`,
+    name: `${namespace}-${name}-${requested}`,
     weight: 1,
     endpoints: [...listExternalEndpoints(reference, resources.services), ...listReadyEndpoints(reference, resources)],
     ...(isSecure ? { tls: true as const } : {}),
@@ -51,10 +51,10 @@ const isCanary = (ingress: Ingress, resources: IngressResources): boolean =>
   readIngressAnnotations(ingress, resources.settings).isOn('canary');
 
 const hasHost = (ingress: Ingress, host: string): boolean =>
-  listIngressPaths(ingress).some((place) => place.host === host);
+  listIngressPaths(ingress).some((pathRule) => pathRule.host === host);
 
 interface NginxLocation {
-  place: IngressPathRule;
+  pathRule: IngressPathRule;
   routes: readonly ProxyRoute[];
 }
 
@@ -65,40 +65,40 @@ interface NginxLocation {
 function locationsOf(host: string, resources: IngressResources): NginxLocation[] {
   const all = resources.ingresses.flatMap((ingress) =>
     listIngressPaths(ingress)
-      .filter((place) => place.host === host)
-      .map((place) => ({ ingress, place })),
+      .filter((pathRule) => pathRule.host === host)
+      .map((pathRule) => ({ ingress, pathRule })),
   );
   // If one Ingress uses regular expressions, all paths of its host are treated as regular expressions.
   const usesPatterns = all.some(({ ingress }) => needsPatterns(ingress, resources));
   const main = all.filter(
-    ({ ingress, place }, i) =>
+    ({ ingress, pathRule }, i) =>
       !isCanary(ingress, resources) &&
-      all.findIndex((other) => !isCanary(other.ingress, resources) && other.place.path === place.path) === i,
+      all.findIndex((other) => !isCanary(other.ingress, resources) && other.pathRule.path === pathRule.path) === i,
   );
-  return main.map(({ ingress, place }) => {
+  return main.map(({ ingress, pathRule }) => {
     const { namespace = '' } = ingress.metadata;
     const annotations = readIngressAnnotations(ingress, resources.settings);
     const isSecure = /^(HTTPS|GRPCS)$/.test(annotations.text('backend-protocol') ?? '');
     const route: ProxyRoute = {
       fit: {
-        path: { type: usesPatterns ? 'Pattern' : (pathMatchTypes[place.pathType] ?? 'Start'), value: place.path },
+        path: { type: usesPatterns ? 'Pattern' : (pathMatchTypes[pathRule.pathType] ?? 'Start'), value: pathRule.path },
       },
       ...buildRouteSettings(annotations, namespace, resources.secrets),
-      upstreams: [upstreamFor(place.backend, namespace, resources, isSecure)],
+      upstreams: [upstreamFor(pathRule.backend, namespace, resources, isSecure)],
     };
     const canary = all.find(
       (other) =>
         isCanary(other.ingress, resources) &&
-        other.place.path === place.path &&
+        other.pathRule.path === pathRule.path &&
         other.ingress.metadata.namespace === namespace,
     );
     return {
-      place,
+      pathRule,
       routes: canary
         ? withCanary(
             route,
             readIngressAnnotations(canary.ingress, {}),
-            upstreamFor(canary.place.backend, namespace, resources, isSecure),
+            upstreamFor(canary.pathRule.backend, namespace, resources, isSecure),
           )
         : [route],
     };
@@ -106,7 +106,7 @@ function locationsOf(host: string, resources: IngressResources): NginxLocation[]
 }
 
 /** The priority of a location: exact paths first, then longer paths. */
-const priorityOf = ({ place: { path, pathType } }: NginxLocation): number =>
+const priorityOf = ({ pathRule: { path, pathType } }: NginxLocation): number =>
   (pathType === 'Exact' ? 1e6 : 0) + path.length;
 
 /** Returns the certificate for a host, or undefined if no Ingress configures TLS for it. */

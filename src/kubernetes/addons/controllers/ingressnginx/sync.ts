@@ -25,13 +25,13 @@ function recordAndLogEvent(
   { client }: ComponentInstance,
   context: ComponentContext,
   writeLog: KlogWriter,
-  event: Pick<EventToRecord, 'about' | 'reason' | 'message'>,
+  event: Pick<EventToRecord, 'involvedObject' | 'reason' | 'message'>,
 ): void {
-  const { kind, apiVersion, metadata } = event.about;
-  const about = `Kind:${JSON.stringify(kind)}, Namespace:"${metadata.namespace}", Name:"${metadata.name}", UID:"${metadata.uid}", APIVersion:"${apiVersion}", ResourceVersion:"${metadata.resourceVersion}", FieldPath:""`;
+  const { kind, apiVersion, metadata } = event.involvedObject;
+  const reference = `Kind:${JSON.stringify(kind)}, Namespace:"${metadata.namespace}", Name:"${metadata.name}", UID:"${metadata.uid}", APIVersion:"${apiVersion}", ResourceVersion:"${metadata.resourceVersion}", FieldPath:""`;
   writeLog(
     'event.go:377',
-    `Event(v1.ObjectReference{${about}}): type: 'Normal' reason: '${event.reason}' ${event.message}`,
+    `Event(v1.ObjectReference{${reference}}): type: 'Normal' reason: '${event.reason}' ${event.message}`,
   );
   recordEvent({ ...context, client }, 'nginx-ingress-controller', { ...event, type: 'Normal' });
 }
@@ -62,7 +62,11 @@ function selectOwnIngresses(
     if (isNew && (before[uid] === undefined || before[uid]?.startsWith('not ')))
       writeLog('store.go:440', `"Found valid IngressClass" ingress="${keyOf(ingress)}" ingressclass="${found.name}"`);
     if (isNew)
-      recordAndLogEvent(instance, context, writeLog, { about: ingress, reason: 'Sync', message: 'Scheduled for sync' });
+      recordAndLogEvent(instance, context, writeLog, {
+        involvedObject: ingress,
+        reason: 'Sync',
+        message: 'Scheduled for sync',
+      });
     return ingress.metadata.deletionTimestamp === undefined;
   });
   const age = ({ metadata }: Ingress): string => `${metadata.creationTimestamp} ${keyOf({ metadata })}`;
@@ -161,18 +165,18 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
       writeLog('controller.go:217', '"Configuration changes detected, backend reload required"');
       writeLog('controller.go:231', '"Backend successfully reloaded"');
       recordAndLogEvent(instance, context, writeLog, {
-        about: pod,
+        involvedObject: pod,
         reason: 'RELOAD',
         message: 'NGINX reload triggered due to a change in configuration',
       });
     }
   }
-  const taken: Record<string, string> = {};
+  const used: Record<string, string> = {};
   for (const ingress of own.filter(
     ({ metadata }) => metadata.annotations?.['nginx.ingress.kubernetes.io/canary'] !== 'true',
   ))
-    for (const { host, path } of listIngressPaths(ingress)) taken[`${host} ${path}`] ??= keyOf(ingress);
-  const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, taken };
+    for (const { host, path } of listIngressPaths(ingress)) used[`${host} ${path}`] ??= keyOf(ingress);
+  const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, taken: used };
   if (!deepEqual(before, memory)) instance.memory = memory;
   return publishStatus(instance, own, cache, context, writeLog);
 }

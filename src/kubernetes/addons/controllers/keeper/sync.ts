@@ -32,7 +32,7 @@ function logForVaultlet(
   { metadata }: KubeObject,
   { level, msg, ...more }: { level: string; msg: string; [key: string]: Json },
 ): void {
-  const about = {
+  const commonFields = {
     controller: 'vaultlet',
     controllerGroup: 'keeper.example.com',
     controllerKind: 'Vaultlet',
@@ -43,7 +43,7 @@ function logForVaultlet(
       level,
       ts: formatTime(now),
       msg,
-      ...about,
+      ...commonFields,
       namespace: metadata.namespace,
       name: metadata.name,
       ...more,
@@ -61,7 +61,7 @@ function reconcileVaultlet(
   const { metadata, spec } = vaultlet;
   const recordVaultletEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void => {
     logForVaultlet(instance, context, vaultlet, { level: type === 'Normal' ? 'info' : 'error', msg: message });
-    recordEvent({ ...context, client }, name, { about: vaultlet, type, reason, message });
+    recordEvent({ ...context, client }, name, { involvedObject: vaultlet, type, reason, message });
   };
   const found = cache('statefulsets.apps').find(
     (each) => each.metadata.name === metadata.name && each.metadata.namespace === metadata.namespace,

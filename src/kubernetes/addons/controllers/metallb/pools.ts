@@ -35,8 +35,8 @@ export const poolContains = ({ spec }: KubeObject, ip: string): boolean =>
     return bitsOf(ip) >= first && bitsOf(ip) <= last;
   });
 
-export const findFreeAddress = (pool: KubeObject, taken: ReadonlySet<string>): string | undefined => {
-  for (const address of addressesOf(pool)) if (!taken.has(address)) return address;
+export const findFreeAddress = (pool: KubeObject, used: ReadonlySet<string>): string | undefined => {
+  for (const address of addressesOf(pool)) if (!used.has(address)) return address;
   return undefined;
 };
 

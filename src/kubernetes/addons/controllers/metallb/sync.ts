@@ -28,27 +28,29 @@ function allocateAddress(
   service: Service,
   pools: readonly KubeObject[],
   serviceNamespace: Namespace | undefined,
-  taken: ReadonlySet<string>,
+  used: ReadonlySet<string>,
 ): Allocation | string {
-  const wantedPool = getMetallbAnnotation(service, 'address-pool');
-  const wanted = requestedIpOf(service);
-  if (wanted) {
-    const pool = pools.find((each) => poolContains(each, wanted));
-    if (!pool) return `["${wanted}"] is not allowed in config`;
-    return taken.has(wanted)
+  const requestedPool = getMetallbAnnotation(service, 'address-pool');
+  const requested = requestedIpOf(service);
+  if (requested) {
+    const pool = pools.find((each) => poolContains(each, requested));
+    if (!pool) return `["${requested}"] is not allowed in config`;
+    return used.has(requested)
       ? `can't change sharing key for ${JSON.stringify(`${service.metadata.namespace}/${service.metadata.name}`)}, address also in use by other services`
-      : { ip: wanted, pool: pool.metadata.name };
+      : { ip: requested, pool: pool.metadata.name };
   }
-  if (wantedPool && !pools.some(({ metadata }) => metadata.name === wantedPool))
-    return `unknown pool ${JSON.stringify(wantedPool)}`;
-  const candidates = wantedPool
-    ? pools.filter(({ metadata }) => metadata.name === wantedPool)
+  if (requestedPool && !pools.some(({ metadata }) => metadata.name === requestedPool))
+    return `unknown pool ${JSON.stringify(requestedPool)}`;
+  const candidates = requestedPool
+    ? pools.filter(({ metadata }) => metadata.name === requestedPool)
     : selectEligiblePools(pools, service, serviceNamespace).filter(({ spec }) => spec.autoAssign !== false);
   for (const pool of candidates) {
-    const ip = findFreeAddress(pool, taken);
+    const ip = findFreeAddress(pool, used);
     if (ip) return { ip, pool: pool.metadata.name };
   }
-  return wantedPool ? `no available IPs in pool ${JSON.stringify(wantedPool)} for ipv4 IPFamily` : 'no available IPs';
+  return requestedPool
+    ? `no available IPs in pool ${JSON.stringify(requestedPool)} for ipv4 IPFamily`
+    : 'no available IPs';
 }
 
 const clearAssignmentMessages = {
@@ -83,7 +85,7 @@ export function sync({ client, log }: ComponentInstance, cache: InformerCache, c
   const { now } = context;
   const services = cache('services');
   const pools = cache('ipaddresspools.metallb.io');
-  const taken = new Set(services.filter(isOurs).flatMap((each) => addressOf(each) ?? []));
+  const used = new Set(services.filter(isOurs).flatMap((each) => addressOf(each) ?? []));
   const logEntry = (more: Json): void =>
     log(JSON.stringify({ caller: 'service.go:165', level: 'info', ...more, ts: formatTime(now) }));
   for (const service of services) {
@@ -100,18 +102,18 @@ export function sync({ client, log }: ComponentInstance, cache: InformerCache, c
       const reason = findClearReason(service, ip, pools);
       if (!reason) continue;
       logEntry({ event: 'clearAssignment', msg: clearAssignmentMessages[reason], reason, service: key });
-      taken.delete(ip);
+      used.delete(ip);
     }
     const found = allocateAddress(
       service,
       pools,
       cache('namespaces').find((each) => each.metadata.name === metadata.namespace),
-      taken,
+      used,
     );
     if (typeof found === 'string') {
       logEntry({ event: 'allocateFailed', error: found, level: 'error', msg: 'IP allocation failed', service: key });
       recordEvent({ ...context, client }, name, {
-        about: service,
+        involvedObject: service,
         type: 'Warning',
         reason: 'AllocationFailed',
         message: `Failed to allocate IP for ${JSON.stringify(key)}: ${found}`,
@@ -119,10 +121,10 @@ export function sync({ client, log }: ComponentInstance, cache: InformerCache, c
       if (ip) releaseAddress(client, service);
       continue;
     }
-    taken.add(found.ip);
+    used.add(found.ip);
     logEntry({ event: 'ipAllocated', ip: [found.ip], msg: 'IP address assigned by controller', service: key });
     recordEvent({ ...context, client }, name, {
-      about: service,
+      involvedObject: service,
       type: 'Normal',
       reason: 'IPAllocated',
       message: `Assigned IP ["${found.ip}"]`,

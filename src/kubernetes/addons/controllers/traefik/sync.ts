@@ -20,14 +20,14 @@ const annotationOf = ({ metadata }: Ingress, name: string): string | undefined =
 
 /** Unlike ingress-nginx, Traefik also serves Ingresses that have no class. */
 function isOwnIngress({ metadata, spec }: Ingress, cache: InformerCache, flags: TraefikFlags): boolean {
-  const wanted = flags.get(`${provider}.ingressclass`);
+  const expected = flags.get(`${provider}.ingressclass`);
   const name = spec.ingressClassName;
   if (name === undefined) {
     const annotated = metadata.annotations?.['kubernetes.io/ingress.class'];
-    return annotated === wanted || (wanted === undefined && annotated === 'traefik');
+    return annotated === expected || (expected === undefined && annotated === 'traefik');
   }
   const ingressClass = cache('ingressclasses.networking.k8s.io').find((each) => each.metadata.name === name);
-  return ingressClass?.spec.controller === 'traefik.io/ingress-controller' && (wanted ?? name) === name;
+  return ingressClass?.spec.controller === 'traefik.io/ingress-controller' && (expected ?? name) === name;
 }
 
 interface Router {
@@ -124,11 +124,14 @@ function publishAddresses(
 function listLimits(own: readonly Ingress[], cache: InformerCache): ObjectLimit[] {
   const routes = [...cache('ingressroutes.traefik.io'), ...cache('ingressroutetcps.traefik.io')];
   return [
-    ...routes.map((about) => ({ about, notice: formatLimitNotice(`Traefik's ${about.kind}`, 'Use an Ingress.') })),
+    ...routes.map((involvedObject) => ({
+      involvedObject,
+      notice: formatLimitNotice(`Traefik's ${involvedObject.kind}`, 'Use an Ingress.'),
+    })),
     ...own
       .filter((ingress) => annotationOf(ingress, 'middlewares'))
-      .map((about) => ({
-        about,
+      .map((involvedObject) => ({
+        involvedObject,
         notice: formatLimitNotice("Traefik's Middleware", 'Requests are forwarded unchanged.'),
       })),
   ];

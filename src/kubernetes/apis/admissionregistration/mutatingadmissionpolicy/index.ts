@@ -41,8 +41,10 @@ const mutationErrors =
 /** Rejects unsupported operations, notably DELETE: an object being deleted cannot be mutated. */
 function operationErrors(spec: Json): FieldError[] {
   const at = specPath.child('matchConstraints', 'resourceRules', 'operations');
-  const wanted: string[] = (spec.matchConstraints?.resourceRules ?? []).flatMap((rule: Json) => rule.operations ?? []);
-  return wanted
+  const declared: string[] = (spec.matchConstraints?.resourceRules ?? []).flatMap(
+    (rule: Json) => rule.operations ?? [],
+  );
+  return declared
     .filter((operation) => !operations.includes(operation))
     .map((operation) => notSupported(at, operation, operations));
 }

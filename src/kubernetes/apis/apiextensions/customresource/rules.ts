@@ -80,11 +80,11 @@ function errorOf(
   detail: string,
 ): FieldError {
   const path = `${at}${rule.fieldPath ?? ''}`.replace(/^\./, '') || '<nil>';
-  const shown = schema.type === 'object' || schema.type === 'array' ? omittedValue : value;
+  const displayed = schema.type === 'object' || schema.type === 'array' ? omittedValue : value;
   if (rule.reason === 'FieldValueForbidden') return forbiddenField(path, detail);
   if (rule.reason === 'FieldValueRequired') return required(path, detail);
-  if (rule.reason === 'FieldValueDuplicate') return duplicate(path, shown);
-  return invalidValue(path, shown, detail);
+  if (rule.reason === 'FieldValueDuplicate') return duplicate(path, displayed);
+  return invalidValue(path, displayed, detail);
 }
 
 /** Returns the rule's `oldSelf`, wrapped in a CEL optional if optionalOldSelf is set. */

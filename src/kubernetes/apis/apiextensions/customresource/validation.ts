@@ -44,7 +44,7 @@ function typeOf(value: Json): string {
 const typesOf = (schema: StructuralSchema): string[] =>
   schema['x-kubernetes-int-or-string'] ? ['integer', 'string'] : schema.type ? [schema.type] : [];
 
-const formatBodyMessage = (path: string, what: string): string => `${path} in body ${what}`;
+const formatBodyMessage = (path: string, detail: string): string => `${path} in body ${detail}`;
 
 function wrongType(path: string, expected: string, actual: string): Result {
   return result(
@@ -76,7 +76,7 @@ function isMultiple(value: number, factor: number): boolean {
 
 function numberResult(path: string, value: number | bigint, schema: StructuralSchema): Result {
   const errors: FieldError[] = [];
-  const wrong = (what: string): number => errors.push(invalidValue(path, value, formatBodyMessage(path, what)));
+  const wrong = (detail: string): number => errors.push(invalidValue(path, value, formatBodyMessage(path, detail)));
   const { multipleOf, maximum, minimum, type, format = '' } = schema;
   if ((type === 'integer' || type === 'number') && !inRange(value, format)) {
     errors.push(invalidValue('<nil>', '', `Checked value must be of type ${type} with format ${format} in ${path}`));
@@ -168,7 +168,8 @@ function junctorResult(
   const all = result();
   const of = (schemas: readonly StructuralSchema[]): Result[] =>
     schemas.map((schema) => valueResult(path, value, schema, undefined));
-  const wrong = (what: string): number => all.errors.push(invalidValue('<nil>', '', `${JSON.stringify(path)} ${what}`));
+  const wrong = (detail: string): number =>
+    all.errors.push(invalidValue('<nil>', '', `${JSON.stringify(path)} ${detail}`));
   if (anyOf.length > 0) {
     const { valid, nearest } = best(of(anyOf));
     if (valid === 0) wrong('must validate at least one schema (anyOf)');

@@ -3,7 +3,7 @@
 import type { Json } from '#lib/json.ts';
 
 export const approvalAnnotation = 'api-approved.kubernetes.io';
-const wanted = `protected groups must have approval annotation "${approvalAnnotation}"`;
+const message = `protected groups must have approval annotation "${approvalAnnotation}"`;
 const reference = ', see https://github.com/kubernetes/enhancements/pull/1111';
 
 export interface ApiApprovalState {
@@ -16,7 +16,7 @@ export interface ApiApprovalState {
 export function approvalOf({ metadata, spec = {} }: Json): ApiApprovalState | undefined {
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group ?? '')) return undefined;
   const value: string = metadata.annotations?.[approvalAnnotation] ?? '';
-  if (value === '') return { status: 'False', reason: 'MissingAnnotation', message: `${wanted}${reference}` };
+  if (value === '') return { status: 'False', reason: 'MissingAnnotation', message: `${message}${reference}` };
   if (value.startsWith('unapproved'))
     return { status: 'False', reason: 'UnapprovedAnnotation', message: `not approved: ${JSON.stringify(value)}` };
   if (/^[a-z][a-z0-9+.-]*:\/\/[^/?#]/i.test(value))
@@ -24,6 +24,6 @@ export function approvalOf({ metadata, spec = {} }: Json): ApiApprovalState | un
   return {
     status: 'False',
     reason: 'InvalidAnnotation',
-    message: `${wanted} with either a URL or a reason starting with "unapproved"${reference}`,
+    message: `${message} with either a URL or a reason starting with "unapproved"${reference}`,
   };
 }

@@ -74,7 +74,7 @@ export interface CelRuleTarget {
 /** The cost limit for one rule. */
 const maxRuleCost = 10_000_000;
 
-const advice =
+const hint =
   '(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)';
 
 /**
@@ -84,7 +84,7 @@ const advice =
 export function formatBudgetExceeded(name: string, cost: number, budget: number): string | undefined {
   const factor = cost / budget;
   if (factor <= 1) return undefined;
-  return `${name} exceeds budget by factor of ${factor > 100 ? 'more than 100x' : factor < 1.5 ? `${factor.toFixed(6)}x` : `${factor.toFixed(1)}x`} ${advice}`;
+  return `${name} exceeds budget by factor of ${factor > 100 ? 'more than 100x' : factor < 1.5 ? `${factor.toFixed(6)}x` : `${factor.toFixed(1)}x`} ${hint}`;
 }
 
 /** Compiles a rule and returns its cost and compilation errors. */
@@ -96,7 +96,7 @@ function compileErrors(
 ): FieldError[] {
   const { rule = '', messageExpression = '', optionalOldSelf } = whole;
   const scope = { self, oldSelf: optionalOldSelf ? optionalType(self) : self };
-  const shown = toGoStruct(whole, goRule);
+  const displayed = toGoStruct(whole, goRule);
   const compiled = compileCel(rule, scope);
   const errors: FieldError[] = [];
   const costs: FieldError[] = [];
@@ -107,16 +107,16 @@ function compileErrors(
   };
   if (size && compiled.cost)
     charge('rule', 'estimated rule cost', compiled.cost(size) * (times ?? maxCardinality(size)));
-  if (compiled.fault) errors.push(invalidValue(at.child('rule'), shown, `compilation failed: ${compiled.fault}`));
+  if (compiled.fault) errors.push(invalidValue(at.child('rule'), displayed, `compilation failed: ${compiled.fault}`));
   else if (compiled.type !== 'bool')
-    errors.push(invalidValue(at.child('rule'), shown, 'cel expression must evaluate to a bool'));
+    errors.push(invalidValue(at.child('rule'), displayed, 'cel expression must evaluate to a bool'));
   else if (messageExpression) {
     const message = compileCel(messageExpression, scope);
     const messageAt = at.child('messageExpression');
     if (message.fault)
-      errors.push(invalidValue(messageAt, shown, `messageExpression compilation failed: ${message.fault}`));
+      errors.push(invalidValue(messageAt, displayed, `messageExpression compilation failed: ${message.fault}`));
     else if (message.type !== 'string')
-      errors.push(invalidValue(messageAt, shown, 'messageExpression must evaluate to a string'));
+      errors.push(invalidValue(messageAt, displayed, 'messageExpression must evaluate to a string'));
     else if (size && message.cost) charge('messageExpression', 'estimated messageExpression cost', message.cost(size));
   }
   if (compiled.references.has('oldSelf') && errors.length === 0) {

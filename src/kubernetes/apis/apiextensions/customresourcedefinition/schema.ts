@@ -45,10 +45,10 @@ function statusErrors(at: FieldPath, schema: Json): FieldError[] {
         'only "object" is allowed as the type at the root of the schema if the status subresource is enabled',
       ),
     ];
-  const strange = Object.keys(schema).some(
+  const hasInvalidField = Object.keys(schema).some(
     (field) => schema[field] !== undefined && schema[field] !== false && !allowedRootFields.includes(goName(field)),
   );
-  return strange
+  return hasInvalidField
     ? [
         invalidValue(
           at,

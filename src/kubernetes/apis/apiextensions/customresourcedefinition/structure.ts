@@ -128,9 +128,9 @@ function identityErrors(at: FieldPath, schema: Json, level: SchemaLevel): FieldE
   if (!metadata) return errors;
   if (metadata.type !== 'object') errors.push(invalidValue(typeAt('metadata'), metadata.type ?? '', 'must be object'));
   const { type: _, default: __, properties = {}, ...rest } = metadata;
-  const strange =
+  const hasInvalidField =
     Object.keys(properties).some((name) => name !== 'name' && name !== 'generateName') || Object.keys(rest).length > 0;
-  if (level === 'root' && strange) {
+  if (level === 'root' && hasInvalidField) {
     errors.push(
       forbiddenField(
         at.child('properties').key('metadata'),

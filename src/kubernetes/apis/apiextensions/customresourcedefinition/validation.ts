@@ -104,11 +104,11 @@ function deprecationErrors(at: FieldPath, { deprecated, deprecationWarning: text
   const errors =
     Buffer.byteLength(text) > maxWarningLength ? [wrong(`must be <= ${maxWarningLength} characters long`)] : [];
   if (text === '') errors.push(wrong('must not be an empty string'));
-  const strange = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.exec(text);
-  if (strange)
+  const invalidChar = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.exec(text);
+  if (invalidChar)
     errors.push(
       wrong(
-        `must only contain printable UTF-8 characters; non-printable character found at index ${Buffer.byteLength(text.slice(0, strange.index))}`,
+        `must only contain printable UTF-8 characters; non-printable character found at index ${Buffer.byteLength(text.slice(0, invalidChar.index))}`,
       ),
     );
   return errors;

@@ -28,10 +28,10 @@ const preservedAnnotations = [
 
 const revisionOf = (object: Json): number => Number(object.metadata.annotations?.[revisionAnnotation] ?? 0);
 
-function checkRevision(deployment: Json, wanted: number): void {
+function checkRevision(deployment: Json, requested: number): void {
   const running = revisionOf(deployment);
-  if (wanted > 0 && wanted !== running)
-    throw new Error(`desired revision (${wanted}) is different from the running revision (${running})`);
+  if (requested > 0 && requested !== running)
+    throw new Error(`desired revision (${requested}) is different from the running revision (${running})`);
 }
 
 function status(deployment: Json, revision: number): RolloutStatus {
@@ -49,8 +49,8 @@ function status(deployment: Json, revision: number): RolloutStatus {
     return waitingStatus('Waiting for deployment spec update to be observed...');
   if (conditions.find((c: Json) => c.type === 'Progressing')?.reason === 'ProgressDeadlineExceeded')
     throw new Error(`deployment ${name} exceeded its progress deadline`);
-  const wait = (what: string): RolloutStatus =>
-    waitingStatus(`Waiting for deployment ${name} rollout to finish: ${what}...`);
+  const wait = (detail: string): RolloutStatus =>
+    waitingStatus(`Waiting for deployment ${name} rollout to finish: ${detail}...`);
   if (updatedReplicas < (spec.replicas ?? 0))
     return wait(`${updatedReplicas} out of ${spec.replicas} new replicas have been updated`);
   if (replicas > updatedReplicas) return wait(`${replicas - updatedReplicas} old replicas are pending termination`);
@@ -62,7 +62,7 @@ function status(deployment: Json, revision: number): RolloutStatus {
 function revision(replicaSet: KubeObject): WorkloadRevision {
   const cause = replicaSet.metadata.annotations?.[changeCauseAnnotation] ?? '';
   const { template } = replicaSet.spec;
-  const shown = cause
+  const displayed = cause
     ? {
         ...template,
         metadata: {
@@ -74,7 +74,7 @@ function revision(replicaSet: KubeObject): WorkloadRevision {
   return {
     number: revisionOf(replicaSet),
     changeCause: cause,
-    template: shown,
+    template: displayed,
     object: { ...replicaSet, apiVersion: 'apps/v1', kind: 'ReplicaSet' },
   };
 }

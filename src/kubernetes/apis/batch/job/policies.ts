@@ -146,13 +146,13 @@ function validateSuccessRule(
   const indexes = validateIndexes(indexesAt, succeededIndexes ?? '', completions);
   errors.push(...indexes.errors);
   if (succeededCount === undefined) return errors;
-  const atMost = (most: number, what: string): FieldError[] =>
+  const atMost = (most: number, subject: string): FieldError[] =>
     succeededCount > most
       ? [
           invalidValue(
             at.child('succeededCount'),
             succeededCount,
-            `must be less than or equal to ${most} (the number of ${what})`,
+            `must be less than or equal to ${most} (the number of ${subject})`,
           ),
         ]
       : [];

@@ -285,9 +285,9 @@ const immutableFields: readonly (readonly [field: string, shape?: GoStruct])[] =
 ];
 
 function validateImmutableFields(spec: Json, old: Json): FieldError[] {
-  const shown = (value: Json, shape?: GoStruct): Json => (shape && value ? toGoStruct(value, shape) : value);
+  const displayed = (value: Json, shape?: GoStruct): Json => (shape && value ? toGoStruct(value, shape) : value);
   return immutableFields.flatMap(([field, shape]) =>
-    validateImmutableField(specPath.child(field), shown(spec[field], shape), shown(old[field], shape)),
+    validateImmutableField(specPath.child(field), displayed(spec[field], shape), displayed(old[field], shape)),
   );
 }
 

@@ -75,17 +75,17 @@ function pemError(base64: string): string | undefined {
 }
 
 export function validateCsr({ spec = {} }: Json): FieldError[] {
-  const { request = '', usages: wanted = [], expirationSeconds } = spec;
+  const { request = '', usages: requested = [], expirationSeconds } = spec;
   const wrong = pemError(request);
   const signerAt = specAt.child('signerName');
   const legacy = spec.signerName === 'kubernetes.io/legacy-unknown';
   return [
     ...(wrong ? [invalidValue(specAt.child('request'), request || null, wrong)] : []),
-    ...(wanted.length === 0 ? [required(specAt.child('usages'))] : []),
-    ...validateEach(specAt.child('usages'), wanted, (at, usage) =>
+    ...(requested.length === 0 ? [required(specAt.child('usages'))] : []),
+    ...validateEach(specAt.child('usages'), requested, (at, usage) =>
       usages.includes(usage) ? [] : [notSupported(at, usage, usages)],
     ),
-    ...validateNoDuplicates(specAt.child('usages'), wanted),
+    ...validateNoDuplicates(specAt.child('usages'), requested),
     ...(legacy
       ? [invalidValue(signerAt, spec.signerName, 'the legacy signerName is not allowed via this API version')]
       : signerName(signerAt, spec.signerName)),

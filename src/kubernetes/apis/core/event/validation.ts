@@ -16,18 +16,18 @@ function bounded(field: keyof typeof limits, value = ''): FieldError[] {
 /** `controller` is the name of the reporting controller field in this API version. */
 function validateLegacyRules(event: Json, controller: string): FieldError[] {
   const own: string = event.metadata.namespace ?? '';
-  const about: string = event.involvedObject?.namespace ?? '';
+  const subject: string = event.involvedObject?.namespace ?? '';
   const misplaced = [
-    invalidValue(FieldPath.root('involvedObject').child('namespace'), about, 'does not match event.namespace'),
+    invalidValue(FieldPath.root('involvedObject').child('namespace'), subject, 'does not match event.namespace'),
   ];
   const where = validateDns1123Subdomain(FieldPath.root('namespace'), own);
   if (!event.eventTime) {
-    const fits = about === '' ? own === '' || own === 'default' : own === about;
+    const fits = subject === '' ? own === '' || own === 'default' : own === subject;
     return [...(fits ? [] : misplaced), ...where];
   }
   const reporter: string = event.reportingComponent ?? '';
   return [
-    ...(about === '' && own !== 'default' && own !== 'kube-system' ? misplaced : []),
+    ...(subject === '' && own !== 'default' && own !== 'kube-system' ? misplaced : []),
     ...(reporter ? [] : [required(controller)]),
     ...validateQualifiedName(FieldPath.root(controller), reporter),
     ...bounded('reportingInstance', event.reportingInstance),

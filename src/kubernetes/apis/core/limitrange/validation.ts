@@ -72,14 +72,14 @@ const comparisons: readonly Comparison[] = [
 type Amounts = (bound: Bound) => Quantity | undefined;
 
 function compared(at: FieldPath, name: string, amount: Amounts): FieldError[] {
-  return comparisons.flatMap(({ smaller, larger, field, shown, words }) => {
+  return comparisons.flatMap(({ smaller, larger, field, shown: displayed, words }) => {
     const low = amount(smaller);
     const high = amount(larger);
     if (!low || !high || low.compare(high) <= 0) return [];
     return [
       invalidValue(
         at.child(field).key(name),
-        String(amount(shown)),
+        String(amount(displayed)),
         `${words[0]} value ${low} is greater than ${words[1]} value ${high}`,
       ),
     ];

@@ -27,10 +27,10 @@ const validateNamespace = (object: Json): FieldError[] => validateFinalizers(obj
 function validatePhase(object: Json): FieldError[] {
   const at = FieldPath.root('status').child('Phase');
   const phase = object.status?.phase ?? '';
-  const gone = object.metadata.deletionTimestamp !== undefined;
-  if (!gone && phase !== 'Active')
+  const isTerminating = object.metadata.deletionTimestamp !== undefined;
+  if (!isTerminating && phase !== 'Active')
     return [invalidValue(at, phase, "may only be 'Active' if `deletionTimestamp` is empty")];
-  if (gone && phase !== 'Terminating')
+  if (isTerminating && phase !== 'Terminating')
     return [invalidValue(at, phase, "may only be 'Terminating' if `deletionTimestamp` is not empty")];
   return [];
 }

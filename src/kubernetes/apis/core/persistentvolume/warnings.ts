@@ -3,7 +3,7 @@ import { getOwn, type Json } from '#lib/json.ts';
 import { betaNodeLabels } from '../../support/nodeLabels.ts';
 
 /** In upstream's order. Upstream prints `storageos` as `storageOS`. */
-const removedSources: readonly (readonly [field: string, shown: string, text: string])[] = [
+const removedSources: readonly (readonly [field: string, displayed: string, text: string])[] = [
   ['cephfs', 'cephfs', 'deprecated in v1.28, non-functional in v1.31+'],
   ['photonPersistentDisk', 'photonPersistentDisk', 'deprecated in v1.11, non-functional in v1.16+'],
   ['scaleIO', 'scaleIO', 'deprecated in v1.16, non-functional in v1.22+'],
@@ -23,9 +23,9 @@ function nodeAffinityWarnings(spec: Json): string[] {
   const terms: Json[] = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   return terms.flatMap((term, i) =>
     (term.matchExpressions ?? []).flatMap((e: Json, j: number) => {
-      const why = getOwn(betaNodeLabels, e.key);
-      return why
-        ? [`spec.nodeAffinity.required.nodeSelectorTerms[${i}].matchExpressions[${j}].key: ${e.key} is ${why}`]
+      const reason = getOwn(betaNodeLabels, e.key);
+      return reason
+        ? [`spec.nodeAffinity.required.nodeSelectorTerms[${i}].matchExpressions[${j}].key: ${e.key} is ${reason}`]
         : [];
     }),
   );
@@ -45,6 +45,7 @@ export function persistentVolumeWarnings(volume: Json): string[] {
     );
   }
   warnings.push(...nodeAffinityWarnings(spec));
-  for (const [field, shown, why] of removedSources) if (spec[field]) warnings.push(`spec.${shown}: ${why}`);
+  for (const [field, displayed, reason] of removedSources)
+    if (spec[field]) warnings.push(`spec.${displayed}: ${reason}`);
   return warnings;
 }

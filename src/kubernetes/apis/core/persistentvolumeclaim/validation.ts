@@ -120,10 +120,10 @@ export function validateClaimUpdate(claim: Json, old: Json): FieldError[] {
     );
   }
   const size = (object: Json): ReturnType<typeof parseQuantity> => parseQuantity(object ?? '0');
-  const wanted = size(claim.spec.resources?.requests?.storage);
+  const requested = size(claim.spec.resources?.requests?.storage);
   if (
-    wanted.compare(size(old.spec.resources?.requests?.storage)) < 0 &&
-    wanted.compare(size(old.status?.capacity?.storage)) <= 0
+    requested.compare(size(old.spec.resources?.requests?.storage)) < 0 &&
+    requested.compare(size(old.status?.capacity?.storage)) <= 0
   ) {
     errors.push(
       forbiddenField(specAt.child('resources', 'requests', 'storage'), 'field can not be less than status.capacity'),

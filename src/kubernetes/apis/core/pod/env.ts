@@ -65,8 +65,8 @@ export function validateFieldRef(at: FieldPath, ref: Json, supported: readonly s
   if (!ref.fieldPath) return [required(at.child('fieldPath'))];
   const subscripted = /^([^[]+)\['(.*)'\]$/.exec(ref.fieldPath);
   const path = subscripted?.[1] ?? ref.fieldPath;
-  const convert = (why: string): FieldError[] => [
-    invalidValue(at.child('fieldPath'), ref.fieldPath, `error converting fieldPath: ${why}`),
+  const convert = (reason: string): FieldError[] => [
+    invalidValue(at.child('fieldPath'), ref.fieldPath, `error converting fieldPath: ${reason}`),
   ];
   if (ref.apiVersion !== 'v1') return convert(`unsupported pod version: ${ref.apiVersion}`);
   if (subscripted) {

@@ -8,7 +8,7 @@ interface VolumeFile {
 }
 
 const quoted = (text: string | undefined): string => JSON.stringify(text ?? '');
-const shown = ({ path, source }: VolumeFile): string => (source ? `${quoted(path)} (${source})` : quoted(path));
+const displayed = ({ path, source }: VolumeFile): string => (source ? `${quoted(path)} (${source})` : quoted(path));
 const isAtOrUnder = (path: string, other: string): boolean => `${path}/`.startsWith(`${other}/`);
 
 function overlaps(files: readonly VolumeFile[]): string[] {
@@ -20,7 +20,7 @@ function overlaps(files: readonly VolumeFile[]): string[] {
         (other) =>
           file.path && other.path && (isAtOrUnder(file.path, other.path) || isAtOrUnder(other.path, file.path)),
       )
-      .map((other) => `${shown(file)} with ${shown(other)}`),
+      .map((other) => `${displayed(file)} with ${displayed(other)}`),
   );
 }
 
@@ -63,8 +63,8 @@ const single: readonly [field: string, description: (source: Json) => string][] 
 
 export function overlapWarnings(volumes: readonly Json[]): string[] {
   return volumes.flatMap((volume) => {
-    const warn = (what: string, texts: string[]): string[] =>
-      texts.map((text) => `volume ${quoted(volume.name)} (${what}): overlapping paths: ${text}`);
+    const warn = (subject: string, texts: string[]): string[] =>
+      texts.map((text) => `volume ${quoted(volume.name)} (${subject}): overlapping paths: ${text}`);
     const sources: Json[] = volume.projected?.sources ?? [];
     return [
       ...single.flatMap(([field, description]) =>

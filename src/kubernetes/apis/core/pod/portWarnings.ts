@@ -30,8 +30,8 @@ function clashes(ports: readonly Port[]): string[] {
     return [
       ...(port.hostIP && !port.hostPort ? [`${at}: hostIP set without hostPort: ${formatPort(port)}`] : []),
       ...others.flatMap((other) => {
-        const how = overlap(port, other.port);
-        return how ? [`${at}: ${how} port definition with ${other.at}`] : [];
+        const overlapKind = overlap(port, other.port);
+        return overlapKind ? [`${at}: ${overlapKind} port definition with ${other.at}`] : [];
       }),
     ];
   });

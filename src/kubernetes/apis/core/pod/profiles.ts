@@ -50,8 +50,8 @@ const annotationValues: Record<string, readonly string[]> = {
 };
 
 function mismatch(at: FieldPath, annotation: string, profile: Json, program: string, alias?: string): FieldError[] {
-  const differs = (field: string, what: string): FieldError[] => [
-    forbiddenField(at.child(field), `${program} ${what} in annotation and field must match`),
+  const differs = (field: string, subject: string): FieldError[] => [
+    forbiddenField(at.child(field), `${program} ${subject} in annotation and field must match`),
   ];
   const known = getOwn(annotationValues, profile.type);
   if (known) return known.includes(annotation) || annotation === alias ? [] : differs('type', 'type');
@@ -117,8 +117,8 @@ export function validateImmutableAnnotations(
   old: Record<string, string> = {},
 ): FieldError[] {
   const error = (verb: string, key: string): FieldError[] => {
-    const what = describeImmutableAnnotation(key);
-    return what ? [forbiddenField(at.key(key), `may not ${verb} ${what}`)] : [];
+    const subject = describeImmutableAnnotation(key);
+    return subject ? [forbiddenField(at.key(key), `may not ${verb} ${subject}`)] : [];
   };
   return [
     ...sortedEntries(old).flatMap(([key, value]) => (annotations[key] === value ? [] : error('remove or update', key))),

@@ -64,9 +64,9 @@ export function validateDownwardVolume(at: FieldPath, source: Json): FieldError[
 /** The paths already used in a projected volume. */
 type UsedPaths = Set<string>;
 
-function reservePath(at: FieldPath, usedPaths: UsedPaths, path: string | undefined, shown = path): FieldError[] {
+function reservePath(at: FieldPath, usedPaths: UsedPaths, path: string | undefined, displayed = path): FieldError[] {
   if (!path) return [];
-  if (usedPaths.has(path)) return [invalidValue(at, shown, 'conflicting duplicate paths')];
+  if (usedPaths.has(path)) return [invalidValue(at, displayed, 'conflicting duplicate paths')];
   usedPaths.add(path);
   return [];
 }

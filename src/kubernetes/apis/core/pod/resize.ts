@@ -52,10 +52,10 @@ function validateOrder(field: string, spec: Json, old: Json): FieldError[] {
   );
 }
 
-const validateRemoved = (at: FieldPath, now: Json, old: Json, what: string): FieldError[] =>
+const validateRemoved = (at: FieldPath, now: Json, old: Json, subject: string): FieldError[] =>
   kinds
     .filter((kind) => removed(now?.[kind], old?.[kind]))
-    .map((kind) => forbiddenField(at.child(kind), `${what} ${kind} cannot be removed`));
+    .map((kind) => forbiddenField(at.child(kind), `${subject} ${kind} cannot be removed`));
 
 /** Returns the resource requirements with CPU and memory reset to their old values. */
 function withOldCpuAndMemory(resources: Json, old: Json): Json {
@@ -162,25 +162,25 @@ const namesOf = (list: Json[] | undefined): string => JSON.stringify((list ?? []
  * Applies only the resizable fields of a pods/resize request to the old spec. Mismatched container lists are kept for
  * validation to reject.
  */
-export function applyResizeFields(old: Json, wanted: Json): Json {
+export function applyResizeFields(old: Json, desired: Json): Json {
   const fields = ['containers', 'initContainers'];
-  if (fields.some((field) => (wanted[field] ?? []).length !== (old[field] ?? []).length)) return wanted;
+  if (fields.some((field) => (desired[field] ?? []).length !== (old[field] ?? []).length)) return desired;
   const spec = deepCopy(old);
   for (const field of fields) {
     if (!old[field]?.length) continue;
     spec[field] =
-      namesOf(wanted[field]) === namesOf(old[field])
+      namesOf(desired[field]) === namesOf(old[field])
         ? old[field].map(({ resizePolicy: _, ...container }: Json, i: number) => {
-            const { resources = {}, resizePolicy } = wanted[field][i];
+            const { resources = {}, resizePolicy } = desired[field][i];
             return {
               ...deepCopy(container),
               resources: deepCopy(resources),
               ...(resizePolicy ? { resizePolicy: deepCopy(resizePolicy) } : {}),
             };
           })
-        : wanted[field];
+        : desired[field];
   }
-  if (wanted.resources) spec.resources = deepCopy(wanted.resources);
+  if (desired.resources) spec.resources = deepCopy(desired.resources);
   else delete spec.resources;
   return spec;
 }

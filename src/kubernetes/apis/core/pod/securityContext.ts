@@ -177,13 +177,17 @@ export const securityContextShape: GoStruct = [
 
 function validateEscalation(at: FieldPath, context: Json): FieldError[] {
   if (context.allowPrivilegeEscalation !== false) return [];
-  const shown = toGoStruct(context, securityContextShape);
+  const displayed = toGoStruct(context, securityContextShape);
   const errors = context.privileged
-    ? [invalidValue(at, shown, 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true')]
+    ? [invalidValue(at, displayed, 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true')]
     : [];
   if (context.capabilities?.add?.includes('CAP_SYS_ADMIN'))
     errors.push(
-      invalidValue(at, shown, 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'),
+      invalidValue(
+        at,
+        displayed,
+        'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN',
+      ),
     );
   return errors;
 }
@@ -211,14 +215,14 @@ export function validateContainerSecurityContext(at: FieldPath, context: Json, h
 /** A Pod in a separate user namespace may not share the host's other namespaces. */
 export function validateHostUsers(at: FieldPath, spec: Json): FieldError[] {
   if (spec.hostUsers !== false) return [];
-  const why = 'when `hostUsers` is false';
+  const reason = 'when `hostUsers` is false';
   return [
-    ...(spec.hostNetwork ? [forbiddenField(at.child('hostNetwork'), why)] : []),
-    ...(spec.hostPID ? [forbiddenField(at.child('HostPID'), why)] : []),
-    ...(spec.hostIPC ? [forbiddenField(at.child('HostIPC'), why)] : []),
+    ...(spec.hostNetwork ? [forbiddenField(at.child('hostNetwork'), reason)] : []),
+    ...(spec.hostPID ? [forbiddenField(at.child('HostPID'), reason)] : []),
+    ...(spec.hostIPC ? [forbiddenField(at.child('HostIPC'), reason)] : []),
     ...['initContainers', 'containers', 'ephemeralContainers'].flatMap((list) =>
       validateEach(at.child(list), spec[list], (item, container) =>
-        container.volumeDevices?.length ? [forbiddenField(item.child('volumeDevices'), why)] : [],
+        container.volumeDevices?.length ? [forbiddenField(item.child('volumeDevices'), reason)] : [],
       ),
     ),
   ];

@@ -52,17 +52,23 @@ function validateResourceClaims(at: FieldPath, claims: Json[] | undefined): Fiel
     else errors.push(...validateWithNameRule(isDNS1123Label, item.child('name'), claim.name));
     seen.add(claim.name);
     const sources = ['resourceClaimName', 'resourceClaimTemplateName'].filter((field) => claim[field] !== undefined);
-    const shown = {
+    const displayed = {
       Name: claim.name ?? '',
       ResourceClaimName: claim.resourceClaimName ?? null,
       ResourceClaimTemplateName: claim.resourceClaimTemplateName ?? null,
     };
     if (sources.length === 2)
       errors.push(
-        invalidValue(item, shown, 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'),
+        invalidValue(
+          item,
+          displayed,
+          'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified',
+        ),
       );
     if (sources.length === 0)
-      errors.push(invalidValue(item, shown, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
+      errors.push(
+        invalidValue(item, displayed, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'),
+      );
     return [
       ...errors,
       ...sources.flatMap((field) => validateWithNameRule(isDNS1123Subdomain, item.child(field), claim[field])),

@@ -6,9 +6,9 @@ import { validatePodAnnotationUpdates, validatePodMetadataAndSpec } from './vali
 
 const ephemeralContainers: SubresourceStrategy = {
   prepareForUpdate(pod, old) {
-    const wanted = pod.spec.ephemeralContainers;
+    const desired = pod.spec.ephemeralContainers;
     pod.spec = deepCopy(old.spec);
-    if (wanted) pod.spec.ephemeralContainers = wanted;
+    if (desired) pod.spec.ephemeralContainers = desired;
     else delete pod.spec.ephemeralContainers;
     pod.status = deepCopy(old.status);
   },

@@ -94,10 +94,10 @@ function podTermWarnings(spec: Json, at: FieldPath): string[] {
 }
 
 /** Returns a duplicate warning for each item whose field repeats the value of an earlier item. */
-function duplicateWarnings(list: Json[] | undefined, at: FieldPath, field: string, what: string): string[] {
+function duplicateWarnings(list: Json[] | undefined, at: FieldPath, field: string, detail: string): string[] {
   const seen = new Set<string>();
   return items(list, at, ({ [field]: text = '' }, where) => {
-    if (seen.has(text)) return [`${where.child(field)}: duplicate ${what} ${JSON.stringify(text)}`];
+    if (seen.has(text)) return [`${where.child(field)}: duplicate ${detail} ${JSON.stringify(text)}`];
     seen.add(text);
     return [];
   });

@@ -7,10 +7,10 @@ import { validateQuota, validateQuotaStatus, validateQuotaUpdate } from './valid
 
 const isLimit = (name: string): boolean => name.startsWith('limits.');
 
-function usage(quota: ResourceQuota, shown: (name: string) => boolean): string {
+function usage(quota: ResourceQuota, displayed: (name: string) => boolean): string {
   const hard = quota.status?.hard ?? {};
   return Object.keys(hard)
-    .filter(shown)
+    .filter(displayed)
     .sort()
     .map((name) => `${name}: ${formatQuantityCell(quota.status?.used?.[name])}/${formatQuantityCell(hard[name])}`)
     .join(', ');

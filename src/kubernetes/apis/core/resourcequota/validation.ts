@@ -95,7 +95,7 @@ function selectorValues(at: FieldPath, { operator, values = [] }: Json): FieldEr
 /** `listed` is spec.scopes, which upstream prints in the error when the selector's scopes conflict. */
 function scopeSelector(selector: Json, resources: string[], listed: string[] | undefined): FieldError[] {
   const at = specAt.child('scopeSelector', 'matchExpressions');
-  const shown = {
+  const displayed = {
     MatchExpressions: (selector?.matchExpressions ?? []).map((e: Json) => ({
       ScopeName: e.scopeName,
       Operator: e.operator,
@@ -110,7 +110,9 @@ function scopeSelector(selector: Json, resources: string[], listed: string[] | u
     ...(getOwn(scopes, e.scopeName)
       ? []
       : [invalidValue(at.child('scopeName'), e.scopeName ?? '', 'unsupported scope')]),
-    ...misapplied(e.scopeName, resources).map(() => invalidValue(at, shown, 'unsupported scope applied to resource')),
+    ...misapplied(e.scopeName, resources).map(() =>
+      invalidValue(at, displayed, 'unsupported scope applied to resource'),
+    ),
     ...(existsOnlyScopes.includes(e.scopeName) && e.operator !== 'Exists'
       ? [invalidValue(at.child('operator'), e.operator ?? '', existsOnly)]
       : []),

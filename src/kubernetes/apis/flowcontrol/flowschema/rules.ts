@@ -54,10 +54,10 @@ function subjectErrors(at: FieldPath, subject: Json): FieldError[] {
 }
 
 /** Validates that a list is not empty and that `*`, if present, is its only entry. */
-function validateWildcardList(at: FieldPath, list: readonly string[], missing: string, things: string): FieldError[] {
+function validateWildcardList(at: FieldPath, list: readonly string[], missing: string, noun: string): FieldError[] {
   if (list.length === 0) return [required(at, missing)];
   return list.length > 1 && list.includes('*')
-    ? [invalidValue(at, list, `if '*' is present, must not specify other ${things}`)]
+    ? [invalidValue(at, list, `if '*' is present, must not specify other ${noun}`)]
     : [];
 }
 

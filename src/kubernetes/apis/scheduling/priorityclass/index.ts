@@ -27,12 +27,12 @@ function checkSystemPriorityClass({ metadata: { name }, value, globalDefault }: 
 function validatePriorityClass(object: Json): FieldError[] {
   const errors: FieldError[] = [];
   if (object.metadata.name?.startsWith('system-')) {
-    const why = checkSystemPriorityClass(object);
-    if (why)
+    const reason = checkSystemPriorityClass(object);
+    if (reason)
       errors.push(
         forbiddenField(
           'metadata.name',
-          `priority class names with 'system-' prefix are reserved for system use only. error: ${why}`,
+          `priority class names with 'system-' prefix are reserved for system use only. error: ${reason}`,
         ),
       );
   } else if (object.value > maxUserPriority)

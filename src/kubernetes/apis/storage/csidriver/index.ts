@@ -43,10 +43,10 @@ const validateUpdatePeriod = (at: FieldPath, seconds: number | undefined): Field
 
 const validateTokenInSecrets = (
   at: FieldPath,
-  { serviceAccountTokenInSecrets: wanted, tokenRequests: requests = [] }: Json,
+  { serviceAccountTokenInSecrets: requested, tokenRequests: requests = [] }: Json,
 ): FieldError[] =>
-  wanted !== undefined && requests.length === 0
-    ? [invalidValue(at, wanted, 'serviceAccountTokenInSecrets is set but no tokenRequests are specified')]
+  requested !== undefined && requests.length === 0
+    ? [invalidValue(at, requested, 'serviceAccountTokenInSecrets is set but no tokenRequests are specified')]
     : [];
 
 const validateCsiDriver = ({ spec = {} }: Json): FieldError[] => [

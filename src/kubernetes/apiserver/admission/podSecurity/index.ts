@@ -31,8 +31,8 @@ const getNamespacePolicy = (request: AdmissionRequest): PodSecurityPolicyLevels 
 
 /** An update is evaluated again only if it changes an image or adds a container. */
 function isSignificantUpdate(pod: PodLike, old: PodLike): boolean {
-  const shown = (p: PodLike) => containersOf(p).map(({ name, image }) => ({ name, image }));
-  return !deepEqual(shown(pod), shown(old));
+  const displayed = (p: PodLike) => containersOf(p).map(({ name, image }) => ({ name, image }));
+  return !deepEqual(displayed(pod), displayed(old));
 }
 
 function validatePod(request: AdmissionRequest<Pod>): void {

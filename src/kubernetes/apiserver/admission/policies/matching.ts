@@ -42,8 +42,8 @@ function matchesNamespace(selector: LabelSelector | undefined, request: Admissio
 
 function matchesObject(selector: LabelSelector | undefined, { object, old }: AdmissionRequest): boolean {
   if (!selector || (!selector.matchLabels && !selector.matchExpressions)) return true;
-  const wanted = fromLabelSelector(selector);
-  return [object, old].some((candidate) => candidate && wanted.matches(candidate.metadata?.labels ?? {}));
+  const requirements = fromLabelSelector(selector);
+  return [object, old].some((candidate) => candidate && requirements.matches(candidate.metadata?.labels ?? {}));
 }
 
 /**

@@ -43,7 +43,7 @@ function connectToWebhook(
   const { hostname, port } = new URL(origin);
   const host = service ? (known?.spec.clusterIP as string) : hostname;
   const named = options.lookUp?.(host) ?? { ip: host };
-  if ('asked' in named) return `dial tcp: lookup ${host} on ${named.asked}:53: no such host`;
+  if ('dnsServer' in named) return `dial tcp: lookup ${host} on ${named.dnsServer}:53: no such host`;
   const { ip } = named;
   const found = options.connect?.(ip, Number(port || 443)) ?? { outcome: 'refused' as const };
   return found.outcome === 'open'
@@ -86,7 +86,7 @@ function validateReviewResponse(
 function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boolean): Json | string {
   const { service, caBundle } = webhook.clientConfig;
   const { origin, path } = addressOf(webhook);
-  const formatCallError = (why: string): string => `failed to call webhook: Post "${origin}${path}": ${why}`;
+  const formatCallError = (reason: string): string => `failed to call webhook: Post "${origin}${path}": ${reason}`;
   const listener = connectToWebhook(request, service, origin);
   if (typeof listener === 'string') return formatCallError(listener);
   const { options } = request.context.server;
@@ -110,7 +110,7 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
   if (verificationError) return formatCallError(`tls: failed to verify certificate: ${verificationError}`);
   const uid = seededUuid(options.seed, 'review', options.now(), request.resourceText, request.name);
   const version = webhook.admissionReviewVersions.find((each) => ['v1', 'v1beta1'].includes(each)) ?? 'v1';
-  const asked = {
+  const webhookRequest = {
     apiVersion: `admission.k8s.io/${version}`,
     kind: 'AdmissionReview',
     request: {
@@ -120,7 +120,12 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
       oldObject: request.old ?? null,
     },
   };
-  const { status, body } = listener.respond({ ...baseRequest, method: 'POST', path, body: JSON.stringify(asked) });
+  const { status, body } = listener.respond({
+    ...baseRequest,
+    method: 'POST',
+    path,
+    body: JSON.stringify(webhookRequest),
+  });
   if (status < 200 || status > 206) return `failed to call webhook: ${formatHttpError(status, body)}`;
   const checked = checkJson(body);
   if ('error' in checked)
@@ -131,11 +136,11 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
 }
 
 function createDenialError(name: string, { code = 400, reason = '', message }: Json = {}): Error {
-  const why = message || reason;
+  const cause = message || reason;
   return createApiError(
     Math.max(code, 400),
     reason as StatusReason,
-    `admission webhook ${JSON.stringify(name)} denied the request${why ? `: ${why}` : ' without explanation'}`,
+    `admission webhook ${JSON.stringify(name)} denied the request${cause ? `: ${cause}` : ' without explanation'}`,
   );
 }
 

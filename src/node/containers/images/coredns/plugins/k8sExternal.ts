@@ -76,7 +76,7 @@ function answerApexQuery(
   const { name, type, start, at } = request;
   const server = `ns1.${apex}.${zone}`;
   const noData: CoreDnsReply = { status: 'NOERROR', authoritative: true, answers: [], authority: [authority] };
-  const addresses = (serviceCatalogOf(start)?.behind(start.ip, at) ?? [])
+  const addresses = (serviceCatalogOf(start)?.servicesWithEndpoint(start.ip, at) ?? [])
     .flatMap(({ service }) => externalIpsOf(service))
     .map((data): ResourceRecord => ({ name: server, ttl, type: typeOfAddress(data), data }));
   if (name === zone && type === 'SOA') return { status: 'NOERROR', authoritative: true, answers: [authority] };

@@ -160,7 +160,7 @@ class NameResolver {
 
   /** Returns the names of the Services that have this DNS server as an endpoint. */
   servers(own: string): string[] {
-    return (this.catalogue?.behind(own, this.at) ?? []).map(({ service }) => this.nameOf(service));
+    return (this.catalogue?.servicesWithEndpoint(own, this.at) ?? []).map(({ service }) => this.nameOf(service));
   }
 
   /** Reverse lookup: returns the name of the Service with this address, or the names of matching endpoints. */
@@ -170,7 +170,7 @@ class NameResolver {
       namespaces.length === 0 || namespaces.includes(namespace);
     const service = this.catalogue?.serviceAt(address);
     if (service && isShown(service)) return [this.nameOf(service, primary)];
-    const behind = this.options.hasEndpoints ? (this.catalogue?.behind(address, this.at) ?? []) : [];
+    const behind = this.options.hasEndpoints ? (this.catalogue?.servicesWithEndpoint(address, this.at) ?? []) : [];
     return behind
       .filter((each) => isShown(each.service))
       .map((each) => `${this.hostnameOf(each.endpoint)}.${this.nameOf(each.service, primary)}`);
