@@ -154,8 +154,6 @@ export const appChunks = {
   /** Terminals on simulated hosts, with their shells, programs and editors. */
   terminals: [
     'src/practice/session/terminal/commandEnvironment.ts',
-    'src/practice/session/scripts/hostScript.ts',
-    'src/practice/session/scripts/process.ts',
     'src/practice/session/scripts/run.ts',
     'src/practice/session/scripts/setup.ts',
     'src/practice/session/scripts/trace.ts',

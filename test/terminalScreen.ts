@@ -8,6 +8,6 @@ export async function runLineForOutput(line: string, terminal: UserTerminal, clu
   const program = terminal.run(line, (text) => {
     screen += text;
   });
-  await runInSimulatedTime(program, cluster);
+  runInSimulatedTime(program, cluster);
   return screen;
 }

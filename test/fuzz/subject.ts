@@ -2,7 +2,8 @@
 import { Cluster } from '#cluster/index.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
-import { EndlessWait, runKubectlToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import { run } from '#clients/kubectl/index.ts';
+import { EndlessWait, runToCompletion } from '#practice/session/scripts/driver.ts';
 import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
@@ -184,12 +185,12 @@ export class FuzzTarget {
       now: () => cluster.now,
     };
     const edge = {
-      edit: ({ text }: { text: string }) => ({ text, status: 0 }),
+      edit: ({ text }: { text: string }) => ({ text, path: '' }),
       input: () => input,
       line: () => undefined,
     };
     try {
-      outcome.status = runKubectlToCompletion(argv, cluster, environment, edge as never);
+      outcome.status = runToCompletion(run(argv, environment), cluster, edge);
     } catch (error) {
       if (!(error instanceof EndlessWait)) throw error;
       Object.assign(outcome, { status: 1, endless: true });

@@ -8,7 +8,8 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { download } from '#kubernetes/addons/published.ts';
 import { run as helm } from '#clients/helm/index.ts';
 import { run as kubectl } from '#clients/kubectl/index.ts';
-import { type ProgramInputSource, EndlessWait, runToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import type { WaitAnswers } from '#practice/session/scripts/unattended.ts';
+import { EndlessWait, runToCompletion } from '#practice/session/scripts/driver.ts';
 import { editInRealEditor } from '#app/run/editor.ts';
 import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
 import { fetchFromLoopback } from '#app/run/loopback.ts';
@@ -132,7 +133,7 @@ export class SimulatedUser {
 
   private run(call: ProgramCall): number {
     const { cluster, home } = this;
-    const edge: ProgramInputSource = {
+    const edge: WaitAnswers = {
       // The editor's output becomes kubectl's output. Editors in the recordings write only to stdout.
       edit: (wait) => editInRealEditor(wait, { env: call.env, cwd: call.cwd, print: call.out }),
       input: call.input,

@@ -1,7 +1,7 @@
 // Watches the cluster while other processes use it. Holds the lock only long enough to read changes.
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { Cluster, HostCommandLine } from '#practice/trace/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/hostScript.ts';
+import { runScriptOnHost } from '#practice/session/scripts/run.ts';
 import { catchUpIfDue, catchUpQuietly } from './background.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';

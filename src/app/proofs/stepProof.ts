@@ -4,17 +4,18 @@ import { givenFilesOf, type Lab, type PreparedLabCluster } from '#practice/sessi
 import { openLabPage } from '#practice/session/labs/pages.ts';
 import { firstPageOf, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { type LabProofResult, proveScript, scriptsOf } from './scriptProof.ts';
+import { type LabProofResult, type ProofOptions, proveScript, scriptsOf } from './scriptProof.ts';
 
 const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] =>
   problems.map(({ file, line, reason, output }) => ({
     name: `${name}, ${file}${line === undefined ? '' : `, line ${line}`}`,
-    good: false,
-    wanted: 'no error',
-    why: [reason, ...output.split('\n').filter(Boolean)],
+    passed: false,
+    expected: 'no error',
+    details: [reason, ...output.split('\n').filter(Boolean)],
   }));
 
-export async function* proveSteps(lab: Lab, prepared: PreparedLabCluster): AsyncGenerator<LabProofResult> {
+/** Takes ownership of the prepared cluster. */
+export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: ProofOptions): Generator<LabProofResult> {
   const { length } = lab.steps ?? [];
   let { state, before, setup } = prepared;
   for (let page = firstPageOf(lab); page <= length + 1; page++) {
@@ -26,15 +27,20 @@ export async function* proveSteps(lab: Lab, prepared: PreparedLabCluster): Async
     if (setup) yield* reportSetup(name, setup);
     const step = labAtPage(lab, page);
     if (step.checks.length > 0 && step.solution === '') {
-      yield { name, good: false, wanted: 'a solution', why: ['A step that has checks needs a solution to be tested.'] };
+      yield {
+        name,
+        passed: false,
+        expected: 'a solution',
+        details: ['A step that has checks needs a solution to be tested.'],
+      };
       return;
     }
     const start = state;
     for (const script of scriptsOf(step, 'solution')) {
-      const isSolution = script.name === 'solution';
+      const isSolution = script.kind === 'solution';
       if (step.checks.length === 0 && !(isSolution && step.solution !== '')) continue;
       const copy = copyClusterState(start);
-      yield { ...(await proveScript(step, { state: copy, before }, script)), name: `${name}, ${script.name}` };
+      yield { ...proveScript(step, { state: copy, before }, script, options), name: `${name}, ${script.name}` };
       if (isSolution) state = copy;
     }
   }

@@ -8,7 +8,7 @@ export interface LabCommandResult {
   status: number;
   stdout: string;
   stderr: string;
-  /** Why the command was aborted, if it required an interactive terminal. */
+  /** Why the command was aborted, if it never exits. */
   givenUp?: string;
 }
 

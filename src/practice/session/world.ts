@@ -8,9 +8,10 @@ import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
 import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { type ProgramInputSource, EndlessWait, runToCompletion, type ProgramClock } from './scripts/runToCompletion.ts';
-import { runScriptOnHost } from './scripts/hostScript.ts';
-import { runCheckScript } from './scripts/run.ts';
+import { EndlessWait, runToCompletion } from './scripts/driver.ts';
+import type { ProgramClock } from './scripts/process.ts';
+import { runCheckScript, runScriptOnHost } from './scripts/run.ts';
+import type { WaitAnswers } from './scripts/unattended.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
 const quietPeriod = 30_000;
@@ -101,13 +102,8 @@ function createReadOnlyFiles(files: Readonly<Record<string, string>>): KubectlFi
   };
 }
 
-const nonInteractiveIo: ProgramInputSource = {
-  edit: () => {
-    throw new Error('cannot open an editor without a terminal');
-  },
-  input: () => '',
-  line: () => undefined,
-};
+/** This kubectl runs on no host, so it cannot open a port. */
+const adminAnswers: WaitAnswers = { listen: () => ({ port: 0, error: 'bind: operation not permitted' }) };
 
 /** The path where kubeadm writes the administrator's kubeconfig. */
 const adminConf = '/etc/kubernetes/admin.conf';
@@ -120,12 +116,14 @@ export interface AdminConnection {
   kubeconfig: string;
   connect: KubectlEnvironment['connect'];
   time: ProgramClock;
+  /** How long a command may wait, in milliseconds. Defaults to one day. */
+  timeout?: number;
   version?: string;
 }
 
 /** Runs kubectl with access to these files and returns its exit status and output. */
 export function runKubectlAsAdmin(
-  { kubeconfig, connect, time, version }: AdminConnection,
+  { kubeconfig, connect, time, timeout, version }: AdminConnection,
   argv: readonly string[],
   files: Readonly<Record<string, string>>,
 ): LabCommandResult {
@@ -149,7 +147,7 @@ export function runKubectlAsAdmin(
     now: () => time.now,
   };
   try {
-    result.status = runToCompletion(run(argv, environment), time, nonInteractiveIo);
+    result.status = runToCompletion(run(argv, environment), time, adminAnswers, { total: timeout });
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
     environment.stderr(`error: the command ${error.message}\n`);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { Cluster } from '#practice/trace/index.ts';
-import { runScriptOnHost } from '#practice/session/scripts/hostScript.ts';
+import { runScriptOnHost } from '#practice/session/scripts/run.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppClusterObserver } from '#app/ui/appDeps.ts';
 import { renderComponentsScene } from '#app/ui/screens/components/drawing.ts';

@@ -1,7 +1,7 @@
 // Test helper that runs kubectl command lines against a full cluster in simulated time and returns their output.
 import { Cluster } from '#cluster/index.ts';
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
-import { runToCompletion } from '#practice/session/scripts/runToCompletion.ts';
+import { runToCompletion } from '#practice/session/scripts/driver.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const adminConf = '/etc/kubernetes/admin.conf';

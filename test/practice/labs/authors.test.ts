@@ -4,13 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checkKinds } from '#practice/labs/checks/index.ts';
-import {
-  type LabFiles,
-  loadLab,
-  createLabTemplate,
-  type PreparationError,
-  formatSetupError,
-} from '#practice/labs/index.ts';
+import { type LabFiles, loadLab, createLabTemplate, PreparationError, formatSetupError } from '#practice/labs/index.ts';
 import { proveLab } from '#app/proofs/lab.ts';
 import type { LabProofResult } from '#app/proofs/scriptProof.ts';
 import { bornOnce } from './learner.ts';
@@ -27,10 +21,10 @@ it('the example matches a newly generated lab', () => {
   expect(folder).toEqual(createLabTemplate('wl-press-hands', 'workloads-scheduling'));
 });
 
-it('the example passes verification', { tags: 'long' }, async () => {
+it('the example passes verification', { tags: 'long' }, () => {
   const lines: string[] = [];
-  for await (const { name, points, good } of proveLab(loadLab('workloads-scheduling/wl-press-hands', folder), bornOnce))
-    lines.push(`${good ? 'ok' : 'no'} ${name} ${points}`);
+  for (const { name, points, passed } of proveLab(loadLab('workloads-scheduling/wl-press-hands', folder), bornOnce))
+    lines.push(`${passed ? 'ok' : 'no'} ${name} ${points}`);
   expect(lines).toEqual(
     [1, 2].flatMap((n) => [
       `ok untouched, values ${n} 0`,
@@ -43,9 +37,9 @@ it('the example passes verification', { tags: 'long' }, async () => {
 });
 
 /** Verifies the example with a different solution, stopping after the result for solution.sh. */
-async function proveWithSolution(solution: string): Promise<LabProofResult[]> {
+function proveWithSolution(solution: string): LabProofResult[] {
   const proofs: LabProofResult[] = [];
-  for await (const proof of proveLab(
+  for (const proof of proveLab(
     loadLab('workloads-scheduling/wl-press-hands', { ...folder, 'solution.sh': solution }),
     bornOnce,
   )) {
@@ -55,29 +49,40 @@ async function proveWithSolution(solution: string): Promise<LabProofResult[]> {
   return proofs;
 }
 
-it('an incorrect lab fails verification with a reason', async () => {
-  const [untouched, solution] = await proveWithSolution(
+it('an incorrect lab fails verification with a reason', () => {
+  const [untouched, solution] = proveWithSolution(
     'kubectl scale deployment pres -n orchard --replicas=2 # __COUNT__\n',
   );
-  expect(untouched?.good).toBe(true);
-  expect(solution).toMatchObject({ good: false, points: 0, wanted: '100 points' });
-  expect(solution?.why).toContain('The replicas are available: Expected: 4 available replicas. Found: 1');
-  expect(solution?.why).toContain('Error from server (NotFound): deployments.apps "pres" not found');
+  expect(untouched?.passed).toBe(true);
+  expect(solution).toMatchObject({ passed: false, points: 0, expected: '100 points' });
+  expect(solution?.details).toContain('The replicas are available: Expected: 4 available replicas. Found: 1');
+  expect(solution?.details).toContain('Error from server (NotFound): deployments.apps "pres" not found');
 });
 
-it('a script that waits forever fails verification', async () => {
-  const [, solution] = await proveWithSolution('kubectl get pods --watch # __COUNT__\n');
-  expect(solution).toMatchObject({ good: false, why: expect.arrayContaining(['would wait indefinitely']) });
+it('a script that waits forever fails verification', () => {
+  const [, solution] = proveWithSolution('kubectl get pods --watch # __COUNT__\n');
+  expect(solution).toMatchObject({ passed: false, details: expect.arrayContaining(['would wait indefinitely']) });
 });
 
-it('reports a failed setup step with its position', async () => {
+it('timeout ends a busy loop in a solution', () => {
+  const loop = "timeout 5 bash -c 'while true; do :; done' || echo $? >&2";
+  const [, solution] = proveWithSolution(`${loop}\n${folder['solution.sh']}`);
+  expect(solution).toMatchObject({ passed: true, points: 100, warnings: ['printed on standard error: 124'] });
+});
+
+it('reports a failed setup step with its position', () => {
   const spoiled = {
     ...folder,
     'lab.yaml': (folder['lab.yaml'] as string).replace('  - kubectl apply -f', '  - rest\n  - kubectl aply -f'),
   };
   const proofs = proveLab(loadLab('workloads-scheduling/wl-press-hands', spoiled), bornOnce);
-  const error = await proofs.next().catch((failure: unknown) => failure);
-  expect(formatSetupError(error as PreparationError, 'labs/mine', spoiled).split('\n')[0]).toBe(
+  let message = '';
+  try {
+    proofs.next();
+  } catch (error) {
+    if (error instanceof PreparationError) message = formatSetupError(error, 'labs/mine', spoiled);
+  }
+  expect(message.split('\n')[0]).toBe(
     'labs/mine/lab.yaml:31:5: "kubectl aply -f orchard.yaml" failed: error: unknown command "aply" for "kubectl"',
   );
 });

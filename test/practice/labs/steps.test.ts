@@ -39,8 +39,8 @@ const load = (changed = {}) => loadLab('storage/st-orchard', { ...files, ...chan
 
 async function prove(changed = {}): Promise<string[]> {
   const lines: string[] = [];
-  for await (const { name, points, good, why } of proveLab(load(changed), bornOnce))
-    lines.push([good ? 'PASS' : 'FAIL', name, points, ...why].join(' '));
+  for (const { name, points, passed, details } of proveLab(load(changed), bornOnce))
+    lines.push([passed ? 'PASS' : 'FAIL', name, points, ...details].join(' '));
   return lines;
 }
 

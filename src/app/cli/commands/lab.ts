@@ -89,25 +89,25 @@ function validate(folder: string): void {
   );
 }
 
-async function runLabTests(lab: Lab): Promise<void> {
+function runLabTests(lab: Lab): void {
   const { theme } = detectOutputStyle();
   let bad = 0;
-  for await (const { name, points, good, wanted, why } of proveLab(lab)) {
-    const result = [...(points === undefined ? [] : [`${points} points`]), ...(good ? [] : [`expected ${wanted}`])];
+  for (const { name, points, passed, expected, details } of proveLab(lab)) {
+    const result = [...(points === undefined ? [] : [`${points} points`]), ...(passed ? [] : [`expected ${expected}`])];
     writeOut(
-      `${good ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${result.join(', ')}\n${why.map((line) => `    ${line}\n`).join('')}`,
+      `${passed ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${result.join(', ')}\n${details.map((line) => `    ${line}\n`).join('')}`,
     );
-    if (!good) bad += 1;
+    if (!passed) bad += 1;
   }
   writeOut(bad === 0 ? 'All tests passed.\n' : `${formatCount(bad, 'test')} failed.\n`);
   process.exitCode = bad === 0 ? 0 : 1;
 }
 
-async function test(folder: string): Promise<void> {
+function test(folder: string): void {
   const { texts, lab } = readLabDirectory(folder);
   if (!lab) return;
   try {
-    await runLabTests(lab);
+    runLabTests(lab);
   } catch (error) {
     if (!(error instanceof PreparationError)) throw error;
     reportErrors([formatSetupError(error, folder.replace(/\/$/, ''), texts)]);

@@ -5,7 +5,7 @@ import type { Cluster } from '#cluster/index.ts';
 import { run as helm } from '#clients/helm/index.ts';
 import { run as kubectl } from '#clients/kubectl/index.ts';
 import type { Shell } from '#linux/shell/index.ts';
-import { runToCompletion } from '../scripts/runToCompletion.ts';
+import { runToCompletion } from '../scripts/driver.ts';
 
 const programs = { helm, kubectl };
 
@@ -39,10 +39,6 @@ export const createCompletionRunner =
       connect,
       now: () => cluster.now,
     });
-    runToCompletion(invocation, cluster, {
-      edit: () => ({ text: '', path: '', error: 'no editor' }),
-      input: () => '',
-      line: () => undefined,
-    });
+    runToCompletion(invocation, cluster);
     return text;
   };

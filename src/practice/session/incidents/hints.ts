@@ -1,7 +1,7 @@
 // Hints for an incident. They follow the lowest fault whose evidence is still visible.
 import { Cluster } from '#cluster/index.ts';
 import { ensureLabRecord, type IncidentPlan, matchesOutput, type PlannedFault } from '../../labs/index.ts';
-import { runScriptOnHost } from '../scripts/hostScript.ts';
+import { runScriptOnHost } from '../scripts/run.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { copyClusterState } from '../world.ts';
 

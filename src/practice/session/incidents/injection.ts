@@ -5,7 +5,7 @@ import { allMachines, workHostOf } from '#cluster/state.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type IncidentPlan, type InjectionStep, PreparationError } from '../../labs/index.ts';
-import { runScriptOnHost } from '../scripts/hostScript.ts';
+import { runScriptOnHost } from '../scripts/run.ts';
 
 /** How long a fault takes effect before the next one is injected, which may disable the components involved. */
 const faultIntervalMs = 20_000;

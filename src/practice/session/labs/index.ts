@@ -124,7 +124,6 @@ export type { TutorialRunner, TutorialSummary, TutorialView } from '../tutorial.
 export type { LineCompletions } from '../completion/index.ts';
 export { type HistoryExpansionResult, splitHistoryWords } from '../terminal/historyExpansion.ts';
 export { newTerminal, UserTerminal, type TerminalState } from '../terminal/index.ts';
-export { EndlessWait } from '../scripts/runToCompletion.ts';
 
 /** The lab in progress. */
 export interface OpenLab {

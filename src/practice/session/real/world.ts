@@ -6,7 +6,7 @@ import { ApiClient, type Client, type Transport } from '#kubernetes/client/index
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { RealClusterWorld } from '../../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ProgramClock } from '../scripts/runToCompletion.ts';
+import type { ProgramClock } from '../scripts/process.ts';
 import { runKubectlAsAdmin } from '../world.ts';
 
 /** The API server that the user's kubeconfig points to. The transport adds the credentials to each request. */
@@ -43,7 +43,6 @@ const kubeconfig = formatKubeconfig({
 
 /** A real-time clock. Changes are detected by polling. */
 const realTime = ({ now, sleep }: RealServer): ProgramClock => ({
-  longest: commandTimeout,
   get now() {
     return now();
   },
@@ -95,7 +94,8 @@ export function realWorld(
       if (namespaces().length > 0) server.sleep(controllerGracePeriod);
       while (server.now() < limit && isMoving()) server.sleep(pollInterval);
     },
-    kubectl: (argv, files) => runKubectlAsAdmin({ kubeconfig, connect: () => transport, time }, argv, files),
+    kubectl: (argv, files) =>
+      runKubectlAsAdmin({ kubeconfig, connect: () => transport, time, timeout: commandTimeout }, argv, files),
     shell: (host) => ({ status: 1, stdout: '', stderr: `cannot access host ${host} on a real cluster` }),
     script: ({ name }) => ({ status: 1, output: `cannot run ${name} on a real cluster` }),
     reboot: () => {},

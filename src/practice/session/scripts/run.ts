@@ -1,22 +1,32 @@
-// Runs a lab's scripts concurrently on a cluster, in simulated time and within time limits.
+// Runs shell scripts unattended on a cluster's hosts, in simulated time.
 import type { Cluster } from '#cluster/index.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
-import { ShellInterpreter } from '#linux/shell/index.ts';
+import {
+  CallbackSink,
+  describeCrash,
+  type DriverProgram,
+  ShellInterpreter,
+  type ShellIo,
+  TextSource,
+} from '#linux/shell/index.ts';
 import {
   buildLoginEnvironment,
   createHostCommands,
   getUserAccount,
   SimulatedHostMachine,
 } from '#node/commands/index.ts';
-import type { LabCluster, LabScript } from '../../labs/index.ts';
+import type { LabCluster, LabCommandResult, LabScript } from '../../labs/index.ts';
 import { createCommandEnvironment } from '../terminal/commandEnvironment.ts';
+import { runWithFileWatch } from '../terminal/hostFileWatcher.ts';
 import { loginOf } from '../terminal/login.ts';
+import { EndlessWait, runScripts, runToCompletion } from './driver.ts';
 import { ScriptProcess } from './process.ts';
+import { ScriptTrace } from './trace.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */
 export function openScriptShell(
   cluster: Cluster,
-  { name, host = loginOf(cluster.state).host }: Pick<LabScript, 'name' | 'host'>,
+  { name, host = loginOf(cluster.state).host }: Partial<Pick<LabScript, 'name' | 'host'>>,
   user = 'root',
 ): ShellInterpreter {
   const environment = createCommandEnvironment(() => cluster);
@@ -24,42 +34,86 @@ export function openScriptShell(
   const commands = createHostCommands({ enter: () => {} });
   const machine = new SimulatedHostMachine(environment, found, user, commands, () => ({ columns: 80, rows: 24 }));
   const cwd = getUserAccount(user).home;
-  return new ShellInterpreter({ machine, environment: buildLoginEnvironment(machine), cwd, name, file: name });
+  return new ShellInterpreter({
+    machine,
+    environment: buildLoginEnvironment(machine),
+    cwd,
+    ...(name && { name, file: name }),
+  });
 }
 
-/** In milliseconds of simulated time. */
-interface ScriptLimits {
-  total: number;
-  /** How long the scripts may all wait or repeat themselves. */
-  withoutProgress: number;
-}
+const createScriptIo = (write: (stream: 'stdout' | 'stderr', text: string) => void): ShellIo => ({
+  input: new TextSource(),
+  out: new CallbackSink((text) => write('stdout', text)),
+  err: new CallbackSink((text) => write('stderr', text)),
+  more: new Map(),
+});
 
-/**
- * Returns when `isFinished` is true for every script, or at a limit. A script cannot be saved with the cluster, so one
- * that is still running then never continues.
- */
-export function runScripts(
-  cluster: Cluster,
-  scripts: readonly ScriptProcess[],
-  { total, withoutProgress }: ScriptLimits,
-  isFinished = (script: ScriptProcess): boolean => script.isDone,
-): void {
-  const end = cluster.now + total;
-  for (let running = scripts; ; ) {
-    for (const script of running) if (script.wakesOnChange || script.wakesAt <= cluster.now) script.resume(end);
-    running = running.filter((script) => !isFinished(script));
-    if (running.length === 0) return;
-    const deadline = Math.min(end, Math.max(...scripts.map(({ progressedAt }) => progressedAt)) + withoutProgress);
-    const next = Math.min(...running.map(({ wakesAt }) => wakesAt));
-    const isWatching = running.some(({ wakesOnChange }) => wakesOnChange);
-    if (cluster.now >= deadline || (next > deadline && !isWatching)) return;
-    if (isWatching) cluster.step(Math.min(next, deadline));
-    else cluster.advance(next);
+/** A lab's script file, whose commands are traced and charged for. Its process ends with its last background job. */
+export class TracedScript {
+  readonly trace: ScriptTrace;
+  readonly process: ScriptProcess;
+  /** The script's exit status. Its background jobs may still be running. */
+  status: number | undefined;
+
+  constructor(
+    cluster: Cluster,
+    readonly shell: ShellInterpreter,
+    readonly script: LabScript,
+  ) {
+    this.trace = new ScriptTrace(script);
+    this.process = new ScriptProcess(cluster, this.run(cluster));
+    shell.tasks.observer = {
+      onCommand: (position, [name]) => {
+        if (this.status === undefined) this.trace.recordCommand(position);
+        return this.process.chargeCommand(position, name);
+      },
+      onFailure: (position, place, status) => {
+        if (this.status === undefined) this.trace.recordFailure(position, place, status);
+      },
+    };
+  }
+
+  private *run(cluster: Cluster): DriverProgram<void> {
+    try {
+      yield* runWithFileWatch(() => cluster, this.runWithJobs());
+    } catch (error) {
+      const { message, status } = describeCrash('bash', error);
+      this.trace.write('stderr', `${message}\n`);
+      this.status ??= status;
+    }
+  }
+
+  private *runWithJobs(): DriverProgram<void> {
+    const io = createScriptIo((stream, text) => this.trace.write(stream, text));
+    this.status = yield* this.shell.runToExit(this.script.text, io);
+    yield* this.shell.rest();
   }
 }
 
 export function runCheckScript(cluster: Cluster, script: LabScript, timeout: number): ReturnType<LabCluster['script']> {
-  const running = new ScriptProcess(cluster, openScriptShell(cluster, script), script);
-  runScripts(cluster, [running], { total: timeout, withoutProgress: timeout }, ({ status }) => status !== undefined);
+  const running = new TracedScript(cluster, openScriptShell(cluster, script), script);
+  runScripts(cluster, [running.process], { total: timeout, isOver: () => running.status !== undefined });
   return { status: running.status, output: toPlainOutput(running.trace.output).trimEnd() };
+}
+
+/** Runs a command line as root. It is stopped as soon as it waits without a deadline. */
+export function runScriptOnHost(cluster: Cluster, host: string, text: string): LabCommandResult {
+  const result: LabCommandResult = { status: 255, stdout: '', stderr: '' };
+  const { base, hosts } = cluster.state;
+  if (host !== 'base' && ![base, ...hosts].some(({ name }) => name === host))
+    return { ...result, stderr: `host ${host} not found` };
+  const io = createScriptIo((stream, more) => {
+    result[stream] += more;
+  });
+  const program = runWithFileWatch(() => cluster, openScriptShell(cluster, { host }).run(text, io));
+  try {
+    result.status = runToCompletion(program, cluster, {}, { isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) });
+  } catch (error) {
+    if (!(error instanceof EndlessWait)) throw error;
+    result.givenUp = 'the command never exits';
+    result.stderr += `${result.givenUp}\n`;
+  }
+  cluster.touch(host);
+  return result;
 }

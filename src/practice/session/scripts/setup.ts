@@ -12,8 +12,8 @@ import { withFileWatch } from '../terminal/hostFileWatcher.ts';
 import { applyShellChanges, loginOf } from '../terminal/login.ts';
 import { diffShellState, snapshotShell } from '../terminal/shellState.ts';
 import type { TerminalState } from '../terminal/index.ts';
-import { ScriptProcess } from './process.ts';
-import { openScriptShell, runScripts } from './run.ts';
+import { runScripts } from './driver.ts';
+import { openScriptShell, TracedScript } from './run.ts';
 import { runInstantly } from './unattended.ts';
 
 const minute = 60_000;
@@ -52,7 +52,7 @@ function startForegroundScript(
   cluster: Cluster,
   script: LabScript,
   terminal: TerminalState | undefined,
-): { running: ScriptProcess; finish(): ShellChange } {
+): { running: TracedScript; finish(): ShellChange } {
   const { user, changes } = loginOf(cluster.state);
   const shell = openScriptShell(cluster, script, user);
   shell.options.add('expand_aliases');
@@ -65,12 +65,12 @@ function startForegroundScript(
     const kept = Object.entries(diffShellState(shell, before) ?? {}).filter(([key]) => !key.startsWith('option '));
     return { ...(shell.cwd === cwd ? {} : { cwd: shell.cwd }), memory: Object.fromEntries(kept) };
   };
-  return { running: new ScriptProcess(cluster, shell, script), finish };
+  return { running: new TracedScript(cluster, shell, script), finish };
 }
 
-function listProblemsOf({ trace, status, isDone, script }: ScriptProcess): SetupProblem[] {
+function listProblemsOf({ trace, status, process, script }: TracedScript): SetupProblem[] {
   const reason = 'the script left background jobs running, which were stopped';
-  const jobs = isDone || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
+  const jobs = process.outcome || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
   return [...trace.listProblems(status), ...jobs];
 }
 
@@ -84,7 +84,7 @@ export function runPageScripts(
   const [hidden, shown] = [page.background, page.foreground].map((name) =>
     name === undefined ? undefined : { name, text: getOwn(files, name) ?? '' },
   );
-  const background = hidden && new ScriptProcess(cluster, openScriptShell(cluster, hidden), hidden);
+  const background = hidden && new TracedScript(cluster, openScriptShell(cluster, hidden), hidden);
   const foreground = shown && startForegroundScript(cluster, shown, terminal);
   const writeLogs = (): void => {
     if (!background || logDirectory === undefined) return;
@@ -97,7 +97,11 @@ export function runPageScripts(
   };
   const scripts = [background, foreground?.running].filter((script) => script !== undefined);
   writeLogs();
-  runScripts(cluster, scripts, setupLimits);
+  runScripts(
+    cluster,
+    scripts.map(({ process }) => process),
+    setupLimits,
+  );
   writeLogs();
   if (foreground) {
     const login = loginOf(cluster.state);

@@ -1,5 +1,5 @@
 // Answers the requests of a program that no user attends. None of them reaches the real computer.
-import type { ListenResult, ListenWait } from '#lib/sim/index.ts';
+import type { EditorResult, EditorWait, ListenResult, ListenWait } from '#lib/sim/index.ts';
 import { CallbackSink, type DriverWait, type Shell, type ShellIo, TextSource } from '#linux/shell/index.ts';
 
 const needsTerminal = 'an editor can be opened only from an interactive terminal';
@@ -10,18 +10,32 @@ const ephemeralPort = 40_000;
 /** Opens a port that only clients on the simulated host can connect to. */
 export const listenInSimulation = ({ port }: ListenWait): ListenResult => ({ port: port || ephemeralPort });
 
-export function answerUnattended(wait: DriverWait): unknown {
+/** Replaces the default answers to some waits. */
+export interface WaitAnswers {
+  edit?(wait: EditorWait): EditorResult;
+  /** Returns all of standard input. */
+  input?(): string;
+  /** Returns the next line of standard input. */
+  line?(): string | undefined;
+  listen?(wait: ListenWait): ListenResult;
+}
+
+export function answerUnattended(wait: DriverWait, answers: WaitAnswers = {}): unknown {
   switch (wait.for) {
     case 'editor':
-      return { text: wait.text, path: `/tmp/${wait.prefix}${wait.extension}`, error: needsTerminal };
+      return (
+        answers.edit?.(wait) ?? { text: wait.text, path: `/tmp/${wait.prefix}${wait.extension}`, error: needsTerminal }
+      );
     case 'editing':
       return { status: 1, complaints: [needsTerminal] };
     case 'listen':
-      return listenInSimulation(wait);
+      return (answers.listen ?? listenInSimulation)(wait);
     case 'program':
       return { status: 126, error: 'operation not permitted' };
     case 'input':
-      return '';
+      return answers.input?.() ?? '';
+    case 'line':
+      return answers.line?.();
     default:
       return undefined;
   }

@@ -57,7 +57,7 @@ it('gives hints for the lowest open fault, and keeps working after the catalog c
   const session = new Session(desk);
   const { lab } = session.start('incident-2-1');
   const [dns, service] = lab.incident?.faults ?? [];
-  const type = (script = ''): Promise<unknown> => desk.withCluster((cluster) => runScript(cluster, script));
+  const type = (script = ''): unknown => desk.withCluster((cluster) => runScript(cluster, script));
   incidents.faults = catalog.faults;
   expect(session.reset().lab).toEqual(lab);
 

@@ -1,0 +1,65 @@
+// The driver of everything that runs unattended: setup steps, faults, checks, scenarios and solutions. It advances the
+// clock while the scripts wait, within the caller's limits.
+import type { DriverProgram } from '#linux/shell/index.ts';
+import { type ProgramClock, ScriptProcess } from './process.ts';
+import type { WaitAnswers } from './unattended.ts';
+
+/** Times are in milliseconds on the scripts' clock. */
+export interface ScriptLimits {
+  /** Defaults to one day. */
+  total?: number | undefined;
+  /** How long the scripts may all wait or repeat themselves. */
+  withoutProgress?: number;
+  /** Ends a script's run before its program returns. */
+  isOver?(script: ScriptProcess): boolean;
+}
+
+const day = 24 * 3600_000;
+
+/**
+ * Runs scripts concurrently until all have ended, or until a limit. Yields after each move of the clock, so that a
+ * caller can run them in slices.
+ */
+function* stepScripts(clock: ProgramClock, scripts: readonly ScriptProcess[], limits: ScriptLimits): Generator<void> {
+  const { total = day, withoutProgress = total, isOver } = limits;
+  const end = clock.now + total;
+  for (let running = scripts; ; yield) {
+    for (const script of running) if (script.wakesOnChange || script.wakesAt <= clock.now) script.resume(end);
+    running = running.filter((script) => !script.outcome && !isOver?.(script));
+    if (running.length === 0) return;
+    const deadline = Math.min(end, Math.max(...scripts.map(({ progressedAt }) => progressedAt)) + withoutProgress);
+    const next = Math.min(...running.map(({ wakesAt }) => wakesAt));
+    const isWatching = running.some(({ wakesOnChange }) => wakesOnChange);
+    if (clock.now >= deadline || (next > deadline && !isWatching)) return;
+    if (isWatching) clock.step(Math.min(next, deadline));
+    else clock.advance(next);
+  }
+}
+
+/** A script cannot be saved with the cluster, so one that is still running at a limit never continues. */
+export function runScripts(clock: ProgramClock, scripts: readonly ScriptProcess[], limits: ScriptLimits): void {
+  for (const _ of stepScripts(clock, scripts, limits));
+}
+
+/** Thrown when a program has not ended within its limits. */
+export class EndlessWait extends Error {
+  constructor() {
+    super('would wait indefinitely');
+    this.name = 'EndlessWait';
+  }
+}
+
+/** Runs one program and returns its result. At a limit, it closes the program and throws `EndlessWait`. */
+export function runToCompletion<Result>(
+  program: DriverProgram<Result>,
+  clock: ProgramClock,
+  answers: WaitAnswers = {},
+  limits: ScriptLimits = {},
+): Result {
+  const script = new ScriptProcess(clock, program, answers);
+  runScripts(clock, [script], limits);
+  if (script.outcome) return script.outcome.value;
+  const closable: Generator<unknown, unknown> = program;
+  closable.return(undefined);
+  throw new EndlessWait();
+}
