@@ -12,7 +12,7 @@ import { syncKubeletKey } from './sync.ts';
 import { isMemoryIntensive, tryApiRequest, type PodNetworkFactory } from './podSyncContext.ts';
 
 export { findPodListener, findHostListener, listOutgoingTraffic } from './listeners.ts';
-export { complaintOf, runKubeletStartup } from './startup.ts';
+export { findKubeletStartError, runKubeletStartup } from './startup.ts';
 export type { PodNetworkFactory } from './podSyncContext.ts';
 
 export { createKubeletApi, type KubeletApiDeps } from './api.ts';
@@ -36,7 +36,7 @@ export function kubelet(host: HostState, network?: PodNetworkFactory): Component
     watches: [
       watchResource('pods', ({ object }) => {
         if (!isOnThisNode(object)) return [];
-        return isMemoryIntensive(host.pods[object.metadata.uid as string]) ? [keyOf(object), hostKey] : [keyOf(object)];
+        return isMemoryIntensive(host.pods[object.metadata.uid]) ? [keyOf(object), hostKey] : [keyOf(object)];
       }),
       watchResource('nodes', (change) =>
         change.object.metadata.name === nodeNameOf(host) && isRelevantNodeChange(change) ? [hostKey] : [],

@@ -1,13 +1,12 @@
 // Tests full frames of the exam screens: exam list, task list, task, notes, warnings and result.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { sampleEvery } from '../../sampling.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
-const sizes = sampleEvery(2, [
+const sizes = [
   [80, 24],
   [140, 45],
-] as const);
+] as const;
 
 it.each(sizes)('shows every screen of an exam without a function key at %dx%d', async (columns, rows) => {
   const { frame, type } = openTestApp(columns, rows);
@@ -70,7 +69,7 @@ it('shortens and then hides the documentation links before any of the task when 
 });
 
 it('translates the footers, menus, questions and help, but not the task', async () => {
-  const { frame, type } = openTestApp(80, 24, { words: loadTranslations('ko') });
+  const { frame, type } = openTestApp(80, 24, { translations: loadTranslations('ko') });
   await type('3', '\r');
   expect(frame()).toMatchSnapshot('exams');
   await type('y', keys.menu);
