@@ -1,4 +1,5 @@
 // After a lab's setup, captures the state that its checks compare with later.
+import { packBaseline } from './checks/baseline.ts';
 import { getCheckKind } from './checks/index.ts';
 import { createCheckFileReader } from './grade.ts';
 import type { Lab } from './lab.ts';
@@ -18,6 +19,8 @@ export function captureLabSnapshot(
     if (object !== undefined) snapshot.objects[spec.id] = object;
     if (file !== undefined) snapshot.files[spec.id] = file;
     if (machines !== undefined) snapshot.machines = { ...snapshot.machines, [spec.id]: machines };
+    const baseline = getCheckKind(spec.kind).baseline?.(spec, world);
+    if (baseline) snapshot.baselines = { ...snapshot.baselines, [spec.id]: packBaseline(baseline) };
   }
   const watched = lab.checks.flatMap((spec) => getCheckKind(spec.kind).records?.(spec) ?? []);
   if (watched.length > 0) world.record(watched);

@@ -34,6 +34,8 @@ export interface LabCluster {
   readonly bastion?: HostState;
   /** The recorded object history; undefined if recording was not requested. */
   readonly past: RecordedHistory | undefined;
+  /** Only on a real cluster: the objects that the lab's setup created, including its Namespaces. */
+  ownObjects?(): readonly { resource: string; namespace?: string; name: string }[];
   /** Starts recording every version of the selected objects. */
   record(watched: readonly ObjectSelection[]): void;
   advance(until: Instant): void;

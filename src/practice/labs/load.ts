@@ -1,7 +1,7 @@
 // Loads a lab from the files of its directory. Every error is reported with its file, line and column.
 import type { Json } from '#lib/json.ts';
 import { checkCelType } from './cel.ts';
-import { checkKinds } from './checks/index.ts';
+import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import { canGradeOnRealCluster } from './grade.ts';
 import type { PlaceholderValues, Lab } from './lab.ts';
@@ -127,7 +127,11 @@ export function validateCheck(
   const errors = validateAgainstSchema(schema, check, path);
   if (errors.length > 0) return errors;
   const drawn = { ...releaseValuesOf(declaredReleaseOf(shape)), ...drawValues({ id: '', ...shape }, 0) };
-  return validateExpressions(check, path, drawn);
+  const filled = fillPlaceholders(check, drawn);
+  // An undefined placeholder is reported separately.
+  const messages =
+    placeholderNamesIn(JSON.stringify(filled)).length > 0 ? [] : getCheckKind(check.kind).validate?.(filled);
+  return [...(messages ?? []).map((message) => ({ path, message })), ...validateExpressions(check, path, drawn)];
 }
 
 /** Validates that every CEL expression type-checks and that every condition is boolean. */

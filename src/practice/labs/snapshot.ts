@@ -11,4 +11,6 @@ export interface LabSnapshot {
    * versions.
    */
   machines?: Record<string, string[][]>;
+  /** By check ID: the packed starting point of a comparison of sets. Missing in snapshots from older versions. */
+  baselines?: Record<string, string>;
 }

@@ -1,6 +1,7 @@
 // The findings that a check reports when the API server is unreachable or returns an error.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { CheckSpec, Finding } from './kind.ts';
+import { SearchLimitError } from './sets/solver.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
 
 const expected = 'a working API server';
@@ -20,6 +21,8 @@ export function catchApiErrors(spec: CheckSpec, evaluate: () => readonly Finding
     return evaluate();
   } catch (error) {
     if (error instanceof ConnectionRefusedError) return [{ expected, found: 'the API server is not reachable' }];
+    if (error instanceof SearchLimitError)
+      return [{ expected: 'rules that can be compared with the task', found: 'the rules are too complex' }];
     if (error instanceof ApiError) return [error.code === 404 ? unknownKind(spec) : { expected, found: error.message }];
     throw error;
   }

@@ -1,51 +1,28 @@
 // The `authz` check: the requests that a subject must and must not be allowed to make, as decided by the API server's
-// authorizer.
+// authorizer, and comparisons of all permissions with those that the task grants.
 import type { Client } from '#kubernetes/client/index.ts';
-import type { CheckKind, CheckSpec, Finding, JsonSchema } from './kind.ts';
+import { unpackBaseline } from './baseline.ts';
+import { keptField } from './client.ts';
+import type { CheckKind, CheckSpec, Finding } from './kind.ts';
+import { comparePermissions, needsRbacState } from './permissions/compare.ts';
+import {
+  parseResourceName,
+  permissionFields,
+  type PermissionSpec,
+  type ResourceAccess,
+  validatePermissionSpec,
+} from './permissions/spec.ts';
+import { readRbacState } from './permissions/state.ts';
+import { impliedGroupsOf } from './permissions/subjects.ts';
 
-interface Access {
-  verbs: string[];
-  /** For example `pods`, `pods/log` or `deployments.apps/scale`. */
-  resources: string[];
-  namespace?: string;
-  name?: string;
+interface AuthzSpec extends CheckSpec, PermissionSpec {
+  kept?: boolean;
 }
-
-interface AuthzSpec extends CheckSpec {
-  user: string;
-  groups?: string[];
-  allow?: Access[];
-  deny?: Access[];
-}
-
-const stringList: JsonSchema = { type: 'array', minItems: 1, items: { type: 'string', minLength: 1 } };
-
-const accesses = (description: string): JsonSchema => ({
-  type: 'array',
-  minItems: 1,
-  description,
-  items: {
-    type: 'object',
-    properties: {
-      verbs: stringList,
-      resources: { ...stringList, description: 'pods, pods/log, deployments.apps/scale' },
-      namespace: { type: 'string', minLength: 1 },
-      name: { type: 'string', minLength: 1 },
-    },
-    required: ['verbs', 'resources'],
-    additionalProperties: false,
-  },
-});
 
 /** The subject's groups. A ServiceAccount also belongs to the groups implied by its token. */
-function groupsOf({ user, groups = [] }: AuthzSpec): string[] {
-  const account = /^system:serviceaccount:([^:]+):/.exec(user);
-  return [
-    ...groups,
-    ...(account ? ['system:serviceaccounts', `system:serviceaccounts:${account[1]}`] : []),
-    'system:authenticated',
-  ];
-}
+const groupsOf = ({ user, groups = [] }: AuthzSpec): string[] => [
+  ...new Set([...groups, ...impliedGroupsOf(`User:${user}`), 'system:authenticated']),
+];
 
 interface AccessRequest {
   verb: string;
@@ -54,18 +31,16 @@ interface AccessRequest {
   name: string | undefined;
 }
 
-const expandAccessRequests = (accesses: readonly Access[] = []): AccessRequest[] =>
+const expandAccessRequests = (accesses: readonly ResourceAccess[] = []): AccessRequest[] =>
   accesses.flatMap(({ verbs, resources, namespace, name }) =>
     resources.flatMap((resource) => verbs.map((verb) => ({ verb, resource, namespace, name }))),
   );
 
 function isAllowed(client: Client, spec: AuthzSpec, { verb, resource, namespace, name }: AccessRequest): boolean {
-  const [kind = '', subresource] = resource.split('/');
-  const dot = kind.indexOf('.');
+  const { subresource, ...type } = parseResourceName(resource);
   const resourceAttributes = {
     verb,
-    group: dot < 0 ? '' : kind.slice(dot + 1),
-    resource: dot < 0 ? kind : kind.slice(0, dot),
+    ...type,
     ...(subresource ? { subresource } : {}),
     ...(namespace ? { namespace } : {}),
     ...(name ? { name } : {}),
@@ -82,7 +57,7 @@ function isAllowed(client: Client, spec: AuthzSpec, { verb, resource, namespace,
 const formatAccessRequest = ({ verb, resource, namespace, name }: AccessRequest): string =>
   `${verb} ${resource}${name ? ` "${name}"` : ''} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}`;
 
-function subjectText({ user, groups }: AuthzSpec): string {
+function subjectText({ user = '', groups }: AuthzSpec): string {
   const account = /^system:serviceaccount:[^:]+:(.+)$/.exec(user)?.[1];
   if (account !== undefined) return `ServiceAccount ${account}`;
   return groups ? `user ${user} (group ${groups.join(', ')})` : `user ${user}`;
@@ -91,16 +66,14 @@ function subjectText({ user, groups }: AuthzSpec): string {
 export const authz: CheckKind<AuthzSpec> = {
   kind: 'authz',
   description: 'The permissions of a user, group member or ServiceAccount',
-  protects: ({ allow }) => allow === undefined,
-  fields: {
-    user: { type: 'string', minLength: 1, description: 'A user, or system:serviceaccount:NAMESPACE:NAME' },
-    groups: { ...stringList, description: 'The groups of the user, in addition to system:authenticated' },
-    allow: accesses('Requests that must be allowed'),
-    deny: accesses('Requests that must be forbidden'),
-  },
-  required: ['user'],
+  protects: ({ allow, role, kept }) => kept ?? (allow ?? role) === undefined,
+  fields: { ...permissionFields, kept: keptField },
+  required: [],
+  validate: validatePermissionSpec,
+  baseline: (spec, world) => (needsRbacState(spec) ? readRbacState(world, spec) : undefined),
   anywhere: () => true,
-  run(spec, { world: { client } }) {
+  run(spec, { world, before }) {
+    const { client } = world;
     const refused: Finding[] = expandAccessRequests(spec.allow).flatMap((request) =>
       isAllowed(client, spec, request)
         ? []
@@ -117,6 +90,9 @@ export const authz: CheckKind<AuthzSpec> = {
           ]
         : [],
     );
-    return [...refused, ...granted];
+    // The listed requests are more specific than the example that a comparison would add.
+    return refused.length + granted.length > 0
+      ? [...refused, ...granted]
+      : comparePermissions(spec, world, unpackBaseline(before, spec.id));
   },
 };

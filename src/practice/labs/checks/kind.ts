@@ -87,6 +87,8 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
   /** The fields in addition to those common to all checks. */
   fields: Readonly<Record<string, JsonSchema>>;
   required: readonly string[];
+  /** Returns the errors in a check that the schema cannot express. Placeholders are already replaced. */
+  validate?(spec: Spec): readonly string[];
   /** The check's CEL expressions, which are type-checked when the lab is loaded. */
   expressions?(spec: Spec): readonly string[];
   /** The variables that the expressions may use in addition to those in `with`. */
@@ -101,6 +103,8 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
     spec: Spec,
     scene: Omit<CheckContext, 'before'>,
   ): Partial<{ object: LabSnapshot['objects'][string]; file: string | null; machines: string[][] }>;
+  /** Returns the JSON value with which a comparison of sets starts. Called after the lab's setup. */
+  baseline?(spec: Spec, world: LabCluster): object | undefined;
   /** The objects for which every version must be recorded after the lab's setup. */
   records?(spec: Spec): readonly ObjectSelection[];
   /** Evaluates the check. Returns no findings if it passes. */

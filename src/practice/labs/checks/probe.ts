@@ -1,7 +1,9 @@
-// The `probe` check: tests network connectivity from client Pods on a copy of the cluster.
+// The `probe` check: tests network connectivity from client Pods on a copy of the cluster, and compares everything that
+// the NetworkPolicies allow with what the task allows.
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import type { LabCluster } from '../labCluster.ts';
+import { unpackBaseline } from './baseline.ts';
 import {
   resolveClientHost,
   retryUntilPassing,
@@ -22,6 +24,8 @@ import {
   requestFields,
   type ProbeRequestSpec,
 } from './request.ts';
+import { compareTraffic, readTrafficBaseline, readTrafficEnvironment } from './traffic/compare.ts';
+import { trafficField, type TrafficSpec, validateTrafficSpec } from './traffic/spec.ts';
 import { fieldWithAlias } from '../aliases.ts';
 
 interface ProbeDestination extends ProbeRequestSpec {
@@ -57,7 +61,8 @@ interface ConnectionTest {
 }
 
 interface ProbeSpec extends CheckSpec {
-  tries: ConnectionTest[];
+  tries?: ConnectionTest[];
+  traffic?: TrafficSpec;
   within?: number;
   kept?: boolean;
 }
@@ -215,6 +220,18 @@ function runConnectionTest(spec: ConnectionTest, world: LabCluster, clients: Che
   });
 }
 
+function runConnectionTests(
+  { tries, within = defaultWithinSeconds }: ProbeSpec,
+  world: LabCluster,
+): readonly Finding[] {
+  if (!tries) return [];
+  const copy = world.fork();
+  const clients = new CheckClients(copy);
+  return retryUntilPassing(copy, within, () =>
+    tries.flatMap((each) => runConnectionTest({ ...each, from: resolveClientHost(each.from, copy) }, copy, clients)),
+  );
+}
+
 export const probe: CheckKind<ProbeSpec> = {
   kind: 'probe',
   description:
@@ -240,15 +257,19 @@ export const probe: CheckKind<ProbeSpec> = {
         additionalProperties: false,
       },
     },
+    traffic: trafficField,
     within: withinField,
     kept: keptField,
   },
-  required: ['tries'],
-  run({ tries, within = defaultWithinSeconds }, { world }) {
-    const copy = world.fork();
-    const clients = new CheckClients(copy);
-    return retryUntilPassing(copy, within, () =>
-      tries.flatMap((each) => runConnectionTest({ ...each, from: resolveClientHost(each.from, copy) }, copy, clients)),
-    );
+  required: [],
+  validate: ({ tries, traffic }) => (traffic ? validateTrafficSpec(traffic) : tries ? [] : ['tries is missing']),
+  anywhere: ({ tries }) => tries === undefined,
+  baseline: ({ traffic }, world) => (traffic?.keep ? readTrafficBaseline(world) : undefined),
+  run(spec, { world, before }) {
+    const findings = runConnectionTests(spec, world);
+    // A connection that was tried is more specific than the example that a comparison would add.
+    return findings.length > 0 || !spec.traffic
+      ? findings
+      : compareTraffic(spec.traffic, readTrafficEnvironment(world), unpackBaseline(before, spec.id));
   },
 };

@@ -1,9 +1,12 @@
-// The `unchanged` check: a protected object or file must be the same as after the lab's setup.
+// The `unchanged` check: protected objects or a file must be the same as after the lab's setup.
 import { deepEqual, type Json, withoutNulls } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isCelTrue, toCel } from '../cel.ts';
+import { unpackBaseline } from './baseline.ts';
 import { isInWorkingDirectory } from './file.ts';
-import type { CheckKind, CheckSpec, Finding } from './kind.ts';
+import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
+import { compareSelections, recordSelections } from './protection/compare.ts';
+import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
 import { lookUpTarget, describeTarget, type CheckTarget, targetFields } from './target.ts';
 import { fieldWithAlias } from '../aliases.ts';
 
@@ -16,6 +19,7 @@ interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
   allowRecreate?: boolean;
   path?: string;
   host?: string;
+  objects?: ProtectedSelection[];
 }
 
 /** Metadata fields that the system manages. */
@@ -70,9 +74,27 @@ function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): 
     .map((path) => ({ expected: `${path} of ${what} is unchanged`, found: 'it was modified', slip: 'changed' }));
 }
 
+function compareSingleTarget(spec: UnchangedSpec, { world: { client }, before, readFile }: CheckContext): Finding[] {
+  const { id, path, host } = spec;
+  // An attempt that started before this check was added has no snapshot to compare with.
+  if (!Object.hasOwn(path === undefined ? before.objects : before.files, id)) return [];
+  if (path !== undefined)
+    return (readFile(path, host) ?? null) === (before.files[id] ?? null)
+      ? []
+      : [{ expected: `${path} is unchanged`, found: 'it was modified', slip: 'changed' }];
+  // Snapshots saved by older versions contain null fields.
+  const old = withoutNulls(before.objects[id]);
+  const object = lookUpTarget(client, spec as CheckTarget) as KubeObject | null;
+  if (!object)
+    return old ? [{ expected: describeTarget(spec as CheckTarget), found: 'it was deleted', slip: 'changed' }] : [];
+  return old
+    ? differences(spec, withoutBookkeeping(old), withoutBookkeeping(object))
+    : [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
+}
+
 export const unchanged: CheckKind<UnchangedSpec> = {
   kind: 'unchanged',
-  description: 'An object or a file that must not be modified',
+  description: 'Objects or a file that must not be modified',
   protects: () => true,
   fields: {
     ...targetFields,
@@ -99,30 +121,22 @@ export const unchanged: CheckKind<UnchangedSpec> = {
       minLength: 1,
       description: 'The host that has the file; defaults to the home or working directory',
     },
+    objects: selectionsField,
   },
   required: [],
+  validate: ({ objects = [] }) => validateSelections(objects),
+  baseline: ({ objects }, world) => objects && recordSelections(objects, world),
   expressions: ({ condition }) => (condition ? [condition.that] : []),
   variables: () => ['old', 'object'],
-  remember: ({ path, host, ...target }, { world, readFile }) =>
-    path === undefined
-      ? { object: lookUpTarget(world.client, target as CheckTarget) }
-      : { file: readFile(path, host) ?? null },
+  remember({ path, host, resource, ...target }, { world, readFile }) {
+    if (path !== undefined) return { file: readFile(path, host) ?? null };
+    return resource === undefined ? {} : { object: lookUpTarget(world.client, { ...target, resource }) };
+  },
   anywhere: isInWorkingDirectory,
-  run(spec, { world: { client }, before, readFile }) {
-    const { id, path, host } = spec;
-    // An attempt that started before this check was added has no snapshot to compare with.
-    if (!Object.hasOwn(path === undefined ? before.objects : before.files, id)) return [];
-    if (path !== undefined)
-      return (readFile(path, host) ?? null) === (before.files[id] ?? null)
-        ? []
-        : [{ expected: `${path} is unchanged`, found: 'it was modified', slip: 'changed' }];
-    // Snapshots saved by older versions contain null fields.
-    const old = withoutNulls(before.objects[id]);
-    const object = lookUpTarget(client, spec as CheckTarget) as KubeObject | null;
-    if (!object)
-      return old ? [{ expected: describeTarget(spec as CheckTarget), found: 'it was deleted', slip: 'changed' }] : [];
-    return old
-      ? differences(spec, withoutBookkeeping(old), withoutBookkeeping(object))
-      : [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
+  run(spec, context) {
+    const findings = compareSingleTarget(spec, context);
+    return findings.length > 0 || !spec.objects
+      ? findings
+      : compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
   },
 };

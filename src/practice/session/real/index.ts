@@ -20,7 +20,7 @@ import {
 } from '../../labs/index.ts';
 import { requireLabById, drawNextAttemptValues } from '../labs/selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { RealClusterGuard, attemptLabel, namespacesIn, readOnlyTransport } from './guard.ts';
+import { RealClusterGuard, attemptLabel, readOnlyTransport } from './guard.ts';
 import { formatObjectName, type RealLabPlan, planRealLab, getClusterUid } from './plan.ts';
 import { dryRunLab } from './dryRun.ts';
 import { clientOf, type RealServer, realWorld } from './world.ts';
@@ -126,7 +126,7 @@ export class RealLabs {
 
   private made(lab: Lab, { attempt }: RealCluster, server: RealServer): Opened['before'] {
     const fence = new RealClusterGuard(attempt);
-    const world = realWorld(server, fence.around(server.transport), () => namespacesIn(fence.created));
+    const world = realWorld(server, fence.around(server.transport), () => fence.created);
     prepareLab(lab, world);
     const files = givenFilesOf(lab);
     this.store.writeWorkDirectory(lab.id, files);
@@ -142,8 +142,7 @@ export class RealLabs {
       const { isReady, made } = this.recognize(clientOf(readOnly), server);
       if (!isReady)
         throw new SessionError(`The setup of ${lab.id} was interrupted. Run \`cka-lab stop\` to delete its resources.`);
-      const namespaces = namespacesIn(made);
-      const world = realWorld(server, readOnly, () => namespaces);
+      const world = realWorld(server, readOnly, () => made);
       return gradeOnRealCluster(
         lab,
         world,

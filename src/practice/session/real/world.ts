@@ -4,7 +4,8 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { RealClusterWorld } from '../../labs/index.ts';
+import type { ClusterObjectRef, RealClusterWorld } from '../../labs/index.ts';
+import { namespacesIn } from './guard.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ProgramClock } from '../scripts/process.ts';
 import { runKubectlAsAdmin } from '../world.ts';
@@ -70,18 +71,20 @@ function isPodInTransition({ metadata, spec, status = {} }: KubeObject): boolean
   );
 }
 
-/** `namespaces` returns the lab's namespaces. Only those are waited on, because the others may never settle. */
+/** `ownObjects` returns what the lab created. Only its namespaces are waited on, because others may never settle. */
 export function realWorld(
   server: RealServer,
   transport: Transport,
-  namespaces: () => readonly string[],
+  ownObjects: () => readonly ClusterObjectRef[],
 ): RealClusterWorld {
   const client = clientOf(transport);
   const time = realTime(server);
+  const namespaces = (): string[] => namespacesIn(ownObjects());
   const isMoving = (): boolean =>
     namespaces().some((namespace) => client.list('pods', { namespace }).some(isPodInTransition));
   const world: RealClusterWorld = {
     isMoving,
+    ownObjects,
     get now() {
       return server.now();
     },

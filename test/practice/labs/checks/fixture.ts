@@ -3,9 +3,11 @@ import { Cluster } from '#cluster/index.ts';
 import { type CheckResult, loadLab, checkStatusOf } from '#practice/labs/index.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { runScript } from '#app/proofs/script.ts';
+import { packBaseline } from '#practice/labs/checks/baseline.ts';
 import { getCheckKind } from '#practice/labs/checks/index.ts';
 import type { CheckContext } from '#practice/labs/checks/kind.ts';
 import type { LabCluster } from '#practice/labs/labCluster.ts';
+import { validateCheck } from '#practice/labs/load.ts';
 import { runSetupStep } from '#practice/labs/prepare.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { bornOnce, prepareLabCached } from '../learner.ts';
@@ -24,6 +26,23 @@ export function findingsOf(world: LabCluster, kind: string, fields: object, cont
     .run(spec, { world, before: { objects: {}, files: {} }, files: {}, readFile: () => undefined, ...context })
     .map(({ expected, found }) => `${expected} | ${found}`);
 }
+
+/** Evaluates one check in `world`, for a lab that started in `start`. */
+export function findingsSince(start: LabCluster, world: LabCluster, kind: string, fields: object): string[] {
+  const baseline = getCheckKind(kind).baseline?.({ id: 'x', kind, title: 'x', weight: 100, ...fields }, start);
+  const baselines = baseline ? { x: packBaseline(baseline) } : {};
+  return findingsOf(world, kind, fields, { before: { objects: {}, files: {}, baselines } });
+}
+
+/** Presents a cluster as a real one, on which the lab has created only these namespaces. */
+export const asRealCluster = (world: LabCluster, ...namespaces: string[]): LabCluster =>
+  Object.assign(Object.create(world), {
+    ownObjects: () => namespaces.map((name) => ({ resource: 'namespaces', name })),
+  });
+
+/** The errors that loading a lab reports for a check. */
+export const errorsOf = (kind: string, fields: object): string[] =>
+  validateCheck({ id: 'x', kind, title: 'x', weight: 100, ...fields }, [], {}).map(({ message }) => message);
 
 export interface CheckFixture {
   /** The checks in lab.yaml syntax. The first one gets the remaining weight. */
