@@ -1,7 +1,15 @@
 // Builds the distribution: a bundle for each program, their lazily loaded data, an initial cluster for each profile,
 // and the labs.
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -10,6 +18,7 @@ import { factsApart } from './facts.mjs';
 import { inkAtOnce } from './ink.mjs';
 import { notices } from './notices.mjs';
 import { optional, packagesApart } from './packages.mjs';
+import { writePrebuiltData } from './prebuilt.mjs';
 import { reportProgress } from './progress.mjs';
 import { buildInChunks } from './splitBundle.mjs';
 
@@ -19,7 +28,7 @@ const dist = join(root, 'dist');
 const out = join(root, `dist.${process.pid}`);
 
 /** Packages that few kubectl commands need. */
-const seldom = [
+const lazyPackages = [
   'yaml',
   'cli-table3',
   'cross-spawn',
@@ -57,9 +66,9 @@ const common = {
   },
   alias: { 'react-devtools-core': join(root, 'build/devtools.mjs') },
 };
-const noticed = notices(root);
-const plugins = [factsApart(root, out), inkAtOnce(root), noticed.plugin];
-const options = { ...common, plugins: [...plugins, packagesApart(seldom, out, [noticed.plugin])] };
+const licenses = notices(root);
+const plugins = [factsApart(root, out), inkAtOnce(root), licenses.plugin];
+const options = { ...common, plugins: [...plugins, packagesApart(lazyPackages, out, [licenses.plugin])] };
 
 /**
  * CommonJS packages load Node's built-in modules with require, which ES modules lack. The oldest supported Node also
@@ -70,16 +79,6 @@ const modules = {
     js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url); const __folder = require('node:path').dirname(require('node:url').fileURLToPath(import.meta.url));",
   },
 };
-
-/**
- * Runs the built program that writes the initial clusters and the labs, so that they need not be generated at startup.
- */
-function writeProfiles() {
-  mkdirSync(join(out, 'profiles'));
-  const done = spawnSync(process.execPath, [join(out, 'prebuild.js'), out], { stdio: 'inherit' });
-  rmSync(join(out, 'prebuild.js'));
-  if (done.status !== 0) throw new Error('the profiles could not be made');
-}
 
 /** Removes directories left by interrupted builds. */
 function removeLeftovers() {
@@ -97,47 +96,56 @@ function isAlive(pid) {
   }
 }
 
-try {
-  removeLeftovers();
-  mkdirSync(out);
-  reportProgress('building, step 1 of 2: bundling the programs');
-  await Promise.all([
-    buildInChunks({
-      root,
-      out,
-      name: 'kubectl',
-      entry: 'src/app/cli/kubectl.ts',
-      later: sharedChunks,
-      options,
-      ...modules,
-    }),
-    buildInChunks({
-      root,
-      out,
-      name: 'cka-lab',
-      entry: 'src/app/cli/cka-lab.ts',
-      later: { ...sharedChunks, ...appChunks },
-      options,
-      ...modules,
-    }),
-    build({
-      ...common,
-      ...modules,
-      plugins,
-      external: optional,
-      entryPoints: ['src/app/cli/prebuild.ts'],
-      outfile: join(out, 'prebuild.js'),
-    }),
-  ]);
-  reportProgress('building, step 2 of 2: preparing the clusters and labs');
-  writeProfiles();
-  noticed.write(join(out, 'LICENSES.txt'));
-  writeFileSync(join(out, 'built'), '');
-  const old = `${dist}.old.${process.pid}`;
-  if (existsSync(dist)) renameSync(dist, old);
-  renameSync(out, dist);
-  rmSync(old, { recursive: true, force: true });
-  reportProgress('the build is complete');
-} finally {
-  rmSync(out, { recursive: true, force: true });
+/** `reuse` selects the prebuilt data to copy from the previous build (see prebuilt.mjs). */
+export async function buildDistribution(reuse) {
+  const startedAt = new Date();
+  try {
+    removeLeftovers();
+    mkdirSync(out);
+    reportProgress('building, step 1 of 2: bundling the programs');
+    const [, , { metafile }] = await Promise.all([
+      buildInChunks({
+        root,
+        out,
+        name: 'kubectl',
+        entry: 'src/app/cli/kubectl.ts',
+        later: sharedChunks,
+        options,
+        ...modules,
+      }),
+      buildInChunks({
+        root,
+        out,
+        name: 'cka-lab',
+        entry: 'src/app/cli/cka-lab.ts',
+        later: { ...sharedChunks, ...appChunks },
+        options,
+        ...modules,
+      }),
+      build({
+        ...common,
+        ...modules,
+        plugins,
+        metafile: true,
+        external: optional,
+        entryPoints: ['src/app/cli/prebuild.ts'],
+        outfile: join(out, 'prebuild.js'),
+      }),
+    ]);
+    reportProgress('building, step 2 of 2: preparing the clusters and labs');
+    const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
+    const programFiles = [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
+    const record = writePrebuiltData({ root, dist, out, programFiles, reuse });
+    licenses.write(join(out, 'LICENSES.txt'));
+    writeFileSync(join(out, 'built'), JSON.stringify(record));
+    // A source file that was saved during the build must count as newer than the build.
+    utimesSync(join(out, 'built'), startedAt, startedAt);
+    const old = `${dist}.old.${process.pid}`;
+    if (existsSync(dist)) renameSync(dist, old);
+    renameSync(out, dist);
+    rmSync(old, { recursive: true, force: true });
+    reportProgress(`the build is complete${record.isStale ? ', with clusters from an earlier build' : ''}`);
+  } finally {
+    rmSync(out, { recursive: true, force: true });
+  }
 }

@@ -1,22 +1,31 @@
-// Installs dependencies and rebuilds if they are missing or out of date; `node build/ensure.mjs packages` only
-// installs. Requires only Node and npm.
+// Installs dependencies and rebuilds if they are missing or out of date. Requires only Node and npm. The argument is one of:
+//   packages   only install
+//   fast       keep the prebuilt clusters, even if the simulator has changed
+//   clean      rebuild everything
 import '../bin/version.js';
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { restoreGlobalDirectory } from './globalGitInstall.mjs';
+import { readBuildRecord } from './prebuilt.mjs';
 import { reportProgress } from './progress.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const at = (path) => join(root, path);
 
-function newest(path) {
+const [, , mode] = process.argv;
+if (![undefined, 'packages', 'fast', 'clean'].includes(mode)) {
+  console.error('Usage: node build/ensure.mjs [packages|fast|clean]');
+  process.exit(2);
+}
+
+function latestMtime(path) {
   if (!existsSync(path)) return 0;
   const stat = statSync(path);
   if (!stat.isDirectory()) return stat.mtimeMs;
   // A directory's mtime reveals deleted files.
-  return Math.max(stat.mtimeMs, ...readdirSync(path).map((name) => newest(join(path, name))));
+  return Math.max(stat.mtimeMs, ...readdirSync(path).map((name) => latestMtime(join(path, name))));
 }
 
 const packagesIn = (lock) => (existsSync(at(lock)) ? JSON.parse(readFileSync(at(lock), 'utf8')).packages : {});
@@ -26,11 +35,12 @@ const packagesIn = (lock) => (existsSync(at(lock)) ? JSON.parse(readFileSync(at(
  * current platform.
  */
 function isInstalled() {
-  const there = packagesIn('node_modules/.package-lock.json');
-  const isForHere = ({ os, cpu, libc }) => os?.includes(process.platform) && cpu?.includes(process.arch) && !libc;
+  const installed = packagesIn('node_modules/.package-lock.json');
+  const isForThisPlatform = ({ os, cpu, libc }) =>
+    os?.includes(process.platform) && cpu?.includes(process.arch) && !libc;
   return Object.entries(packagesIn('package-lock.json')).every(
     ([path, wanted]) =>
-      path === '' || there[path]?.version === wanted.version || (wanted.optional && !isForHere(wanted)),
+      path === '' || installed[path]?.version === wanted.version || (wanted.optional && !isForThisPlatform(wanted)),
   );
 }
 
@@ -48,8 +58,13 @@ if (!isInstalled()) {
 }
 
 const sources = ['src', 'build', 'labs', 'locales', 'package.json', 'package-lock.json'];
-if (process.argv[2] !== 'packages' && newest(at('dist/built')) < Math.max(...sources.map((path) => newest(at(path))))) {
-  await import('./build.mjs');
+const isOutdated = () =>
+  latestMtime(at('dist/built')) < Math.max(...sources.map((path) => latestMtime(at(path)))) ||
+  (mode !== 'fast' && readBuildRecord(at('dist'))?.isStale);
+
+if (mode === 'clean' || (mode !== 'packages' && isOutdated())) {
+  const { buildDistribution } = await import('./build.mjs');
+  await buildDistribution({ clean: 'none', fast: 'stale' }[mode] ?? 'current');
 }
 
 restoreGlobalDirectory(root);

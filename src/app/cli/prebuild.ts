@@ -1,5 +1,5 @@
-// Build step: writes a prebuilt cluster for each profile and release, and the parsed labs and other content, to the directory given
-// as the argument.
+// Build step: `prebuild.js DIRECTORY PART...` writes the parts that build/prebuilt.mjs lists: a cluster for each profile
+// and release, the parsed labs and other content, and a cluster for each application of the incidents.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage } from '#lib/errors.ts';
@@ -20,9 +20,9 @@ import { loadLanguages } from '../content/translations.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
 import { selectableReleases } from '#releases/index.ts';
 
-const [, , out] = process.argv as [string, string, string];
+const [, , out = '.', ...parts] = process.argv;
 
-for (const release of selectableReleases)
+for (const release of parts.includes('profiles') ? selectableReleases : [])
   for (const profile of profileNames)
     writePrebuiltCluster(formatProfileKey(profile, release), Cluster.settled({ profile, release, now: Date.now() }));
 
@@ -37,13 +37,17 @@ try {
     tutorials: loadTutorials,
     locales: loadLanguages,
   }))
-    writeFileSync(
-      join(out, `${name}.json`),
-      load()
-        .map((item) => JSON.stringify(item))
-        .join('\n'),
+    if (parts.includes('content'))
+      writeFileSync(
+        join(out, `${name}.json`),
+        load()
+          .map((item) => JSON.stringify(item))
+          .join('\n'),
+      );
+  if (parts.includes('applications'))
+    writeDeployedClusters(loadIncidentCatalog(), (profile, release) =>
+      createClusterState(profile, Date.now(), release),
     );
-  writeDeployedClusters(loadIncidentCatalog(), (profile, release) => createClusterState(profile, Date.now(), release));
 } catch (error) {
   // The same error is reported again when the user opens the labs.
   console.error(`${errorMessage(error)}`);
