@@ -1,0 +1,13 @@
+import type { TierSelection } from './tiers.mjs';
+
+export interface CheckOptions {
+  words: string[];
+  shard: { index: number; count: number };
+  hasStaticChecks: boolean;
+  selection: TierSelection;
+  isListing: boolean;
+  isHelp: boolean;
+}
+
+export const usage: string;
+export function parseCheckOptions(args: string[]): CheckOptions;
