@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { sampledTier } from '../sampling.ts';
+import { fullTier, quickTier } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
 import { User } from './user.ts';
@@ -68,12 +68,14 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
   if (log !== undefined) expectHealthy(user);
 }
 
-let caseIndex = 0;
+let caseCount = 0;
+const nextTier = () => (caseCount++ % 23 === 0 ? quickTier : fullTier(caseCount));
+
 for (const target of targets)
   describe(titleOf(target), () => {
     let prepared: ClusterState | undefined;
     for (const damage of damagesByFormat[target.format])
-      it(damage, sampledTier(23, caseIndex++), () => {
+      it(damage, nextTier(), () => {
         prepared ??= prepare(target);
         damageAndRestore(new User(copyClusterState(prepared)), target, damage);
       });

@@ -6,7 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { sampleCases } from '../../sampling.ts';
+import { fullTier, sampleCases } from '../../sampling.ts';
 import {
   type AdvanceStrategy,
   createAdminClient,
@@ -148,14 +148,12 @@ describe('a 30-second component outage does not change the final outcome', { tag
     undisturbed = inTheEnd(cluster);
   });
 
-  it.each(scenarioSteps.flatMap((_, i) => programs.map((program) => [program, i] as const)))(
-    '%s, after step %i',
-    (program, at) => {
+  for (const at of scenarioSteps.keys())
+    it.each(programs)(`%s, after step ${at}`, fullTier(at), (program) => {
       const cluster = new Cluster(deepCopy(states[at] as ClusterState));
       runScenarioSteps(cluster, (now, until) => withoutProgram(now, program, until), scenarioSteps.slice(at, at + 1));
       expect(inTheEnd(runScenarioSteps(cluster, atOnce, scenarioSteps.slice(at + 1)))).toEqual(undisturbed);
-    },
-  );
+    });
 });
 
 describe('a kubelet failure', () => {

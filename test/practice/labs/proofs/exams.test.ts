@@ -8,6 +8,7 @@ import { scoreLab } from '#practice/session/labs/score.ts';
 import type { ExamReport } from '#practice/session/labs/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
+import { ciTier, fullTier } from '../../../sampling.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { prepareLabCached } from '../learner.ts';
 
@@ -53,25 +54,26 @@ async function pointsFor(lab: Lab, script: string): Promise<number> {
   return scoreLab(lab, cluster, before, (path) => givenFilesOf(lab)[path]).points;
 }
 
-describe.each(plans.map((plan) => [plan.id, plan] as const))('%s', (_, plan) => {
-  it('scores 100 with the solutions', async () => {
-    const { report, screens } = await takeExam(plan, ({ solution }) => solution);
-    const failed = report.tasks
-      .filter(({ points }) => points < 100)
-      .map(({ lab, n, results }) => [lab, results.flatMap(({ findings }) => findings), screens.get(n)]);
-    expect(failed).toEqual([]);
-    expect(report.score).toBe(100);
-  });
-
-  if (exams.includes(plan))
-    it('scores wrong answers the same as the standalone labs', async () => {
-      const { report } = await takeExam(plan, firstWrong);
-      const expected: [number, number][] = [];
-      for (const { n, lab: id, values = {} } of report.tasks) {
-        const lab = withValues(readLabs().find((each) => each.id === id) as Lab, values);
-        expected.push([n, await pointsFor(lab, firstWrong(lab))]);
-      }
-      expect(report.tasks.map(({ n, points }) => [n, points])).toEqual(expected);
-      expect(report.score).toBeLessThan(100);
+for (const [i, plan] of plans.entries())
+  describe(plan.id, i === 0 ? ciTier : fullTier(i), () => {
+    it('scores 100 with the solutions', async () => {
+      const { report, screens } = await takeExam(plan, ({ solution }) => solution);
+      const failed = report.tasks
+        .filter(({ points }) => points < 100)
+        .map(({ lab, n, results }) => [lab, results.flatMap(({ findings }) => findings), screens.get(n)]);
+      expect(failed).toEqual([]);
+      expect(report.score).toBe(100);
     });
-});
+
+    if (exams.includes(plan))
+      it('scores wrong answers the same as the standalone labs', async () => {
+        const { report } = await takeExam(plan, firstWrong);
+        const expected: [number, number][] = [];
+        for (const { n, lab: id, values = {} } of report.tasks) {
+          const lab = withValues(readLabs().find((each) => each.id === id) as Lab, values);
+          expected.push([n, await pointsFor(lab, firstWrong(lab))]);
+        }
+        expect(report.tasks.map(({ n, points }) => [n, points])).toEqual(expected);
+        expect(report.score).toBeLessThan(100);
+      });
+  });
