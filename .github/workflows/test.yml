@@ -8,24 +8,57 @@ on:
 permissions:
   contents: read
 
+# The Linux jobs are the steps of .ci/run. Each installs the dependencies itself.
 jobs:
+  oldest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      # The built programs run on the oldest version in `engines`, and the tests on the oldest that Vite supports.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '20.1'
+      - run: echo "SHIPPED_NODE=$(command -v node)" >>"$GITHUB_ENV"
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '20.19'
+      - run: bash .ci/run oldest
+
   test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: latest
+      - run: bash .ci/run test
+
+  proofs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [24]
-        include:
-          # The oldest version that the tests support.
-          - os: ubuntu-latest
-            node: '20.19'
+        shard: [1, 2, 3, 4]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: latest
+      - run: bash .ci/run proofs --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      # npm test installs the dependencies itself.
+          node-version: 24
       - run: npm test
