@@ -27,7 +27,7 @@ function* runInContainer(call: CommandCall, run: Run, path: string): ShellProgra
     version: /:v?(1\.\d+\.\d+)$/.exec(world.start.image)?.[1]?.replace(/^/, 'v'),
     width: world.columns,
     connect: (server) => connectFromContainer(world, server),
-    knowsName: (name) => resolveFromContainer(world, name) !== undefined,
+    canResolve: (name) => resolveFromContainer(world, name) !== undefined,
     now: () => world.clock,
   });
   for (let step = program.next(); ; ) {
@@ -53,7 +53,7 @@ const image = {
   system: 'debian',
   entrypoint: ['kubectl'],
   commands: { kubectl },
-  lacks: ['ping', 'wget', 'nslookup', 'nc', 'ip', 'vi', 'netstat', 'telnet', 'ifconfig', 'ps', 'top', 'free'],
+  missingTools: ['ping', 'wget', 'nslookup', 'nc', 'ip', 'vi', 'netstat', 'telnet', 'ifconfig', 'ps', 'top', 'free'],
 } as const satisfies Partial<Image>;
 
 export const kubectlImage: Image = {
