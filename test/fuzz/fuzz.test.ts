@@ -11,23 +11,25 @@ import { mutatedManifest, manifestText } from './documents.ts';
 import { FuzzTarget } from './subject.ts';
 import { joinedTokens, json, name, noise, resource, seed } from './words.ts';
 
-/** Defines a quick test, and divides `count` inputs among the shares of the full tier. Each part has its own seed. */
+/** Defines tests for `count` inputs: a quick one for the first few, and one in each share for a part of the rest. */
 function testProperty<T>(
   title: string,
   count: number,
   arbitrary: Arbitrary<T>,
   run: (target: FuzzTarget, value: T) => void,
 ): void {
-  const assertInputs = (part: number, numRuns: number) => (): void => {
+  const assertInputs = (start: number, numRuns: number) => (): void => {
     const target = new FuzzTarget();
     fc.assert(
       fc.property(arbitrary, (value) => run(target, value)),
-      { seed: seed + part, numRuns, endOnFailure: true },
+      { seed, path: String(start), numRuns, endOnFailure: true },
     );
   };
-  it(title, assertInputs(0, Math.ceil(count / 80)));
-  for (const part of allShares)
-    it(`${title}, part ${part}`, fullTier(part), assertInputs(part, count / allShares.length));
+  const quickCount = Math.ceil(count / 80);
+  const partCount = Math.ceil((count - quickCount) / allShares.length);
+  it(title, assertInputs(0, quickCount));
+  for (const i of allShares.keys())
+    it(`${title}, part ${i + 1}`, fullTier(i), assertInputs(quickCount + i * partCount, partCount));
 }
 
 const pair: Arbitrary<string> = fc.tuple(resource, name).map(([kind, object]) => `${kind}/${object}`);
