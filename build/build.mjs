@@ -20,7 +20,7 @@ import { notices } from './notices.mjs';
 import { optional, packagesApart } from './packages.mjs';
 import { writePrebuiltData } from './prebuilt.mjs';
 import { reportProgress } from './progress.mjs';
-import { buildInChunks } from './splitBundle.mjs';
+import { buildInChunks, loadChunkExports } from './splitBundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
@@ -80,6 +80,29 @@ const modules = {
   },
 };
 
+async function bundlePrograms() {
+  const allChunks = { ...sharedChunks, ...appChunks };
+  const exportsByPath = await loadChunkExports({ root, out, chunks: allChunks, options, ...modules });
+  const bundle = (name, later) =>
+    buildInChunks({ root, out, name, entry: `src/app/cli/${name}.ts`, later, exportsByPath, options });
+  await Promise.all([bundle('kubectl', sharedChunks), bundle('cka-lab', allChunks)]);
+}
+
+/** Bundles the program that generates the prebuilt data, and returns the files that determine its behavior. */
+async function bundleGenerator(outfile) {
+  const { metafile } = await build({
+    ...common,
+    ...modules,
+    plugins,
+    metafile: true,
+    external: optional,
+    entryPoints: ['src/app/cli/prebuild.ts'],
+    outfile,
+  });
+  const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
+  return [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
+}
+
 /** Removes directories left by interrupted builds. */
 function removeLeftovers() {
   for (const name of readdirSync(root)) {
@@ -103,39 +126,9 @@ export async function buildDistribution(reuse) {
     removeLeftovers();
     mkdirSync(out);
     reportProgress('building, step 1 of 2: bundling the programs');
-    const [, , { metafile }] = await Promise.all([
-      buildInChunks({
-        root,
-        out,
-        name: 'kubectl',
-        entry: 'src/app/cli/kubectl.ts',
-        later: sharedChunks,
-        options,
-        ...modules,
-      }),
-      buildInChunks({
-        root,
-        out,
-        name: 'cka-lab',
-        entry: 'src/app/cli/cka-lab.ts',
-        later: { ...sharedChunks, ...appChunks },
-        options,
-        ...modules,
-      }),
-      build({
-        ...common,
-        ...modules,
-        plugins,
-        metafile: true,
-        external: optional,
-        entryPoints: ['src/app/cli/prebuild.ts'],
-        outfile: join(out, 'prebuild.js'),
-      }),
-    ]);
+    await bundlePrograms();
     reportProgress('building, step 2 of 2: preparing the clusters and labs');
-    const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
-    const programFiles = [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
-    const record = writePrebuiltData({ root, dist, out, programFiles, reuse });
+    const record = await writePrebuiltData({ root, dist, out, reuse, bundleGenerator });
     licenses.write(join(out, 'LICENSES.txt'));
     writeFileSync(join(out, 'built'), JSON.stringify(record));
     // A source file that was saved during the build must count as newer than the build.

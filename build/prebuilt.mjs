@@ -31,35 +31,36 @@ export function readBuildRecord(dist) {
   return text === '' ? undefined : JSON.parse(text);
 }
 
+/** An unchanged list of files cannot have gained an import, so the previous build's list is enough to detect a change. */
+const isProgramUnchanged = (root, { programFiles, programHash }) =>
+  programFiles.every((file) => existsSync(join(root, file))) && hashFiles(root, programFiles) === programHash;
+
 /**
- * Fills `out` by running its prebuild.js, which was bundled from `programFiles`, and returns the record to save with the
- * build. `reuse` selects the parts to copy from `dist`: 'none', 'current' for those whose inputs and program are
- * unchanged, or 'stale' to disregard changes to the program.
+ * Fills `out` and returns the record to save with the build. `reuse` selects the parts to copy from `dist`: 'none',
+ * 'current' for those whose inputs and generator are unchanged, or 'stale' to disregard changes to the generator.
  */
-export function writePrebuiltData({ root, dist, out, programFiles, reuse }) {
+export async function writePrebuiltData({ root, dist, out, reuse, bundleGenerator }) {
   const previous = reuse === 'none' ? undefined : readBuildRecord(dist);
-  const previousFiles = previous ? listFiles(dist, '') : [];
-  const program = hashFiles(root, programFiles);
-  const record = { isStale: false, parts: {} };
+  const isCurrent =
+    previous?.isStale === false && previous.programFiles !== undefined && isProgramUnchanged(root, previous);
+  const reusableFiles = previous && (isCurrent || reuse === 'stale') ? listFiles(dist, '') : [];
+  const inputHashes = {};
   const missing = [];
   mkdirSync(join(out, 'profiles'));
   for (const [name, part] of Object.entries(parts)) {
-    const inputs = hashFiles(root, part.inputs);
-    const files = previousFiles.filter((file) => part.files.test(file));
-    const old = previous?.parts[name];
-    if (files.length > 0 && old?.inputs === inputs && (old.program === program || reuse === 'stale')) {
-      for (const file of files) copyFileSync(join(dist, file), join(out, file));
-      record.parts[name] = old;
-      record.isStale ||= old.program !== program;
-    } else {
-      missing.push(name);
-      // Applications are deployed on the profiles' clusters, so they are stale if those are.
-      record.parts[name] = { inputs, program: record.isStale ? '' : program };
-    }
+    inputHashes[name] = hashFiles(root, part.inputs);
+    const isUnchanged = inputHashes[name] === previous?.inputHashes?.[name];
+    const files = isUnchanged ? reusableFiles.filter((file) => part.files.test(file)) : [];
+    for (const file of files) copyFileSync(join(dist, file), join(out, file));
+    if (files.length === 0) missing.push(name);
   }
+  const isStale = !isCurrent && missing.length < Object.keys(parts).length;
+  if (missing.length === 0) return { ...previous, isStale };
   const script = join(out, 'prebuild.js');
-  if (missing.length > 0 && spawnSync(process.execPath, [script, out, ...missing], { stdio: 'inherit' }).status !== 0)
+  const programFiles = await bundleGenerator(script);
+  const programHash = hashFiles(root, programFiles);
+  if (spawnSync(process.execPath, [script, out, ...missing], { stdio: 'inherit' }).status !== 0)
     throw new Error('cannot generate the prebuilt clusters');
   rmSync(script);
-  return record;
+  return { isStale, inputHashes, programFiles, programHash };
 }

@@ -49,30 +49,29 @@ const isClass = (value) => typeof value === 'function' && /^class\b/.test(Functi
 
 const isPlain = (value) => ['string', 'number', 'boolean'].includes(typeof value);
 
-/**
- * Adds each module's exports and whether it can be loaded lazily, which requires every export to be a function or a
- * primitive.
- */
-async function withExports(modules, { root, out, name, options, banner }) {
-  const outfile = join(out, `${name}-exports.js`);
+/** Returns the exports of every module in `chunks`, by path. One call serves all programs, because bundling is slow. */
+export async function loadChunkExports({ root, out, chunks, options, banner }) {
+  const modules = modulesIn(root, chunks);
+  const outfile = join(out, 'exports.js');
   await build({
     ...options,
     banner,
     format: 'esm',
+    minify: false,
     stdin: { contents: namespaces(modules), resolveDir: root, loader: 'ts' },
     outfile,
   });
   const loaded = await import(pathToFileURL(outfile).href);
   rmSync(outfile);
-  return modules.map((module) => {
-    const exports = loaded[`m${module.number}`];
-    return {
-      ...module,
-      exports,
-      canWait: Object.values(exports).every((value) => typeof value === 'function' || isPlain(value)),
-    };
-  });
+  return new Map(modules.map(({ path, number }) => [path, loaded[`m${number}`]]));
 }
+
+/** A module can be loaded lazily only if every export is a function or a primitive. */
+const withExports = (module, exports) => ({
+  ...module,
+  exports,
+  canDefer: Object.values(exports).every((value) => typeof value === 'function' || isPlain(value)),
+});
 
 /**
  * Replaces lazy modules with stub functions of the same names. Modules in the same script import each other directly. A
@@ -89,8 +88,8 @@ const standIns = (root, modules, fileOf) => ({
       if (!module) return undefined;
       if (kind === 'dynamic-import') return { path: found, namespace: 'whole' };
       const from = known.get(importer);
-      const isOneOfThem = namespace === 'entry' || (from?.canWait && from.script === module.script);
-      return module.canWait && !isOneOfThem ? { path: found, namespace: 'later' } : undefined;
+      const isOneOfThem = namespace === 'entry' || (from?.canDefer && from.script === module.script);
+      return module.canDefer && !isOneOfThem ? { path: found, namespace: 'later' } : undefined;
     });
     onResolve({ filter: /^later:/ }, ({ path }) => ({ path: path.slice('later:'.length), namespace: 'entry' }));
     onLoad({ filter: /./, namespace: 'entry' }, ({ path }) => ({
@@ -180,8 +179,8 @@ function filesOf(outputs, first) {
  * `later` maps each lazily loaded script to the path patterns of its modules. Writes `name`.cjs and everything it loads
  * to `out`.
  */
-export async function buildInChunks({ root, out, entry, name, later, options, banner }) {
-  const modules = await withExports(modulesIn(root, later), { root, out, name, options, banner });
+export async function buildInChunks({ root, out, entry, name, later, exportsByPath, options }) {
+  const modules = modulesIn(root, later).map((module) => withExports(module, exportsByPath.get(module.path)));
   const fileOf = (script) => `${name}-${script}.cjs`;
   const { outputFiles, metafile } = await build({
     ...options,

@@ -27,14 +27,18 @@ function change(path: string, text = String(counter++)): void {
 }
 
 /** Returns the parts that were generated, as opposed to copied. */
-function build(reuse: Reuse): string[] {
+async function build(reuse: Reuse): Promise<string[]> {
   const [dist, out, id] = [join(root, 'dist'), join(root, 'out'), String(counter++)];
-  change(
-    'out/prebuild.js',
-    `for (const part of process.argv.slice(3))
-      require('node:fs').writeFileSync(process.argv[2] + '/' + ${JSON.stringify(outputs)}[part], '${id}');`,
-  );
-  change('out/built', JSON.stringify(writePrebuiltData({ root, dist, out, programFiles: [program], reuse })));
+  const bundleGenerator = async (outfile: string): Promise<string[]> => {
+    writeFileSync(
+      outfile,
+      `for (const part of process.argv.slice(3))
+        require('node:fs').writeFileSync(process.argv[2] + '/' + ${JSON.stringify(outputs)}[part], '${id}');`,
+    );
+    return [program];
+  };
+  mkdirSync(out);
+  change('out/built', JSON.stringify(await writePrebuiltData({ root, dist, out, reuse, bundleGenerator })));
   rmSync(dist, { recursive: true, force: true });
   renameSync(out, dist);
   return Object.entries(outputs).flatMap(([part, file]) =>
@@ -44,10 +48,10 @@ function build(reuse: Reuse): string[] {
 
 const isStale = () => readBuildRecord(join(root, 'dist'))?.isStale;
 
-beforeEach(() => {
+beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'cka-lab-prebuilt-'));
   for (const path of [program, lab, application, ...otherInputs]) change(path);
-  expect(build('stale')).toEqual(allParts);
+  expect(await build('stale')).toEqual(allParts);
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
@@ -56,17 +60,17 @@ it.each([
   [lab, ['content']],
   [application, ['applications', 'content']],
   [program, allParts],
-])('after a change to %s, generates %j', (path, parts) => {
+])('after a change to %s, generates %j', async (path, parts) => {
   change(path);
-  expect([build('current'), isStale()]).toEqual([parts, false]);
+  expect([await build('current'), isStale()]).toEqual([parts, false]);
 });
 
-it('a clean build copies nothing', () => expect(build('none')).toEqual(allParts));
+it('a clean build copies nothing', async () => expect(await build('none')).toEqual(allParts));
 
-it('the next ordinary build replaces what a fast build kept or derived from it', () => {
+it('the next ordinary build replaces what a fast build kept or derived from it', async () => {
   change(program);
-  expect([build('stale'), isStale()]).toEqual([[], true]);
+  expect([await build('stale'), isStale()]).toEqual([[], true]);
   change(application);
-  expect([build('stale'), isStale()]).toEqual([['applications', 'content'], true]);
-  expect([build('current'), isStale()]).toEqual([allParts, false]);
+  expect([await build('stale'), isStale()]).toEqual([['applications', 'content'], true]);
+  expect([await build('current'), isStale()]).toEqual([allParts, false]);
 });
