@@ -696,7 +696,7 @@ tutorialText:
     steps:
       ask:
         title: 디플로이먼트 생성하기
-        instructions: >-
+        text: >-
           쿠버네티스는 노드라고 부르는 여러 머신에서 컨테이너를 실행합니다. 사용자는 컨테이너를 직접 시작하지 않고 의도한 상태를 선언합니다.
           nginx 웹 서버의 레플리카(복제본)가 2개인 hello 디플로이먼트를 생성하세요.
         explanation: >-
@@ -705,7 +705,7 @@ tutorialText:
           호출하지 않고 API 서버의 변경 사항을 감시합니다. Ctrl-G v 키로 컴포넌트의 동작을, Ctrl-G d 키로 노드와 파드를 볼 수 있습니다.
       replace:
         title: 삭제된 파드는 대체됩니다
-        instructions: >-
+        text: >-
           파드 2개를 모두 삭제하고 결과를 확인하세요. `-l app=hello` 셀렉터는 app=hello 레이블이 있는 모든 파드를 선택합니다. 이 레이블은
           디플로이먼트가 파드에 추가합니다.
         explanation: >-
@@ -713,14 +713,14 @@ tutorialText:
           레플리카 2개입니다. 컨트롤러는 의도한 상태와 현재 상태를 계속 비교하여 부족한 파드를 생성합니다.
       cordon:
         title: 노드 차단(cordon)하기
-        instructions: >-
+        text: >-
           node01 노드에 유지보수가 필요합니다. 먼저 새 파드가 이 노드에 스케줄링되지 않도록 하세요. 이 작업을 cordon이라고 합니다.
         explanation: >-
           node01 노드가 SchedulingDisabled 상태가 되었습니다(`kubectl get nodes` 또는 Ctrl-G d). 기존 파드는 계속 실행됩니다. 새 파드의 노드를
           선택하는 스케줄러는 이제부터 node01 노드를 제외합니다.
       drain:
         title: 노드 드레인(drain)하기
-        instructions: >-
+        text: >-
           이제 node01 노드에서 실행 중인 파드를 축출하세요. 이 작업을 드레인이라고 합니다. 두 플래그는 모든 노드에서 실행되는 데몬셋 파드를
           건너뛰고, 임시(emptyDir) 데이터의 삭제를 허용합니다.
         explanation: >-
@@ -728,13 +728,13 @@ tutorialText:
           파드를 스케줄러가 node02 노드에 할당했습니다. 이제 node01 노드를 종료해도 애플리케이션에 영향이 없습니다.
       uncordon:
         title: 노드 차단 해제(uncordon)하기
-        instructions: 유지보수가 끝났습니다. node01 노드에 새 파드가 다시 스케줄링되도록 하세요.
+        text: 유지보수가 끝났습니다. node01 노드에 새 파드가 다시 스케줄링되도록 하세요.
         explanation: >-
           의도한 레플리카 2개가 이미 실행 중이므로 파드는 돌아오지 않습니다. node01 노드에는 새 파드만 스케줄링될 수 있습니다. 지금 두
           레플리카는 모두 node02 노드에 있고, 다음 단계에서 node02 노드에 장애가 발생합니다.
       silence:
         title: 노드 장애 재현하기
-        instructions: >-
+        text: >-
           kubelet은 모든 노드에서 실행되는 에이전트로, 노드의 파드를 시작하고 10초마다 하트비트를 보냅니다. node02 노드의 kubelet을
           중지하세요. 클러스터에서는 노드 장애처럼 보입니다.
         explanation: >-
@@ -742,13 +742,13 @@ tutorialText:
           관리하는 컴포넌트)은 노드를 폴링하지 않고 하트비트를 기다리며, 유예 기간이 지나야 노드에 접근할 수 없다고 판단합니다.
       lost:
         title: 40초 후
-        instructions: 40초 동안 기다리며 node02 노드의 상태를 확인하세요(`kubectl get nodes` 또는 Ctrl-G d).
+        text: 40초 동안 기다리며 node02 노드의 상태를 확인하세요(`kubectl get nodes` 또는 Ctrl-G d).
         explanation: >-
           40초 동안 하트비트가 없어 node02 노드가 NotReady 상태가 되었습니다(최신 버전의 기본값은 50초). 컨트롤 플레인은 노드가 다운되었는지
           네트워크 연결만 끊겼는지 알 수 없으므로 아직 파드를 축출하지 않습니다.
       forsaken:
         title: 5분 후
-        instructions: >-
+        text: >-
           노드가 복구될 수도 있으므로 기본적으로 5분 동안은 파드를 축출하지 않습니다. 5분이 지날 때까지 기다리세요.
         explanation: >-
           node02 노드의 파드가 축출되었고, node01 노드에서 대체 파드 2개가 실행 중입니다(`kubectl get pods -o wide`). 기존 파드는 아직
@@ -756,13 +756,13 @@ tutorialText:
           때문입니다.
       return:
         title: 노드 복구하기
-        instructions: node02 노드의 kubelet을 다시 시작하세요.
+        text: node02 노드의 kubelet을 다시 시작하세요.
         explanation: >-
           kubelet은 기존 파드가 삭제 대상임을 확인하고, 컨테이너를 중지한 뒤 API 서버에 보고했습니다. 파드는 목록에서 사라졌고 node02 노드는
           Ready 상태입니다. 수동으로 정리할 필요는 없습니다.
       keys:
         title: etcd 살펴보기
-        instructions: >-
+        text: >-
           모든 오브젝트는 controlplane 노드의 키-값 저장소인 etcd에 저장됩니다. 튜토리얼이 제공하는 `etcd-keys` 스크립트로 키를 조회하세요.
           `| tee keys` 부분은 출력을 keys 파일에도 저장합니다.
         explanation: >-
@@ -771,7 +771,7 @@ tutorialText:
           etcd를 백업합니다.
       copy:
         title: 두 사용자가 같은 오브젝트 수정하기
-        instructions: >-
+        text: >-
           두 사용자가 같은 오브젝트를 동시에 변경하면 어떻게 되는지 알아봅니다. 첫 번째 사용자가 되어, 수정할 수 있도록 디플로이먼트를 파일로
           저장하세요.
         explanation: >-
@@ -779,13 +779,13 @@ tutorialText:
           버전을 저장했는지 나타냅니다.
       overtake:
         title: 두 번째 사용자가 먼저 업데이트하기
-        instructions: 두 번째 사용자가 되어 디플로이먼트의 레플리카를 3개로 스케일링하세요.
+        text: 두 번째 사용자가 되어 디플로이먼트의 레플리카를 3개로 스케일링하세요.
         explanation: >-
           이제 디플로이먼트의 레플리카는 3개이고 resourceVersion도 바뀌었습니다. 파일에는 여전히 레플리카 2개와 이전 resourceVersion이
           있습니다.
       refused:
         title: 업데이트 충돌 일으키기
-        instructions: >-
+        text: >-
           다시 첫 번째 사용자가 되어 디플로이먼트를 파일의 내용으로 교체하세요. `2>&1 | tee answer` 부분은 응답을 answer 파일에도 저장합니다.
         explanation: >-
           API 서버가 "the object has been modified" 오류로 업데이트를 거부했습니다. 거부하지 않았다면 세 번째 레플리카가 경고 없이 삭제되었을
@@ -793,7 +793,7 @@ tutorialText:
           재시도합니다. 이를 낙관적 동시성 제어라고 하며 대부분의 컴포넌트가 사용합니다.
       elect:
         title: 리더 선출
-        instructions: >-
+        text: >-
           스케줄러가 없으면 새 파드가 시작되지 않으므로 node01 노드에 예비 스케줄러를 시작해 두었습니다. 리스(Lease)를 보유한 리더만
           동작합니다. 매니페스트(파드를 정의하는 파일)를 옮겨 첫 번째 스케줄러를 중지하세요.
         explanation: >-
@@ -801,7 +801,7 @@ tutorialText:
           몇 초마다 리스를 갱신해야 하며, 리스가 만료되면 예비 스케줄러가 리스를 획득합니다.
       restore:
         title: 첫 번째 스케줄러 복구하기
-        instructions: >-
+        text: >-
           첫 번째 스케줄러의 매니페스트를 원래 위치로 옮기세요. 두 번째 스케줄러는 리스를 갱신하는 동안 계속 리더입니다. 그다음 매니페스트를
           삭제하여 두 번째 스케줄러를 중지하세요.
         explanation: >-
@@ -809,7 +809,7 @@ tutorialText:
           때마다 이와 같은 장애 조치가 일어납니다.
       service:
         title: 서비스로 파드 노출하기
-        instructions: >-
+        text: >-
           새 파드는 매번 새 IP 주소를 받으므로 클라이언트는 파드 주소에 의존할 수 없습니다. 모든 hello 파드에 고정된 주소 하나를 제공하는
           서비스를 생성하세요.
         explanation: >-
@@ -817,7 +817,7 @@ tutorialText:
           주소입니다. 이 주소로 보낸 요청이 파드에 도달하는 방법은 다음 단계에서 살펴봅니다.
       rules:
         title: 서비스의 iptables 규칙 살펴보기
-        instructions: >-
+        text: >-
           kube-proxy는 모든 노드에서 실행되며, 서비스마다 패킷 전달(iptables) 규칙을 노드의 커널에 추가합니다. node01 노드에서 hello 서비스의
           규칙을 조회하세요.
         explanation: >-
@@ -826,7 +826,7 @@ tutorialText:
           노드에 같은 규칙이 있습니다.
       tidy:
         title: 정리하기
-        instructions: 디플로이먼트와 서비스를 삭제하세요.
+        text: 디플로이먼트와 서비스를 삭제하세요.
         explanation: >-
           디플로이먼트를 삭제하면 파드도 삭제되고, 서비스를 삭제하면 규칙도 제거됩니다. 이것이 쿠버네티스의 동작 방식입니다. 사용자가 의도한
           상태를 선언하면 컴포넌트가 클러스터를 그 상태에 맞춥니다. Ctrl-G n 키를 눌러 튜토리얼을 마치세요.
@@ -865,7 +865,7 @@ tutorialText:
     steps:
       nodes:
         title: 노드 목록 보기
-        instructions: >-
+        text: >-
           kubectl은 쿠버네티스의 명령줄 클라이언트입니다. 명령은 대부분 `kubectl 동사 타입 [이름]` 형식이며, `get`은
           오브젝트를 나열합니다. 클러스터를 구성하는 컴퓨터인 노드부터 나열하세요.
         explanation: >-
@@ -873,7 +873,7 @@ tutorialText:
           클러스터를 관리하는 컴포넌트를 실행합니다. 나머지 둘은 애플리케이션을 실행하는 워커 노드입니다.
       namespaces:
         title: 네임스페이스 목록 보기
-        instructions: >-
+        text: >-
           네임스페이스는 팀이나 애플리케이션별로 오브젝트를 묶는 이름 있는 그룹입니다. 네임스페이스를 나열하세요. 모든
           타입에 같은 동사를 사용합니다.
         explanation: >-
@@ -882,7 +882,7 @@ tutorialText:
           같은 명령입니다.
       pods:
         title: 네임스페이스의 파드 목록 보기
-        instructions: >-
+        text: >-
           파드는 한 노드에서 함께 실행되는 하나 이상의 컨테이너입니다. `kubectl get pods`는 `default` 네임스페이스만
           조회합니다. 다른 네임스페이스는 `-n`으로 선택하세요.
         explanation: >-
@@ -891,7 +891,7 @@ tutorialText:
           않으면 네임스페이스부터 확인하세요.
       all:
         title: 모든 네임스페이스에서 찾기
-        instructions: >-
+        text: >-
           오브젝트의 위치를 모르면 `-A`(모든 네임스페이스)를 사용합니다. 목록이 길기 때문에 `grep`으로 걸러서 클러스터의
           DNS 서버인 CoreDNS를 찾으세요.
         explanation: >-
@@ -899,7 +899,7 @@ tutorialText:
           검색용입니다. 이 파드를 이름으로 다루려면 여전히 `-n kube-system`이 필요합니다.
       labels:
         title: 레이블로 선택하기
-        instructions: >-
+        text: >-
           레이블은 오브젝트에 붙이는 키-값 쌍입니다. `-l`은 특정 레이블이 있는 오브젝트를 선택하고, `--show-labels`는
           레이블을 출력합니다.
         explanation: >-
@@ -907,7 +907,7 @@ tutorialText:
           사용합니다. 예를 들어 서비스는 트래픽을 받을 파드를 레이블 셀렉터로 찾습니다.
       describe:
         title: 파드의 상세 정보 보기
-        instructions: >-
+        text: >-
           `get`은 오브젝트마다 한 줄을 출력합니다. `describe`는 오브젝트의 상세 정보와 최근 이벤트를 출력합니다. `web`
           파드의 상세 정보를 확인하세요.
         explanation: >-
@@ -916,7 +916,7 @@ tutorialText:
           이미지, 상태를 볼 수 있습니다.
       logs:
         title: 로그 읽기
-        instructions: >-
+        text: >-
           이벤트는 쿠버네티스가 파드에 한 일을, 로그는 애플리케이션이 출력한 내용을 보여 줍니다. `logs`에는 타입 없이
           파드 이름만 지정합니다.
         explanation: >-
@@ -925,13 +925,13 @@ tutorialText:
           컨테이너 중 하나를 선택합니다.
       wide:
         title: 열 더 보기
-        instructions: '`-o` 플래그는 출력 형식을 선택합니다. `-o wide`는 표에 열을 추가합니다.'
+        text: '`-o` 플래그는 출력 형식을 선택합니다. `-o wide`는 표에 열을 추가합니다.'
         explanation: >-
           IP 열에는 파드의 IP 주소가, NODE 열에는 파드가 실행되는 노드가 표시됩니다. 창이 좁으면 각 행이 두 줄로
           나뉩니다.
       yaml:
         title: 오브젝트 전체 보기
-        instructions: >-
+        text: >-
           표는 요약입니다. `-o yaml`은 API 서버가 반환하는 오브젝트를 그대로 출력합니다. 내용이 길기 때문에 `head`로
           앞부분만 표시하세요.
         explanation: >-
@@ -940,7 +940,7 @@ tutorialText:
           상태입니다. `| head -11` 없이 실행하면 볼 수 있습니다.
       jsonpath:
         title: 필드 하나 추출하기
-        instructions: >-
+        text: >-
           `-o jsonpath`는 지정한 필드만 출력합니다. YAML 안의 경로를 점으로 이어서 씁니다. 파드의 IP 주소는 `status`의
           `podIP` 필드입니다.
         explanation: >-
@@ -948,13 +948,13 @@ tutorialText:
           뒤에 `> 파일`을 붙이고, `cat 파일`로 결과를 확인하세요.
       challenge:
         title: '직접 해 보기: 파드를 찾아 로그 저장하기'
-        instructions: >-
+        text: >-
           클러스터 어딘가에서 `app=ledger` 레이블이 있는 파드가 실행 중입니다. 이 파드를 찾아 로그를 홈 디렉터리의
           `ledger.log` 파일에 저장하세요.
         explanation: >-
           오브젝트를 찾고, 조사하고, 결과를 저장했습니다. 거의 모든 문제가 이렇게 시작합니다. `get`으로 무엇이 있는지
           보고, `describe`로 상세 정보와 이벤트를, `logs`로 애플리케이션의 출력을 확인합니다.
-        hint: '`-A`와 `-l`로 파드의 이름과 네임스페이스를 찾은 다음, `kubectl logs`의 출력을 `>`로 리다이렉션하세요.'
+        hints: '`-A`와 `-l`로 파드의 이름과 네임스페이스를 찾은 다음, `kubectl logs`의 출력을 `>`로 리다이렉션하세요.'
     expectations:
       log: '`~/ledger.log` 파일에 저장된 파드의 로그'
   pods:
@@ -963,7 +963,7 @@ tutorialText:
     steps:
       run:
         title: 파드 실행하기
-        instructions: >-
+        text: >-
           파드는 쿠버네티스의 최소 실행 단위로, IP 주소를 공유하는 하나 이상의 컨테이너입니다. 컨테이너는 애플리케이션
           패키지인 이미지로 시작합니다. nginx 웹 서버 이미지로 `homepage` 파드를 실행하세요.
         explanation: >-
@@ -972,20 +972,20 @@ tutorialText:
           이미지 이름에서 콜론 뒤는 버전을 선택하는 태그입니다.
       exec:
         title: 컨테이너에서 명령 실행하기
-        instructions: >-
+        text: >-
           `kubectl exec`는 컨테이너 안에서 명령을 실행합니다. `--` 뒤가 실행할 명령입니다. nginx의 버전을 확인하세요.
         explanation: >-
           버전이 이미지의 태그와 일치합니다. 명령은 자체 파일과 프로그램이 있는 컨테이너 안에서 실행되었습니다. 대화형
           셸은 `kubectl exec -it homepage -- sh`로 열고 `exit`로 나옵니다.
       delete:
         title: 파드 삭제하기
-        instructions: 파드를 삭제하세요. 이 명령은 컨테이너가 중지될 때까지 기다립니다.
+        text: 파드를 삭제하세요. 이 명령은 컨테이너가 중지될 때까지 기다립니다.
         explanation: >-
           파드가 사라졌고 다시 생성되지 않습니다. 설정도 명령에만 있었으므로 함께 사라졌습니다. 오브젝트의 정의를
           보관하려면 오브젝트를 기술하는 YAML 파일인 매니페스트를 작성합니다.
       generate:
         title: 매니페스트 생성하기
-        instructions: >-
+        text: >-
           매니페스트를 처음부터 작성할 일은 드뭅니다. `--dry-run=client`를 사용하면 kubectl이 오브젝트를 구성만 하고
           생성하지 않으며, `-o yaml`은 이를 출력합니다. 결과를 파일에 저장하세요.
         explanation: >-
@@ -993,26 +993,26 @@ tutorialText:
           가장 빠른 방법입니다. `kubectl create`와 `kubectl expose`에도 사용할 수 있습니다.
       read:
         title: 매니페스트 읽기
-        instructions: 파일을 출력하세요. YAML에서 들여쓰기는 필드의 소속을 나타내고, 대시는 목록의 항목을 시작합니다.
+        text: 파일을 출력하세요. YAML에서 들여쓰기는 필드의 소속을 나타내고, 대시는 목록의 항목을 시작합니다.
         explanation: >-
           맨 위의 `apiVersion`과 `kind`는 타입을 나타냅니다. `metadata`에는 이름과 `run: blog` 레이블이 있습니다.
           `spec`은 의도한 상태로, `containers` 목록의 각 항목에 `image`와 `name`이 있습니다. `status`는 쿠버네티스가
           채우고, 생략한 필드에는 기본값이 적용됩니다.
       apply:
         title: 매니페스트 적용하기
-        instructions: '`kubectl apply`는 클러스터를 파일의 내용에 맞춥니다. 오브젝트가 없으면 생성합니다.'
+        text: '`kubectl apply`는 클러스터를 파일의 내용에 맞춥니다. 오브젝트가 없으면 생성합니다.'
         explanation: >-
           `pod/blog created`가 출력됩니다. `kubectl run`과 달리 이 명령은 반복해도 안전합니다. 파드가 이미 있으면
           `apply`는 파일과 다른 부분만 변경합니다.
       update:
         title: 매니페스트 변경하기
-        instructions: 레이블을 바꾸고 파일을 다시 적용하세요. `sed` 대신 `vim`이나 `nano`로 편집해도 됩니다.
+        text: 레이블을 바꾸고 파일을 다시 적용하세요. `sed` 대신 `vim`이나 `nano`로 편집해도 됩니다.
         explanation: >-
           이번에는 `pod/blog configured`가 출력됩니다. `apply`가 새 레이블을 추가하고 파일에서 사라진 레이블을
           제거했으며, 컨테이너는 계속 실행 중입니다. `kubectl get pods --show-labels`로 확인하세요.
       explain:
         title: 필드 찾아보기
-        instructions: >-
+        text: >-
           `kubectl explain`은 매니페스트의 모든 필드를 설명하며 시험에서도 사용할 수 있습니다. 파드의 `spec`에 있는
           `restartPolicy`를 찾아보세요.
         explanation: >-
@@ -1020,26 +1020,26 @@ tutorialText:
           종료될 때마다 kubelet이 재시작합니다. 필드 이름을 모르면 `kubectl explain pod.spec`으로 목록을 확인하세요.
       immutable:
         title: 거부되는 변경
-        instructions: 재시작 정책을 `Never`로 바꾸고 파일을 다시 적용하세요. 오류가 발생합니다.
+        text: 재시작 정책을 `Never`로 바꾸고 파일을 다시 적용하세요. 오류가 발생합니다.
         explanation: >-
           `pod updates may not change fields` 오류는 이미지 등 몇몇 필드만 변경할 수 있다는 뜻입니다. `-`와 `+`가 붙은
           줄이 거부된 변경입니다. 파드의 `spec`은 대부분 불변이어서 생성한 뒤에는 바꿀 수 없습니다.
       replace:
         title: 파드 교체하기
-        instructions: >-
+        text: >-
           불변 필드를 바꾸려면 파드를 삭제하고 다시 생성합니다. `replace --force`는 두 작업을 모두 수행합니다.
         explanation: >-
           기존 파드가 삭제되고 이름이 같은 새 파드가 생성되었습니다. 그 사이에 애플리케이션은 중단되었습니다. 다음
           튜토리얼에서는 중단 없이 파드를 교체하는 디플로이먼트를 배웁니다.
       challenge:
         title: '직접 해 보기: 파드 생성하기'
-        instructions: >-
+        text: >-
           `redis:7` 이미지를 실행하고 `tier=cache` 레이블이 있는 `sessions` 파드를 생성하세요. 명령 하나로 해도 되고
           매니페스트를 사용해도 됩니다.
         explanation: >-
           파드가 실행 중입니다. 플래그로 충분하면 명령 하나를 사용하세요. 그렇지 않으면 `--dry-run=client -o yaml`로
           매니페스트를 생성하고 편집해서 적용하세요.
-        hint: >-
+        hints: >-
           `kubectl run`에는 `--labels` 플래그가 있습니다. 기존 파드에는 `kubectl label`로 레이블을 붙일 수 있습니다.
     expectations:
       homepage: nginx:1.27 이미지를 사용하는 homepage 파드
@@ -1057,7 +1057,7 @@ tutorialText:
     steps:
       create:
         title: 디플로이먼트 생성하기
-        instructions: >-
+        text: >-
           직접 생성한 파드는 삭제되어도 대체되지 않습니다. 디플로이먼트는 레플리카라고 부르는 동일한 파드를 정해진
           수만큼 유지합니다. 레플리카가 2개인 디플로이먼트를 생성하세요.
         explanation: >-
@@ -1065,7 +1065,7 @@ tutorialText:
           템플릿에 `app=catalog` 레이블을 추가했습니다. 디플로이먼트는 이 레이블로 자신의 파드를 식별합니다.
       owned:
         title: 생성된 오브젝트 보기
-        instructions: >-
+        text: >-
           세 가지 타입을 한 번에 나열하세요. `deploy`는 디플로이먼트의, `rs`는 레플리카셋의 짧은 이름입니다.
         explanation: >-
           디플로이먼트가 레플리카셋을 생성했고, 레플리카셋이 파드를 생성했습니다. 각 이름은 소유자의 이름으로
@@ -1073,13 +1073,13 @@ tutorialText:
           레플리카가 모두 준비되었다는 뜻입니다.
       scale:
         title: 디플로이먼트 스케일링하기
-        instructions: 더 많은 트래픽을 처리하려면 의도한 레플리카 수를 변경합니다.
+        text: 더 많은 트래픽을 처리하려면 의도한 레플리카 수를 변경합니다.
         explanation: >-
           파드가 2개인데 3개가 필요하므로 레플리카셋이 하나를 생성했습니다. 파드가 삭제되거나 노드에 장애가 생겨도
           똑같이 동작합니다. `kubectl get pods`를 실행해 AGE 열의 값을 비교해 보세요.
       update:
         title: 새 버전 롤아웃하기
-        instructions: >-
+        text: >-
           파드 템플릿의 이미지를 변경하세요. 인자는 `컨테이너=이미지` 형식입니다. kubectl은 이미지 이름을 따서 컨테이너
           이름을 `nginx`로 정했습니다.
         explanation: >-
@@ -1087,7 +1087,7 @@ tutorialText:
           시작하고, 그 파드가 준비된 뒤에야 기존 파드를 삭제합니다. 그동안에도 애플리케이션을 계속 사용할 수 있습니다.
       status:
         title: 롤아웃 기다리기
-        instructions: >-
+        text: >-
           `image updated`는 새 버전이 작동한다는 뜻이 아닙니다. `rollout status`는 모든 레플리카가 교체될 때까지
           기다립니다.
         explanation: >-
@@ -1095,38 +1095,38 @@ tutorialText:
           디플로이먼트를 변경할 때마다 이 명령으로 확인하세요.
       replicasets:
         title: 버전마다 레플리카셋 하나
-        instructions: 레플리카셋을 다시 나열하세요.
+        text: 레플리카셋을 다시 나열하세요.
         explanation: >-
           이제 2개입니다. 롤아웃이 새 레플리카셋을 3으로 늘리고 기존 레플리카셋을 0으로 줄였습니다. 디플로이먼트는 기존
           레플리카셋을 되돌아갈 수 있는 리비전으로 보관합니다. 리비전 목록은 `kubectl rollout history deployment
           catalog`로 확인합니다.
       break:
         title: 잘못된 버전 롤아웃하기
-        instructions: 실수하면 어떻게 되는지 확인해 봅니다. 존재하지 않는 이미지 태그를 설정하세요.
+        text: 실수하면 어떻게 되는지 확인해 봅니다. 존재하지 않는 이미지 태그를 설정하세요.
         explanation: >-
           kubectl은 전과 같이 `image updated`를 출력합니다. API 서버는 이미지가 존재하는지 확인하지 않습니다. 문제는
           노드가 이미지를 가져올 때에야 드러납니다.
       stuck:
         title: 멈춘 롤아웃
-        instructions: 파드를 나열해 롤아웃이 어디까지 진행되었는지 확인하세요.
+        text: 파드를 나열해 롤아웃이 어디까지 진행되었는지 확인하세요.
         explanation: >-
           새 파드 하나가 `ErrImagePull` 또는 `ImagePullBackOff` 상태입니다. 이 파드가 준비되지 않으므로 디플로이먼트는
           기존 파드를 삭제하지 않고, 3개 모두 `Running` 상태입니다. 쿠버네티스는 자동으로 롤백하지 않습니다.
       undo:
         title: 롤백하기
-        instructions: 이전 리비전으로 되돌리세요.
+        text: 이전 리비전으로 되돌리세요.
         explanation: >-
           디플로이먼트가 `nginx:1.28` 템플릿을 복원하고 실패한 파드를 삭제했습니다. 더 오래된 버전으로 되돌리려면
           `kubectl rollout history`로 번호를 찾고 `--to-revision=번호`를 추가하세요.
       challenge:
         title: '직접 해 보기: 업데이트와 스케일링'
-        instructions: >-
+        text: >-
           `checkout` 디플로이먼트는 `nginx:1.27` 레플리카 1개를 실행합니다. `nginx:1.28` 레플리카 4개를 실행하도록
           변경하세요.
         explanation: >-
           레플리카 4개가 모두 새 버전을 실행합니다. 대체 파드는 템플릿으로 생성되므로 항상 파드가 아니라 디플로이먼트를
           변경하세요. 전용 명령이 없는 필드는 `kubectl edit deployment 이름`으로 편집합니다.
-        hint: >-
+        hints: >-
           `kubectl set image`와 `kubectl scale`을 사용하세요. 컨테이너 이름은 `kubectl describe deployment checkout`으로
           확인합니다.
     expectations:
@@ -1143,7 +1143,7 @@ tutorialText:
     steps:
       addresses:
         title: 파드마다 IP 주소가 있습니다
-        instructions: >-
+        text: >-
           이 튜토리얼은 레플리카가 2개인 웹 서버 `menu` 디플로이먼트와 클라이언트로 사용할 `visitor` 파드를
           시작했습니다. `menu` 파드의 IP 주소를 확인하세요.
         explanation: >-
@@ -1151,7 +1151,7 @@ tutorialText:
           파드는 새 주소를 받으므로 클라이언트는 이 주소에 의존할 수 없습니다.
       expose:
         title: 서비스 생성하기
-        instructions: >-
+        text: >-
           서비스는 파드 그룹에 고정 주소 하나를 제공합니다. `--port`는 클라이언트가 연결하는 포트이고, `--target-port`는
           컨테이너가 수신하는 포트입니다.
         explanation: >-
@@ -1160,13 +1160,13 @@ tutorialText:
           파드 모두에 트래픽을 보냅니다.
       clusterip:
         title: 서비스 살펴보기
-        instructions: 서비스를 조회하세요. `svc`는 이 타입의 짧은 이름입니다.
+        text: 서비스를 조회하세요. `svc`는 이 타입의 짧은 이름입니다.
         explanation: >-
           TYPE은 기본값인 `ClusterIP`로, 클러스터 안에서만 접근할 수 있습니다. CLUSTER-IP의 주소는 서비스가 존재하는
           동안 바뀌지 않습니다. PORT(S)에는 클라이언트용 포트가 표시됩니다.
       endpoints:
         title: 엔드포인트 찾기
-        instructions: >-
+        text: >-
           서비스 뒤에 있는 파드를 엔드포인트라고 합니다. 쿠버네티스는 이를 엔드포인트슬라이스 오브젝트에 기록하고,
           `describe`는 서비스와 함께 보여 줍니다.
         explanation: >-
@@ -1174,7 +1174,7 @@ tutorialText:
           쿠버네티스가 이 목록을 갱신합니다. 서비스가 작동하지 않으면 이 줄부터 확인하세요.
       connect:
         title: 이름으로 연결하기
-        instructions: >-
+        text: >-
           서비스 이름을 호스트 이름으로 쓸 수 있으므로 클라이언트는 IP 주소를 몰라도 됩니다. `visitor` 파드에서 요청을
           보내세요. `wget -qO-`는 응답을 출력합니다.
         explanation: >-
@@ -1182,7 +1182,7 @@ tutorialText:
           관리하는 규칙이 연결을 엔드포인트의 8080번 포트로 전달했습니다.
       dns:
         title: DNS 이름 조회하기
-        instructions: >-
+        text: >-
           클러스터의 DNS 서버인 CoreDNS에는 서비스마다 레코드가 있습니다. 전체 이름은
           `서비스.네임스페이스.svc.cluster.local`입니다. 이 이름을 조회하세요.
         explanation: >-
@@ -1191,19 +1191,19 @@ tutorialText:
           사용하세요.
       empty:
         title: 엔드포인트가 없는 서비스
-        instructions: '`menu` 파드를 모두 없앤 다음 요청을 다시 보내세요. 오류가 발생합니다.'
+        text: '`menu` 파드를 모두 없앤 다음 요청을 다시 보내세요. 오류가 발생합니다.'
         explanation: >-
           오류에 IP 주소가 있으므로 이름은 여전히 조회되지만, 서비스에 엔드포인트가 없어 연결이 거부됩니다. 셀렉터가
           파드의 레이블과 일치하지 않거나 준비된 파드가 없을 때도 같은 오류가 발생합니다.
       restore:
         title: 새 파드, 같은 서비스
-        instructions: 파드를 다시 늘리고 몇 초 기다린 뒤 요청을 다시 보내세요.
+        text: 파드를 다시 늘리고 몇 초 기다린 뒤 요청을 다시 보내세요.
         explanation: >-
           IP 주소가 다른 새 파드이지만 클라이언트는 전과 같은 이름을 사용했습니다. 이 파드에는 `app=menu` 레이블이
           있으므로 준비되자마자 엔드포인트가 되었습니다.
       nodeport:
         title: 노드의 포트 열기
-        instructions: >-
+        text: >-
           `NodePort` 타입의 서비스는 클러스터 외부에서도 접근할 수 있습니다. 타입을 변경하고 서비스를 조회하세요.
         explanation: >-
           PORT(S)에 30000에서 32767 사이의 숫자가 추가되었습니다. 이것이 노드 포트이며, 모든 노드가 이 포트를 서비스로
@@ -1211,13 +1211,13 @@ tutorialText:
           공급자에 외부 IP 주소를 요청합니다.
       challenge:
         title: '직접 해 보기: 애플리케이션 노출하기'
-        instructions: >-
+        text: >-
           새 `orders` 디플로이먼트의 파드는 5678번 포트에서 수신합니다. 클러스터 안에서 `http://orders`의 80번 포트로
           접근할 수 있게 하세요.
         explanation: >-
           `kubectl exec visitor -- wget -qO- http://orders`로 확인해 보세요. 서비스가 작동하려면 세 가지가 맞아야
           합니다. 셀렉터가 파드의 레이블과 일치하고, 대상 포트가 애플리케이션의 포트이고, 파드가 준비되어 있어야 합니다.
-        hint: >-
+        hints: >-
           `kubectl expose`에 `--port`와 `--target-port`를 모두 지정하세요. 실수했다면 서비스를 삭제하고 다시 시도하세요.
     expectations:
       service: 포트가 80, 대상 포트가 8080인 menu 서비스
@@ -1232,7 +1232,7 @@ tutorialText:
     steps:
       configmap:
         title: 컨피그맵 생성하기
-        instructions: >-
+        text: >-
           같은 이미지를 모든 환경에서 실행하려면 설정을 따로 저장해야 합니다. 컨피그맵은 설정을 키와 값으로 보관합니다.
           `COLOR` 키가 있는 컨피그맵을 생성하세요.
         explanation: >-
@@ -1240,33 +1240,33 @@ tutorialText:
           컨피그맵은 같은 네임스페이스의 파드가 참조하기 전에는 아무 효과가 없습니다.
       env:
         title: 환경 변수로 전달하기
-        instructions: >-
+        text: >-
           이 튜토리얼은 `portal` 디플로이먼트를 시작했습니다. 컨피그맵의 각 키를 컨테이너의 환경 변수로 추가하세요.
         explanation: >-
           컨테이너에 `valueFrom.configMapKeyRef`가 있는 `env` 항목이 생겼습니다. 이 항목은 값을 복사하지 않고 키를
           참조합니다. 파드 템플릿이 바뀌었으므로 디플로이먼트가 파드를 교체했습니다.
       printenv:
         title: 변수 확인하기
-        instructions: >-
+        text: >-
           컨테이너에서 변수를 출력하세요. `deploy/portal`을 지정하면 kubectl이 디플로이먼트의 파드 중 하나를 선택합니다.
         explanation: >-
           값은 `blue`입니다. kubelet이 컨테이너를 시작할 때 컨피그맵을 읽었습니다. 애플리케이션에는 평범한 환경 변수로
           보이므로 쿠버네티스를 알 필요가 없습니다.
       change:
         title: 컨피그맵 변경하기
-        instructions: 색을 green으로 바꾸고 변수를 다시 출력하세요. `cm`은 컨피그맵의 짧은 이름입니다.
+        text: 색을 green으로 바꾸고 변수를 다시 출력하세요. `cm`은 컨피그맵의 짧은 이름입니다.
         explanation: >-
           컨테이너의 값은 여전히 `blue`입니다. 환경 변수는 컨테이너가 시작될 때 한 번만 설정되고, 컨피그맵을 변경해도
           아무것도 재시작되지 않습니다.
       restart:
         title: 파드 재시작하기
-        instructions: 파드를 교체하고 몇 초 기다린 뒤 변수를 다시 출력하세요.
+        text: 파드를 교체하고 몇 초 기다린 뒤 변수를 다시 출력하세요.
         explanation: >-
           새 컨테이너의 값은 `green`입니다. `rollout restart`는 롤링 업데이트로 파드를 교체합니다. 환경 변수를 제공하는
           컨피그맵이나 시크릿을 변경한 뒤에 사용하세요.
       secret:
         title: 시크릿 생성하기
-        instructions: >-
+        text: >-
           시크릿은 컨피그맵과 비슷하지만 비밀번호, 토큰, 키를 위한 것입니다. `generic` 타입에는 임의의 키와 값을 저장할
           수 있습니다.
         explanation: >-
@@ -1274,13 +1274,13 @@ tutorialText:
           describe secret`은 값의 크기만 표시하고, `-o yaml`은 값을 base64로 표시합니다.
       decode:
         title: 시크릿 디코딩하기
-        instructions: '`password` 키의 값을 추출해 디코딩하세요.'
+        text: '`password` 키의 값을 추출해 디코딩하세요.'
         explanation: >-
           비밀번호 끝에 줄 바꿈이 없어서 프롬프트 바로 앞에 표시됩니다. base64는 암호화가 아니라 인코딩입니다. 시크릿을
           읽을 권한이 있으면 누구나 값을 읽을 수 있습니다.
       manifest:
         title: 변수 대신 파일
-        instructions: >-
+        text: >-
           컨피그맵이나 시크릿은 컨테이너에 파일로 제공할 수도 있습니다. 이때는 매니페스트가 필요합니다. 예제를 읽어
           보세요.
         explanation: >-
@@ -1288,19 +1288,19 @@ tutorialText:
           참조해 볼륨을 컨테이너의 `/etc/db`에 마운트합니다. 중괄호는 YAML에서 여러 필드를 한 줄에 쓰는 방법입니다.
       mount:
         title: 마운트된 파일 읽기
-        instructions: 파드를 생성하고, 시작될 때까지 몇 초 기다린 뒤 파일을 읽으세요.
+        text: 파드를 생성하고, 시작될 때까지 몇 초 기다린 뒤 파일을 읽으세요.
         explanation: >-
           각 키가 디코딩된 값을 담은 파일이 되었습니다. 환경 변수와 달리 이 파일은 시크릿이나 컨피그맵을 변경하고 1분쯤
           지나면 재시작 없이 갱신됩니다.
       challenge:
         title: '직접 해 보기: 애플리케이션에 시크릿 전달하기'
-        instructions: >-
+        text: >-
           키가 `TOKEN`이고 값이 `abc123`인 `portal-api` 시크릿을 생성하세요. `portal` 디플로이먼트가 이 시크릿에서
           `TOKEN` 환경 변수를 가져오게 하세요.
         explanation: >-
           `kubectl exec deploy/portal -- printenv TOKEN`으로 결과를 확인하세요. 변수가 존재하지 않는 시크릿이나 키를
           참조하면 파드는 시작되지 않고 `CreateContainerConfigError` 상태가 됩니다.
-        hint: 앞에서처럼 시크릿을 생성하세요. `kubectl set env`에는 `--from=secret/이름`도 사용할 수 있습니다.
+        hints: 앞에서처럼 시크릿을 생성하세요. `kubectl set env`에는 `--from=secret/이름`도 사용할 수 있습니다.
     expectations:
       blue: COLOR=blue인 portal-settings 컨피그맵
       env: 컨피그맵의 변수를 사용하는 portal 디플로이먼트
@@ -1316,7 +1316,7 @@ tutorialText:
     steps:
       selector:
         title: 특정 노드 요구하기
-        instructions: >-
+        text: >-
           스케줄러는 새 파드를 노드에 할당합니다. 파드는 선택 범위를 제한할 수 있습니다. 빠른 디스크가 필요한
           디플로이먼트의 매니페스트를 읽어 보세요.
         explanation: >-
@@ -1324,25 +1324,25 @@ tutorialText:
           뜻입니다. 파드를 선택하는 디플로이먼트의 `selector`와 혼동하지 마세요.
       pending:
         title: 노드가 없는 파드
-        instructions: 매니페스트를 적용하고 파드를 확인하세요.
+        text: 매니페스트를 적용하고 파드를 확인하세요.
         explanation: >-
           파드가 `Pending` 상태입니다. API에는 존재하지만 노드가 없어서 컨테이너가 시작되지 않았습니다. 적합한 노드가
           생길 때까지 이 상태로 남습니다.
       events:
         title: 원인 찾기
-        instructions: 스케줄러는 원인을 이벤트에 기록합니다. 이벤트는 파드 상세 정보의 맨 끝에 있습니다.
+        text: 스케줄러는 원인을 이벤트에 기록합니다. 이벤트는 파드 상세 정보의 맨 끝에 있습니다.
         explanation: >-
           `FailedScheduling` 이벤트는 모든 노드의 탈락 이유를 설명합니다. 워커 노드 2개는 노드 셀렉터와 일치하지
           않습니다(`didn't match Pod's node affinity/selector`). 컨트롤 플레인 노드에는 곧 배울 테인트가 있습니다.
       label:
         title: 노드에 레이블 붙이기
-        instructions: 노드에도 다른 오브젝트처럼 레이블이 있습니다. 파드가 요구하는 레이블을 node01에 붙이세요.
+        text: 노드에도 다른 오브젝트처럼 레이블이 있습니다. 파드가 요구하는 레이블을 node01에 붙이세요.
         explanation: >-
           스케줄러가 변경을 감지하고 대기 중인 파드를 node01에 할당했습니다. 파드를 다시 생성할 필요가 없었습니다.
           `kubectl get pods -o wide`의 NODE 열에서 확인하세요.
       requests:
         title: 리소스 요청하기
-        instructions: >-
+        text: >-
           요청(request)은 컨테이너에 예약되는 CPU나 메모리의 양입니다. CPU 16개를 요청하고 이벤트를 확인하세요.
         explanation: >-
           node01에는 CPU가 2개뿐이므로 새 파드는 `Insufficient cpu` 때문에 `Pending` 상태입니다. 스케줄러는 실제
@@ -1350,13 +1350,13 @@ tutorialText:
           node01`의 `Allocated resources`에 표시됩니다.
       fit:
         title: 파드 크기 맞추기
-        instructions: CPU는 보통 밀리코어 단위로 요청합니다. `100m`은 CPU 하나의 10분의 1입니다.
+        text: CPU는 보통 밀리코어 단위로 요청합니다. `100m`은 CPU 하나의 10분의 1입니다.
         explanation: >-
           이 파드는 노드에 들어가므로 롤아웃이 완료되었습니다. 제한(`--limits`)은 요청과 달리 실행 중인 컨테이너가
           사용할 수 있는 상한입니다. 컨테이너는 CPU 제한에 도달하면 스로틀링되고, 메모리 제한을 넘으면 강제 종료됩니다.
       taint:
         title: 노드에 테인트 설정하기
-        instructions: >-
+        text: >-
           노드 셀렉터가 파드를 특정 노드로 끌어온다면, 테인트는 반대로 파드를 노드에서 밀어냅니다. 테인트는 `키=값:효과`
           형식입니다. node01을 한 팀 전용으로 예약하세요.
         explanation: >-
@@ -1364,29 +1364,29 @@ tutorialText:
           축출합니다. 컨트롤 플레인 노드에도 `NoSchedule` 테인트가 있어서 사용자의 파드가 그곳에서 실행되지 않습니다.
       repelled:
         title: 새 파드는 배치되지 않습니다
-        instructions: 디플로이먼트가 새 파드를 생성하도록 파드를 삭제하고, 이벤트를 확인하세요.
+        text: 디플로이먼트가 새 파드를 생성하도록 파드를 삭제하고, 이벤트를 확인하세요.
         explanation: >-
           이제 두 노드에는 `untolerated taint`가 있고, 나머지 하나는 노드 셀렉터와 일치하지 않습니다. 노드는 파드의 요구
           사항을 모두 충족해야 하므로 대체 파드는 `Pending` 상태입니다.
       tolerate:
         title: 테인트 허용하기
-        instructions: >-
+        text: >-
           톨러레이션이 있는 파드는 테인트를 무시할 수 있습니다. 톨러레이션이 있는 이 매니페스트를 확인하고 적용하세요.
         explanation: >-
           톨러레이션의 키, 값, 효과가 테인트와 같으므로 파드가 다시 node01에서 실행됩니다. 톨러레이션은 노드를 허용할 뿐
           선택하지는 않습니다. 노드를 한 워크로드 전용으로 쓰려면 테인트와 노드 셀렉터를 함께 사용하세요.
       untaint:
         title: 테인트 제거하기
-        instructions: 테인트나 레이블을 제거하려면 키 뒤에 빼기 기호를 붙입니다.
+        text: 테인트나 레이블을 제거하려면 키 뒤에 빼기 기호를 붙입니다.
         explanation: >-
           node01이 다시 모든 파드를 받습니다. 모든 노드의 테인트는 `kubectl describe nodes | grep Taints`로 확인합니다.
       challenge:
         title: '직접 해 보기: 파드 스케줄링하기'
-        instructions: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.
+        text: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.
         explanation: >-
           파드가 node02에서 실행 중입니다. `Pending` 파드가 있으면 `FailedScheduling` 이벤트를 읽은 다음, 파드의 요구
           사항이나 노드를 변경하세요.
-        hint: >-
+        hints: >-
           `kubectl describe pod trainer`에서 이벤트와 `Node-Selectors` 줄을 읽으세요. node02에 없는 레이블은 무엇인가요?
     expectations:
       label: node01의 disk=ssd 레이블
@@ -1402,7 +1402,7 @@ tutorialText:
     steps:
       write:
         title: 컨테이너에 파일 쓰기
-        instructions: >-
+        text: >-
           이 튜토리얼은 별도의 스토리지가 없는 `notebook` 파드를 시작했습니다. 시작될 때까지 몇 초 기다린 뒤 컨테이너에
           파일을 생성하세요.
         explanation: >-
@@ -1410,20 +1410,20 @@ tutorialText:
           시스템은 항상 이미지의 새 복사본으로 시작합니다.
       lose:
         title: 파일은 유지되지 않습니다
-        instructions: 파드를 다시 생성하고 몇 초 기다린 뒤 파일을 찾아보세요. 오류가 발생합니다.
+        text: 파드를 다시 생성하고 몇 초 기다린 뒤 파일을 찾아보세요. 오류가 발생합니다.
         explanation: >-
           파일이 사라졌습니다. 컨테이너의 파일은 컨테이너가 재시작되거나 교체될 때마다 사라집니다. 유지해야 하는
           데이터는 파드와 독립적으로 존재하는 스토리지인 퍼시스턴트볼륨(PV)에 저장합니다.
       class:
         title: 스토리지클래스 목록 보기
-        instructions: >-
+        text: >-
           스토리지클래스는 클러스터가 필요할 때 생성할 수 있는 스토리지의 종류를 나타냅니다. 짧은 이름은 `sc`입니다.
         explanation: >-
           `local-path`가 기본 클래스입니다. 볼륨을 생성하는 프로그램인 PROVISIONER는 노드의 디렉터리를 사용합니다.
           클라우드에서는 디스크를 생성합니다. `Delete`와 `WaitForFirstConsumer` 값의 효과는 다음 단계들에서 확인합니다.
       manifest:
         title: 필요한 스토리지 기술하기
-        instructions: >-
+        text: >-
           스토리지는 퍼시스턴트볼륨클레임(PVC)으로 요청합니다. PVC용 `kubectl create` 명령은 없으므로 이 매니페스트를
           읽어 보세요.
         explanation: >-
@@ -1431,48 +1431,48 @@ tutorialText:
           있다는 뜻입니다. `storageClassName`이 없으므로 기본 클래스가 적용됩니다.
       claim:
         title: PVC 생성하기
-        instructions: 매니페스트를 적용하고 PVC를 확인하세요.
+        text: 매니페스트를 적용하고 PVC를 확인하세요.
         explanation: >-
           PVC는 `Pending` 상태이고 VOLUME 열은 비어 있습니다. 오류가 아닙니다. `WaitForFirstConsumer`에서는 볼륨을
           파드의 노드에 배치할 수 있도록, 파드가 PVC를 사용할 때에야 볼륨을 생성합니다.
       mount:
         title: 파드에서 PVC 사용하기
-        instructions: 이 버전의 파드는 PVC를 사용합니다. 매니페스트를 읽고 파드를 다시 생성하세요.
+        text: 이 버전의 파드는 PVC를 사용합니다. 매니페스트를 읽고 파드를 다시 생성하세요.
         explanation: >-
           `volumes`는 PVC를 참조하고 볼륨 이름을 `data`로 정합니다. `volumeMounts`는 그 볼륨을 컨테이너의 `/mnt`에
           마운트합니다. 파드는 PV를 직접 참조하지 않으므로 어떤 스토리지에서도 같은 매니페스트를 사용할 수 있습니다.
       bound:
         title: 바인딩된 PVC
-        instructions: 퍼시스턴트볼륨을 나열하세요.
+        text: 퍼시스턴트볼륨을 나열하세요.
         explanation: >-
           프로비저너가 자동으로 이름을 정해 `1Gi` PV를 생성했습니다. 이를 동적 프로비저닝이라고 합니다. STATUS는
           `Bound`이고 CLAIM은 `default/notes`입니다. PV는 정확히 하나의 PVC에 속합니다. PVC는 네임스페이스에 속하지만
           PV는 그렇지 않습니다.
       rewrite:
         title: 볼륨에 쓰기
-        instructions: 파일을 다시 생성하세요. 이번에는 `/mnt`가 볼륨에 있습니다.
+        text: 파일을 다시 생성하세요. 이번에는 `/mnt`가 볼륨에 있습니다.
         explanation: >-
           애플리케이션은 볼륨을 일반 디렉터리처럼 사용합니다. 마운트 경로 아래의 파일만 유지되고, 컨테이너 파일 시스템의
           나머지는 여전히 임시입니다.
       survive:
         title: 파드보다 오래 남는 파일
-        instructions: 파드를 다시 생성하고 몇 초 기다린 뒤 파일을 찾아보세요.
+        text: 파드를 다시 생성하고 몇 초 기다린 뒤 파일을 찾아보세요.
         explanation: >-
           파일이 그대로 있습니다. 파드를 삭제해도 PVC는 삭제되지 않으므로 새 파드가 같은 볼륨을 마운트했습니다.
       reclaim:
         title: PVC 삭제하기
-        instructions: 파드가 사용 중인 PVC는 제거되지 않으므로 파드부터 삭제하세요.
+        text: 파드가 사용 중인 PVC는 제거되지 않으므로 파드부터 삭제하세요.
         explanation: >-
           반환 정책이 `Delete`였으므로 PV와 데이터도 삭제되었습니다(`kubectl get pv`로 확인). 정책이 `Retain`이면 PV는
           데이터를 유지하고, 관리자가 정리할 때까지 `Released` 상태로 남습니다.
       challenge:
         title: '직접 해 보기: 파드에 스토리지 제공하기'
-        instructions: >-
+        text: >-
           새 `archiver` 파드는 사용하는 PVC가 없어서 `Pending` 상태입니다. 그 PVC의 이름을 찾아 `2Gi` 크기로 생성하세요.
         explanation: >-
           PVC가 바인딩되었고 파드가 실행 중입니다. 파드가 스토리지를 기다리면 파드에서 PVC로, 다시 스토리지클래스나 PV로
           따라가세요. PVC가 바인딩되지 않는 이유는 `kubectl describe pvc`로 확인합니다.
-        hint: >-
+        hints: >-
           PVC 이름은 `kubectl describe pod archiver`의 이벤트에 있습니다. `tutorial/pvc.yaml`의 이름과 크기를 바꿔
           적용하세요.
     expectations:
@@ -1487,7 +1487,7 @@ tutorialText:
     steps:
       whoami:
         title: 내 신원 확인하기
-        instructions: >-
+        text: >-
           API 서버는 요청마다 먼저 누가 보냈는지 확인하고(인증), 그다음 허용되는지 판단합니다(인가). 자신의 신원을
           확인하세요.
         explanation: >-
@@ -1495,7 +1495,7 @@ tutorialText:
           모두 kubeconfig 파일의 클라이언트 인증서에서 가져옵니다. 쿠버네티스에는 사용자나 그룹 오브젝트가 없습니다.
       forbidden:
         title: 다른 사용자로 요청하기
-        instructions: >-
+        text: >-
           관리자는 `--as`를 사용해 다른 사용자로 요청할 수 있습니다. `mia` 사용자로 `studio` 네임스페이스의 파드를
           나열해 보세요. 오류가 발생합니다.
         explanation: >-
@@ -1503,32 +1503,32 @@ tutorialText:
           있습니다. 사용자, 동사(`list`), 리소스(`pods`), API 그룹, 네임스페이스입니다.
       role:
         title: 롤 생성하기
-        instructions: 롤은 한 네임스페이스 안의 권한 집합입니다. 각 규칙은 특정 리소스에 특정 동사를 허용합니다.
+        text: 롤은 한 네임스페이스 안의 권한 집합입니다. 각 규칙은 특정 리소스에 특정 동사를 허용합니다.
         explanation: >-
           `get`은 오브젝트 하나를 이름으로 읽고, `list`는 한 타입의 오브젝트를 모두 읽습니다. 그 밖에 `watch`, `create`,
           `update`, `patch`, `delete`를 자주 사용합니다. 롤에는 사용자가 없으므로 mia에게는 아직 권한이 없습니다.
       bind:
         title: 롤을 사용자에게 바인딩하기
-        instructions: 롤바인딩은 롤을 사용자, 그룹, 서비스어카운트에 부여합니다. 이들을 주체(subject)라고 합니다.
+        text: 롤바인딩은 롤을 사용자, 그룹, 서비스어카운트에 부여합니다. 이들을 주체(subject)라고 합니다.
         explanation: >-
           권한은 즉시 적용됩니다. 쿠버네티스는 사용자나 롤이 존재하는지 확인하지 않으므로 바인딩에 오타가 있어도 오류가
           나지 않습니다. 항상 결과를 테스트하세요.
       allowed:
         title: 다시 시도하기
-        instructions: 실패했던 요청을 반복하세요.
+        text: 실패했던 요청을 반복하세요.
         explanation: >-
           이제 mia가 `gallery` 파드를 조회할 수 있습니다. 롤바인딩은 자신의 네임스페이스에만 적용되므로 `-n studio`가
           없는 요청은 여전히 금지됩니다.
       cani:
         title: 안전하게 권한 테스트하기
-        instructions: >-
+        text: >-
           `kubectl auth can-i`는 작업을 수행하지 않고 권한만 확인합니다. mia가 파드를 삭제할 수 있는지 확인하세요.
         explanation: >-
           롤에 `get`과 `list`만 있으므로 결과는 `no`입니다. RBAC에는 거부 규칙이 없고, 사용자의 권한은 모든 바인딩의
           합입니다. 전체 권한은 `kubectl auth can-i --list`로 확인합니다.
       clusterrole:
         title: 클러스터롤 생성하기
-        instructions: >-
+        text: >-
           노드와 퍼시스턴트볼륨은 네임스페이스에 속하지 않으므로 롤로는 접근 권한을 줄 수 없습니다. 클러스터롤이
           필요합니다.
         explanation: >-
@@ -1536,13 +1536,13 @@ tutorialText:
           같은 기본 클러스터롤이 있습니다.
       clusterbind:
         title: 클러스터 전체에 부여하기
-        instructions: 클러스터롤바인딩은 클러스터롤을 클러스터 전체에 부여합니다.
+        text: 클러스터롤바인딩은 클러스터롤을 클러스터 전체에 부여합니다.
         explanation: >-
           이제 `kubectl get nodes --as=mia`가 성공합니다. 범위는 바인딩이 결정합니다. 클러스터롤을 롤바인딩에 사용하면
           규칙은 그 롤바인딩의 네임스페이스에만 적용됩니다.
       serviceaccount:
         title: 서비스어카운트 생성하기
-        instructions: >-
+        text: >-
           파드 안의 프로그램은 서비스어카운트로 인증합니다. 사용자와 달리 서비스어카운트는 네임스페이스에 속한
           오브젝트입니다. `uploader`라는 이름으로 생성하세요.
         explanation: >-
@@ -1551,13 +1551,13 @@ tutorialText:
           `--as=system:serviceaccount:studio:uploader`
       challenge:
         title: '직접 해 보기: 권한 부여하기'
-        instructions: >-
+        text: >-
           `uploader` 서비스어카운트가 `studio` 네임스페이스에서 컨피그맵을 생성할 수 있게 하세요. 컨피그맵을 삭제하거나
           다른 네임스페이스에 생성할 수는 없어야 합니다.
         explanation: >-
           서비스어카운트에 꼭 필요한 권한만 부여했습니다. 모든 RBAC 문제는 같은 세 단계로 풉니다. 롤에 규칙을 정의하고,
           롤을 주체에 바인딩하고, `kubectl auth can-i`로 테스트합니다.
-        hint: >-
+        hints: >-
           롤과 롤바인딩을 모두 `-n studio`로 생성하세요. 주체는 `--serviceaccount=네임스페이스:이름`으로 지정합니다.
     expectations:
       role: 파드를 get, list할 수 있는 pod-reader 롤
@@ -1576,13 +1576,13 @@ tutorialText:
     steps:
       ssh:
         title: 노드에 로그인하기
-        instructions: kubectl로 해결할 수 없는 문제도 있습니다. 노드는 리눅스 호스트이므로 ssh로 로그인하세요.
+        text: kubectl로 해결할 수 없는 문제도 있습니다. 노드는 리눅스 호스트이므로 ssh로 로그인하세요.
         explanation: >-
           프롬프트에 `node01`이 표시되고, `exit`를 실행할 때까지 명령은 이 호스트에서 실행됩니다. 시험에서는 무언가를
           변경하기 전에 항상 프롬프트를 확인하세요. 노드의 관리 명령에는 대부분 `sudo`가 필요합니다.
       kubelet:
         title: kubelet 확인하기
-        instructions: >-
+        text: >-
           kubelet은 노드의 파드를 실행하는 에이전트입니다. 파드가 아니라 systemd가 관리하는 서비스입니다. 상태의
           앞부분을 확인하세요.
         explanation: >-
@@ -1590,7 +1590,7 @@ tutorialText:
           시작된다는 뜻입니다. 두 상태는 서로 독립적입니다. `Drop-In` 파일은 kubelet의 명령줄을 설정합니다.
       journal:
         title: kubelet 로그 읽기
-        instructions: >-
+        text: >-
           systemd는 서비스의 로그를 저널에 모읍니다. `-u`는 서비스를, `-n`은 줄 수를 선택하고, `--no-pager`는 긴 줄을
           끝까지 출력합니다.
         explanation: >-
@@ -1598,7 +1598,7 @@ tutorialText:
           kubelet도 가끔 오류를 기록합니다. kubelet이 시작되지 않으면 원인은 마지막 몇 줄에 있습니다.
       crictl:
         title: 컨테이너 목록 보기
-        instructions: >-
+        text: >-
           kubelet은 컨테이너를 직접 실행하지 않고 컨테이너 런타임(여기서는 containerd)을 호출합니다. `crictl`은 런타임을
           직접 조회합니다. kube-proxy의 컨테이너를 찾으세요.
         explanation: >-
@@ -1606,32 +1606,32 @@ tutorialText:
           컨테이너가 표시되고, `-a`는 종료된 컨테이너도 표시합니다. crictl은 API 서버가 중단되어도 작동합니다.
       config:
         title: kubelet 설정 찾기
-        instructions: kubelet은 `/var/lib/kubelet/config.yaml`에서 설정을 읽습니다. 그중 하나를 찾아보세요.
+        text: kubelet은 `/var/lib/kubelet/config.yaml`에서 설정을 읽습니다. 그중 하나를 찾아보세요.
         explanation: >-
           kubelet은 `/etc/kubernetes/manifests` 디렉터리를 감시하고 그 안의 모든 파드 매니페스트를 실행합니다. 이런
           파드를 스태틱 파드라고 합니다. 스케줄러도 API 서버도 필요하지 않습니다.
       static:
         title: 스태틱 파드 생성하기
-        instructions: 이 튜토리얼은 `beacon` 파드의 매니페스트를 노드에 저장해 두었습니다. 그 디렉터리로 복사하세요.
+        text: 이 튜토리얼은 `beacon` 파드의 매니페스트를 노드에 저장해 두었습니다. 그 디렉터리로 복사하세요.
         explanation: >-
           kubelet이 파일을 발견하고 컨테이너를 시작했습니다. `sudo crictl ps --name beacon`으로 확인할 수 있습니다.
           스태틱 파드를 변경하거나 삭제하려면 파일을 편집하거나 제거합니다.
       mirror:
         title: 클러스터에서 보기
-        instructions: kubectl이 설정된 `base` 호스트로 돌아가 파드를 나열하세요.
+        text: kubectl이 설정된 `base` 호스트로 돌아가 파드를 나열하세요.
         explanation: >-
           `beacon-node01`은 미러 파드입니다. kubelet이 API에 생성하는 읽기 전용 사본으로, 이름 뒤에 노드 이름이
           붙습니다. kubectl로 삭제해도 컨테이너는 계속 실행되고 미러 파드는 다시 생깁니다.
       controlplane:
         title: 컨트롤 플레인의 스태틱 파드
-        instructions: >-
+        text: >-
           ssh로 호스트에서 명령 하나만 실행할 수도 있습니다. 컨트롤 플레인 노드에서 같은 디렉터리를 나열하세요.
         explanation: >-
           etcd, API 서버, 컨트롤러 매니저, 스케줄러는 모두 스태틱 파드입니다. 그래서 클러스터가 생기기 전에도 시작할 수
           있습니다. 컴포넌트의 플래그를 바꾸려면 여기의 파일을 편집하면 되고, kubelet이 파드를 다시 생성합니다.
       stop:
         title: kubelet 중지하기
-        instructions: >-
+        text: >-
           kubelet 장애가 어떻게 보이는지 확인해 봅니다. node01의 kubelet을 중지하고 컨트롤 플레인이 감지할 때까지
           기다리세요.
         explanation: >-
@@ -1639,11 +1639,11 @@ tutorialText:
           containerd에서 계속 실행되지만, 이 노드에서 파드를 시작하거나 중지할 수는 없습니다.
       challenge:
         title: '직접 해 보기: 노드 복구하기'
-        instructions: node01을 다시 `Ready` 상태로 만들고, `beacon` 스태틱 파드를 영구적으로 삭제하세요.
+        text: node01을 다시 `Ready` 상태로 만들고, `beacon` 스태틱 파드를 영구적으로 삭제하세요.
         explanation: >-
           노드가 `Ready` 상태이고 스태틱 파드는 사라졌습니다. 노드가 `NotReady`이면 로그인해서 `systemctl status
           kubelet`을 확인하고 `journalctl -u kubelet`을 읽으세요. 아직 node01에 로그인해 있다면 `exit`를 실행하세요.
-        hint: >-
+        hints: >-
           node01에서 `systemctl`로 kubelet을 시작하고, 스태틱 파드를 정의하는 파일을 제거하세요. 둘 다 `sudo`가
           필요합니다.
     expectations:
@@ -1661,7 +1661,7 @@ tutorialText:
     steps:
       symptom:
         title: 문제 재현하기
-        instructions: >-
+        text: >-
           `cinema` 네임스페이스의 `tickets` 서비스가 작동하지 않는다는 신고가 들어왔습니다. 먼저 장애를 직접 확인합니다.
           클라이언트 파드 `kiosk`가 시작될 때까지 몇 초 기다린 뒤 요청을 보내세요.
         explanation: >-
@@ -1669,66 +1669,66 @@ tutorialText:
           작동합니다. 이후의 방법은 항상 같습니다. 전체를 파악하고, 단서를 읽고, 하나만 변경하고, 다시 테스트합니다.
       overview:
         title: 전체 파악하기
-        instructions: 큰 것에서 작은 것 순서로 봅니다. 노드를 확인한 다음 애플리케이션의 파드를 확인하세요.
+        text: 큰 것에서 작은 것 순서로 봅니다. 노드를 확인한 다음 애플리케이션의 파드를 확인하세요.
         explanation: >-
           노드는 `Ready`이지만 `tickets` 파드는 준비되지 않았습니다. STATUS를 보면 어디를 조사할지 알 수 있습니다.
           `Pending`, `ErrImagePull`, `ImagePullBackOff`는 컨테이너가 아직 실행되지 않은 것이므로 이벤트를 읽으세요.
           `Error`나 `CrashLoopBackOff`는 시작 후 종료된 것이므로 로그를 읽으세요.
       events:
         title: 이벤트 읽기
-        instructions: 컨테이너가 시작된 적이 없으므로 로그도 없습니다. 파드의 이벤트에서 실패 항목을 찾으세요.
+        text: 컨테이너가 시작된 적이 없으므로 로그도 없습니다. 파드의 이벤트에서 실패 항목을 찾으세요.
         explanation: >-
           kubelet이 `busybox:1.366` 이미지를 찾지 못해(`not found`) 가져오지 못했습니다. 비밀번호가 없거나 레지스트리에
           연결할 수 없을 때도 STATUS가 같으므로 메시지를 끝까지 읽으세요. 여기서는 태그가 `1.36`의 오타입니다.
       image:
         title: 이미지 수정하기
-        instructions: 파드가 아니라 디플로이먼트를 수정하세요. 파드를 수정하면 파드가 교체될 때 변경이 사라집니다.
+        text: 파드가 아니라 디플로이먼트를 수정하세요. 파드를 수정하면 파드가 교체될 때 변경이 사라집니다.
         explanation: >-
           디플로이먼트가 올바른 이미지로 새 파드를 생성했습니다. 장애 하나가 다른 장애를 가리는 경우가 많으므로, 명령이
           성공했다고 해서 해결된 것은 아닙니다.
       verify:
         title: 효과 확인하기
-        instructions: 변경할 때마다 다시 확인하세요.
+        text: 변경할 때마다 다시 확인하세요.
         explanation: >-
           증상이 바뀌었으니 진전이 있습니다. STATUS는 `Error` 또는 `CrashLoopBackOff`이고 RESTARTS가 늘어납니다.
           컨테이너가 시작 후 종료되고, kubelet은 매번 두 배로 늘어나는 지연(백오프) 뒤에 재시작합니다.
       logs:
         title: 로그 읽기
-        instructions: 쿠버네티스는 컨테이너가 종료되었다는 것만 압니다. 이유는 애플리케이션의 로그에 있습니다.
+        text: 쿠버네티스는 컨테이너가 종료되었다는 것만 압니다. 이유는 애플리케이션의 로그에 있습니다.
         explanation: >-
           마지막 줄에 원인이 있습니다. `SEATS` 변수가 설정되지 않았습니다. 컨테이너가 막 재시작되어 로그에 아직 오류가
           없다면 `--previous`를 추가해 실패한 실행의 로그를 읽으세요.
       env:
         title: 설정 수정하기
-        instructions: 누락된 변수를 설정하세요.
+        text: 누락된 변수를 설정하세요.
         explanation: >-
           이제 파드가 `Running` 상태이고 준비되었습니다. 하지만 신고된 것은 서비스의 문제이므로 첫 번째 테스트가
           성공해야 작업이 끝납니다.
       retest:
         title: 테스트 반복하기
-        instructions: 첫 단계의 요청을 다시 보내세요. ↑ 키를 누르면 명령 기록에서 찾을 수 있습니다.
+        text: 첫 단계의 요청을 다시 보내세요. ↑ 키를 누르면 명령 기록에서 찾을 수 있습니다.
         explanation: 연결이 여전히 거부됩니다. 파드는 정상이고 DNS도 작동하므로 장애는 그 사이인 서비스에 있습니다.
       endpoints:
         title: 서비스와 파드 비교하기
-        instructions: 파드의 레이블을 확인한 다음, 서비스의 셀렉터와 엔드포인트를 확인하세요.
+        text: 파드의 레이블을 확인한 다음, 서비스의 셀렉터와 엔드포인트를 확인하세요.
         explanation: >-
           서비스에 엔드포인트가 없습니다. 셀렉터는 `app=ticket`인데 파드의 레이블은 `app=tickets`입니다. 엔드포인트가
           있었다면 다음으로 서비스의 대상 포트와 애플리케이션의 포트를 비교합니다.
       selector:
         title: 서비스 수정하고 확인하기
-        instructions: 셀렉터를 바로잡고 테스트를 반복하세요.
+        text: 셀렉터를 바로잡고 테스트를 반복하세요.
         explanation: >-
           애플리케이션이 응답합니다. 장애는 세 가지였고 각각 이벤트, 로그, 엔드포인트에서 찾았습니다. 한 번도 추측할
           필요가 없었습니다.
       challenge:
         title: '직접 해 보기: 애플리케이션 고치기'
-        instructions: >-
+        text: >-
           `cinema` 네임스페이스의 `posters` 서비스는 80번 포트에서 nginx 기본 페이지를 제공해야 하지만 작동하지
           않습니다. 장애 두 가지를 찾아 고치세요.
         explanation: >-
           `kubectl exec kiosk -n cinema -- wget -qO- http://posters`로 확인하세요. 이 방법은 노드와 컨트롤 플레인에도
           적용됩니다. 문제를 재현하고, 전체를 파악하고, 단서를 읽고, 하나만 변경하고, 다시 테스트하세요.
-        hint: >-
+        hints: >-
           파드의 이벤트를 자세히 읽으세요. 그런 다음 파드의 포트와 서비스의 대상 포트를 비교하고 `kubectl edit`로
           수정하세요.
     expectations:

@@ -7,11 +7,11 @@ import { ClusterPoller } from './clusterPoller.ts';
 export class TutorialWatcher {
   private readonly poller: ClusterPoller;
 
-  /** `changed` is called when the step is completed or its unmet requirement changes. */
+  /** `onChange` is called when the step is completed or its unmet requirement changes. */
   constructor(
     private readonly lease: LabLease,
     private readonly session: Pick<Session, 'tutorial'>,
-    private readonly changed: () => void,
+    private readonly onChange: () => void,
   ) {
     this.poller = new ClusterPoller(lease);
     this.poller.watch(() => this.recheck());
@@ -25,7 +25,7 @@ export class TutorialWatcher {
   recheck(): void {
     // Another window may have started a lab or an exam, in which case the current cluster is not the user's sandbox.
     if (!this.lease.isGuest && withLease(this.lease, () => this.session.tutorial.recheck(this.lease.cluster)))
-      this.changed();
+      this.onChange();
   }
 
   /** Advances the cluster clock ahead of real time. */

@@ -17,7 +17,7 @@ import {
   loadLab,
   loadPage,
   loadSkills,
-  loadTutorial,
+  isTutorial,
   pageGroups,
   type Skill,
   type Tutorial,
@@ -54,6 +54,8 @@ const pagesFolder = (root: string): string => join(root, 'pages');
 
 const incidentsFolder = (root: string): string => join(root, 'incidents');
 
+const tutorialsFolder = (root: string = labsFolder()): string => join(root, 'tutorials');
+
 const skillsFile = (): string => join(labsFolder(), 'skills.yaml');
 
 export const loadSkillList = (): readonly Skill[] => loadSkills('labs/skills.yaml', readLabText(skillsFile()));
@@ -71,7 +73,7 @@ export const loadPages = (root: string = labsFolder()): readonly DocsPage[] => {
 export const loadLabs = (root: string = labsFolder()): readonly Lab[] => {
   const pages = loadPages(root).map(({ id }) => id);
   return listSubdirectories(root)
-    .filter((folder) => folder !== pagesFolder(root) && folder !== incidentsFolder(root))
+    .filter((folder) => ![pagesFolder(root), incidentsFolder(root), tutorialsFolder(root)].includes(folder))
     .flatMap(listSubdirectories)
     .map((folder) =>
       loadLab(relative(dirname(root), folder).replaceAll('\\', '/'), readFilesRecursively(folder), pages, readSkills()),
@@ -108,13 +110,16 @@ export function loadIncidentCatalog(root: string = labsFolder()): IncidentCatalo
   };
 }
 
-const tutorialsFolder = (): string => join(labsFolder(), 'tutorials');
-
 /** Loads the tutorials in teaching order. */
 export const loadTutorials = (): readonly Tutorial[] =>
-  loadFiles(tutorialsFolder(), (file, text) => loadTutorial(file, text, readSkills())).sort(
-    (a, b) => a.order - b.order,
-  );
+  listSubdirectories(tutorialsFolder())
+    .map((folder) => {
+      const name = `labs/tutorials/${basename(folder)}`;
+      const lab = loadLab(name, readFilesRecursively(folder), undefined, readSkills());
+      if (!isTutorial(lab)) throw new Error(`${name}/lab.yaml: \`kind: tutorial\` is missing`);
+      return lab;
+    })
+    .sort((a, b) => a.order - b.order);
 
 /** Adapts content to the release that the user has chosen, and caches the result. */
 function createReleaseReader<Item>(

@@ -52,7 +52,7 @@ export {
 } from './pages/page.ts';
 export { type FoundPage, bestMatchingLines, searchPages } from './pages/search.ts';
 export { LabError } from './positionedYaml.ts';
-export { maxSettleMs, PreparationError, prepareLab } from './prepare.ts';
+export { maxSettleMs, PreparationError, prepareLab, runSetupStep, runSetupSteps } from './prepare.ts';
 export {
   dailyMinutesRange,
   experienceLevels,
@@ -90,29 +90,29 @@ export type {
   MissingRequirement,
   SetupProblem,
   SetupReport,
-  StepPosition,
 } from './steps/types.ts';
 export { isScriptCheck } from './checks/script.ts';
 export { isDomain, createLabTemplate } from './template.ts';
-export { loadTutorial } from './tutorials/load.ts';
-export {
-  prepareStep,
-  type UnmetStepCondition,
-  findUnmetStepCondition,
-  type TutorialStep,
-  type Tutorial,
-  cleanUpTutorial,
-  matchesStepOutput,
-} from './tutorials/tutorial.ts';
 export {
   finishTutorial,
   forgetTutorialPositions,
+  positionAt,
   saveTutorialPosition,
-  type TutorialPosition,
+  type StepPosition,
   tutorialPositionOf,
   type TutorialState,
   tutorialStateOf,
-} from './tutorials/progress.ts';
+} from './steps/position.ts';
+export {
+  commandsOf,
+  findUnmetCondition,
+  isTutorial,
+  matchesStepOutput,
+  type Tutorial,
+  type TutorialStep,
+  tutorialStepAt,
+  type UnmetCondition,
+} from './steps/tutorial.ts';
 export { taskHosts, withLocalPaths } from './task.ts';
 export { declaredReleaseOf, pinRelease } from './release.ts';
 export { drawValues, allLabVariants, fillPlaceholders, hasValues, withReleaseValues, withValues } from './values.ts';

@@ -90,6 +90,8 @@ export interface Lab extends VersionedContent {
   /** The host on which the user starts, as root. By default, the user is `candidate` on the base host. */
   login?: string;
   hostFiles?: readonly LabHostFile[];
+  /** Set for a `Tutorial`. */
+  kind?: 'tutorial';
   /** If set, `task`, `hints`, `checks` and the solutions are empty until `labAtPage` selects a step. */
   steps?: readonly LabStep[];
   intro?: LabPage;

@@ -9,7 +9,7 @@ import { LabError, PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, setupCommands } from './prepare.ts';
 import { checkSchema, checkKindNames, outerLabSchema } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
-import { defaultsForFolder, listRawPages, validateReferences, withCheckDefaults } from './steps/load.ts';
+import { defaultsForFolder, listRawPages, validateReferences, validateTutorialSteps, withCheckDefaults, withStepDefaults } from './steps/load.ts';
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
@@ -42,7 +42,7 @@ export function loadLab(folder: string, texts: LabFiles, pages?: readonly string
       profile: 'standard',
       ...defaultsForFolder(folder),
       ...document.value,
-      steps: document.value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
+      steps: document.value.steps.map(withStepDefaults),
       files: filesUnder(texts, 'files/'),
     };
   return {
@@ -86,7 +86,8 @@ function validateLabFiles(folder: string, texts: LabFiles): string[] {
 }
 
 function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
-  const outside = validateAgainstSchema(outerLabSchema(hasSteps(value)), value);
+  const isTutorial = value?.kind === 'tutorial';
+  const outside = validateAgainstSchema(outerLabSchema(hasSteps(value), isTutorial), value);
   if (outside.length > 0) return outside;
   const pages = listRawPages(value);
   const checkLists: [Json[], SchemaValuePath][] = hasSteps(value)
@@ -100,9 +101,10 @@ function validateLab(value: Json, folder: string, texts: LabFiles): SchemaViolat
     : [
         ...validateAnywhere(value),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
-        ...validateNames(value, folder, texts),
+        ...validateNames(value, folder),
         ...validateReferences(value, texts),
         ...validateSetupSteps(value.prepare, ['prepare']),
+        ...(isTutorial ? [...validateTutorialSteps(value), ...validateSetupSteps(value.cleanup, ['cleanup'])] : []),
         ...pages.flatMap(([page, path]) => validateSetupSteps(page.prepare, [...path, 'prepare'])),
       ];
 }
@@ -207,16 +209,12 @@ function formatPosition(text: string, at: number): string {
   return `${lines.length}:${(lines.at(-1) as string).length + 1}`;
 }
 
-function validateNames(value: Json, folder: string, texts: LabFiles): SchemaViolation[] {
+function validateNames(value: Json, folder: string): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
   const [domain, id] = folder.split('/').slice(-2);
   if ((value.id ?? id) !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
   if ((value.domain ?? domain) !== domain)
     errors.push({ path: ['domain'], message: `must match the parent directory name "${domain}"` });
-  (value.given ?? []).forEach((name: string, i: number) => {
-    if (texts[`files/${name}`] === undefined)
-      errors.push({ path: ['given', i], message: `files/${name} does not exist` });
-  });
   return errors;
 }
 

@@ -30,14 +30,19 @@ export class PreparationError extends Error {
 
 export function prepareLab(lab: Pick<Lab, 'prepare' | 'files'>, world: LabCluster): void {
   world.rest(world.now + maxSettleMs);
-  for (const [index, line] of lab.prepare.entries()) {
+  runSetupSteps(lab.prepare, world, lab.files);
+  world.rest(world.now + maxSettleMs);
+}
+
+/** Does not let the cluster settle. */
+export function runSetupSteps(lines: readonly string[], world: LabCluster, files: Lab['files']): void {
+  for (const [index, line] of lines.entries()) {
     try {
-      runSetupStep(line, world, lab.files);
+      runSetupStep(line, world, files);
     } catch (error) {
       throw error instanceof PreparationError ? Object.assign(error, { index }) : error;
     }
   }
-  world.rest(world.now + maxSettleMs);
 }
 
 /** Drops kubectl's exit code line if the command printed an error message itself. */

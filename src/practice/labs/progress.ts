@@ -7,9 +7,8 @@ import type { ExamRecord } from './exams/record.ts';
 import { mergeMistakes } from './mistakes.ts';
 import { domains, type PlaceholderValues } from './lab.ts';
 import type { LabSnapshot } from './snapshot.ts';
-import type { StepPosition } from './steps/types.ts';
+import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './steps/position.ts';
 import { validateAgainstSchema } from './validate.ts';
-import { mergeTutorialRecords, type SavedTutorials } from './tutorials/progress.ts';
 import type { LabAttempt } from './attempt.ts';
 
 export interface LabRecord {

@@ -5,7 +5,7 @@ import type { JsonSchema } from './checks/kind.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
 import { domains } from './lab.ts';
 import { skillsField } from './skills.ts';
-import { hostFilesField, pageSchema, stepsSchema } from './steps/schema.ts';
+import { hostFilesField, pageSchema, stepsSchema, tutorialFields } from './steps/schema.ts';
 import { valuesField } from './valueLists.ts';
 import { kubernetesField } from './release.ts';
 
@@ -132,9 +132,18 @@ const stepLabFields = (checks: JsonSchema): Readonly<Record<string, JsonSchema>>
 const requiredStepLabFields = ['title', 'steps'];
 const fieldsOfSingleTask = ['task', 'hints', 'checks', 'anywhere'];
 
+/** A tutorial runs in the user's sandbox, so it has none of the fields that describe a new cluster. */
+const labFieldsOfTutorial = ['id', 'title', 'minutes', 'kubernetes', 'skills'];
+const requiredTutorialFields = ['id', 'order', 'title', 'summary', 'minutes', 'skills', 'drills', 'lab', 'steps'];
+
 /** The schema that the loader applies first. It validates the checks afterward, each by its kind. */
-export function outerLabSchema(hasSteps: boolean): JsonSchema {
+export function outerLabSchema(hasSteps: boolean, isTutorial: boolean): JsonSchema {
   const checks: JsonSchema = { type: 'array', minItems: 1, items: { type: 'object' } };
+  if (isTutorial) {
+    const own = Object.entries(labFields).filter(([name]) => labFieldsOfTutorial.includes(name));
+    const properties = { ...Object.fromEntries(own), ...tutorialFields(checks) };
+    return { type: 'object', properties, required: requiredTutorialFields, additionalProperties: false };
+  }
   const shared = Object.entries(labFields).filter(([name]) => !fieldsOfSingleTask.includes(name));
   return {
     type: 'object',

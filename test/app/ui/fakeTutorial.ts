@@ -1,54 +1,50 @@
 // A tutorial runner without a cluster, on two steps of the first tutorial.
-import { loadTutorial, type Tutorial, type TutorialSummary, type TutorialView } from '#practice/session/labs/index.ts';
-import { readFileSync } from 'node:fs';
-
-let shortened: Tutorial | undefined;
+import { readTutorials } from '#app/content/labs.ts';
+import { positionAt, tutorialStepAt } from '#practice/labs/index.ts';
+import type { OpenTutorial, Tutorial, TutorialSummary } from '#practice/session/labs/index.ts';
+import { viewSteps } from '#practice/session/labs/steps.ts';
 
 function loadShortTutorial(): Tutorial {
-  const file = 'labs/tutorials/first.yaml';
-  const first = loadTutorial(file, readFileSync(`${import.meta.dirname}/../../../${file}`, 'utf8'));
-  return { ...first, steps: first.steps.filter(({ id }) => id === 'ask' || id === 'lost') };
+  const [first] = readTutorials();
+  if (!first) throw new Error('there are no tutorials');
+  return { ...first, steps: [tutorialStepAt(first, 1), ...first.steps.filter(({ id }) => id === 'lost')] };
 }
 
 export class FakeTutorial {
   isOffered = false;
   isPossible = true;
-  standing: TutorialSummary['state'] = 'new';
-  at = 0;
+  lastState: TutorialSummary['state'] = 'new';
+  page = 1;
   /** Marks the current step as complete. */
   done: 'here' | undefined;
   /** Commands that restart the services stopped by the tutorial. */
   off: string[] = [];
 
   find(): Tutorial {
-    shortened ??= loadShortTutorial();
-    return shortened;
+    return loadShortTutorial();
   }
 
   list(): TutorialSummary[] {
-    return [{ tutorial: this.find(), state: this.standing }];
+    return [{ tutorial: this.find(), state: this.lastState }];
   }
 
   following(): undefined {}
 
   enter(): void {
-    this.standing = 'started';
+    this.lastState = 'started';
   }
 
-  view(): TutorialView {
-    const tutorial = this.find();
+  current(): OpenTutorial {
+    const lab = this.find();
     return {
-      tutorial,
-      step: tutorial.steps[this.at] as TutorialView['step'],
-      n: this.at + 1,
-      of: tutorial.steps.length,
-      ...(this.at === 0 ? { lacks: 'two' } : { skip: 40, waits: true }),
-      ...(this.done ? { done: this.done } : {}),
+      lab,
+      steps: viewSteps(lab, { ...positionAt(this.page), ...(this.done && { done: this.done }) }),
+      unmet: this.page === 1 ? { expectation: 'two', isPending: false } : { expectation: 'lost', isPending: true },
     };
   }
 
   restart(): void {
-    this.at = 0;
+    this.page = 1;
     this.done = undefined;
   }
 
@@ -58,13 +54,13 @@ export class FakeTutorial {
     return this.off;
   }
 
-  move(by: -1 | 1): void {
+  openNextStep(): void {
     this.done = undefined;
-    this.at += by;
+    this.page += 1;
   }
 
   finish(): boolean {
-    this.standing = 'finished';
+    this.lastState = 'finished';
     return false;
   }
 }

@@ -1,7 +1,7 @@
 // Tests full frames of the tutorial list, a step that hides its commands, and the screen after a tutorial.
 import { expect, it } from 'vitest';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { TutorialRunner } from '#practice/session/tutorial.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';

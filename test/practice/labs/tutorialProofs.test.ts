@@ -4,7 +4,7 @@ import type { Cluster } from '#cluster/index.ts';
 import { Translations } from '#practice/i18n/index.ts';
 import type { Tutorial, TutorialStep } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { TutorialRunner } from '#practice/session/tutorial.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { copyClusterState, createLabWorld } from '#practice/session/world.ts';
 import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
 import { createTerminal } from '#app/proofs/script.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createEmptyProgress, loadTutorial, mergeProgress } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { TutorialRunner } from '#practice/session/tutorial.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { bornOnce } from './learner.ts';

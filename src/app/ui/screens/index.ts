@@ -13,8 +13,8 @@ import { labScreen } from './lab/screen.ts';
 import { labsScreen } from './labs/screen.ts';
 import { componentsScreen } from './components/screen.tsx';
 import { sandboxScreen } from './sandbox/screen.ts';
+import { tutorialScreen } from './steps/tutorial.ts';
 import { tutorialsScreen } from './tutorial/list.tsx';
-import { tutorialScreen } from './tutorial/screen.ts';
 
 export const screens: Readonly<Record<ScreenName, (app: App) => AppScreen>> = {
   dashboard: dashboardScreen,

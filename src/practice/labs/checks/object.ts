@@ -18,6 +18,8 @@ export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
   conditions: CheckCondition[];
 }
 
+export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
+
 /** Evaluates the conditions against the current state of the target. */
 export function evaluateObjectCheck(spec: ObjectCheckSpec, { client }: LabCluster): Finding[] {
   const found = lookUpTarget(client, spec);

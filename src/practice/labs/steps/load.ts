@@ -1,8 +1,10 @@
-// Fills in what a lab with steps may omit, and validates the files and hosts that a lab refers to.
+// Fills in what a lab with steps may omit, and validates what a lab refers to and the rules of a tutorial.
 import { listProfileHosts } from '#cluster/profiles/names.ts';
+import { errorMessage } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { domains, type Lab } from '../lab.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
+import { listExpectations } from './tutorial.ts';
 
 /** The values of the fields that a lab with steps need not have. Only the list of labs and the study plan use most. */
 export const stepLabDefaults = {
@@ -39,11 +41,18 @@ export function withCheckDefaults(checks: readonly Json[] = []): Json[] {
   }));
 }
 
+/** `comes` is the earlier name of `eventually`. */
+export const withStepDefaults = ({ comes, ...step }: Json): Json => ({
+  ...(comes && { eventually: comes }),
+  ...step,
+  checks: withCheckDefaults(step.checks),
+});
+
 /** Returns the pages of a lab.yaml, each with its path in the document. */
-export const listRawPages = ({ intro, steps = [], finish }: Json): [Json, SchemaValuePath][] =>
-  [[intro, ['intro']], ...steps.map((step: Json, i: number) => [step, ['steps', i]]), [finish, ['finish']]].filter(
-    ([page]) => page !== undefined,
-  ) as [Json, SchemaValuePath][];
+export function listRawPages({ intro, steps = [], finish }: Json): [Json, SchemaValuePath][] {
+  const middle = steps.map((step: Json, i: number) => [step, ['steps', i]]);
+  return [[intro, ['intro']], ...middle, [finish, ['finish']]].filter(([page]) => page !== undefined);
+}
 
 /** Validates that the scripts and the files for hosts are in files/, and that their hosts exist. */
 export function validateReferences(value: Json, texts: Readonly<Record<string, string>>): SchemaViolation[] {
@@ -63,10 +72,42 @@ export function validateReferences(value: Json, texts: Readonly<Record<string, s
   };
   requireHost(value.login, ['login']);
   for (const [i, entry] of (value.hostFiles ?? []).entries()) validateEntry(entry, ['hostFiles', i]);
-  for (const [page, path] of [[value, []] as [Json, SchemaValuePath], ...listRawPages(value)]) {
+  const root: [Json, SchemaValuePath] = [value, []];
+  for (const [page, path] of [root, ...listRawPages(value)]) {
     for (const key of ['background', 'foreground']) requireFile(page[key], [...path, key]);
+    for (const [i, name] of (page.given ?? []).entries()) requireFile(name, [...path, 'given', i]);
     for (const [i, check] of (page.checks ?? []).entries())
       if (check.kind === 'script') validateEntry(check, [...path, 'checks', i]);
+  }
+  return errors;
+}
+
+/** The check kinds that are read-only and do not advance the clock. */
+const readOnlyCheckKinds = ['authz', 'file', 'host', 'object'];
+
+/** Validates that a tutorial's steps can complete, and that they leave the sandbox and its clock alone. */
+export function validateTutorialSteps({ steps, expectations = {} }: Json): SchemaViolation[] {
+  const errors: SchemaViolation[] = [];
+  for (const [i, { id, checks, output = [], hints, skip, prepare = [] }] of steps.entries()) {
+    const report = (message: string, ...path: SchemaValuePath) => errors.push({ path: ['steps', i, ...path], message });
+    if (steps.findIndex((step: Json) => step.id === id) !== i) report(`duplicate step id "${id}"`, 'id');
+    if (!checks && output.length === 0) report('a step needs `checks` or `output`');
+    if (hints && (output.length > 0 || skip)) report('a step with hints cannot have `output` or `skip`', 'hints');
+    for (const [j, line] of prepare.entries())
+      if (/^(sleep|rest|settle)\b/.test(line)) report('the setup of a tutorial step cannot wait', 'prepare', j);
+    for (const [j, pattern] of output.entries()) {
+      try {
+        new RegExp(pattern);
+      } catch (error) {
+        report(errorMessage(error), 'output', j);
+      }
+    }
+    for (const [j, check] of withCheckDefaults(checks).entries()) {
+      const kinds = `must be one of ${readOnlyCheckKinds.join(', ')}, because tutorials run in the user's sandbox`;
+      if (!readOnlyCheckKinds.includes(check.kind)) report(kinds, 'checks', j, 'kind');
+      for (const name of listExpectations(check))
+        if (!Object.hasOwn(expectations, name)) report(`"${name}" is missing from \`expectations\``, 'checks', j);
+    }
   }
   return errors;
 }

@@ -1,4 +1,4 @@
-// The JSON Schema of a lab's pages and of its files on hosts.
+// The JSON Schema of a lab's pages, of the fields that a tutorial adds, and of a lab's files on hosts.
 import type { JsonSchema } from '../checks/kind.ts';
 
 const text = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
@@ -8,13 +8,13 @@ const list = (description: string): JsonSchema => ({
   items: text('An entry'),
   description,
 });
-const scripts = (description: string): JsonSchema => ({
+const map = (description: string, entry = 'A bash script'): JsonSchema => ({
   type: 'object',
-  additionalProperties: text('A bash script'),
+  additionalProperties: text(entry),
   description,
 });
 
-const pageFields: Readonly<Record<string, JsonSchema>> = {
+const pageFields = {
   title: text('The heading of the page'),
   text: text('Markdown. <details> folds a section, and {{exec}} after code lets the user type it with one key.'),
   prepare: list('Setup commands, as in the `prepare` of the lab, that run when the page opens'),
@@ -31,24 +31,52 @@ export const pageSchema = (description: string): JsonSchema => ({
 });
 
 /** `checks` is the schema of a step's list of checks. */
-export const stepsSchema = (checks: JsonSchema): JsonSchema => ({
+const stepFields = (checks: JsonSchema) => ({
+  ...pageFields,
+  hints: list('Hints, which are shown as folded sections'),
+  checks,
+  solution: text('The commands that solve the step; required by `cka-lab lab test` if the step has checks'),
+  also: map('Other correct solutions, by name'),
+  wrong: map('Typical mistakes, by name'),
+});
+
+const stepList = (properties: Record<string, JsonSchema>, required: readonly string[]): JsonSchema => ({
   type: 'array',
   minItems: 1,
   description: 'Steps that open one after another. They replace `task`, `hints` and `checks`.',
-  items: {
-    type: 'object',
-    properties: {
-      ...pageFields,
-      hints: list('Hints, which are shown as folded sections'),
-      checks,
-      solution: text('The commands that solve the step; required by `cka-lab lab test` if the step has checks'),
-      also: scripts('Other correct solutions, by name'),
-      wrong: scripts('Typical mistakes, by name'),
-    },
-    required: ['text'],
-    additionalProperties: false,
-  },
+  items: { type: 'object', properties, required, additionalProperties: false },
 });
+
+export const stepsSchema = (checks: JsonSchema): JsonSchema => stepList(stepFields(checks), ['text']);
+
+const tutorialStepFields = {
+  id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
+  explanation: text('Shown when the step is complete'),
+  host: text('The host on which the user types, or `any`; defaults to the base host'),
+  given: list('Files in files/ that are copied to the home directory before the step'),
+  output: list('Regular expressions that the output of one command must all match'),
+  remove: text('The command that deletes the object of the first check, if it exists but does not match'),
+  repairs: { type: 'boolean', description: 'Show the solution if the user leaves while the first check fails' },
+  eventually: list('The `expect` names that become true without user action'),
+  comes: list('The earlier name of `eventually`'),
+  instead: map('Alternative commands, by the `expect` name that is not met', 'A command'),
+  skip: { type: 'integer', minimum: 1, description: 'Seconds that the user can skip when only waiting remains' },
+} as const;
+
+/** A tutorial's steps have no scripts, which would advance the clock of the user's sandbox. */
+export function tutorialFields(checks: JsonSchema): Record<string, JsonSchema> {
+  const { background: _background, foreground: _foreground, ...shared } = stepFields(checks);
+  return {
+    kind: { type: 'string', enum: ['tutorial'] },
+    order: { type: 'integer', minimum: 1, description: 'The position in the list of tutorials' },
+    summary: text('One sentence on what the tutorial teaches'),
+    drills: list('The IDs of the drills that practice the commands'),
+    lab: text('The ID of the easiest lab on the topic'),
+    cleanup: list('Commands that delete the objects of the tutorial when it is finished'),
+    expectations: map('The text of each `expect` name', 'A text'),
+    steps: stepList({ ...shared, ...tutorialStepFields }, ['id', 'title', 'text', 'explanation']),
+  };
+}
 
 /** Octal, or symbolic as for chmod. */
 export const fileModePattern = '^([0-7]{3,4}|[ugoa]*[-+=][rwxXst]*(,[ugoa]*[-+=][rwxXst]*)*)$';

@@ -12,6 +12,8 @@ export interface LabPage {
   foreground?: string;
   /** Setup commands, as in a lab's `prepare`. They run before the scripts. */
   prepare?: readonly string[];
+  /** The names of files in files/ that are copied to the user's home directory before the setup. */
+  given?: readonly string[];
 }
 
 export interface LabStep extends LabPage {
@@ -65,16 +67,4 @@ export interface SetupReport {
   /** What the foreground scripts printed. */
   output: string;
   problems: readonly SetupProblem[];
-}
-
-/** The saved position in a lab that has steps. */
-export interface StepPosition {
-  /** 0 is the introduction, and the page after the last step is the closing page. */
-  page: number;
-  /** The numbers of the steps that were skipped. */
-  skipped: readonly number[];
-  /** The number of hints that were shown in earlier steps. */
-  earlierHints: number;
-  /** The result of the current page's setup. */
-  setup: SetupReport;
 }

@@ -7,6 +7,7 @@ import {
   type Lab,
   type Opened,
   type PlaceholderValues,
+  positionAt,
   type SetupReport,
   type UserProgress,
   withValues,
@@ -38,7 +39,7 @@ export function enterLab(desk: SessionStore, labTemplate: Lab, kept?: Placeholde
       startedAt: desk.now(),
       ...(hasValues(labTemplate) ? { values } : {}),
       ...(attempt === undefined ? {} : { attempt }),
-      ...(setup && { position: { page: firstPageOf(lab), skipped: [], earlierHints: 0, setup } }),
+      ...(setup && { position: positionAt(firstPageOf(lab), setup) }),
       hints: 0,
       before,
     };

@@ -26,7 +26,7 @@ import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
 import { scoreLab } from './score.ts';
 import { openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
-import { TutorialRunner } from '../tutorial.ts';
+import { TutorialRunner } from './tutorials.ts';
 import type { TerminalState } from '../terminal/index.ts';
 
 export {
@@ -72,7 +72,7 @@ export {
   loadExam,
   loadLab,
   maxPointsOf,
-  loadTutorial,
+  isTutorial,
   loadPage,
   loadSkills,
   type Skill,
@@ -120,7 +120,7 @@ export {
 } from '../real/index.ts';
 export { scoreLab } from './score.ts';
 export type { ProgressTracker, ProgressView, ProgressTotals } from '../progress.ts';
-export type { TutorialRunner, TutorialSummary, TutorialView } from '../tutorial.ts';
+export type { OpenTutorial, TutorialRunner, TutorialSummary } from './tutorials.ts';
 export type { LineCompletions } from '../completion/index.ts';
 export { type HistoryExpansionResult, splitHistoryWords } from '../terminal/historyExpansion.ts';
 export { newTerminal, UserTerminal, type TerminalState } from '../terminal/index.ts';

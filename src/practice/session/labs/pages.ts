@@ -2,17 +2,25 @@
 import type { Cluster } from '#cluster/index.ts';
 import {
   captureLabSnapshot,
+  givenFilesOf,
+  isTutorial,
   type Lab,
+  type LabCluster,
   labAtPage,
   labPageAt,
   type LabSnapshot,
   maxSettleMs,
   PreparationError,
   prepareLab,
+  runSetupStep,
+  runSetupSteps,
+  type SetupProblem,
   type SetupReport,
+  type Tutorial,
 } from '../../labs/index.ts';
 import { runPageScripts } from '../scripts/setup.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { writeFilesToBase } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';
 
 export interface OpenedPage {
@@ -31,12 +39,28 @@ export const mergeSetupReports = (first: SetupReport, second: SetupReport): Setu
   problems: [...first.problems, ...second.problems],
 });
 
+/** Runs every command, because a cluster that the user has broken must not prevent finishing. */
+const cleanUp = ({ cleanup = [], files }: Tutorial, world: LabCluster): SetupProblem[] =>
+  cleanup.flatMap((line) => {
+    try {
+      runSetupStep(line, world, files);
+      return [];
+    } catch (error) {
+      if (!(error instanceof PreparationError)) throw error;
+      return [{ file: 'lab.yaml', reason: error.message, output: '' }];
+    }
+  });
+
 export function openLabPage(cluster: Cluster, lab: Lab, number: number, context: PageContext): OpenedPage {
   const world = createLabWorld(cluster);
   const page = labPageAt(lab, number);
   let setup: SetupReport = { output: '', problems: [] };
+  if (isTutorial(lab) && !page) setup.problems = cleanUp(lab, world);
+  writeFilesToBase(cluster.state.base, givenFilesOf({ ...lab, given: page?.given ?? [] }));
   try {
-    if (page?.prepare) prepareLab({ prepare: page.prepare, files: lab.files }, world);
+    // Waiting for the cluster to settle would move the clock of the user's sandbox.
+    if (isTutorial(lab)) runSetupSteps(page?.prepare ?? [], world, lab.files);
+    else if (page?.prepare) prepareLab({ prepare: page.prepare, files: lab.files }, world);
   } catch (error) {
     const owner = lab.steps?.[number - 1] ? ['steps', number - 1] : [number === 0 ? 'intro' : 'finish'];
     throw error instanceof PreparationError ? Object.assign(error, { owner }) : error;

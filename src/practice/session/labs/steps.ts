@@ -13,6 +13,10 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
 
 export {
+  commandsOf,
+  isTutorial,
+  matchesStepOutput,
+  tutorialStepAt,
   firstPageOf,
   formatBlockLabel,
   labAtPage,
@@ -31,12 +35,17 @@ export {
 
 export const checkScriptsOf = ({ checks }: Lab): string[] => checks.filter(isScriptCheck).map(({ file }) => file);
 
-/** The position in the open lab. */
+/** The position in the open lab or in a tutorial. */
 export interface StepView extends StepPosition {
   /** The number of steps. */
   count: number;
   /** The closing page has been reached. */
   isFinished: boolean;
+}
+
+export interface OpenSteps {
+  lab: Lab;
+  steps: StepView;
 }
 
 export function viewSteps({ steps = [] }: Lab, position: StepPosition): StepView {

@@ -50,13 +50,13 @@ function continueItems(app: App, { next }: StudyPlan): HomeMenuItem[] {
 function tutorialItem(app: App): HomeMenuItem {
   const { tutorial } = app.session;
   const describeProgress = (): string => {
-    const { n, of } = tutorial.view();
-    return app.translate('tutorial.goOn', { n, of });
+    const { page, count } = tutorial.current().steps;
+    return app.translate('tutorial.goOn', { n: page, of: count });
   };
   return {
     name: 'tutorial',
     letter: 't',
-    about: tutorial.isOffered && tutorial.standing !== 'new' ? describeProgress() : app.translate('tutorial.home'),
+    about: tutorial.isOffered && tutorial.lastState !== 'new' ? describeProgress() : app.translate('tutorial.home'),
     run: () => openTutorial(app),
   };
 }

@@ -21,7 +21,7 @@ import { startLab } from './start.ts';
 import { scorePage } from '../pager/score.ts';
 import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
-import { stepsScreen } from '../steps/screen.ts';
+import { ScenarioScreen } from '../steps/scenario.ts';
 import { showWholeTask, workScreen } from '../work/screen.tsx';
 import { type Assignment, type TaskNote, WorkScreenState } from '../work/state.ts';
 import { createWorkTerminal } from '../work/workTerminal.ts';
@@ -263,7 +263,8 @@ class LabAssignment implements Assignment {
 /** The screen for the open lab. Starts the lab's timer. */
 export function labScreen(app: App): AppScreen {
   app.session.taskShown();
-  if (app.session.opened().steps) return stepsScreen(app);
+  const { steps, ...open } = app.session.opened();
+  if (steps) return new ScenarioScreen(app, { ...open, steps }).start();
   const assignment = new LabAssignment(app);
   const left = (): void => {
     app.closeWork();

@@ -1,254 +1,73 @@
-// A lab with steps in the work screen. The output of its scripts appears in the terminal, as it does on Killercoda.
-import type { LabScore, OpenLab } from '#practice/session/labs/index.ts';
-import { formatBlockLabel, labPageAt, type SetupReport, type StepView } from '#practice/session/labs/steps.ts';
-import { readScenarioOrCourse } from '../../../content/scenarios.ts';
+// The work screen of a lab with steps: follows the saved position, and lets the user reread earlier pages. A scenario
+// and a tutorial add their own text and keys.
+import type { OpenSteps, StepView } from '#practice/session/labs/steps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import { formatPreflight, formatSetupProblems } from '../../text/setup.ts';
-import { renderStepScore } from '../../text/stepScore.ts';
 import type { Theme } from '../../text/theme.ts';
-import { stripStyles } from '../../text/width.ts';
 import { createLabCommandHandler, type LabCommands } from '../lab/commands.ts';
-import { showWholeTask, workScreen } from '../work/screen.tsx';
+import { workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
 import { createWorkTerminal } from '../work/workTerminal.ts';
-import { courseScreen } from './course.tsx';
-import { PageView } from './page.ts';
-import { wrapIndented } from './start.ts';
 
-class StepsAssignment implements Assignment {
-  private open: OpenLab;
+export abstract class StepsScreen<Open extends OpenSteps> implements Assignment {
+  abstract readonly title: string;
+  abstract readonly text: string;
+  abstract readonly about: readonly string[];
+  abstract lines(width: number, theme: Theme): readonly string[];
+  abstract actions(): Action[];
+  /** Returns the saved position, or undefined if another window has left this lab. */
+  protected abstract read(): Open | undefined;
+  /** Called after a command line has run. */
+  protected ran?(line: string, output: string): void;
+
   /** The page that is shown, which is an earlier one while the user rereads it. */
-  private viewed: number;
-  private readonly pages = new Map<number, PageView>();
-  work: WorkScreenState | undefined;
-  readonly about = ['help.steps'];
+  protected viewed: number;
+  protected work: WorkScreenState | undefined;
 
-  constructor(private readonly app: App) {
-    this.open = app.session.opened();
-    this.viewed = this.steps.page;
+  constructor(
+    protected readonly app: App,
+    protected open: Open,
+  ) {
+    this.viewed = open.steps.page;
   }
 
-  private get steps(): StepView {
-    return this.open.steps as StepView;
+  protected get steps(): StepView {
+    return this.open.steps;
   }
 
-  private get page(): PageView {
-    const { viewed, open, app } = this;
-    const known = this.pages.get(viewed);
-    if (known) return known;
-    const isEmptyFinish = viewed > this.steps.count && !open.lab.finish;
-    const content = isEmptyFinish ? { text: app.translate('steps.done') } : labPageAt(open.lab, viewed);
-    const unfolded = viewed === this.steps.page ? open.hintsShown.length : 0;
-    const page = new PageView(content, app.translate('steps.folded'), unfolded);
-    this.pages.set(viewed, page);
-    return page;
-  }
-
-  get title(): string {
-    return `cka-lab: ${this.open.lab.title}`;
-  }
-
-  get text(): string {
-    return this.page.markdown;
-  }
-
-  lines(width: number, theme: Theme): readonly string[] {
-    return this.page.lines(width, theme);
-  }
-
-  clock(): string {
-    const { viewed, app } = this;
-    const { count, page } = this.steps;
-    if (viewed === 0 || viewed > count) return app.translate(viewed === 0 ? 'steps.intro' : 'steps.finished');
-    return app.translate(viewed < page ? 'steps.earlier' : 'steps.position', { n: viewed, of: count });
+  /** Opens the terminal. `commands` handles `cka-lab` at its prompt. */
+  protected createScreen(commands: LabCommands, options: Partial<AppScreen>): AppScreen {
+    const { app } = this;
+    const onExit = (): void => {
+      app.closeWork();
+      app.navigate('home');
+    };
+    const tabs = createWorkTerminal(app, onExit, {
+      labCommand: createLabCommandHandler(commands),
+      ...(this.ran && { ran: (line, _, output) => this.ran?.(line, output) }),
+    });
+    this.work = new WorkScreenState(this, tabs);
+    return workScreen(app, this.work, { ...options, close: () => tabs.close() });
   }
 
   /** Follows the session, which a command in another window can also move. Returns whether a new page has opened. */
-  refresh(): boolean {
+  protected refresh(): boolean {
     const { page } = this.steps;
-    const open = this.app.session.exam.isRunning ? undefined : this.app.session.current();
-    if (open?.steps && open.lab.id === this.open.lab.id) this.open = open;
+    this.open = this.read() ?? this.open;
     if (this.steps.page === page) return false;
     this.view(this.steps.page);
     for (const terminal of this.work?.tabs.all ?? []) terminal.applyLoginChanges();
     return true;
   }
 
-  private view(page: number): void {
+  protected view(page: number): void {
     this.viewed = page;
     this.work?.scroll(Number.NEGATIVE_INFINITY);
-    if (this.work) this.work.expanded = 'all';
     this.app.changed();
   }
 
-  private print(lines: readonly string[]): void {
-    if (lines.length > 0) this.work?.terminal.printMessage(lines.join('\n'));
-  }
-
-  private formatSetup({ output, problems }: SetupReport): string[] {
-    return [
-      ...(output === '' ? [] : [output]),
-      ...formatSetupProblems(problems).map((line) => this.app.theme.warning(line)),
-    ];
-  }
-
-  /** `isNew` is false if the terminal already shows the report from when the page opened. */
-  showSetup(isNew: boolean): void {
-    if (!isNew) return;
-    this.print(this.formatSetup(this.steps.setup));
-    if (this.steps.setup.problems.length > 0) this.app.showMessage(this.app.translate('steps.setupFailed'));
-  }
-
-  /** Completes the current page if possible. Returns the lines to print. */
-  private advance(): { passed: boolean; lines: string[] } {
-    const { session, theme, size } = this.app;
-    this.refresh();
-    const before = this.open;
-    if (this.steps.isFinished) return { passed: true, lines: [] };
-    const fromIntro = session.leaveIntro();
-    const score: LabScore | undefined = fromIntro ? undefined : session.check();
-    const hasMoved = this.refresh();
-    const result = score?.results.length ? renderStepScore(score, before, size.columns, theme) : [];
-    const setup = hasMoved ? this.formatSetup(fromIntro ?? this.steps.setup) : [];
-    if (!hasMoved && this.work) this.work.expanded = undefined;
-    return { passed: hasMoved, lines: [...result, ...setup] };
-  }
-
-  private skip(): void {
-    this.app.session.skipStep();
-    this.showSetup(this.refresh());
-  }
-
-  private unfold(): void {
-    const { page, work } = this;
-    const count = page.toggleFold();
-    if (this.viewed === this.steps.page && count > this.open.hintsShown.length) this.app.session.hint();
-    this.refresh();
-    if (count === 0 || !work) return;
-    work.reveal(
-      (lines) => lines.flatMap((line, i) => (stripStyles(line).startsWith('▾') ? [i] : [])).at(-1) ?? -1,
-      true,
-    );
-    work.expanded = 'all';
-  }
-
-  private typeBlock(direction: -1 | 1): void {
-    const { work } = this;
-    const block = work && this.page.selectBlock(direction, work.firstVisibleLine);
-    if (!block) return;
-    work.reveal((lines) => lines.findIndex((line) => line.includes(formatBlockLabel(block.number))));
-    work.expanded = undefined;
-    work.terminal.typeBlock(block);
-    if (block.action === 'copy') this.app.copy(block.code);
-  }
-
-  /** The action that leads on: to the next page, or after the last one, back to the course. */
-  private forwardAction(): Action {
-    const { app, viewed } = this;
-    const { page, isFinished } = this.steps;
-    const keys = { letter: 'n', keys: ['f2'], priority: 10 };
-    if (viewed < page) return { name: 'steps.next', ...keys, run: () => this.view(viewed + 1) };
-    if (isFinished) return { ...this.leaveAction(), ...keys };
-    const isCheck = this.open.lab.checks.length > 0;
-    const run = (): void =>
-      app.busy(app.translate(isCheck ? 'lab.checking' : 'steps.opening'), () => this.print(this.advance().lines));
-    return isCheck
-      ? { name: 'steps.check', letter: 'c', keys: ['f2'], priority: 10, run }
-      : { name: 'steps.next', ...keys, run };
-  }
-
-  private leaveAction(): Action {
+  protected get componentsAction(): Action {
     const { app } = this;
-    const directory = this.open.lab.source?.course;
-    const showCourse = (): void => {
-      const found = directory === undefined ? undefined : readScenarioOrCourse(directory);
-      if (found && 'course' in found) app.show(courseScreen(app, found.course));
-      else app.navigate('home');
-    };
-    const name = directory === undefined ? 'home' : 'steps.course';
-    return { name, letter: 'b', keys: ['f6'], priority: 4, run: () => app.busy('', showCourse) };
+    return { name: 'components', letter: 'v', keys: ['f9'], run: () => app.busy('', () => app.navigate('parts')) };
   }
-
-  private pageActions(): Action[] {
-    const { app, page } = this;
-    const blocks = [
-      { name: 'steps.type', letter: 'e', keys: ['alt-e', 'f4'], priority: 9, run: () => this.typeBlock(1) },
-      { name: 'steps.typePrevious', letter: 'u', run: () => this.typeBlock(-1) },
-    ];
-    const fold = {
-      name: page.hasFolded ? 'steps.unfold' : 'steps.fold',
-      letter: 'h',
-      keys: ['f3'],
-      priority: page.hasFolded ? 8 : undefined,
-      run: () => app.busy('', () => this.unfold()),
-    };
-    return [...(page.hasBlocks ? blocks : []), ...(page.foldCount > 0 ? [fold] : [])];
-  }
-
-  actions(): Action[] {
-    const { app, viewed } = this;
-    const { lab } = this.open;
-    const reset = (): void => app.busy(app.translate('lab.preparing', { title: lab.title }), () => this.reset());
-    const skip = (): void => app.busy(app.translate('steps.opening'), () => this.skip());
-    const notes = [
-      ...(lab.source ? formatPreflight(lab.source) : []),
-      ...formatSetupProblems(this.steps.setup.problems),
-    ];
-    const showNotes = (): void => app.read({ title: lab.title, lines: (width) => ['', ...wrapIndented(notes, width)] });
-    const previous = { name: 'steps.previous', letter: 'p', priority: 5, run: () => this.view(viewed - 1) };
-    return [
-      this.forwardAction(),
-      ...this.pageActions(),
-      ...(viewed > (lab.intro ? 0 : 1) ? [previous] : []),
-      ...(viewed === this.steps.page && lab.checks.length > 0
-        ? [{ name: 'steps.skip', letter: 's', run: () => app.confirm(app.translate('steps.skip'), skip) }]
-        : []),
-      ...(notes.length > 0 ? [{ name: 'steps.warnings', letter: 'd', run: showNotes }] : []),
-      { name: 'lab.reset', letter: 'r', keys: ['f5'], run: () => app.confirm(app.translate('lab.reset'), reset) },
-      { ...this.leaveAction(), ...(viewed > this.steps.count ? { priority: undefined } : {}) },
-      { name: 'components', letter: 'v', keys: ['f9'], run: () => app.busy('', () => app.navigate('parts')) },
-    ];
-  }
-
-  private reset(): void {
-    this.app.closeWork();
-    this.app.session.reset();
-    this.app.work('lab', this.open.lab.id);
-  }
-
-  private readonly advanceCommand: LabCommands['check'] = (isTerminal) => {
-    const { passed, lines } = this.advance();
-    const stdout = lines.map((line) => `${line}\n`).join('');
-    return { status: passed ? 0 : 1, stdout: isTerminal ? stdout : stripStyles(stdout) };
-  };
-
-  readonly commands: LabCommands = {
-    check: this.advanceCommand,
-    next: this.advanceCommand,
-    hint: () => {
-      if (!this.page.hasFolded) throw new Error(this.app.translate('steps.noHints'));
-      this.unfold();
-      return { status: 0 };
-    },
-    task: (isTerminal) => {
-      if (isTerminal && this.work) showWholeTask(this.app, this.work);
-      return { status: 0, stdout: isTerminal ? '' : `${stripStyles(this.lines(80, this.app.theme).join('\n'))}\n` };
-    },
-  };
-}
-
-export function stepsScreen(app: App): AppScreen {
-  const isNew = app.session.terminal() === undefined;
-  const assignment = new StepsAssignment(app);
-  const left = (): void => {
-    app.closeWork();
-    app.navigate('home');
-  };
-  const tabs = createWorkTerminal(app, left, { labCommand: createLabCommandHandler(assignment.commands) });
-  const work = new WorkScreenState(assignment, tabs);
-  assignment.work = work;
-  assignment.showSetup(isNew);
-  const follow = (): void => assignment.showSetup(assignment.refresh());
-  return workScreen(app, work, { isOfLab: true, shown: follow, tick: follow, close: () => tabs.close() });
 }

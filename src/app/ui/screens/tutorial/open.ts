@@ -9,6 +9,6 @@ export const openTutorial = (app: App, id?: string): void =>
       const { tutorial } = app.session;
       if (!tutorial.isPossible) throw new Error(app.translate('tutorial.impossible'));
       tutorial.enter(id);
-      app.work('tutorial', `tutorial/${tutorial.view().tutorial.id}`);
+      app.work('tutorial', `tutorial/${tutorial.current().lab.id}`);
     }),
   );

@@ -1,5 +1,6 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
-import type { Tutorial, TutorialView } from '#practice/session/labs/index.ts';
+import type { OpenTutorial, Tutorial } from '#practice/session/labs/index.ts';
+import { commandsOf, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
@@ -7,8 +8,11 @@ import type { Theme } from '../../text/theme.ts';
 
 type Translations = App['deps']['words'];
 
-/** What the user has done since entering a step. */
-export interface StepActivity {
+/** A step, its status, and what the user has done since entering it. */
+export interface ShownStep extends Pick<OpenTutorial, 'unmet'> {
+  tutorial: Tutorial;
+  step: Tutorial['steps'][number];
+  done?: StepView['done'] | undefined;
   /** The number of command lines that have run. Unmet conditions are normally shown only after the first. */
   commands: number;
   /** The help that the user requested for a step whose commands are hidden. */
@@ -27,59 +31,55 @@ export const tutorialText = (words: Translations, tutorial: Tutorial, field: 'ti
 
 export const stepText = (
   words: Translations,
-  { tutorial, step }: TutorialView,
-  field: 'title' | 'instructions' | 'explanation' | 'hint',
-): string => translateOr(words, tutorial, `steps.${step.id}.${field}`, step[field] ?? '');
+  { tutorial, step }: ShownStep,
+  field: 'title' | 'text' | 'explanation' | 'hints',
+): string => translateOr(words, tutorial, `steps.${step.id}.${field}`, [step[field] ?? []].flat().join(' '));
 
-export const isOnWrongHost = ({ step, waits }: TutorialView, remoteHost: string | undefined): boolean =>
-  step.host !== 'any' && step.host !== remoteHost && !waits;
+export const isOnWrongHost = ({ step, unmet, remoteHost }: ShownStep): boolean =>
+  step.host !== 'any' && step.host !== remoteHost && !unmet?.isPending;
 
 /** Returns the reason why the step is incomplete, or an empty string if it is not known. */
-function describeProblem(words: Translations, view: TutorialView, { commands, remoteHost }: StepActivity): string {
-  const { tutorial, step, done, lacks, remove, waits } = view;
-  if (done || step.type.length === 0) return '';
-  if (isOnWrongHost(view, remoteHost))
+function describeProblem(words: Translations, shown: ShownStep): string {
+  const { tutorial, step, done, unmet, commands, remoteHost } = shown;
+  if (done || !step.solution) return '';
+  if (isOnWrongHost(shown))
     return words.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', { host: remoteHost ?? step.host ?? '' });
-  if (lacks === undefined) return commands >= step.type.length ? words.format('tutorial.unexpectedOutput') : '';
-  if ((commands === 0 && !waits) || (remove && !step.hint)) return '';
-  const what = translateOr(words, tutorial, `expectations.${lacks}`, tutorial.expectations[lacks] ?? lacks);
+  if (!unmet) return commands >= commandsOf(step.solution).length ? words.format('tutorial.unexpectedOutput') : '';
+  if ((commands === 0 && !unmet.isPending) || (unmet.remove && !step.hints)) return '';
+  const name = unmet.expectation;
+  const what = translateOr(words, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
   return words.format('tutorial.missing', { what });
 }
 
 /** Returns what the user should do next: a sentence and the commands that follow it. */
-function describeNextAction(words: Translations, view: TutorialView, { help }: StepActivity): [string, ...string[]] {
-  const { step, done, remove, instead, waits } = view;
+function describeNextAction(words: Translations, shown: ShownStep): [string, ...string[]] {
+  const { step, done, unmet, help } = shown;
+  const solution = commandsOf(step.solution);
   if (done) return [words.format('tutorial.already')];
-  if (step.type.length === 0) return [words.format('tutorial.wait')];
-  if (step.hint) {
-    if (help === 'answer') return [words.format('tutorial.answer'), ...(remove ? [remove] : []), ...step.type];
-    if (help === 'hint') return [words.format('tutorial.hint', { hint: stepText(words, view, 'hint') })];
+  if (solution.length === 0) return [words.format('tutorial.wait')];
+  if (step.hints) {
+    if (help === 'answer') return [words.format('tutorial.answer'), ...commandsOf(unmet?.remove), ...solution];
+    if (help === 'hint') return [words.format('tutorial.hint', { hint: stepText(words, shown, 'hints') })];
     return [words.format('tutorial.challenge')];
   }
-  if (waits && !step.output) return [''];
-  if (instead) return [words.format('tutorial.type'), instead];
-  if (remove) return [words.format('tutorial.differs'), remove, ...step.type];
-  return [words.format(step.type.length > 1 ? 'tutorial.typeEach' : 'tutorial.type'), ...step.type];
+  if (unmet?.isPending && !step.output) return [''];
+  if (unmet?.instead) return [words.format('tutorial.type'), unmet.instead];
+  if (unmet?.remove) return [words.format('tutorial.differs'), unmet.remove, ...solution];
+  return [words.format(solution.length > 1 ? 'tutorial.typeEach' : 'tutorial.type'), ...solution];
 }
 
-export function renderStep(
-  words: Translations,
-  view: TutorialView,
-  activity: StepActivity,
-  width: number,
-  theme: Theme,
-): string[] {
+export function renderStep(words: Translations, shown: ShownStep, width: number, theme: Theme): string[] {
   const render = (markdown: string): readonly string[] => renderMarkdown(markdown, width, theme);
-  const title = stepText(words, view, 'title');
-  if (view.done === 'here' || (view.done && view.step.type.length === 0))
-    return [theme.title(`✓ ${title}`), '', ...render(stepText(words, view, 'explanation'))];
-  const [sentence, ...commands] = describeNextAction(words, view, activity);
+  const title = stepText(words, shown, 'title');
+  if (shown.done === 'here' || (shown.done && !shown.step.solution))
+    return [theme.title(`✓ ${title}`), '', ...render(stepText(words, shown, 'explanation'))];
+  const [sentence, ...commands] = describeNextAction(words, shown);
   return [
     theme.title(title),
     '',
-    ...render(stepText(words, view, 'instructions')),
+    ...render(stepText(words, shown, 'text')),
     '',
-    ...render(describeProblem(words, view, activity)),
+    ...render(describeProblem(words, shown)),
     ...render(sentence),
     ...renderCodeLines(commands, width, theme),
   ];

@@ -1,0 +1,195 @@
+kind: tutorial
+id: configuration
+order: 6
+title: ConfigMaps and Secrets
+summary: Keep settings and passwords out of the image, and pass them to containers as variables or files.
+minutes: 12
+kubernetes: current
+skills: [configmaps, secrets]
+drills: [dr-cm-literal, dr-cm-file-key, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm]
+lab: wl-config-env-and-files
+cleanup:
+  - kubectl delete deployment portal --ignore-not-found --wait=false
+  - kubectl delete pod db-client --ignore-not-found --wait=false
+  - kubectl delete configmap portal-settings --ignore-not-found
+  - kubectl delete secret db-login portal-api --ignore-not-found
+steps:
+  - id: configmap
+    title: Create a ConfigMap
+    text: >-
+      The same image should run in every environment, so its settings are stored separately. A ConfigMap holds settings as
+      keys and values. Create one with the key `COLOR`.
+    given: [tutorial/portal.yaml]
+    prepare: [kubectl apply -f tutorial/portal.yaml]
+    solution: kubectl create configmap portal-settings --from-literal=COLOR=blue
+    remove: kubectl delete configmap portal-settings
+    checks:
+      - kind: object
+        resource: configmaps
+        namespace: default
+        name: portal-settings
+        conditions:
+          - {that: 'object.?data.?COLOR.orValue("") == "blue"', expect: blue}
+    explanation: >-
+      Repeat `--from-literal` for more keys, or use `--from-file` to store a whole file under one key. A ConfigMap has no
+      effect until a Pod in the same namespace refers to it.
+  - id: env
+    title: Pass it as environment variables
+    text: >-
+      This tutorial started a Deployment named `portal`. Add each key of the ConfigMap to its container as an environment
+      variable.
+    solution: kubectl set env deployment portal --from=configmap/portal-settings
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: portal
+        conditions:
+          - that: >-
+              object.spec.template.spec.containers.exists(c,
+              c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.?name.orValue("") == "portal-settings") ||
+              c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue("") == "portal-settings"))
+            expect: env
+          - &available
+            that: >-
+              object.status.?observedGeneration.orValue(0) == object.metadata.generation &&
+              [object.status.?replicas.orValue(0), object.status.?updatedReplicas.orValue(0),
+              object.status.?availableReplicas.orValue(0)].all(n, n == object.spec.replicas)
+            expect: available
+    explanation: >-
+      The container now has an `env` entry with `valueFrom.configMapKeyRef`, which refers to the key instead of copying
+      its value. Because the Pod template changed, the Deployment replaced its Pod.
+  - id: printenv
+    title: Check the variable
+    text: Print the variable in the container. With `deploy/portal`, kubectl picks one of the Deployment's Pods for you.
+    solution: kubectl exec deploy/portal -- printenv COLOR
+    output: ['^blue$']
+    explanation: >-
+      The value is `blue`. The kubelet read the ConfigMap when it started the container. The application sees an ordinary
+      environment variable, and needs no knowledge of Kubernetes.
+  - id: change
+    title: Change the ConfigMap
+    text: Change the color to green, and print the variable again. `cm` is short for ConfigMap.
+    solution: |-
+      kubectl patch cm portal-settings -p '{"data": {"COLOR": "green"}}'
+      kubectl exec deploy/portal -- printenv COLOR
+    output: ['^(blue|green)$']
+    checks:
+      - kind: object
+        resource: configmaps
+        namespace: default
+        name: portal-settings
+        conditions:
+          - {that: 'object.?data.?COLOR.orValue("") == "green"', expect: green}
+    explanation: >-
+      The container still has the value `blue`. Environment variables are set once, when the container starts, and
+      changing a ConfigMap does not restart anything.
+  - id: restart
+    title: Restart the Pods
+    text: Replace the Pod, wait a few seconds, and print the variable again.
+    solution: |-
+      kubectl rollout restart deployment portal
+      kubectl exec deploy/portal -- printenv COLOR
+    output: ['^green$']
+    explanation: >-
+      The new container has the value `green`. `rollout restart` replaces the Pods with a rolling update. Use it after you
+      change a ConfigMap or Secret that supplies environment variables.
+  - id: secret
+    title: Create a Secret
+    text: >-
+      A Secret is like a ConfigMap, but is meant for passwords, tokens, and keys. The type `generic` holds any keys and
+      values.
+    solution: kubectl create secret generic db-login --from-literal=password=tulip42
+    remove: kubectl delete secret db-login
+    checks:
+      - kind: object
+        resource: secrets
+        namespace: default
+        name: db-login
+        conditions:
+          - {that: 'object.?data.?password.orValue("") == "dHVsaXA0Mg=="', expect: secret}
+    explanation: >-
+      Because Secrets are a separate type, you can let a user read ConfigMaps but not Secrets. `kubectl describe secret`
+      shows only the size of each value, and `-o yaml` shows the values in base64.
+  - id: decode
+    title: Decode the Secret
+    text: Extract the value of the key `password`, and decode it.
+    solution: kubectl get secret db-login -o jsonpath='{.data.password}' | base64 -d
+    output: ['^tulip42']
+    explanation: >-
+      The password appears just before the prompt, because it has no newline at the end. Base64 is an encoding, not
+      encryption. Anyone who has permission to read a Secret can read its values.
+  - id: manifest
+    title: Files instead of variables
+    text: A ConfigMap or Secret can also appear in a container as files. This requires a manifest. Read this example.
+    given: [tutorial/db-client.yaml]
+    solution: cat tutorial/db-client.yaml
+    output: ['secretName: db-login']
+    explanation: >-
+      Two parts are needed. `volumes` defines a volume named `login`, whose content comes from the Secret. `volumeMounts`
+      refers to that name, and makes the volume appear in the container at `/etc/db`. Braces are YAML's way to write
+      several fields on one line.
+  - id: mount
+    title: Read the mounted file
+    text: Create the Pod, wait a few seconds for it to start, and read the file.
+    solution: |-
+      kubectl apply -f tutorial/db-client.yaml
+      kubectl exec db-client -- cat /etc/db/password
+    output: ['^tulip42']
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: db-client
+        conditions:
+          - {that: 'object.metadata.name == "db-client"', expect: client}
+    explanation: >-
+      Each key became a file that contains the decoded value. Unlike environment variables, these files are updated
+      without a restart, about a minute after you change the Secret or ConfigMap.
+  - id: challenge
+    title: 'Your turn: pass a Secret to an application'
+    text: >-
+      Create a Secret named `portal-api` with the key `TOKEN` and the value `abc123`. Make the Deployment `portal` get the
+      environment variable `TOKEN` from this Secret.
+    hints:
+      - Create the Secret as you did before. `kubectl set env` also accepts `--from=secret/NAME`.
+    solution: |-
+      kubectl create secret generic portal-api --from-literal=TOKEN=abc123
+      kubectl set env deployment portal --from=secret/portal-api
+    remove: kubectl delete secret portal-api
+    also:
+      env-file: |-
+        echo TOKEN=abc123 > api.env && kubectl create secret generic portal-api --from-env-file=api.env
+        kubectl patch deployment portal -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","envFrom":[{"secretRef":{"name":"portal-api"}}]}]}}}}'
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: secrets
+        namespace: default
+        name: portal-api
+        conditions:
+          - {that: 'object.?data.?TOKEN.orValue("") == "YWJjMTIz"', expect: token}
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: portal
+        conditions:
+          - that: >-
+              object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == "TOKEN" &&
+              e.?valueFrom.?secretKeyRef.?name.orValue("") == "portal-api" && e.valueFrom.secretKeyRef.key == "TOKEN") ||
+              c.?envFrom.orValue([]).exists(e, e.?secretRef.?name.orValue("") == "portal-api" && !has(e.prefix)))
+            expect: reference
+          - *available
+    explanation: >-
+      Check the result with `kubectl exec deploy/portal -- printenv TOKEN`. If a variable refers to a Secret or key that
+      does not exist, the Pod does not start, and has the status `CreateContainerConfigError`.
+expectations:
+  blue: ConfigMap portal-settings with COLOR=blue
+  env: a variable from the ConfigMap in Deployment portal
+  available: the new Pod is ready (this takes a few seconds)
+  green: ConfigMap portal-settings with COLOR=green
+  secret: Secret db-login with password=tulip42
+  client: Pod db-client exists
+  token: Secret portal-api with TOKEN=abc123
+  reference: TOKEN from the Secret in Deployment portal

@@ -1,0 +1,181 @@
+kind: tutorial
+id: deployments
+order: 4
+title: Deployments
+summary: Keep several replicas running, scale them, roll out a new version, and roll back a bad one.
+minutes: 10
+kubernetes: current
+skills: [deployments, rollouts]
+drills: [dr-create-deploy, dr-scale, dr-set-image, dr-rollout-undo, dr-rollout-restart]
+lab: wl-rollout-undo-revision
+cleanup:
+  - kubectl delete deployment catalog checkout --ignore-not-found --wait=false
+steps:
+  - id: create
+    title: Create a Deployment
+    text: >-
+      A Pod that you create directly is not replaced if it is deleted. A Deployment keeps a number of identical Pods,
+      called replicas, running. Create one with 2 replicas.
+    solution: kubectl create deployment catalog --image=nginx:1.27 --replicas=2
+    remove: kubectl delete deployment catalog
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - {that: 'object.spec.replicas == 2 && object.spec.template.spec.containers[0].image == "nginx:1.27"', expect: created}
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - &available
+            that: >-
+              object.status.?observedGeneration.orValue(0) == object.metadata.generation &&
+              [object.status.?replicas.orValue(0), object.status.?updatedReplicas.orValue(0),
+              object.status.?availableReplicas.orValue(0)].all(n, n == object.spec.replicas)
+            expect: available
+    explanation: >-
+      The Deployment stores the number of replicas and a Pod template, from which all of its Pods are created. kubectl
+      added the label `app=catalog` to the template. The Deployment uses this label to recognize its Pods.
+  - id: owned
+    title: See what was created
+    text: List three types of objects at once. `deploy` is short for Deployments, and `rs` for ReplicaSets.
+    solution: kubectl get deploy,rs,pods -l app=catalog
+    output: ['^replicaset.apps/catalog-', '^pod/catalog-']
+    explanation: >-
+      The Deployment created a ReplicaSet, and the ReplicaSet created the Pods. Each name starts with the name of its
+      owner. A ReplicaSet keeps the Pods of one version of the template running. READY `2/2` on the Deployment means that
+      both replicas are ready.
+  - id: scale
+    title: Scale the Deployment
+    text: To handle more traffic, change the desired number of replicas.
+    solution: kubectl scale deployment catalog --replicas=3
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - {that: object.spec.replicas == 3, expect: scaled}
+          - *available
+    explanation: >-
+      The ReplicaSet had 2 Pods and needed 3, so it created one. It does the same when a Pod is deleted or its node fails.
+      Run `kubectl get pods` and compare the values in the AGE column.
+  - id: update
+    title: Roll out a new version
+    text: >-
+      Change the image in the Pod template. The argument has the form `CONTAINER=IMAGE`. kubectl named the container
+      `nginx`, after its image.
+    solution: kubectl set image deployment catalog nginx=nginx:1.28
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - &current {that: 'object.spec.template.spec.containers[0].image == "nginx:1.28"', expect: updated}
+    explanation: >-
+      Any change to the Pod template starts a rollout. By default, it is a rolling update: the Deployment starts a new
+      Pod, waits until it is ready, and only then deletes an old one. The application stays available throughout.
+  - id: status
+    title: Wait for the rollout
+    text: '`image updated` does not mean that the new version works. `rollout status` waits until all replicas are replaced.'
+    solution: kubectl rollout status deployment catalog
+    output: ['"catalog" successfully rolled out']
+    explanation: >-
+      The last line is `successfully rolled out`. If the rollout was still in progress, the lines above it show each
+      stage. Use this command to verify every change to a Deployment.
+  - id: replicasets
+    title: One ReplicaSet per version
+    text: List the ReplicaSets again.
+    solution: kubectl get rs -l app=catalog
+    output: ['catalog-\w+ +0 +0 +0 ', 'catalog-\w+ +3 +3 ']
+    explanation: >-
+      There are now two. The rollout scaled the new ReplicaSet up to 3 and the old one down to 0. The Deployment keeps the
+      old one as a revision that you can return to. `kubectl rollout history deployment catalog` lists the revisions.
+  - id: break
+    title: Roll out a bad version
+    text: See what happens after a mistake. Set an image tag that does not exist.
+    solution: kubectl set image deployment catalog nginx=nginx:9.99
+    eventually: [failing]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - {that: 'object.spec.template.spec.containers[0].image == "nginx:9.99"', expect: broken}
+      - kind: object
+        resource: pods
+        namespace: default
+        selector: app=catalog
+        conditions:
+          - that: >-
+              objects.exists(p, p.status.?containerStatuses.orValue([]).exists(s,
+              s.state.?waiting.?reason.orValue("").matches("^ErrImage|^ImagePull")))
+            expect: failing
+    explanation: >-
+      kubectl reports `image updated` as before. The API server does not check whether an image exists. The problem
+      appears only when a node tries to pull it.
+  - id: stuck
+    title: The rollout stops
+    text: List the Pods to see how far the rollout got.
+    solution: kubectl get pods -l app=catalog
+    output: ['catalog-\S+ +0/1 +(ErrImagePull|ImagePullBackOff)']
+    explanation: >-
+      One new Pod has the status `ErrImagePull` or `ImagePullBackOff`. It never becomes ready, so the Deployment does not
+      delete any old Pods, and all 3 are still `Running`. Kubernetes does not roll back by itself.
+  - id: undo
+    title: Roll back
+    text: Return to the previous revision.
+    solution: kubectl rollout undo deployment catalog
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions: [*current, *available]
+    explanation: >-
+      The Deployment restored the template with `nginx:1.28` and deleted the failing Pod. To return to an older version,
+      find its number with `kubectl rollout history`, and add `--to-revision=NUMBER`.
+  - id: challenge
+    title: 'Your turn: update and scale'
+    text: >-
+      The Deployment `checkout` has one replica of `nginx:1.27`. Change it so that it runs 4 replicas of `nginx:1.28`.
+    given: [tutorial/checkout.yaml]
+    prepare: [kubectl apply -f tutorial/checkout.yaml]
+    hints:
+      - Use `kubectl set image` and `kubectl scale`. To find the name of the container, run `kubectl describe deployment checkout`.
+    solution: |-
+      kubectl set image deployment checkout server=nginx:1.28
+      kubectl scale deployment checkout --replicas=4
+    also:
+      manifest: |-
+        sed -i 's/1.27/1.28/; s/replicas: 1/replicas: 4/' tutorial/checkout.yaml
+        kubectl apply -f tutorial/checkout.yaml
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: checkout
+        conditions:
+          - {that: 'object.spec.template.spec.containers.all(c, c.image.matches("(^|/)nginx:1[.]28$"))', expect: updated}
+          - {that: object.spec.replicas == 4, expect: four}
+          - *available
+    explanation: >-
+      All 4 replicas run the new version. Always change the Deployment rather than its Pods, because a replacement Pod is
+      created from the template. For fields that have no command of their own, use `kubectl edit deployment NAME`.
+expectations:
+  created: Deployment catalog with 2 replicas of nginx:1.27
+  available: all replicas are ready (this takes a few seconds)
+  scaled: Deployment catalog with 3 replicas
+  updated: the image nginx:1.28 in the Pod template
+  broken: the image nginx:9.99 in the Pod template
+  failing: a new Pod (this takes a few seconds)
+  four: Deployment checkout with 4 replicas

@@ -1,0 +1,196 @@
+kind: tutorial
+id: pods
+order: 3
+title: Pods and manifests
+summary: Run a Pod, generate a manifest, and change the Pod with kubectl apply.
+minutes: 12
+kubernetes: current
+skills: [pods, manifests, api-discovery]
+drills: [dr-run-pod, dr-run-pod-env-port, dr-dryrun-yaml, dr-exec-file, dr-explain-pod-spec, dr-force-replace]
+lab: sn-pod-address-map
+cleanup:
+  - kubectl delete pod homepage blog sessions --ignore-not-found --wait=false
+steps:
+  - id: run
+    title: Run a Pod
+    text: >-
+      A Pod is the smallest unit that Kubernetes runs: one or more containers that share an IP address. A container starts
+      from an image, a packaged application. Run a Pod named `homepage` with the image of the nginx web server.
+    solution: kubectl run homepage --image=nginx:1.27
+    remove: kubectl delete pod homepage
+    eventually: [ready]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: homepage
+        conditions:
+          - {that: 'object.spec.containers[0].image == "nginx:1.27"', expect: homepage}
+      - kind: object
+        resource: pods
+        namespace: default
+        name: homepage
+        conditions:
+          - &ready {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+    explanation: >-
+      `pod/homepage created` means only that the API server stored the Pod. The scheduler then chose a node, and the
+      kubelet on that node pulled the image and started the container. Run `kubectl get pods` to see that it is `Running`.
+      The part of the image name after the colon is the tag, which selects a version.
+  - id: exec
+    title: Run a command in the container
+    text: >-
+      `kubectl exec` runs a command inside a container. Everything after `--` is that command. Check the version of nginx.
+    solution: kubectl exec homepage -- nginx -v
+    output: ['^nginx version: nginx/1\.27']
+    explanation: >-
+      The version matches the image's tag. The command ran in the container, which has its own files and programs. For an
+      interactive shell, use `kubectl exec -it homepage -- sh`, and leave it with `exit`.
+  - id: delete
+    title: Delete the Pod
+    text: Delete the Pod. The command waits until the container has stopped.
+    solution: kubectl delete pod homepage
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        conditions:
+          - {that: 'objects.all(p, p.metadata.name != "homepage")', expect: deleted}
+    explanation: >-
+      The Pod is gone, and nothing recreates it. Its settings are lost too, because they existed only in your command. To
+      keep the definition of an object, write it in a manifest: a YAML file that describes the object.
+  - id: generate
+    title: Generate a manifest
+    text: >-
+      You rarely need to write a manifest from scratch. With `--dry-run=client`, kubectl builds the object but does not
+      create it, and `-o yaml` prints it. Save the result to a file.
+    prepare:
+      - ssh base 'su - candidate -c "mkdir -p tutorial; rm -f tutorial/blog.yaml"'
+    solution: kubectl run blog --image=nginx --dry-run=client -o yaml > tutorial/blog.yaml
+    checks:
+      - kind: file
+        path: tutorial/blog.yaml
+        as: yaml
+        conditions:
+          - {that: 'value.kind == "Pod" && value.metadata.name == "blog"', expect: generated}
+    explanation: >-
+      Nothing was printed, because `>` sent the output to the file, and no Pod exists yet. This is the fastest way to start
+      a manifest in the exam. It also works with `kubectl create` and `kubectl expose`.
+  - id: read
+    title: Read the manifest
+    text: Print the file. In YAML, indentation shows which field belongs to which, and a dash starts a list item.
+    solution: cat tutorial/blog.yaml
+    output: ['^kind: Pod$', '^  name: blog$']
+    explanation: >-
+      `apiVersion` and `kind` (at the top) identify the type. `metadata` has the name and the label `run: blog`. `spec` is
+      the desired state: a list of `containers`, each with an `image` and a `name`. Kubernetes fills in `status`, and uses
+      defaults for the fields that you omit.
+  - id: apply
+    title: Apply the manifest
+    text: '`kubectl apply` makes the cluster match a file. It creates the object if it does not exist.'
+    solution: kubectl apply -f tutorial/blog.yaml
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: blog
+        conditions:
+          - {that: 'object.metadata.name == "blog"', expect: blog}
+    explanation: >-
+      The output is `pod/blog created`. Unlike `kubectl run`, you can repeat this command safely: if the Pod exists,
+      `apply` changes only what differs from the file.
+  - id: update
+    title: Change the manifest
+    text: Replace the label and apply the file again. You can also edit the file with `vim` or `nano` instead of `sed`.
+    solution: |-
+      sed -i 's/run: blog/tier: web/' tutorial/blog.yaml
+      kubectl apply -f tutorial/blog.yaml
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: blog
+        conditions:
+          - {that: 'object.metadata.?labels.?tier.orValue("") == "web"', expect: updated}
+    explanation: >-
+      This time the output is `pod/blog configured`. `apply` added the new label and removed the one that is no
+      longer in the file, while the container kept running. Confirm this with `kubectl get pods --show-labels`.
+  - id: explain
+    title: Look up a field
+    text: >-
+      `kubectl explain` documents every field of a manifest, and is available in the exam. Look up `restartPolicy`, which
+      is in the `spec` of a Pod.
+    solution: kubectl explain pod.spec.restartPolicy
+    output: ['^FIELD: +restartPolicy']
+    explanation: >-
+      The output describes the field, and lists its possible values: `Always`, `Never`, and `OnFailure`. With
+      the default, `Always`, the kubelet restarts a container whenever it exits. If you do not know the name of a field,
+      list the candidates with `kubectl explain pod.spec`.
+  - id: immutable
+    title: Some changes are rejected
+    text: Change the restart policy to `Never` and apply the file again. Expect an error.
+    solution: |-
+      sed -i 's/Always/Never/' tutorial/blog.yaml
+      kubectl apply -f tutorial/blog.yaml
+    output: ['pod updates may not change fields']
+    explanation: >-
+      The error says that `pod updates may not change fields other than` the image and a few others. The lines with `-`
+      and `+` show the rejected change. Most of a Pod's `spec` is immutable: it cannot change after the Pod is created.
+  - id: replace
+    title: Replace the Pod
+    text: To change an immutable field, delete the Pod and create it again. `replace --force` does both.
+    solution: kubectl replace --force -f tutorial/blog.yaml
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: blog
+        conditions:
+          - {that: 'object.spec.restartPolicy == "Never"', expect: replaced}
+    explanation: >-
+      The old Pod was deleted, and a new one with the same name replaced it. The application was down in between. The next
+      tutorial introduces Deployments, which replace Pods for you without downtime.
+  - id: challenge
+    title: 'Your turn: create a Pod'
+    text: >-
+      Create a Pod named `sessions` that runs the image `redis:7` and has the label `tier=cache`. Use a single command or
+      a manifest, as you prefer.
+    hints:
+      - '`kubectl run` has the flag `--labels`. You can also label an existing Pod with `kubectl label`.'
+    solution: kubectl run sessions --image=redis:7 --labels=tier=cache
+    remove: kubectl delete pod sessions
+    also:
+      label: |-
+        kubectl run sessions --image=redis:7
+        kubectl label pod sessions tier=cache
+      manifest: |-
+        kubectl run sessions --image=docker.io/library/redis:7 --dry-run=client -o yaml > sessions.yaml
+        sed -i 's/run: sessions/tier: cache/' sessions.yaml
+        kubectl apply -f sessions.yaml
+    eventually: [ready]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: sessions
+        conditions:
+          - {that: 'object.spec.containers.exists(c, c.image.matches("(^|/)redis:7$"))', expect: sessions}
+      - kind: object
+        resource: pods
+        namespace: default
+        name: sessions
+        conditions:
+          - {that: 'object.metadata.?labels.?tier.orValue("") == "cache"', expect: label}
+          - *ready
+    explanation: >-
+      The Pod is running. Use a single command when its flags cover what you need. Otherwise, generate a manifest with
+      `--dry-run=client -o yaml`, edit it, and apply it.
+expectations:
+  homepage: Pod homepage with the image nginx:1.27
+  ready: the Pod is ready (this takes a few seconds)
+  deleted: Pod homepage is deleted
+  generated: the manifest of Pod blog in `tutorial/blog.yaml`
+  blog: Pod blog exists
+  updated: Pod blog with the label tier=web
+  replaced: Pod blog with the restart policy Never
+  sessions: Pod sessions with the image redis:7
+  label: the label tier=cache on Pod sessions

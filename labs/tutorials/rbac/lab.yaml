@@ -1,0 +1,178 @@
+kind: tutorial
+id: rbac
+order: 9
+title: Access control with RBAC
+summary: Grant permissions to users and ServiceAccounts with roles and bindings, and test them.
+minutes: 10
+kubernetes: current
+skills: [rbac, service-accounts]
+drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole]
+lab: ca-rbac-sa-deployer
+cleanup:
+  - kubectl delete namespace studio --ignore-not-found --wait=false
+  - kubectl delete clusterrolebinding mia-nodes --ignore-not-found
+  - kubectl delete clusterrole node-lister --ignore-not-found
+steps:
+  - id: whoami
+    title: Find out who you are
+    text: >-
+      For every request, the API server first determines who sent it (authentication), and then whether it is allowed
+      (authorization). Show your own identity.
+    given: [tutorial/studio.yaml]
+    prepare: [kubectl apply -f tutorial/studio.yaml]
+    solution: kubectl auth whoami
+    output: ['^Username ']
+    explanation: >-
+      You are `kubernetes-admin`, in the group `kubeadm:cluster-admins`, which is allowed to do everything. Both names come
+      from the client certificate in your kubeconfig file. Kubernetes has no objects for users or groups.
+  - id: forbidden
+    title: Act as another user
+    text: >-
+      An administrator can send a request as another user with `--as`. Try to list the Pods in the namespace `studio` as
+      the user `mia`. Expect an error.
+    solution: kubectl get pods -n studio --as=mia
+    output: ['User "mia" cannot list resource "pods"']
+    explanation: >-
+      With role-based access control (RBAC), everything is forbidden unless a rule allows it. The error names what a rule
+      would need: the user, the verb (`list`), the resource (`pods`), its API group, and the namespace.
+  - id: role
+    title: Create a Role
+    text: A Role is a set of permissions in one namespace. Each rule allows certain verbs on certain resources.
+    solution: kubectl create role pod-reader -n studio --verb=get,list --resource=pods
+    remove: kubectl delete role pod-reader -n studio
+    checks:
+      - kind: object
+        resource: roles.rbac.authorization.k8s.io
+        namespace: studio
+        name: pod-reader
+        conditions:
+          - {that: 'object.rules.exists(r, "pods" in r.resources && "get" in r.verbs && "list" in r.verbs)', expect: role}
+    explanation: >-
+      `get` reads one object by name, and `list` reads all objects of a type. The other common verbs are `watch`,
+      `create`, `update`, `patch`, and `delete`. A Role does not name any users, so mia has no permissions yet.
+  - id: bind
+    title: Bind the Role to the user
+    text: A RoleBinding grants a Role to users, groups, or ServiceAccounts, which are called its subjects.
+    solution: kubectl create rolebinding mia-pods -n studio --role=pod-reader --user=mia
+    remove: kubectl delete rolebinding mia-pods -n studio
+    checks:
+      - kind: object
+        resource: rolebindings.rbac.authorization.k8s.io
+        namespace: studio
+        name: mia-pods
+        conditions:
+          - {that: 'object.roleRef.name == "pod-reader" && object.?subjects.orValue([]).exists(s, s.name == "mia")', expect: binding}
+      - kind: authz
+        title: bound
+        user: mia
+        allow: [{verbs: [get, list], resources: [pods], namespace: studio}]
+    explanation: >-
+      The permission takes effect immediately. Kubernetes does not check that the user or the Role exists, so a typo in a
+      binding causes no error. Always test the result.
+  - id: allowed
+    title: Try again
+    text: Repeat the request that failed.
+    solution: kubectl get pods -n studio --as=mia
+    output: ['^gallery ']
+    explanation: >-
+      mia can now list the Pod `gallery`. The same request without `-n studio` is still forbidden, because a RoleBinding
+      applies only in its own namespace.
+  - id: cani
+    title: Test a permission safely
+    text: '`kubectl auth can-i` checks a permission without performing the action. Check whether mia can delete Pods.'
+    solution: kubectl auth can-i delete pods -n studio --as=mia
+    output: ['^no\b']
+    explanation: >-
+      The answer is `no`, because the Role has only `get` and `list`. RBAC has no rules that deny access: a user's
+      permissions are the sum of all bindings. `kubectl auth can-i --list` shows all of them.
+  - id: clusterrole
+    title: Create a ClusterRole
+    text: >-
+      Nodes and PersistentVolumes are not in any namespace, so a Role cannot grant access to them. This requires a
+      ClusterRole.
+    solution: kubectl create clusterrole node-lister --verb=list --resource=nodes
+    remove: kubectl delete clusterrole node-lister
+    checks:
+      - kind: object
+        resource: clusterroles.rbac.authorization.k8s.io
+        name: node-lister
+        conditions:
+          - {that: 'object.rules.exists(r, "nodes" in r.resources && "list" in r.verbs)', expect: clusterrole}
+    explanation: >-
+      A ClusterRole has the same kind of rules as a Role, but no namespace. Every cluster has some built-in ones, such as
+      `view`, `edit`, and `cluster-admin`.
+  - id: clusterbind
+    title: Grant it cluster-wide
+    text: A ClusterRoleBinding grants a ClusterRole in the whole cluster.
+    solution: kubectl create clusterrolebinding mia-nodes --clusterrole=node-lister --user=mia
+    remove: kubectl delete clusterrolebinding mia-nodes
+    checks:
+      - kind: object
+        resource: clusterrolebindings.rbac.authorization.k8s.io
+        name: mia-nodes
+        conditions:
+          - {that: 'object.roleRef.name == "node-lister" && object.?subjects.orValue([]).exists(s, s.name == "mia")', expect: clusterbinding}
+      - kind: authz
+        title: nodes
+        user: mia
+        allow: [{verbs: [list], resources: [nodes]}]
+    explanation: >-
+      `kubectl get nodes --as=mia` now works. The binding determines the scope: if you use a ClusterRole in a RoleBinding
+      instead, its rules apply only in the namespace of that RoleBinding.
+  - id: serviceaccount
+    title: Create a ServiceAccount
+    text: >-
+      A program in a Pod authenticates as a ServiceAccount. Unlike a user, a ServiceAccount is an object in a namespace.
+      Create one named `uploader`.
+    solution: kubectl create serviceaccount uploader -n studio
+    checks:
+      - kind: object
+        resource: serviceaccounts
+        namespace: studio
+        name: uploader
+        conditions:
+          - {that: 'object.metadata.name == "uploader"', expect: account}
+    explanation: >-
+      A Pod selects it with `spec.serviceAccountName`. To bind a role to it, use `--serviceaccount=studio:uploader` instead
+      of `--user`. To test its permissions, use its full username: `--as=system:serviceaccount:studio:uploader`.
+  - id: challenge
+    title: 'Your turn: grant a permission'
+    text: >-
+      Allow the ServiceAccount `uploader` to create ConfigMaps in the namespace `studio`. It must not be able to delete
+      them, or to create them in other namespaces.
+    hints:
+      - Create a Role and a RoleBinding, both with `-n studio`. Name the subject with `--serviceaccount=NAMESPACE:NAME`.
+    solution: |-
+      kubectl create role cm-creator -n studio --verb=create --resource=configmaps
+      kubectl create rolebinding uploader -n studio --role=cm-creator --serviceaccount=studio:uploader
+    also:
+      cluster-role: |-
+        kubectl create clusterrole writer --verb=create,get --resource=cm
+        kubectl -n studio create rolebinding writer --clusterrole=writer --user=system:serviceaccount:studio:uploader
+    checks:
+      - kind: authz
+        title: create
+        user: system:serviceaccount:studio:uploader
+        allow: [{verbs: [create], resources: [configmaps], namespace: studio}]
+      - kind: authz
+        title: delete
+        user: system:serviceaccount:studio:uploader
+        deny: [{verbs: [delete], resources: [configmaps], namespace: studio}]
+      - kind: authz
+        title: elsewhere
+        user: system:serviceaccount:studio:uploader
+        deny: [{verbs: [create], resources: [configmaps], namespace: default}]
+    explanation: >-
+      The ServiceAccount has the permission that it needs, and no more. Every RBAC task has the same three steps: define
+      the rules in a role, bind the role to a subject, and test with `kubectl auth can-i`.
+expectations:
+  role: Role pod-reader that can get and list Pods
+  binding: RoleBinding mia-pods in studio
+  clusterbinding: ClusterRoleBinding mia-nodes
+  bound: mia can get and list Pods in studio
+  clusterrole: ClusterRole node-lister that can list nodes
+  nodes: mia can list nodes
+  account: ServiceAccount uploader in studio
+  create: uploader can create ConfigMaps in studio
+  delete: uploader cannot delete ConfigMaps
+  elsewhere: uploader has no access in other namespaces

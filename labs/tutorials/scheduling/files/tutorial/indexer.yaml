@@ -1,0 +1,11 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: indexer}
+spec:
+  selector: {matchLabels: {app: indexer}}
+  template:
+    metadata: {labels: {app: indexer}}
+    spec:
+      nodeSelector: {disk: ssd}
+      containers:
+        - {name: nginx, image: 'nginx:1.27'}

@@ -1,0 +1,187 @@
+kind: tutorial
+id: scheduling
+order: 7
+title: Scheduling
+summary: Control where Pods run with node selectors, resource requests, taints, and tolerations.
+minutes: 12
+kubernetes: current
+skills: [pod-placement, resources, taints]
+drills: [dr-label-node, dr-node-selector, dr-set-resources, dr-taint-node, dr-untaint-node, dr-edit-toleration]
+lab: ts-pending-maintenance-leftovers
+cleanup:
+  - kubectl delete deployment indexer --ignore-not-found --wait=false
+  - kubectl delete pod trainer --ignore-not-found --wait=false
+  - kubectl label node node01 disk-
+  - kubectl label node node02 accelerator-
+steps:
+  - id: selector
+    title: Require a kind of node
+    text: >-
+      The scheduler assigns each new Pod to a node. A Pod can restrict the choice. Read this manifest of a Deployment that
+      needs a fast disk.
+    given: [tutorial/indexer.yaml]
+    solution: cat tutorial/indexer.yaml
+    output: ['nodeSelector: .*ssd']
+    explanation: >-
+      `nodeSelector`, in the `spec` of the Pod template, means that the Pod can run only on a node with the label
+      `disk=ssd`. Do not confuse it with the Deployment's `selector`, which selects Pods.
+  - id: pending
+    title: A Pod without a node
+    text: Apply the manifest and look at the Pod.
+    solution: |-
+      kubectl apply -f tutorial/indexer.yaml
+      kubectl get pods -l app=indexer
+    output: ['^indexer-\S+ +\d/1 ']
+    explanation: >-
+      The Pod is `Pending`: it exists in the API, but has no node, so no container was started. It stays in this state
+      until a suitable node is available.
+  - id: events
+    title: Find out why
+    text: The scheduler records the reason in an event. The events are at the end of the Pod's description.
+    solution: kubectl describe pod -l app=indexer | tail -4
+    output: ['FailedScheduling .*affinity/selector']
+    explanation: >-
+      The `FailedScheduling` event accounts for every node. The two worker nodes `didn't match Pod's node
+      affinity/selector`. The control plane node has a taint, which you will learn about in a moment.
+  - id: label
+    title: Label a node
+    text: Nodes have labels like any other object. Give node01 the label that the Pod requires.
+    solution: kubectl label node node01 disk=ssd
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: nodes
+        name: node01
+        conditions:
+          - {that: 'object.metadata.labels.?disk.orValue("") == "ssd"', expect: label}
+      - &running
+        kind: object
+        resource: pods
+        namespace: default
+        selector: app=indexer
+        conditions:
+          - {that: 'objects.exists(p, p.status.phase == "Running")', expect: running}
+    explanation: >-
+      The scheduler noticed the change and assigned the waiting Pod to node01. You did not have to recreate it. Confirm
+      this in the NODE column of `kubectl get pods -o wide`.
+  - id: requests
+    title: Request resources
+    text: A request is the amount of CPU or memory that is reserved for a container. Request 16 CPUs, and check the events.
+    solution: |-
+      kubectl set resources deployment indexer --requests=cpu=16
+      kubectl events | grep Insufficient
+    output: ['Insufficient cpu']
+    explanation: >-
+      The new Pod is `Pending` because of `Insufficient cpu`: node01 has only 2 CPUs. The scheduler compares requests
+      with what other Pods have not yet reserved, and ignores actual usage. `kubectl describe node node01` shows the
+      reservations under `Allocated resources`.
+  - id: fit
+    title: Make the Pod fit
+    text: CPU is usually requested in millicores. `100m` is a tenth of a CPU.
+    solution: kubectl set resources deployment indexer --requests=cpu=100m
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: indexer
+        conditions:
+          - {that: 'object.spec.template.spec.containers[0].resources.?requests.?cpu.orValue("") == "100m"', expect: request}
+      - kind: object
+        resource: pods
+        namespace: default
+        selector: app=indexer
+        conditions:
+          - {that: 'size(objects) == 1 && objects[0].status.phase == "Running" && objects[0].spec.containers[0].resources.?requests.hasValue()', expect: running}
+    explanation: >-
+      This Pod fits, so the rollout completed. A limit (`--limits`) is different from a request: it caps what a running
+      container can use. A container is throttled at its CPU limit, and killed if it exceeds its memory limit.
+  - id: taint
+    title: Taint a node
+    text: >-
+      A node selector attracts a Pod to certain nodes. A taint does the opposite: it keeps Pods away from a node. A taint
+      has the form `KEY=VALUE:EFFECT`. Reserve node01 for one team.
+    solution: kubectl taint node node01 team=search:NoSchedule
+    checks:
+      - kind: object
+        resource: nodes
+        name: node01
+        conditions:
+          - {that: 'object.spec.?taints.orValue([]).exists(t, t.key == "team" && t.?value.orValue("") == "search" && t.effect == "NoSchedule")', expect: taint}
+    explanation: >-
+      The effect `NoSchedule` applies only to new Pods, so `indexer` keeps running. `NoExecute` would also evict running
+      Pods. The control plane node has a `NoSchedule` taint too, which is why your Pods never run there.
+  - id: repelled
+    title: New Pods are kept away
+    text: Delete the Pod so that the Deployment creates a new one, and check its events.
+    solution: |-
+      kubectl delete pod -l app=indexer
+      kubectl describe pod -l app=indexer | tail -4
+    output: ['FailedScheduling .*2 node\(s\) had untolerated taint']
+    explanation: >-
+      Now two nodes have an `untolerated taint`, and the third does not match the node selector. A node must meet all of a
+      Pod's requirements, so the replacement is `Pending`.
+  - id: tolerate
+    title: Tolerate the taint
+    text: A toleration lets a Pod ignore a taint. This version of the manifest has one. Look at it and apply it.
+    given: [tutorial/tolerant.yaml]
+    solution: |-
+      tail -4 tutorial/tolerant.yaml
+      kubectl apply -f tutorial/tolerant.yaml
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: indexer
+        conditions:
+          - {that: 'object.spec.template.spec.?tolerations.orValue([]).exists(t, t.?key.orValue("") == "team")', expect: toleration}
+      - *running
+    explanation: >-
+      The toleration has the key, value, and effect of the taint, so the Pod runs on node01 again. A toleration only
+      permits a node, and does not select it. To dedicate a node to a workload, use both a taint and a node selector.
+  - id: untaint
+    title: Remove the taint
+    text: To remove a taint or a label, add a minus sign to its key.
+    solution: kubectl taint node node01 team-
+    repairs: true
+    checks:
+      - kind: object
+        resource: nodes
+        name: node01
+        conditions:
+          - {that: '!object.spec.?taints.orValue([]).exists(t, t.key == "team")', expect: untainted}
+    explanation: >-
+      node01 accepts all Pods again. To see the taints of every node, run `kubectl describe nodes | grep Taints`.
+  - id: challenge
+    title: 'Your turn: get a Pod scheduled'
+    text: The new Pod `trainer` is `Pending`. Find out why, and get it running on node02.
+    given: [tutorial/trainer.yaml]
+    prepare: [kubectl apply -f tutorial/trainer.yaml]
+    hints:
+      - Run `kubectl describe pod trainer`, and read its events and the line `Node-Selectors`. Which label does node02 lack?
+    solution: kubectl label node node02 accelerator=gpu
+    also:
+      hostname: |-
+        sed -i 's|accelerator: gpu|kubernetes.io/hostname: node02|' tutorial/trainer.yaml
+        kubectl replace --force -f tutorial/trainer.yaml
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: trainer
+        conditions:
+          - {that: 'object.spec.?nodeName.orValue("") == "node02"', expect: placed}
+          - {that: 'object.status.phase == "Running"', expect: running}
+    explanation: >-
+      The Pod is running on node02. For any `Pending` Pod, read the `FailedScheduling` event, and then change either the
+      Pod's requirements or the nodes.
+expectations:
+  label: the label disk=ssd on node01
+  running: the Pod is running (this takes a few seconds)
+  request: a CPU request of 100m in Deployment indexer
+  taint: the taint team=search:NoSchedule on node01
+  toleration: a toleration in Deployment indexer
+  untainted: node01 without the taint team
+  placed: Pod trainer is assigned to node02

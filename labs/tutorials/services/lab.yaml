@@ -1,0 +1,158 @@
+kind: tutorial
+id: services
+order: 5
+title: Services and DNS
+summary: Give a group of Pods a stable address and a DNS name, and make it reachable from outside the cluster.
+minutes: 12
+kubernetes: current
+skills: [services, endpoints, service-dns, external-services]
+drills: [dr-expose-clusterip, dr-expose-nodeport, dr-svc-type-change, dr-endpoints-count, dr-temp-pod-curl]
+lab: sn-clusterip-endpoints-file
+cleanup:
+  - kubectl delete deployment,service menu orders --ignore-not-found --wait=false
+  - kubectl delete pod visitor --ignore-not-found --wait=false
+steps:
+  - id: addresses
+    title: Every Pod has an IP address
+    text: >-
+      This tutorial started a Deployment named `menu`, a web server with 2 replicas, and a Pod named `visitor` to use as a
+      client. Look at the IP addresses of the `menu` Pods.
+    given: [tutorial/menu.yaml]
+    prepare: [kubectl apply -f tutorial/menu.yaml]
+    solution: kubectl get pods -l app=menu -o wide
+    output: ['^menu-.* \d+\.\d+\.\d+\.\d+ ']
+    explanation: >-
+      Each Pod has its own address in the IP column, and other Pods can connect to it from any node. However, a replacement
+      Pod gets a new address, so a client cannot rely on these.
+  - id: expose
+    title: Create a Service
+    text: >-
+      A Service provides one stable address for a group of Pods. `--port` is the port that clients connect to, and
+      `--target-port` is the port on which the containers listen.
+    solution: kubectl expose deployment menu --port=80 --target-port=8080
+    remove: kubectl delete service menu
+    checks:
+      - kind: object
+        resource: services
+        namespace: default
+        name: menu
+        conditions:
+          - {that: 'object.spec.ports.exists(p, p.port == 80 && p.targetPort == 8080)', expect: service}
+    explanation: >-
+      `expose` created a Service with the name of the Deployment, and copied the Deployment's label selector, `app=menu`.
+      The Service is not linked to the Deployment. It sends traffic to any ready Pod in its namespace that has this label.
+  - id: clusterip
+    title: Look at the Service
+    text: Show the Service. `svc` is the short name of the type.
+    solution: kubectl get svc menu
+    output: ['^menu +ClusterIP ']
+    explanation: >-
+      The TYPE is `ClusterIP`, the default, which is reachable only from inside the cluster. The address under CLUSTER-IP
+      stays the same for as long as the Service exists. PORT(S) shows the port for clients.
+  - id: endpoints
+    title: Find the endpoints
+    text: >-
+      The Pods behind a Service are its endpoints. Kubernetes lists them in EndpointSlice objects, and `describe` shows
+      them with the Service.
+    solution: kubectl describe svc menu
+    output: ['^Endpoints: +[\d.]+:8080']
+    explanation: >-
+      The line `Endpoints` has the two Pod addresses from the first step, each with the target port 8080. Kubernetes
+      updates this list as Pods come and go. When a Service does not work, check this line first.
+  - id: connect
+    title: Connect by name
+    text: >-
+      Clients do not need the Service's IP address, because its name works as a hostname. Send a request from the Pod
+      `visitor`. `wget -qO-` prints the response.
+    solution: kubectl exec visitor -- wget -qO- http://menu
+    output: ['^Soup of the day']
+    explanation: >-
+      One of the two Pods responded. The client connected to port 80 of the cluster IP, and rules that kube-proxy
+      maintains on every node forwarded the connection to port 8080 of an endpoint.
+  - id: dns
+    title: Look up the DNS name
+    text: >-
+      CoreDNS, the cluster's DNS server, has a record for every Service. The full name is
+      `SERVICE.NAMESPACE.svc.cluster.local`. Look it up.
+    solution: kubectl exec visitor -- nslookup menu.default.svc.cluster.local
+    output: ['^Name:\s+menu\.default\.svc\.cluster\.local']
+    explanation: >-
+      `Server` is the address of CoreDNS, and the last `Address` is the cluster IP of your Service. The short name `menu`
+      works only for clients in the same namespace. From another namespace, use `menu.default` or the full name.
+  - id: empty
+    title: A Service without endpoints
+    text: Remove all `menu` Pods, and then send the request again. Expect an error.
+    solution: |-
+      kubectl scale deployment menu --replicas=0
+      kubectl exec visitor -- wget -qO- http://menu
+    output: ['Connection refused']
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: menu
+        conditions:
+          - {that: object.spec.replicas == 0, expect: empty}
+    explanation: >-
+      The name still resolves, as the IP address in the error shows, but the connection is refused because the Service has
+      no endpoints. You get the same error if the selector does not match the Pods' labels, or if no Pod is ready.
+  - id: restore
+    title: New Pods, same Service
+    text: Bring the Pods back, wait a few seconds, and send the request again.
+    solution: |-
+      kubectl scale deployment menu --replicas=2
+      kubectl exec visitor -- wget -qO- http://menu
+    output: ['^Soup of the day']
+    explanation: >-
+      These are new Pods with new IP addresses, but the client used the same name as before. The Pods became endpoints as
+      soon as they were ready, because they have the label `app=menu`.
+  - id: nodeport
+    title: Open a port on the nodes
+    text: A Service of type `NodePort` is also reachable from outside the cluster. Change the type, and show the Service.
+    solution: |-
+      kubectl patch svc menu -p '{"spec": {"type": "NodePort"}}'
+      kubectl get svc menu
+    output: ['^menu +NodePort ']
+    explanation: >-
+      PORT(S) now has a second number, between 30000 and 32767. This is the node port, and every node forwards it to the
+      Service. Try `curl node01:PORT` with that number. The type `LoadBalancer` goes one step further, and requests an
+      external IP address, usually from a cloud provider.
+  - id: challenge
+    title: 'Your turn: expose an application'
+    text: >-
+      The Pods of the new Deployment `orders` listen on port 5678. Make them reachable inside the cluster at
+      `http://orders`, on port 80.
+    given: [tutorial/orders.yaml]
+    prepare: [kubectl apply -f tutorial/orders.yaml]
+    hints:
+      - Use `kubectl expose` with both `--port` and `--target-port`. If you make a mistake, delete the Service and try again.
+    solution: kubectl expose deployment orders --port=80 --target-port=5678
+    remove: kubectl delete service orders
+    also:
+      create-service: kubectl create service clusterip orders --tcp=80:5678
+    eventually: [ready]
+    checks:
+      - kind: object
+        resource: services
+        namespace: default
+        name: orders
+        conditions:
+          - {that: 'object.spec.ports.exists(p, p.port == 80)', expect: orders}
+          - {that: 'object.spec.ports.exists(p, p.port == 80 && p.targetPort == 5678 && p.protocol == "TCP")', expect: target}
+          - {that: 'object.spec.?selector.?app.orValue("") == "orders" && size(object.spec.selector) == 1', expect: selector}
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: orders
+        conditions:
+          - {that: 'object.status.?readyReplicas.orValue(0) > 0', expect: ready}
+    explanation: >-
+      Test it with `kubectl exec visitor -- wget -qO- http://orders`. A Service works when three things are correct: its
+      selector matches the Pods' labels, its target port is the port of the application, and the Pods are ready.
+expectations:
+  service: Service menu with port 80 and target port 8080
+  empty: Deployment menu with 0 replicas
+  orders: Service orders with port 80
+  target: port 80 forwards to the port of the Pods
+  selector: a selector that matches the orders Pods
+  ready: a ready Pod (this takes a few seconds)

@@ -1,0 +1,169 @@
+kind: tutorial
+id: storage
+order: 8
+title: Persistent storage
+summary: Keep data after a Pod is deleted, with PersistentVolumeClaims, PersistentVolumes, and StorageClasses.
+minutes: 12
+kubernetes: current
+skills: [persistent-volumes, storage-classes, volumes, reclaim-policies]
+drills: [dr-pvc-bind, dr-pv-reclaim, dr-storageclass-default, dr-edit-emptydir]
+lab: st-static-pv-pod
+cleanup:
+  - kubectl delete pod notebook archiver --ignore-not-found --wait=false
+  - kubectl delete pvc notes archive --ignore-not-found --wait=false
+steps:
+  - id: write
+    title: Write a file in a container
+    text: >-
+      This tutorial started a Pod named `notebook`, which has no storage of its own. Give it a few seconds to start, and
+      then create a file in its container.
+    given: [tutorial/scratch.yaml]
+    prepare: [kubectl apply -f tutorial/scratch.yaml]
+    solution: kubectl exec notebook -- sh -c 'echo Buy milk | tee /mnt/todo'
+    output: ['^Buy milk$']
+    explanation: >-
+      `tee` printed the text and wrote it to `/mnt/todo`. The file is in the container's own file system, which starts as
+      a fresh copy of the image.
+  - id: lose
+    title: The file does not last
+    text: Recreate the Pod, wait a few seconds, and look for the file. Expect an error.
+    solution: |-
+      kubectl replace --force -f tutorial/scratch.yaml
+      kubectl exec notebook -- cat /mnt/todo
+    output: ['/mnt/todo: No such file']
+    explanation: >-
+      The file is gone. A container's files are lost whenever it is restarted or replaced. Data that must last belongs on a
+      PersistentVolume (PV), a piece of storage that exists independently of any Pod.
+  - id: class
+    title: List the StorageClasses
+    text: A StorageClass describes a kind of storage that the cluster can create on demand. `sc` is its short name.
+    solution: kubectl get sc
+    output: ['^local-path ']
+    explanation: >-
+      `local-path` is the default class. Its PROVISIONER, the program that creates the volumes, uses a directory on a node.
+      In a cloud, it would create a disk. Note the values `Delete` and `WaitForFirstConsumer`, whose effects you will see
+      in the next steps.
+  - id: manifest
+    title: Describe the storage that you need
+    text: You request storage with a PersistentVolumeClaim (PVC). There is no `kubectl create` command for it, so read this manifest.
+    given: [tutorial/pvc.yaml]
+    solution: cat tutorial/pvc.yaml
+    output: ['^kind: PersistentVolumeClaim']
+    explanation: >-
+      The PVC requests 1 GiB. The access mode `ReadWriteOnce` means that one node at a time can mount the volume for
+      reading and writing. The PVC has no `storageClassName`, so it gets the default class.
+  - id: claim
+    title: Create the PVC
+    text: Apply the manifest and look at the PVC.
+    solution: |-
+      kubectl apply -f tutorial/pvc.yaml
+      kubectl get pvc notes
+    output: ['^notes +Pending']
+    explanation: >-
+      The PVC is `Pending`, and its VOLUME column is empty. This is not an error. With `WaitForFirstConsumer`, the volume
+      is created only when a Pod uses the PVC, so that it can be placed on that Pod's node.
+  - id: mount
+    title: Use the PVC in a Pod
+    text: This version of the Pod uses the PVC. Read its manifest, and recreate the Pod.
+    given: [tutorial/notebook.yaml]
+    solution: |-
+      cat tutorial/notebook.yaml
+      kubectl replace --force -f tutorial/notebook.yaml
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: pods
+        namespace: default
+        name: notebook
+        conditions:
+          - {that: 'object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "notes")', expect: mounted}
+          - &running {that: 'object.status.phase == "Running"', expect: running}
+    explanation: >-
+      `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the container at
+      `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
+  - id: bound
+    title: The PVC is bound
+    text: List the PersistentVolumes.
+    solution: kubectl get pv
+    output: ['Bound +default/notes']
+    explanation: >-
+      The provisioner created a PV of `1Gi` with a generated name. This is called dynamic provisioning. The STATUS is
+      `Bound`, and CLAIM is `default/notes`: a PV belongs to exactly one PVC. PVCs are in a namespace, but PVs are not.
+  - id: rewrite
+    title: Write to the volume
+    text: Create the file again. This time, `/mnt` is on the volume.
+    solution: kubectl exec notebook -- sh -c 'echo Buy milk | tee /mnt/todo'
+    output: ['^Buy milk$']
+    explanation: >-
+      The application uses the volume like any other directory. Only the files below the mount path are persistent. The
+      rest of the container's file system is still temporary.
+  - id: survive
+    title: The file outlives the Pod
+    text: Recreate the Pod, wait a few seconds, and look for the file.
+    solution: |-
+      kubectl replace --force -f tutorial/notebook.yaml
+      kubectl exec notebook -- cat /mnt/todo
+    output: ['^Buy milk$']
+    explanation: >-
+      The file is still there. Deleting a Pod does not delete its PVC, so the new Pod mounted the same volume.
+  - id: reclaim
+    title: Delete the PVC
+    text: A PVC is not removed while a Pod uses it, so delete the Pod first.
+    solution: |-
+      kubectl delete pod notebook
+      kubectl delete pvc notes
+    eventually: [reclaimed]
+    checks:
+      - kind: object
+        resource: persistentvolumeclaims
+        namespace: default
+        conditions:
+          - {that: 'objects.all(c, c.metadata.name != "notes")', expect: deleted}
+      - kind: object
+        resource: persistentvolumes
+        conditions:
+          - that: 'objects.all(v, v.spec.?claimRef.?name.orValue("") != "notes" || v.spec.persistentVolumeReclaimPolicy != "Delete")'
+            expect: reclaimed
+    explanation: >-
+      The PV and its data were deleted too (run `kubectl get pv`), because its reclaim policy was `Delete`. With the policy
+      `Retain`, the PV would keep its data, and have the status `Released` until an administrator cleans it up.
+  - id: challenge
+    title: 'Your turn: provide storage for a Pod'
+    text: >-
+      The new Pod `archiver` is `Pending`, because the PVC that it uses does not exist. Find the name of that PVC, and
+      create it with a size of `2Gi`.
+    given: [tutorial/archiver.yaml]
+    prepare: [kubectl apply -f tutorial/archiver.yaml]
+    hints:
+      - The events in `kubectl describe pod archiver` name the PVC. Change the name and size in `tutorial/pvc.yaml`, and apply it.
+    solution: |-
+      sed -i 's/notes/archive/; s/1Gi/2Gi/' tutorial/pvc.yaml
+      kubectl apply -f tutorial/pvc.yaml
+    remove: kubectl delete pvc archive
+    also:
+      json: >-
+        echo
+        '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"archive"},"spec":{"storageClassName":"local-path",
+        "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"2048Mi"}}}}' | kubectl create -f -
+    eventually: [running]
+    checks:
+      - kind: object
+        resource: persistentvolumeclaims
+        namespace: default
+        name: archive
+        conditions:
+          - {that: 'quantity(object.spec.resources.requests.storage).compareTo(quantity("2Gi")) == 0', expect: archive}
+      - kind: object
+        resource: pods
+        namespace: default
+        name: archiver
+        conditions: [*running]
+    explanation: >-
+      The PVC is bound and the Pod is running. When a Pod waits for storage, follow the chain from the Pod to its PVC, and
+      from there to the StorageClass or PV. `kubectl describe pvc` shows why a PVC is not bound.
+expectations:
+  mounted: Pod notebook uses the PVC notes
+  running: the Pod is running (this takes a few seconds)
+  deleted: the PVC notes is deleted
+  reclaimed: the PV is deleted (this takes a few seconds)
+  archive: the PVC that the Pod uses, with a size of 2Gi

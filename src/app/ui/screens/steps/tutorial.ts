@@ -1,0 +1,181 @@
+// A tutorial in the sandbox's terminal: the next command to type and, once the step is complete, an explanation.
+import type { OpenTutorial } from '#practice/session/labs/index.ts';
+import { commandsOf, tutorialStepAt } from '#practice/session/labs/steps.ts';
+import type { App, AppScreen } from '../../context.ts';
+import type { Action } from '../../frame/actions.ts';
+import type { AppDeps } from '../../appDeps.ts';
+import { renderCodeLines } from '../../text/code.ts';
+import { renderMarkdown } from '../../text/markdown.ts';
+import type { Theme } from '../../text/theme.ts';
+import { stripStyles } from '../../text/width.ts';
+import { sandboxCommands } from '../lab/commands.ts';
+import { ComponentsPanel } from '../components/panel.ts';
+import { finishedTutorialScreen } from '../tutorial/finished.tsx';
+import { isOnWrongHost, renderStep, type ShownStep, stepText, tutorialText } from '../tutorial/text.ts';
+import { StepsScreen } from './screen.ts';
+
+class TutorialScreen extends StepsScreen<OpenTutorial> {
+  private watcher: ReturnType<AppDeps['watchTutorial']> | undefined;
+  private readonly components = new ComponentsPanel(this.app);
+  private activity: Pick<ShownStep, 'commands' | 'help'> = { commands: 0 };
+  readonly about = ['help.baseHost'];
+
+  /** The cluster is watched only while the screen is visible. */
+  start(): AppScreen {
+    const shown = (): void => {
+      this.watcher ??= this.app.deps.watchTutorial(() => this.showStatus());
+      this.showStatus();
+    };
+    const hidden = (): void => {
+      this.watcher?.close();
+      this.components.close();
+      this.watcher = undefined;
+    };
+    return this.createScreen(sandboxCommands(this.app), { ticks: false, leads: true, shown, hidden });
+  }
+
+  protected read(): OpenTutorial {
+    return this.app.session.tutorial.current();
+  }
+
+  protected override view(page: number): void {
+    this.activity = { commands: 0 };
+    super.view(page);
+  }
+
+  protected override ran(line: string, output: string): void {
+    // Connecting to the step's host, or leaving another one, is not an attempt at the step.
+    const isLogin = /^\s*(ssh +\S+|exit)\s*$/.test(line);
+    if (!isLogin || commandsOf(this.shown.step.solution).includes(line.trim())) this.activity.commands += 1;
+    if (!this.shown.done) this.app.session.tutorial.recordOutput(stripStyles(output).replaceAll('\r', ''));
+    this.watcher?.recheck();
+    this.showStatus();
+  }
+
+  private get shown(): ShownStep {
+    const { lab, unmet, steps } = this.open;
+    const done = this.viewed < steps.page ? 'here' : steps.done;
+    const remoteHost = this.work?.terminal.remoteHost;
+    const step = tutorialStepAt(lab, this.viewed);
+    return { tutorial: lab, step, done, unmet: done ? undefined : unmet, remoteHost, ...this.activity };
+  }
+
+  private showStatus(): void {
+    this.refresh();
+    const { shown } = this;
+    if (!shown.done && (shown.commands > 0 || shown.help || isOnWrongHost(shown))) this.work?.showEnd();
+    else this.work?.scroll(Number.NEGATIVE_INFINITY);
+    this.app.changed();
+  }
+
+  get title(): string {
+    const title = tutorialText(this.app.deps.words, this.open.lab, 'title');
+    return `cka-lab: ${this.app.translate('tutorial.title', { title, n: this.viewed, of: this.steps.count })}`;
+  }
+
+  get text(): string {
+    return stepText(this.app.deps.words, this.shown, 'text');
+  }
+
+  lines(width: number, theme: Theme): readonly string[] {
+    return renderStep(this.app.deps.words, this.shown, width, theme);
+  }
+
+  /** In a wide window, the components panel appears below the text. */
+  panel(width: number, height: number, theme: Theme): readonly string[] {
+    const text = [...this.lines(width, theme), ''];
+    return [...text, ...this.components.draw(width, height - text.length, theme)];
+  }
+
+  /** The actions that help to complete the current step. */
+  private stepActions(): Action[] {
+    const { done, unmet, step, help } = this.shown;
+    const { skip } = step;
+    if (skip && unmet?.isPending) {
+      const run = (): void => this.app.busy('...', () => this.watcher?.skip(skip));
+      return [{ name: 'tutorial.skip', params: { seconds: skip }, letter: 's', keys: ['f5'], priority: 9, run }];
+    }
+    if (done || !step.hints) return [];
+    const show = (kind: 'hint' | 'answer') => (): void => {
+      this.activity.help = kind;
+      this.showStatus();
+      if (this.work) this.work.expanded = 'all';
+    };
+    return [
+      { name: 'tutorial.hint', letter: 'h', priority: help ? undefined : 9, run: show('hint') },
+      { name: 'tutorial.answer', letter: 's', priority: help === 'hint' ? 9 : undefined, run: show('answer') },
+    ];
+  }
+
+  actions(): Action[] {
+    const { app, viewed } = this;
+    const { done } = this.shown;
+    const isLast = viewed === this.steps.count;
+    const next = (): void => {
+      if (!done) app.showMessage(app.translate('tutorial.notYet'));
+      else app.busy('', () => (isLast ? this.finish() : this.advance()));
+    };
+    const previous = (): void => app.busy('', () => this.view(Math.max(1, this.viewed - 1)));
+    const restart = (): void => app.confirm(app.translate('tutorial.confirmRestart'), () => this.restart());
+    const dashboard = (): void => app.busy('', () => app.navigate('dashboard'));
+    const leaveFor = (name: 'home' | 'tutorials') => (): void => this.leave(() => app.navigate(name));
+    const exit = (): void => this.leave(() => app.work('sandbox', 'sandbox'));
+    // In the other steps, F5 skips a wait.
+    const isAtAnEnd = viewed === 1 || (isLast && done !== undefined);
+    const nextName = isLast ? 'tutorial.finish' : 'tutorial.next';
+    return [
+      { name: nextName, letter: 'n', keys: ['f4'], priority: done ? 9 : undefined, run: next },
+      ...this.stepActions(),
+      { name: 'tutorial.previous', letter: 'p', keys: ['f3'], priority: viewed > 1 ? 7 : undefined, run: previous },
+      { name: 'tutorial.exit', letter: 'x', keys: ['f7'], priority: 6, run: exit },
+      { name: 'home', letter: 'b', keys: ['f6'], priority: 5, run: leaveFor('home') },
+      { name: 'tutorial.list', letter: 'l', priority: 4, run: leaveFor('tutorials') },
+      { name: 'tutorial.restart', letter: 'r', ...(isAtAnEnd ? { keys: ['f5'], priority: 1 } : {}), run: restart },
+      { name: 'dashboard', letter: 'd', keys: ['f2'], priority: 4, run: dashboard },
+      { ...this.componentsAction, priority: 4 },
+    ];
+  }
+
+  /** Shows the commands that restore anything the tutorial turned off, so that it does not surprise the user later. */
+  private leave(go: () => void): void {
+    const { app } = this;
+    app.busy('', () => {
+      const lines = app.session.tutorial.repairs();
+      go();
+      if (lines.length > 0)
+        app.read({
+          title: this.title,
+          lines: (width) => [
+            ...renderMarkdown(app.translate('tutorial.repairs'), width, app.theme),
+            '',
+            ...renderCodeLines(lines, width, app.theme),
+          ],
+        });
+    });
+  }
+
+  private restart(): void {
+    const { app } = this;
+    app.busy('...', () => {
+      app.closeWork();
+      app.deps.newCluster();
+      app.session.tutorial.restart();
+      app.work('tutorial', `tutorial/${this.open.lab.id}`);
+    });
+  }
+
+  private advance(): void {
+    if (this.viewed < this.steps.page) this.view(this.viewed + 1);
+    else this.app.session.tutorial.openNextStep();
+    this.showStatus();
+  }
+
+  private finish(): void {
+    const { app } = this;
+    app.show(finishedTutorialScreen(app, this.open.lab, app.session.tutorial.finish()));
+    app.closeWork();
+  }
+}
+
+/** Shows the tutorial that `openTutorial` entered. */
+export const tutorialScreen = (app: App): AppScreen => new TutorialScreen(app, app.session.tutorial.current()).start();

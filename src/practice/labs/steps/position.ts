@@ -1,0 +1,99 @@
+// The user's position in a lab that has steps. The open lab saves it as it is. Each tutorial keeps its own, which
+// names the step by its ID, because a later release can add or remove steps.
+import type { Instant } from '#lib/sim/index.ts';
+import { type Tutorial, tutorialStepAt } from './tutorial.ts';
+import type { SetupReport } from './types.ts';
+
+export interface StepPosition {
+  /** The furthest page that has opened. 0 is the introduction, and the page after the last step is the closing page. */
+  page: number;
+  /** Set if the step is complete, but the user has not moved on; `before` if it was complete when it opened. */
+  done?: 'here' | 'before';
+  /** The numbers of the steps that were skipped. */
+  skipped: readonly number[];
+  /** The number of hints that were shown in earlier steps. */
+  earlierHints: number;
+  /** The result of the current page's setup. */
+  setup: SetupReport;
+}
+
+export function positionAt(page: number, setup: SetupReport = { output: '', problems: [] }): StepPosition {
+  return { page, skipped: [], earlierHints: 0, setup };
+}
+
+interface SavedTutorialPosition extends Pick<StepPosition, 'done'> {
+  /** The ID of the tutorial. */
+  walk: string;
+  step: string;
+  /** Only in earlier releases: the last completed step, while the user reread `step`. */
+  passed?: string;
+  /** The user has moved past the last step. */
+  over?: true;
+}
+
+interface TutorialRecord {
+  /** The position at which the user switched to another tutorial. */
+  position?: SavedTutorialPosition;
+  /** When the tutorial was last finished. Earlier releases did not record it. */
+  finishedAt?: Instant;
+}
+
+export interface SavedTutorials {
+  /** The position in the tutorial that was opened last. */
+  walk?: SavedTutorialPosition;
+  tutorials?: Record<string, TutorialRecord>;
+}
+
+export type TutorialState = 'new' | 'started' | 'finished';
+
+const findSaved = ({ walk, tutorials }: SavedTutorials, id: string): SavedTutorialPosition | undefined =>
+  walk?.walk === id ? walk : tutorials?.[id]?.position;
+
+/** A step that a later release removed counts as the first one. */
+export function tutorialPositionOf(saved: SavedTutorials, { id, steps }: Tutorial): StepPosition {
+  const { step, passed = step, done } = findSaved(saved, id) ?? {};
+  return { ...positionAt(Math.max(1, steps.findIndex((one) => one.id === passed) + 1)), ...(done && { done }) };
+}
+
+/** A tutorial that the user is repeating counts as started. */
+export function tutorialStateOf(saved: SavedTutorials, id: string): TutorialState {
+  const position = findSaved(saved, id);
+  if (position) return position.over ? 'finished' : 'started';
+  return saved.tutorials?.[id]?.finishedAt === undefined ? 'new' : 'finished';
+}
+
+function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
+  draft.tutorials ??= {};
+  draft.tutorials[id] ??= {};
+  return draft.tutorials[id];
+}
+
+/** Makes this tutorial the current one, and keeps the position in the previous one. */
+export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, { page, done }: StepPosition): void {
+  if (draft.walk && draft.walk.walk !== tutorial.id) ensureRecord(draft, draft.walk.walk).position = draft.walk;
+  delete draft.tutorials?.[tutorial.id]?.position;
+  draft.walk = { walk: tutorial.id, step: tutorialStepAt(tutorial, page).id, ...(done && { done }) };
+}
+
+export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: Instant): void {
+  saveTutorialPosition(draft, tutorial, { ...positionAt(tutorial.steps.length), done: 'here' });
+  if (draft.walk) draft.walk.over = true;
+  ensureRecord(draft, tutorial.id).finishedAt = now;
+}
+
+/** Discards the positions in unfinished tutorials, whose steps depend on objects in the cluster. */
+export function forgetTutorialPositions(draft: SavedTutorials): void {
+  if (!draft.walk?.over) delete draft.walk;
+  for (const record of Object.values(draft.tutorials ?? {})) if (!record.position?.over) delete record.position;
+}
+
+/** Keeps the later finish time of each tutorial. Positions belong to a cluster, so they come from `own` only. */
+export function mergeTutorialRecords(own: SavedTutorials, other: SavedTutorials): Pick<SavedTutorials, 'tutorials'> {
+  const tutorials = new Map(Object.entries(own.tutorials ?? {}));
+  for (const [id, { finishedAt }] of Object.entries(other.tutorials ?? {})) {
+    const known = tutorials.get(id);
+    if (finishedAt !== undefined)
+      tutorials.set(id, { ...known, finishedAt: Math.max(finishedAt, known?.finishedAt ?? 0) });
+  }
+  return tutorials.size > 0 ? { tutorials: Object.fromEntries(tutorials) } : {};
+}

@@ -1,0 +1,197 @@
+// Lists the tutorials, and follows the user through the steps of one in the sandbox cluster.
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import { printable } from '#lib/formats/printable.ts';
+import { deepEqual } from '#lib/json.ts';
+import type { Cluster } from '#cluster/index.ts';
+import {
+  commandsOf,
+  findUnmetCondition,
+  finishTutorial,
+  forgetTutorialPositions,
+  matchesStepOutput,
+  positionAt,
+  saveTutorialPosition,
+  type StepPosition,
+  type Tutorial,
+  tutorialPositionOf,
+  type TutorialState,
+  tutorialStateOf,
+  type TutorialStep,
+  tutorialStepAt,
+  type UnmetCondition,
+} from '../../labs/index.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { createAnswerFileReader } from '../userFiles.ts';
+import { createLabWorld } from '../world.ts';
+import { openLabPage } from './pages.ts';
+import { type OpenSteps, viewSteps } from './steps.ts';
+
+export interface TutorialSummary {
+  tutorial: Tutorial;
+  state: TutorialState;
+  /** The 1-based number of the current step, if the tutorial is started. */
+  step?: number;
+  /** When the tutorial was last finished, if that is known. */
+  finishedAt?: number;
+}
+
+export interface OpenTutorial extends OpenSteps {
+  lab: Tutorial;
+  unmet?: UnmetCondition | undefined;
+}
+
+/** The sandbox has no working directory on the user's computer. */
+const readUserFile = (): undefined => undefined;
+
+export const checkTutorialStep = (cluster: Cluster, lab: Tutorial, step: TutorialStep): UnmetCondition | undefined =>
+  findUnmetCondition(lab, step, createLabWorld(cluster), createAnswerFileReader({}, readUserFile, cluster.state.base));
+
+/** Returns the commands that undo the changes with which the tutorial disabled components of the cluster. */
+export const listRepairs = (cluster: Cluster, lab: Tutorial): string[] =>
+  lab.steps
+    .filter((step) => step.repairs && checkTutorialStep(cluster, lab, { ...step, checks: step.checks.slice(0, 1) }))
+    .flatMap(({ solution }) => commandsOf(solution));
+
+export class TutorialRunner {
+  /** The result of the last check. */
+  private unmet: UnmetCondition | undefined;
+  /** Whether a command has printed the output that the current step requires. */
+  private hasOutput = false;
+  /** The tutorial that this runner entered. Another window may have opened a different one since. */
+  private entered: Tutorial | undefined;
+
+  constructor(private readonly store: SessionStore) {}
+
+  /** Returns the tutorials in teaching order. */
+  list(): TutorialSummary[] {
+    const progress = this.store.readProgress();
+    return this.store.tutorials().map((tutorial) => {
+      const state = tutorialStateOf(progress, tutorial.id);
+      const finishedAt = progress.tutorials?.[tutorial.id]?.finishedAt;
+      return {
+        tutorial,
+        state,
+        ...(state === 'started' ? { step: tutorialPositionOf(progress, tutorial).page } : {}),
+        ...(finishedAt === undefined ? {} : { finishedAt }),
+      };
+    });
+  }
+
+  /** Without an ID, returns the tutorial in progress, or else the next unfinished one, or else the first. */
+  find(id?: string): Tutorial {
+    const tutorials = this.store.tutorials();
+    const last = this.store.readProgress().walk;
+    const found =
+      id === undefined
+        ? (tutorials.find((one) => one.id === last?.walk && !last.over) ?? this.following(last?.walk) ?? tutorials[0])
+        : tutorials.find((one) => one.id === id);
+    if (found) return found;
+    const suggestion = didYouMean(id ?? '', [...tutorials.map((one) => one.id), 'list']);
+    throw new SessionError(
+      `Unknown tutorial "${printable(id ?? '')}".${suggestion} Run \`cka-lab tutorial list\` to list the tutorials.`,
+    );
+  }
+
+  /** Returns the first unfinished tutorial after this one, continuing from the start of the list. */
+  following(id: string | undefined): Tutorial | undefined {
+    const all = this.list();
+    const next = all.findIndex(({ tutorial }) => tutorial.id === id) + 1;
+    return [...all.slice(next), ...all.slice(0, next)].find(({ state }) => state !== 'finished')?.tutorial;
+  }
+
+  /** The state of the tutorial that was opened last. */
+  get lastState(): TutorialState {
+    const progress = this.store.readProgress();
+    return progress.walk ? tutorialStateOf(progress, progress.walk.walk) : 'new';
+  }
+
+  /** Whether the user's cluster has the nodes that the tutorials refer to, and none of them is hollow. */
+  get isPossible(): boolean {
+    return this.store.withCluster(({ state }) =>
+      ['controlplane', 'node01', 'node02'].every((name) =>
+        state.hosts.some((host) => host.name === name && host.runtime !== 'hollow'),
+      ),
+    );
+  }
+
+  /** A tutorial is offered only to users who have not just finished one and have no other activity. */
+  get isOffered(): boolean {
+    const { attempts, drills, exams, labs } = this.store.readProgress();
+    const activity = attempts.length + drills.length + exams.length + Object.keys(labs).length;
+    return this.lastState !== 'finished' && activity === 0;
+  }
+
+  current(): OpenTutorial {
+    const lab = this.entered ?? this.find();
+    return { lab, steps: viewSteps(lab, tutorialPositionOf(this.store.readProgress(), lab)), unmet: this.unmet };
+  }
+
+  /** Resumes a tutorial, or starts from its first step if it is not in progress. `find` describes the default. */
+  enter(id?: string): void {
+    const lab = this.find(id);
+    const progress = this.store.readProgress();
+    this.hasOutput = false;
+    if (tutorialStateOf(progress, lab.id) === 'started') this.save(lab, tutorialPositionOf(progress, lab));
+    else this.openStep(lab, 1);
+    this.entered = lab;
+  }
+
+  /** Starts the current tutorial from its first step. Call it after the cluster has been replaced. */
+  restart(): void {
+    const { lab } = this.current();
+    this.store.changeProgress(forgetTutorialPositions);
+    this.openStep(lab, 1);
+  }
+
+  /** Does nothing in the last step, which `finish` leaves. */
+  openNextStep(): void {
+    const { lab, steps } = this.current();
+    if (steps.page < steps.count) this.openStep(lab, steps.page + 1);
+  }
+
+  /** Records the tutorial as finished. Returns whether it had objects to delete and all of them were deleted. */
+  finish(): boolean {
+    const { lab, steps } = this.current();
+    this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
+    this.entered = undefined;
+    if (!lab.cleanup) return false;
+    const { setup } = this.store.withCluster((cluster) => openLabPage(cluster, lab, steps.count + 1, { readUserFile }));
+    return setup.problems.length === 0;
+  }
+
+  private openStep(lab: Tutorial, page: number): void {
+    const step = tutorialStepAt(lab, page);
+    this.hasOutput = false;
+    this.unmet = this.store.withCluster((cluster) => {
+      openLabPage(cluster, lab, page, { readUserFile });
+      return checkTutorialStep(cluster, lab, step);
+    });
+    this.save(lab, { ...positionAt(page), ...(this.unmet || step.output ? {} : { done: 'before' }) });
+  }
+
+  /** Call with the plain output of each command line, before `recheck`. */
+  recordOutput(text: string): void {
+    const { lab, steps } = this.current();
+    this.hasOutput ||= matchesStepOutput(tutorialStepAt(lab, steps.page), text);
+  }
+
+  /** Rechecks the step after a cluster change. Returns whether the step's status changed. */
+  recheck(cluster: Cluster): boolean {
+    const { lab, steps, unmet } = this.current();
+    if (steps.done || tutorialStateOf(this.store.readProgress(), lab.id) !== 'started') return false;
+    const step = tutorialStepAt(lab, steps.page);
+    this.unmet = checkTutorialStep(cluster, lab, step);
+    const isDone = !this.unmet && (this.hasOutput || !step.output);
+    if (isDone) this.save(lab, { ...steps, done: 'here' });
+    return isDone || !deepEqual(this.unmet, unmet);
+  }
+
+  repairs(): readonly string[] {
+    const { lab } = this.current();
+    return this.store.withCluster((cluster) => listRepairs(cluster, lab));
+  }
+
+  private save(lab: Tutorial, position: StepPosition): void {
+    this.store.changeProgress((draft) => saveTutorialPosition(draft, lab, position));
+  }
+}
