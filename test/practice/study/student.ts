@@ -76,7 +76,7 @@ export class Student {
     else if (kind === 'drill') this.drill(id);
     else if (kind === 'exam') this.takeExam(id);
     else if (kind === 'tutorial')
-      this.store.changeProgress((draft) => finishTutorial(draft, { walk: id, step: 'last' }, this.now));
+      this.store.changeProgress((draft) => finishTutorial(draft, this.session.tutorial.find(id), this.now));
   }
 
   private perform({ id, domain, minutes }: Lab): { points: number; time: number } {

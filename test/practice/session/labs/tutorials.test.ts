@@ -1,11 +1,11 @@
 // Tests the tutorial runner: unmet requirements, saved positions, and errors in tutorial files.
 import { expect, it } from 'vitest';
-import { createEmptyProgress, loadTutorial, mergeProgress } from '#practice/labs/index.ts';
+import { createEmptyProgress, isTutorial, loadLab, mergeProgress, type Tutorial } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { readTutorials } from '#app/content/labs.ts';
-import { bornOnce } from './learner.ts';
+import { bornOnce } from '../../labs/learner.ts';
 
 /** Milliseconds for the user to read the output and for the cluster to act on a command. */
 const readingTimeMs = 10_000;
@@ -13,30 +13,35 @@ const readingTimeMs = 10_000;
 const tutorialSource = (step: string): string => `id: second
 steps:
   - id: one
-    type: [kubectl get pods]
+    solution: kubectl get pods
     ${step}
     title: List Pods
-    instructions: List the Pods.
+    text: List the Pods.
     explanation: These are the Pods.
-  - {id: two, type: [kubectl get nodes], output: [node01], title: Nodes, instructions: List them., explanation: Done.}
+  - {id: two, solution: kubectl get nodes, output: [node01], title: Nodes, text: List them., explanation: Done.}
 order: 2
 title: Second
 summary: The second tutorial.
 minutes: 1
-skills: []
+kind: tutorial
+skills: [pods]
 drills: [dr-scale]
 lab: web
 expectations: {pods: some Pods}
 `;
 
-const loadSecond = (step: string) => loadTutorial('labs/tutorials/second.yaml', tutorialSource(step));
+function loadSecond(step: string, more = '', files = {}): Tutorial {
+  const lab = loadLab('labs/tutorials/second', { 'lab.yaml': tutorialSource(step) + more, ...files });
+  if (!isTutorial(lab)) throw new Error('the lab is not a tutorial');
+  return lab;
+}
 
-const createStore = () =>
+const createStore = (second = loadSecond('output: [NAME, Running]')) =>
   createMemorySessionStore(
     [],
     () => bornOnce('standard'),
     () => 5000,
-    { tutorials: [...readTutorials().slice(0, 1), loadSecond('output: [NAME, Running]')] },
+    { tutorials: [...readTutorials().slice(0, 1), second] },
   );
 
 it('reports unmet requirements and how to remove conflicting objects', () => {
@@ -47,36 +52,37 @@ it('reports unmet requirements and how to remove conflicting objects', () => {
       createLabWorld(cluster).kubectl(line.split(' '), {});
       cluster.advance(cluster.now + seconds * 1000);
       runner.recheck(cluster);
-      const { done, lacks, remove, instead, waits } = runner.view();
-      return done ?? { lacks, remove, ...(instead ? { instead, waits } : {}) };
+      const { steps, unmet } = runner.current();
+      const { expectation, remove, instead, isPending } = unmet ?? {};
+      return steps.done ?? { expectation, remove, ...(instead ? { instead, isPending } : {}) };
     });
   runner.enter();
-  expect(type('get pods')).toEqual({ lacks: 'two', remove: undefined });
+  expect(type('get pods')).toEqual({ expectation: 'two', remove: undefined });
   const remove = 'kubectl delete deployment hello';
-  expect(type('create deployment hello --image=nginx')).toEqual({ lacks: 'two', remove });
+  expect(type('create deployment hello --image=nginx')).toEqual({ expectation: 'two', remove });
   type('delete deployment hello');
-  expect(type('create deployment hello --image=ngnix --replicas=2')).toEqual({ lacks: 'nginx', remove });
-  expect(type('delete deployment hello')).toEqual({ lacks: 'two', remove: undefined });
+  expect(type('create deployment hello --image=ngnix --replicas=2')).toEqual({ expectation: 'nginx', remove });
+  expect(type('delete deployment hello')).toEqual({ expectation: 'two', remove: undefined });
   // The user is never advised to wait for a state that waiting cannot reach.
   const instead = 'kubectl events --types=Warning';
   expect(type('create deployment hello --image=nginx:none --replicas=2')).toEqual({
-    lacks: 'able',
+    expectation: 'able',
     remove: undefined,
     instead,
-    waits: false,
+    isPending: false,
   });
   type('delete deployment hello');
   type('cordon node01');
   type('cordon node02');
   expect(type('create deployment hello --image=nginx --replicas=2')).toEqual({
-    lacks: 'able',
+    expectation: 'able',
     remove: undefined,
     instead,
-    waits: false,
+    isPending: false,
   });
   type('delete deployment hello');
   type('uncordon node01');
-  expect(type('create deployment hello --image=nginx --replicas=2', 0)).toEqual({ lacks: 'ready', remove: undefined });
+  expect(type('create deployment hello --image=nginx --replicas=2', 0)).toEqual({ expectation: 'ready', remove: undefined });
   expect(type('get pods')).toBe('here');
 });
 
@@ -101,23 +107,17 @@ it('resumes where the user left off, detects steps already done, and is offered 
     });
   const first = new TutorialRunner(store);
   const look = (): boolean => store.withCluster((cluster) => first.recheck(cluster));
-  expect([first.standing, first.isOffered, first.isPossible]).toEqual(['new', true, true]);
+  expect([first.lastState, first.isOffered, first.isPossible]).toEqual(['new', true, true]);
   first.enter();
-  expect([look(), first.view().n]).toEqual([false, 1]);
+  expect([look(), first.current().steps.page]).toEqual([false, 1]);
   type('create deployment hello --image=nginx --replicas=2');
-  expect([look(), look(), first.view().done]).toEqual([true, false, 'here']);
-  first.move(1);
+  expect([look(), look(), first.current().steps.done]).toEqual([true, false, 'here']);
+  first.openNextStep();
   const later = new TutorialRunner(store);
   later.enter();
-  expect([later.standing, later.view().n, later.view().done]).toEqual(['started', 2, undefined]);
-  later.move(-1);
-  expect(later.view().done).toBe('here');
-  later.move(1);
-  expect([later.view().n, later.view().done]).toEqual([2, undefined]);
-  later.move(-1);
-  for (let n = 1; n < later.view().of; n += 1) later.move(1);
+  expect([later.lastState, later.current().steps.page, later.current().steps.done]).toEqual(['started', 2, undefined]);
   later.finish();
-  expect([later.standing, later.isOffered, later.find().id]).toEqual(['finished', false, 'second']);
+  expect([later.lastState, later.isOffered, later.find().id]).toEqual(['finished', false, 'second']);
 });
 
 const statesOf = (runner: TutorialRunner) => runner.list().map(({ tutorial: _, ...progress }) => progress);
@@ -128,11 +128,11 @@ it('completes a step when one command prints the expected output', () => {
   const print = (text: string) => {
     runner.recordOutput(text);
     store.withCluster((cluster) => runner.recheck(cluster));
-    return runner.view().done;
+    return runner.current().steps.done;
   };
   runner.enter('second');
   expect([print('NAME\n'), print('Running\n'), print('NAME\nweb Running\n')]).toEqual([undefined, undefined, 'here']);
-  runner.move(1);
+  runner.openNextStep();
   expect(print('')).toBeUndefined();
 });
 
@@ -144,9 +144,9 @@ it('keeps a position in each tutorial, starting from the progress of an earlier 
   const runner = new TutorialRunner(store);
   expect([runner.find().id, statesOf(runner)]).toEqual(['first', [{ state: 'started', step: 10 }, { state: 'new' }]]);
   runner.enter('second');
-  runner.move(1);
+  runner.openNextStep();
   runner.enter('first');
-  expect([runner.view().n, statesOf(runner)[1]]).toEqual([10, { state: 'started', step: 2 }]);
+  expect([runner.current().steps.page, statesOf(runner)[1]]).toEqual([10, { state: 'started', step: 2 }]);
   runner.enter('second');
   runner.finish();
   expect([runner.find().id, statesOf(runner)[1]]).toEqual(['first', { state: 'finished', finishedAt: 5000 }]);
@@ -166,6 +166,63 @@ it('keeps a tutorial finished that was finished in an earlier release', () => {
   expect(statesOf(runner)).toEqual([{ state: 'finished' }, { state: 'started', step: 1 }]);
 });
 
+it('resumes after the steps that an earlier release saved as passed while the user reread them', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'first', step: 'ask', done: 'here', passed: 'cordon' };
+  });
+  const runner = new TutorialRunner(store);
+  runner.enter();
+  expect(runner.current().steps).toMatchObject({ page: 3, done: 'here' });
+  runner.openNextStep();
+  expect(store.readProgress().walk).toEqual({ walk: 'first', step: 'drain' });
+});
+
+it('starts at the first step if the saved step no longer exists', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'second', step: 'removed' };
+  });
+  expect(statesOf(new TutorialRunner(store))[1]).toEqual({ state: 'started', step: 1 });
+});
+
+it("sets up a step without advancing the sandbox's clock or recording an attempt", () => {
+  const step = 'output: [NAME]\n    given: [web.yaml]\n    prepare: [kubectl apply -f web.yaml]';
+  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}';
+  const store = createStore(loadSecond(step, '', { 'files/web.yaml': manifest }));
+  const runner = new TutorialRunner(store);
+  runner.enter('second');
+  const [file, phase] = store.withCluster((cluster) => [
+    cluster.state.base.files['/home/candidate/web.yaml']?.text,
+    createLabWorld(cluster).kubectl(['get', 'pod', 'web', '-o', 'jsonpath={.status.phase}'], {}).stdout,
+  ]);
+  expect([file, phase]).toEqual([manifest, 'Pending']);
+  runner.finish();
+  expect(store.readProgress()).toEqual({
+    ...createEmptyProgress(),
+    walk: { walk: 'second', step: 'two', done: 'here', over: true },
+    tutorials: { second: { finishedAt: 5000 } },
+  });
+});
+
+it('finishes although a cleanup command fails, and runs the remaining ones', () => {
+  const cleanup = 'cleanup: [kubectl delete pod missing, kubectl cordon node01]';
+  const store = createStore(loadSecond('output: [NAME]', cleanup));
+  const runner = new TutorialRunner(store);
+  runner.enter('second');
+  expect([runner.finish(), runner.lastState]).toEqual([false, 'finished']);
+  const args = ['get', 'node', 'node01', '-o', 'jsonpath={.spec.unschedulable}'];
+  expect(store.withCluster((cluster) => createLabWorld(cluster).kubectl(args, {}).stdout)).toBe('true');
+});
+
+it('accepts `comes` as the earlier name of `eventually`', () => {
+  expect(loadSecond('output: [NAME]\n    comes: [pods]')).toEqual(loadSecond('output: [NAME]\n    eventually: [pods]'));
+});
+
+it('rejects the fields of a lab that describe a new cluster', () => {
+  expect(() => loadSecond('output: [NAME]', 'profile: ha')).toThrow('unknown field profile');
+});
+
 it('imports finish times but not positions', () => {
   const position = { walk: 'pods', step: 'run' };
   const own = { ...createEmptyProgress(), tutorials: { first: { finishedAt: 9 }, rbac: { finishedAt: 1 } } };
@@ -182,12 +239,14 @@ it('rejects an unknown tutorial', () => {
 it.each([
   [
     'checks: [{kind: converge, resource: pods, conditions: [{that: "true", expect: pods}]}]',
-    "labs/tutorials/second.yaml:5:21: must be one of authz, file, host, object, because tutorials run in the user's sandbox",
+    "labs/tutorials/second/lab.yaml:5:21: must be one of authz, file, host, object, because tutorials run in the user's sandbox",
   ],
   ['prepare: [rest]\n    output: [NAME]', 'the setup of a tutorial step cannot wait'],
   ['skip: 5', 'a step needs `checks` or `output`'],
-  ['output: ["("]', 'second.yaml:5:14: Invalid regular expression'],
-  ['output: [NAME]\n    hint: Use get.', 'a step with a hint cannot have `output` or `skip`'],
+  ['output: [NAME]\n    background: setup.sh', 'unknown field background'],
+  ['output: [NAME]\n    given: [web.yaml]', 'second/lab.yaml:6:13: files/web.yaml does not exist'],
+  ['output: ["("]', 'second/lab.yaml:5:14: Invalid regular expression'],
+  ['output: [NAME]\n    hints: [Use get.]', 'a step with hints cannot have `output` or `skip`'],
   [
     'checks: [{kind: object, resource: pods, conditions: [{that: "true", expect: other}]}]',
     '"other" is missing from `expectations`',

@@ -1,0 +1,102 @@
+// Proves every tutorial as `cka-lab lab test` does, and tests that its text fits and is translated.
+import { describe, expect, it } from 'vitest';
+import { Translations } from '#practice/i18n/index.ts';
+import { type Lab, loadLab } from '#practice/labs/index.ts';
+import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
+import { availableLanguages, loadLanguages, loadTranslations } from '#app/content/translations.ts';
+import { proveLab } from '#app/proofs/lab.ts';
+import { renderStep, type ShownStep, tutorialText } from '#app/ui/screens/tutorial/text.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { bornOnce } from '../learner.ts';
+
+/** The rows that the task pane keeps in a window of 80x24 when the terminal is full. */
+const paneRows = 8;
+
+const tutorials = readTutorials();
+
+const listFailures = (lab: Lab) =>
+  [...proveLab(lab, bornOnce)].filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
+
+describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (id, tutorial) => {
+  it('can be completed step by step', () => expect(listFailures(tutorial)).toEqual([]));
+
+  it('leads to drills and a lab that exist', () => {
+    expect(readDrills().map((drill) => drill.id)).toEqual(expect.arrayContaining([...tutorial.drills]));
+    expect(readLabs().map((lab) => lab.id)).toContain(tutorial.lab);
+  });
+
+  it.each(availableLanguages())('fits above a terminal at 80x24 (%s)', (language) => {
+    const words = loadTranslations(language);
+    const tooLong = tutorial.steps.flatMap((step) => {
+      const shown: ShownStep = { tutorial, step, commands: 0, remoteHost: step.host === 'any' ? undefined : step.host };
+      // The first tutorial has long commands, and relies on the pane growing.
+      const limit = id === 'first' ? paneRows + 2 : paneRows;
+      const states = [
+        ['text', shown, limit],
+        ['hint', { ...shown, help: 'hint' }, limit],
+        ['explanation', { ...shown, done: 'here' }, paneRows],
+      ] as const;
+      return states
+        .filter(([, state, rows]) => renderStep(words, state, 78, createTheme(1)).length > rows)
+        .map(([name]) => `${step.id}: ${name}`);
+    });
+    expect(tooLong).toEqual([]);
+  });
+});
+
+it('reports steps that complete too early or never, and objects that the cleanup leaves', () => {
+  const step = (id: string, fields: string) => `{id: ${id}, title: T, text: T, explanation: T, ${fields}},`;
+  const exists = (resource: string, name: string) =>
+    `checks: [{kind: object, resource: ${resource}, namespace: default, name: ${name}, conditions: [{that: 'true', expect: it}]}]`;
+  const source = [
+    '{kind: tutorial, id: broken, order: 1, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,',
+    'expectations: {it: it}, steps: [',
+    step('done', exists('services', 'kubernetes')),
+    step('early', `${exists('configmaps', 'a')}, solution: "kubectl create cm a\\nkubectl get cm"`),
+    step('never', 'output: [Running], solution: echo Pending, wrong: {same: echo Running}'),
+    ']}',
+  ];
+  expect(listFailures(loadLab('tutorials/broken', { 'lab.yaml': source.join('\n') }))).toEqual([
+    ['step 1, untouched'],
+    ['step 2, solution', 'The step is complete or blocked before "kubectl get cm".'],
+    ['step 3, solution', 'Expected: the output of the step', '$ echo Pending', 'Pending'],
+    ['step 3, wrong/same'],
+    ['finish, cleanup', 'configmap/a was not deleted.'],
+  ]);
+});
+
+it('ends each topic with a step that hides its commands and has several answers', () => {
+  for (const { id, steps } of tutorials.slice(1)) {
+    expect(steps.at(-1), id).toMatchObject({ hints: [expect.any(String)], also: expect.any(Object) });
+    expect(steps.length, id).toSatisfy((count: number) => count >= 8 && count <= 12);
+  }
+});
+
+it('shows a tutorial without a translation in English', () => {
+  const words = new Translations('ko', { 'tutorialText.first.title': '쿠버네티스의 작동 방식' });
+  expect(tutorials.slice(0, 2).map((tutorial) => tutorialText(words, tutorial, 'title'))).toEqual([
+    '쿠버네티스의 작동 방식',
+    'Inspect a cluster',
+  ]);
+});
+
+it('translates either all of a tutorial or none of it', () => {
+  for (const [, messages] of loadLanguages()) {
+    const translated = Object.keys(messages).filter((key) => key.startsWith('tutorialText.'));
+    const expected = tutorials
+      .filter(({ id }) => translated.includes(`tutorialText.${id}.title`))
+      .flatMap(({ id, steps, expectations = {} }) =>
+        [
+          'title',
+          'summary',
+          ...Object.keys(expectations).map((name) => `expectations.${name}`),
+          ...steps.flatMap((step) =>
+            ['title', 'text', 'explanation', ...(step.hints ? ['hints'] : [])].map(
+              (field) => `steps.${step.id}.${field}`,
+            ),
+          ),
+        ].map((path) => `tutorialText.${id}.${path}`),
+      );
+    expect(translated.sort()).toEqual(expected.sort());
+  }
+});
