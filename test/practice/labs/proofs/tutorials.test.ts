@@ -14,8 +14,11 @@ const paneRows = 8;
 
 const tutorials = readTutorials();
 
-const listFailures = (lab: Lab) =>
-  [...proveLab(lab, bornOnce)].filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
+function listFailures(lab: Lab): string[][] {
+  const results = [...proveLab(lab, bornOnce)];
+  if (process.env.SHOW_OUTPUT) for (const line of results.flatMap(({ transcript = [] }) => transcript)) console.log(line);
+  return results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
+}
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (id, tutorial) => {
   it('can be completed step by step', () => expect(listFailures(tutorial)).toEqual([]));

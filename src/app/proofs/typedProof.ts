@@ -1,0 +1,70 @@
+// Proves one script of a tutorial's step by typing it line by line, because the step can depend on a command's output
+// and on the host to which an earlier step logged in.
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { TerminalState, Tutorial } from '#practice/session/labs/index.ts';
+import { splitLines, matchesStepOutput, tutorialStepAt } from '#practice/session/labs/steps.ts';
+import { checkTutorialStep, listRepairs } from '#practice/session/labs/tutorials.ts';
+import { createLabWorld } from '#practice/session/world.ts';
+import { createTerminal, runInSimulatedTime } from './script.ts';
+import { expectations, type LabProofResult, type ProofScript } from './scriptProof.ts';
+
+/** The time for the user to read the step or the output, and for the cluster to act on a command. */
+const readingTimeMs = 10_000;
+
+/** The script changes the cluster. A complete step counts as 100 points. */
+export function proveTypedScript(
+  tutorial: Tutorial,
+  page: number,
+  start: { state: ClusterState; terminal: TerminalState | undefined },
+  { kind, name, text }: ProofScript,
+): { result: LabProofResult; terminal: TerminalState } {
+  const step = tutorialStepAt(tutorial, page);
+  const cluster = new Cluster(start.state, false);
+  const terminal = createTerminal(cluster, structuredClone(start.terminal));
+  const [problems, transcript]: [string[], string[]] = [[], []];
+  let unmet = checkTutorialStep(cluster, tutorial, step);
+  let hasOutput = !step.output;
+  let isDone = hasOutput && !unmet;
+  const wait = (milliseconds: number): void => {
+    cluster.advance(cluster.now + milliseconds);
+    unmet = checkTutorialStep(cluster, tutorial, step);
+    isDone ||= hasOutput && !unmet;
+  };
+  wait(readingTimeMs);
+  for (const line of splitLines(text)) {
+    if (kind !== 'wrong' && (isDone || unmet?.remove)) problems.push(`The step is complete or blocked before "${line}".`);
+    let output = '';
+    const program = terminal.run(line, (more) => {
+      output += more;
+    });
+    runInSimulatedTime(program, cluster);
+    transcript.push(`$ ${line}`, ...splitLines(output));
+    hasOutput ||= matchesStepOutput(step, output);
+    wait(readingTimeMs);
+  }
+  if (kind !== 'untouched' && step.skip && unmet?.isPending) wait(step.skip * 1000);
+  const points = isDone ? 100 : 0;
+  const { expected, accepts } = expectations[kind];
+  if (!isDone && !accepts(points))
+    problems.push(`Expected: ${unmet?.expectation ?? 'the output of the step'}`, ...transcript);
+  const passed = accepts(points) && problems.length === 0;
+  return { result: { name, points, passed, expected, details: problems, transcript }, terminal: terminal.state };
+}
+
+/** The objects in the default namespace of a new cluster. */
+const initialObjects = ['service/kubernetes', 'configmap/kube-root-ca.crt', 'serviceaccount/default'];
+
+/** Verifies that a finished tutorial leaves the sandbox working, and its default namespace empty. */
+export function proveCleanup(tutorial: Tutorial, state: ClusterState): LabProofResult[] {
+  const cluster = new Cluster(state, false);
+  cluster.advance(cluster.now + 60_000);
+  const kinds = 'all,pvc,cm,secret,sa,role,rolebinding';
+  const { stdout, stderr } = createLabWorld(cluster).kubectl(['get', kinds, '-o', 'name'], {});
+  const left = splitLines(stdout).filter((name) => !initialObjects.includes(name));
+  const details = [
+    ...splitLines(stderr),
+    ...left.map((name) => `${name} was not deleted.`),
+    ...listRepairs(cluster, tutorial).map((line) => `The cluster still needs "${line}".`),
+  ];
+  return details.length === 0 ? [] : [{ name: 'finish, cleanup', passed: false, expected: 'no leftovers', details }];
+}
