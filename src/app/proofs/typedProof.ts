@@ -2,7 +2,7 @@
 // and on the host to which an earlier step logged in.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { TerminalState, Tutorial } from '#practice/session/labs/index.ts';
-import { splitLines, matchesStepOutput, tutorialStepAt } from '#practice/session/labs/steps.ts';
+import { commandsOf, matchesStepOutput, tutorialStepAt } from '#practice/session/labs/steps.ts';
 import { checkTutorialStep, listRepairs } from '#practice/session/labs/tutorials.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { createTerminal, runInSimulatedTime } from './script.ts';
@@ -10,6 +10,8 @@ import { expectations, type LabProofResult, type ProofScript } from './scriptPro
 
 /** The time for the user to read the step or the output, and for the cluster to act on a command. */
 const readingTimeMs = 10_000;
+
+const splitLines = (text: string): string[] => text.split('\n').filter(Boolean);
 
 /** The script changes the cluster. A complete step counts as 100 points. */
 export function proveTypedScript(
@@ -31,7 +33,7 @@ export function proveTypedScript(
     isDone ||= hasOutput && !unmet;
   };
   wait(readingTimeMs);
-  for (const line of splitLines(text)) {
+  for (const line of commandsOf(text)) {
     if (kind !== 'wrong' && (isDone || unmet?.remove)) problems.push(`The step is complete or blocked before "${line}".`);
     let output = '';
     const program = terminal.run(line, (more) => {

@@ -29,9 +29,9 @@ export class PreparationError extends Error {
 }
 
 export function prepareLab(lab: Pick<Lab, 'prepare' | 'files'>, world: LabCluster): void {
-  world.rest(world.now + maxSettleMs);
+  world.settle(world.now + maxSettleMs);
   runSetupSteps(lab.prepare, world, lab.files);
-  world.rest(world.now + maxSettleMs);
+  world.settle(world.now + maxSettleMs);
 }
 
 /** Does not let the cluster settle. */
@@ -60,7 +60,7 @@ export function runSetupStep(line: string, world: LabCluster, files: Readonly<Re
     return;
   }
   if (command === 'rest') {
-    world.rest(world.now + maxSettleMs);
+    world.settle(world.now + maxSettleMs);
     return;
   }
   if (command !== 'kubectl' && command !== 'ssh') throw new PreparationError(line, invalidSetupStepMessage);

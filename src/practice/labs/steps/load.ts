@@ -23,9 +23,9 @@ export const stepLabDefaults = {
   also: {},
 } as const satisfies Partial<Lab>;
 
-/** `folder` ends with the names of the parent directory and of the lab's directory. */
-export function defaultsForFolder(folder: string): Partial<Lab> {
-  const [parent = '', id = ''] = folder.split('/').slice(-2);
+/** `directory` ends with the names of the parent directory and of the lab's directory. */
+export function defaultsForDirectory(directory: string): Partial<Lab> {
+  const [parent = '', id = ''] = directory.split('/').slice(-2);
   return { ...stepLabDefaults, id, ...(Object.hasOwn(domains, parent) ? { domain: parent as Lab['domain'] } : {}) };
 }
 

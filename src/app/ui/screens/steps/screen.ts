@@ -18,7 +18,7 @@ export abstract class StepsScreen<Open extends OpenSteps> implements Assignment 
   /** Returns the saved position, or undefined if another window has left this lab. */
   protected abstract read(): Open | undefined;
   /** Called after a command line has run. */
-  protected ran?(line: string, output: string): void;
+  protected onCommand?(line: string, output: string): void;
 
   /** The page that is shown, which is an earlier one while the user rereads it. */
   protected viewed: number;
@@ -44,7 +44,7 @@ export abstract class StepsScreen<Open extends OpenSteps> implements Assignment 
     };
     const tabs = createWorkTerminal(app, onExit, {
       labCommand: createLabCommandHandler(commands),
-      ...(this.ran && { ran: (line, _, output) => this.ran?.(line, output) }),
+      ...(this.onCommand && { onCommand: (line, _, output) => this.onCommand?.(line, output) }),
     });
     this.work = new WorkScreenState(this, tabs);
     return workScreen(app, this.work, { ...options, close: () => tabs.close() });

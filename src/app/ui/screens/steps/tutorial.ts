@@ -43,7 +43,7 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     super.view(page);
   }
 
-  protected override ran(line: string, output: string): void {
+  protected override onCommand(line: string, output: string): void {
     // Connecting to the step's host, or leaving another one, is not an attempt at the step.
     const isLogin = /^\s*(ssh +\S+|exit)\s*$/.test(line);
     if (!isLogin || commandsOf(this.shown.step.solution).includes(line.trim())) this.activity.commands += 1;
@@ -69,16 +69,16 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
   }
 
   get title(): string {
-    const title = tutorialText(this.app.deps.words, this.open.lab, 'title');
+    const title = tutorialText(this.app.deps.translations, this.open.lab, 'title');
     return `cka-lab: ${this.app.translate('tutorial.title', { title, n: this.viewed, of: this.steps.count })}`;
   }
 
   get text(): string {
-    return stepText(this.app.deps.words, this.shown, 'text');
+    return stepText(this.app.deps.translations, this.shown, 'text');
   }
 
   lines(width: number, theme: Theme): readonly string[] {
-    return renderStep(this.app.deps.words, this.shown, width, theme);
+    return renderStep(this.app.deps.translations, this.shown, width, theme);
   }
 
   /** In a wide window, the components panel appears below the text. */

@@ -6,7 +6,7 @@ import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 
-type Translations = App['deps']['words'];
+type Translations = App['deps']['translations'];
 
 /** A step, its status, and what the user has done since entering it. */
 export interface ShownStep extends Pick<OpenTutorial, 'unmet'> {
@@ -21,65 +21,65 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet'> {
   remoteHost?: string | undefined;
 }
 
-function translateOr(words: Translations, { id }: Tutorial, path: string, english: string): string {
+function translateOr(translations: Translations, { id }: Tutorial, path: string, english: string): string {
   const key = `tutorialText.${id}.${path}`;
-  return words.has(key) ? words.format(key) : english;
+  return translations.has(key) ? translations.format(key) : english;
 }
 
-export const tutorialText = (words: Translations, tutorial: Tutorial, field: 'title' | 'summary'): string =>
-  translateOr(words, tutorial, field, tutorial[field]);
+export const tutorialText = (translations: Translations, tutorial: Tutorial, field: 'title' | 'summary'): string =>
+  translateOr(translations, tutorial, field, tutorial[field]);
 
 export const stepText = (
-  words: Translations,
+  translations: Translations,
   { tutorial, step }: ShownStep,
   field: 'title' | 'text' | 'explanation' | 'hints',
-): string => translateOr(words, tutorial, `steps.${step.id}.${field}`, [step[field] ?? []].flat().join(' '));
+): string => translateOr(translations, tutorial, `steps.${step.id}.${field}`, [step[field] ?? []].flat().join(' '));
 
 export const isOnWrongHost = ({ step, unmet, remoteHost }: ShownStep): boolean =>
   step.host !== 'any' && step.host !== remoteHost && !unmet?.isPending;
 
 /** Returns the reason why the step is incomplete, or an empty string if it is not known. */
-function describeProblem(words: Translations, shown: ShownStep): string {
+function describeProblem(translations: Translations, shown: ShownStep): string {
   const { tutorial, step, done, unmet, commands, remoteHost } = shown;
   if (done || !step.solution) return '';
   if (isOnWrongHost(shown))
-    return words.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', { host: remoteHost ?? step.host ?? '' });
-  if (!unmet) return commands >= commandsOf(step.solution).length ? words.format('tutorial.unexpectedOutput') : '';
+    return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', { host: remoteHost ?? step.host ?? '' });
+  if (!unmet) return commands >= commandsOf(step.solution).length ? translations.format('tutorial.unexpectedOutput') : '';
   if ((commands === 0 && !unmet.isPending) || (unmet.remove && !step.hints)) return '';
   const name = unmet.expectation;
-  const what = translateOr(words, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
-  return words.format('tutorial.missing', { what });
+  const what = translateOr(translations, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
+  return translations.format('tutorial.missing', { what });
 }
 
 /** Returns what the user should do next: a sentence and the commands that follow it. */
-function describeNextAction(words: Translations, shown: ShownStep): [string, ...string[]] {
+function describeNextAction(translations: Translations, shown: ShownStep): [string, ...string[]] {
   const { step, done, unmet, help } = shown;
   const solution = commandsOf(step.solution);
-  if (done) return [words.format('tutorial.already')];
-  if (solution.length === 0) return [words.format('tutorial.wait')];
+  if (done) return [translations.format('tutorial.already')];
+  if (solution.length === 0) return [translations.format('tutorial.wait')];
   if (step.hints) {
-    if (help === 'answer') return [words.format('tutorial.answer'), ...commandsOf(unmet?.remove), ...solution];
-    if (help === 'hint') return [words.format('tutorial.hint', { hint: stepText(words, shown, 'hints') })];
-    return [words.format('tutorial.challenge')];
+    if (help === 'answer') return [translations.format('tutorial.answer'), ...commandsOf(unmet?.remove), ...solution];
+    if (help === 'hint') return [translations.format('tutorial.hint', { hint: stepText(translations, shown, 'hints') })];
+    return [translations.format('tutorial.challenge')];
   }
   if (unmet?.isPending && !step.output) return [''];
-  if (unmet?.instead) return [words.format('tutorial.type'), unmet.instead];
-  if (unmet?.remove) return [words.format('tutorial.differs'), unmet.remove, ...solution];
-  return [words.format(solution.length > 1 ? 'tutorial.typeEach' : 'tutorial.type'), ...solution];
+  if (unmet?.instead) return [translations.format('tutorial.type'), unmet.instead];
+  if (unmet?.remove) return [translations.format('tutorial.differs'), unmet.remove, ...solution];
+  return [translations.format(solution.length > 1 ? 'tutorial.typeEach' : 'tutorial.type'), ...solution];
 }
 
-export function renderStep(words: Translations, shown: ShownStep, width: number, theme: Theme): string[] {
+export function renderStep(translations: Translations, shown: ShownStep, width: number, theme: Theme): string[] {
   const render = (markdown: string): readonly string[] => renderMarkdown(markdown, width, theme);
-  const title = stepText(words, shown, 'title');
+  const title = stepText(translations, shown, 'title');
   if (shown.done === 'here' || (shown.done && !shown.step.solution))
-    return [theme.title(`✓ ${title}`), '', ...render(stepText(words, shown, 'explanation'))];
-  const [sentence, ...commands] = describeNextAction(words, shown);
+    return [theme.title(`✓ ${title}`), '', ...render(stepText(translations, shown, 'explanation'))];
+  const [sentence, ...commands] = describeNextAction(translations, shown);
   return [
     theme.title(title),
     '',
-    ...render(stepText(words, shown, 'text')),
+    ...render(stepText(translations, shown, 'text')),
     '',
-    ...render(describeProblem(words, shown)),
+    ...render(describeProblem(translations, shown)),
     ...render(sentence),
     ...renderCodeLines(commands, width, theme),
   ];
