@@ -73,7 +73,9 @@ export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] =
 export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
   const pages = loadPages(root).map(({ id }) => id);
   return listSubdirectories(root)
-    .filter((directory) => ![pagesDirectory(root), incidentsDirectory(root), tutorialsDirectory(root)].includes(directory))
+    .filter(
+      (directory) => ![pagesDirectory(root), incidentsDirectory(root), tutorialsDirectory(root)].includes(directory),
+    )
     .flatMap(listSubdirectories)
     .map((directory) =>
       loadLab(

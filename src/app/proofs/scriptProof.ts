@@ -26,6 +26,8 @@ export interface LabProofResult {
   details: readonly string[];
   /** Problems that do not fail the proof. */
   warnings?: readonly string[];
+  /** The commands that were typed in a tutorial's step, with their output. */
+  transcript?: readonly string[];
   /** The checks that were graded and have findings. */
   failedChecks?: Lab['checks'];
 }
@@ -33,7 +35,7 @@ export interface LabProofResult {
 const fullScore = { expected: '100 points', accepts: (points: number) => points === 100 };
 
 /** The required score for each kind of script. */
-const expectations = {
+export const expectations = {
   untouched: { expected: '0 points', accepts: (points: number) => points === 0 },
   solution: fullScore,
   also: fullScore,

@@ -1,10 +1,11 @@
 // Verifies a lab that has steps. Each step is tested on the cluster that the solutions of the earlier steps left.
 import { Cluster } from '#cluster/index.ts';
-import { givenFilesOf, type Lab, type PreparedLabCluster } from '#practice/session/labs/index.ts';
+import { givenFilesOf, type Lab, type PreparedLabCluster, type TerminalState } from '#practice/session/labs/index.ts';
 import { openLabPage } from '#practice/session/labs/pages.ts';
-import { firstPageOf, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
+import { firstPageOf, isTutorial, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 import { type LabProofResult, type ProofOptions, proveScript, scriptsOf } from './scriptProof.ts';
+import { proveCleanup, proveTypedScript } from './typedProof.ts';
 
 const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] =>
   problems.map(({ file, line, reason, output }) => ({
@@ -18,6 +19,7 @@ const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] 
 export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: ProofOptions): Generator<LabProofResult> {
   const { length } = lab.steps ?? [];
   let { state, before, setup } = prepared;
+  let terminal: TerminalState | undefined;
   for (let page = firstPageOf(lab); page <= length + 1; page++) {
     const name = page === 0 ? 'intro' : page > length ? 'finish' : `step ${page}`;
     if (page > firstPageOf(lab)) {
@@ -26,7 +28,9 @@ export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: Pr
     }
     if (setup) yield* reportSetup(name, setup);
     const step = labAtPage(lab, page);
-    if (step.checks.length > 0 && step.solution === '') {
+    // In a tutorial, a step can also complete by a command's output, or by waiting.
+    const isTyped = isTutorial(lab) && page <= length;
+    if (!isTyped && step.checks.length > 0 && step.solution === '') {
       yield {
         name,
         passed: false,
@@ -35,13 +39,16 @@ export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: Pr
       };
       return;
     }
-    const start = state;
+    const start = { state, terminal };
     for (const script of scriptsOf(step, 'solution')) {
       const isSolution = script.kind === 'solution';
-      if (step.checks.length === 0 && !(isSolution && step.solution !== '')) continue;
-      const copy = copyClusterState(start);
-      yield { ...proveScript(step, { state: copy, before }, script, options), name: `${name}, ${script.name}` };
-      if (isSolution) state = copy;
+      if (!isTyped && step.checks.length === 0 && !(isSolution && step.solution !== '')) continue;
+      const copy = copyClusterState(start.state);
+      const typed = isTyped ? proveTypedScript(lab, page, { ...start, state: copy }, script) : undefined;
+      const result = typed?.result ?? proveScript(step, { state: copy, before }, script, options);
+      yield { ...result, name: `${name}, ${script.name}` };
+      if (isSolution) [state, terminal] = [copy, typed?.terminal];
     }
   }
+  if (isTutorial(lab)) yield* proveCleanup(lab, state);
 }

@@ -34,7 +34,8 @@ export function proveTypedScript(
   };
   wait(readingTimeMs);
   for (const line of commandsOf(text)) {
-    if (kind !== 'wrong' && (isDone || unmet?.remove)) problems.push(`The step is complete or blocked before "${line}".`);
+    if (kind !== 'wrong' && (isDone || unmet?.remove))
+      problems.push(`The step is complete or blocked before "${line}".`);
     let output = '';
     const program = terminal.run(line, (more) => {
       output += more;

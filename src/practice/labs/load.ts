@@ -9,7 +9,14 @@ import { LabError, PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, setupCommands } from './prepare.ts';
 import { checkSchema, checkKindNames, outerLabSchema } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
-import { defaultsForDirectory, listRawPages, validateReferences, validateTutorialSteps, withCheckDefaults, withStepDefaults } from './steps/load.ts';
+import {
+  defaultsForDirectory,
+  listRawPages,
+  validateReferences,
+  validateTutorialSteps,
+  withCheckDefaults,
+  withStepDefaults,
+} from './steps/load.ts';
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';

@@ -16,7 +16,8 @@ const tutorials = readTutorials();
 
 function listFailures(lab: Lab): string[][] {
   const results = [...proveLab(lab, bornOnce)];
-  if (process.env.SHOW_OUTPUT) for (const line of results.flatMap(({ transcript = [] }) => transcript)) console.log(line);
+  if (process.env.SHOW_OUTPUT)
+    for (const line of results.flatMap(({ transcript = [] }) => transcript)) console.log(line);
   return results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);
 }
 

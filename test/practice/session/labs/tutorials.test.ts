@@ -82,7 +82,10 @@ it('reports unmet requirements and how to remove conflicting objects', () => {
   });
   type('delete deployment hello');
   type('uncordon node01');
-  expect(type('create deployment hello --image=nginx --replicas=2', 0)).toEqual({ expectation: 'ready', remove: undefined });
+  expect(type('create deployment hello --image=nginx --replicas=2', 0)).toEqual({
+    expectation: 'ready',
+    remove: undefined,
+  });
   expect(type('get pods')).toBe('here');
 });
 
@@ -188,7 +191,8 @@ it('starts at the first step if the saved step no longer exists', () => {
 
 it("sets up a step without advancing the sandbox's clock or recording an attempt", () => {
   const step = 'output: [NAME]\n    given: [web.yaml]\n    prepare: [kubectl apply -f web.yaml]';
-  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}';
+  const manifest =
+    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}';
   const store = createStore(loadSecond(step, '', { 'files/web.yaml': manifest }));
   const runner = new TutorialRunner(store);
   runner.enter('second');

@@ -43,8 +43,11 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
   const { tutorial, step, done, unmet, commands, remoteHost } = shown;
   if (done || !step.solution) return '';
   if (isOnWrongHost(shown))
-    return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', { host: remoteHost ?? step.host ?? '' });
-  if (!unmet) return commands >= commandsOf(step.solution).length ? translations.format('tutorial.unexpectedOutput') : '';
+    return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
+      host: remoteHost ?? step.host ?? '',
+    });
+  if (!unmet)
+    return commands >= commandsOf(step.solution).length ? translations.format('tutorial.unexpectedOutput') : '';
   if ((commands === 0 && !unmet.isPending) || (unmet.remove && !step.hints)) return '';
   const name = unmet.expectation;
   const what = translateOr(translations, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
@@ -59,7 +62,8 @@ function describeNextAction(translations: Translations, shown: ShownStep): [stri
   if (solution.length === 0) return [translations.format('tutorial.wait')];
   if (step.hints) {
     if (help === 'answer') return [translations.format('tutorial.answer'), ...commandsOf(unmet?.remove), ...solution];
-    if (help === 'hint') return [translations.format('tutorial.hint', { hint: stepText(translations, shown, 'hints') })];
+    if (help === 'hint')
+      return [translations.format('tutorial.hint', { hint: stepText(translations, shown, 'hints') })];
     return [translations.format('tutorial.challenge')];
   }
   if (unmet?.isPending && !step.output) return [''];
