@@ -9,7 +9,14 @@ import { LabError, PositionedYaml } from './positionedYaml.ts';
 import { invalidSetupStepMessage, type PreparationError, isSetupStep } from './prepare.ts';
 import { checkSchema, checkKindNames, outerLabSchema, resolveCheckAliases } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
-import { defaultsForFolder, listRawPages, validateReferences, withCheckDefaults } from './steps/load.ts';
+import {
+  defaultsForDirectory,
+  listRawPages,
+  validateReferences,
+  validateTutorialSteps,
+  withCheckDefaults,
+  withStepDefaults,
+} from './steps/load.ts';
 import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
@@ -41,9 +48,9 @@ export function loadLab(directory: string, texts: LabFiles, pages?: readonly str
   if (hasSteps(value))
     return {
       profile: 'standard',
-      ...defaultsForFolder(directory),
+      ...defaultsForDirectory(directory),
       ...value,
-      steps: value.steps.map((step: Json) => ({ ...step, checks: withCheckDefaults(step.checks) })),
+      steps: value.steps.map(withStepDefaults),
       files: filesUnder(texts, 'files/'),
     };
   return {
@@ -89,7 +96,8 @@ function validateLabFiles(directory: string, texts: LabFiles): string[] {
 }
 
 function validateLab(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {
-  const outside = validateAgainstSchema(outerLabSchema(hasSteps(value)), value);
+  const isTutorial = value?.kind === 'tutorial';
+  const outside = validateAgainstSchema(outerLabSchema(hasSteps(value), isTutorial), value);
   if (outside.length > 0) return outside;
   const pages = listRawPages(value);
   const checkLists: [Json[], SchemaValuePath][] = hasSteps(value)
@@ -103,9 +111,10 @@ function validateLab(value: Json, directory: string, texts: LabFiles): SchemaVio
     : [
         ...validateAnywhere(value),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
-        ...validateNames(value, directory, texts),
+        ...validateNames(value, directory),
         ...validateReferences(value, texts),
         ...validateSetupSteps(value.prepare, ['prepare']),
+        ...(isTutorial ? [...validateTutorialSteps(value), ...validateSetupSteps(value.cleanup, ['cleanup'])] : []),
         ...pages.flatMap(([page, path]) => validateSetupSteps(page.prepare, [...path, 'prepare'])),
       ];
 }
@@ -210,16 +219,12 @@ function formatPosition(text: string, at: number): string {
   return `${lines.length}:${(lines.at(-1) as string).length + 1}`;
 }
 
-function validateNames(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {
+function validateNames(value: Json, directory: string): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
   const [domain, id] = directory.split('/').slice(-2);
   if ((value.id ?? id) !== id) errors.push({ path: ['id'], message: `must match the directory name "${id}"` });
   if ((value.domain ?? domain) !== domain)
     errors.push({ path: ['domain'], message: `must match the parent directory name "${domain}"` });
-  (value.given ?? []).forEach((name: string, i: number) => {
-    if (texts[`files/${name}`] === undefined)
-      errors.push({ path: ['given', i], message: `files/${name} does not exist` });
-  });
   return errors;
 }
 
