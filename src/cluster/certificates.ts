@@ -80,9 +80,10 @@ export function renewExpiredCertificates(
     return end > from && end <= until;
   };
   if (
-    !Object.values(pki.files).some(
-      (text) => pemBlockPattern.test(text) && hasExpired(pemBlockPattern.exec(text)?.[0] as string),
-    )
+    !Object.values(pki.files).some((text) => {
+      const block = pemBlockPattern.exec(text);
+      return block !== null && hasExpired(block[0]);
+    })
   )
     return undefined;
   const renewed = createCertificateReplacer(pki, createProfilePki(seed, until, profile, hostnames), hasExpired);

@@ -88,10 +88,10 @@ export class ComponentManager {
 
   private readonly contexts = new WeakMap<RegisteredComponent, ComponentContext>();
   /** The watches of the running components by resource, valid for one value of `state.running`. */
-  private watchers = {
-    running: [] as readonly string[],
+  private watchers: { running: readonly string[]; parts: object; byResource: Map<ResourceDefinition, Watcher[]> } = {
+    running: [],
     parts: {},
-    byResource: new Map<ResourceDefinition, Watcher[]>(),
+    byResource: new Map(),
   };
 
   /** Every change is offered to dozens of components, so each keeps one context. */

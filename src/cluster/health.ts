@@ -2,7 +2,6 @@
 import type { LeaseIdentity } from '#kubernetes/apiserver/leases.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { runningInstalledComponents } from './instances.ts';
-import type { ControlPlaneProgram } from './profiles/index.ts';
 import { isServing } from './profiles/etcdConnection.ts';
 import { isRunning, findRunningInstance } from './profiles/programs.ts';
 import { identityRenewIntervalMs } from './apiServers.ts';
@@ -35,9 +34,9 @@ export function leaseRenewInterval(
  */
 export function isComponentHealthy(component: string, hosts: readonly HostState[]): boolean {
   if (component === 'etcd-0') return isServing(hosts);
-  const program = { scheduler: 'kube-scheduler', 'controller-manager': 'kube-controller-manager' }[component];
+  const program = component === 'scheduler' ? 'kube-scheduler' : 'kube-controller-manager';
   const apiServerHost = findRunningInstance('kube-apiserver', hosts)?.host;
-  return apiServerHost !== undefined && isRunning(program as ControlPlaneProgram, [apiServerHost]);
+  return apiServerHost !== undefined && isRunning(program, [apiServerHost]);
 }
 
 /** Lists the running programs that host components, excluding the API server. */

@@ -15,6 +15,7 @@ import {
 import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { type ImageRegistryLookup, createContainerRuntime } from '#node/runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 export interface HostRuntimeDeps {
   server: ApiServer;
@@ -40,7 +41,7 @@ const createRegistryLookup =
       };
     if ('error' in image) return { error: image.error, durationMs: pullFailureDelayMs };
     const { repository, name, digest, bytes, pullTime } = image;
-    const server = repository.split('/')[0] as string;
+    const server = textBefore(repository, '/');
     const refused = getPullAuthError(image, auth ? [{ server, user: auth.username, password: auth.password }] : []);
     return refused
       ? { error: refused, durationMs: pullFailureDelayMs }

@@ -8,6 +8,7 @@ import { profiles } from './profiles/names.ts';
 import { type CertificateReplacer, createCertificateReplacer } from './certificates.ts';
 import type { ClusterState } from './state.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { textBefore, textAfterLast } from '#lib/formats/cut.ts';
 
 const hour = 3_600_000;
 /** Timestamps within this window around the build time belong to the cluster and are shifted. */
@@ -52,13 +53,10 @@ function withResignedClusterInfo({ etcd, profile }: ClusterState, renewed: Certi
   const pairs =
     text === undefined
       ? []
-      : profiles[profile].tokens.map(
-          (token) =>
-            [text, renewed(text)].map((each) => detachedSignature(each, ...(token.split('.') as [string, string]))) as [
-              string,
-              string,
-            ],
-        );
+      : profiles[profile].tokens.map((token): [string, string] => {
+          const [id, secret] = [textBefore(token, '.'), textAfterLast(token, '.')];
+          return [detachedSignature(text, id, secret), detachedSignature(renewed(text), id, secret)];
+        });
   return (line) => pairs.reduce((known, [before, now]) => known.replaceAll(before, now), renewed(line));
 }
 

@@ -1,5 +1,16 @@
-// Narrows caught values, which TypeScript types as unknown.
+// Narrows caught values, which TypeScript types as unknown, and formats their messages.
+import { hasLength } from './tuples.ts';
 
 export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)));
 
 export const errorMessage = (thrown: unknown): string => toError(thrown).message;
+
+/** Returns the code of a system error, such as `ENOENT`. */
+export const errorCode = (thrown: unknown): string | undefined =>
+  typeof thrown === 'object' && thrown !== null && 'code' in thrown && typeof thrown.code === 'string'
+    ? thrown.code
+    : undefined;
+
+/** Formats messages like Kubernetes' aggregate error: a single one as it is, and several in brackets. */
+export const joinErrorMessages = (messages: readonly string[]): string =>
+  hasLength(messages, 1) ? messages[0] : `[${messages.join(', ')}]`;

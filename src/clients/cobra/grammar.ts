@@ -1,6 +1,7 @@
 // The command-line grammar of cobra programs: nested subcommands, with flags allowed in any position.
 import type { FlagDefinition, FlagType, KnownFlags } from '../kubectl/grammar/flagTypes.ts';
 import { firstPositionalIndex } from '../kubectl/grammar/positionals.ts';
+import { getOwn } from '#lib/json.ts';
 
 export interface FlagFact {
   short?: string;
@@ -83,7 +84,7 @@ export function toFlagDefinition({
   const [, word = '', alone = ''] = /^([^[]*)(?:\[=(.*)\])?$/.exec(value ?? '') ?? [];
   const type = value === undefined ? 'bool' : (types[word] ?? 'string');
   const defaultValue = unset ?? unquoted(displayed);
-  const empty = { bool: 'false', int: '0', int32: '0', duration: '0s' }[type as string] ?? '';
+  const empty = getOwn({ bool: 'false', int: '0', int32: '0', duration: '0s' }, type) ?? '';
   return {
     name,
     short,

@@ -55,7 +55,7 @@ function loadKeyPair(context: CobraContext, certPath: string, keyPath: string): 
   if (certPath === '' && keyPath === '') return undefined;
   if (certPath === '' || keyPath === '')
     throw badArguments(`KeyFile and CertFile must both be present[key: ${keyPath}, cert: ${certPath}]`);
-  const [certificate, key] = [certPath, keyPath].map((path) => readFile(context, path)) as [string, string];
+  const [certificate, key] = [readFile(context, certPath), readFile(context, keyPath)];
   const fault = validateKeyPair(certificate, key);
   if (fault) throw badArguments(fault);
   return certificate;

@@ -6,6 +6,7 @@ import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
 import { formatEtcdTable } from './table.ts';
 import { clientVersionOf, toMinorVersion } from './settings.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** Writes a log line in the tools' tab-separated console format rather than JSON. */
 export function logInfoLine(
@@ -99,8 +100,8 @@ export const snapshotStatus: CobraAction = (context) => {
 
 export const hashkv: CobraAction = (context) => {
   const { args, flags } = context;
-  if (args.length !== 1) throw new CobraError(`accepts 1 arg(s), received ${args.length}`);
-  const { historyHash, revision, compacted } = verifyDatabase(readText(context, args[0] as string));
+  if (!hasLength(args, 1)) throw new CobraError(`accepts 1 arg(s), received ${args.length}`);
+  const { historyHash, revision, compacted } = verifyDatabase(readText(context, args[0]));
   const requested = flags.int('rev') || revision;
   if (requested > revision) throw new CobraError('mvcc: required revision is a future revision');
   // The simulated file stores no data for older revisions, so they are reported as compacted.

@@ -68,9 +68,8 @@ function sortingOf({ flags }: CobraContext): Pick<RangeRequest, 'sort_order' | '
 }
 
 function revisionsOf({ flags }: CobraContext): Partial<RangeRequest> {
-  const [minCreate, maxCreate, minMod, maxMod] = ['min-create-rev', 'max-create-rev', 'min-mod-rev', 'max-mod-rev'].map(
-    (name) => flags.int(name),
-  ) as [number, number, number, number];
+  const [minCreate, maxCreate] = [flags.int('min-create-rev'), flags.int('max-create-rev')];
+  const [minMod, maxMod] = [flags.int('min-mod-rev'), flags.int('max-mod-rev')];
   if (maxCreate > 0 && minCreate > maxCreate)
     throw new CobraError(`getMinCreateRev(=${minCreate}) > getMaxCreateRev(=${maxCreate})`, 4);
   if (maxMod > 0 && minMod > maxMod) throw new CobraError(`getMinModRev(=${minMod}) > getMaxModRev(=${maxMod})`, 4);

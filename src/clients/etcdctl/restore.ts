@@ -84,9 +84,8 @@ export const restore: CobraAction = (context) => {
   const { files } = call.shell.machine;
   const plan = parseRestoreOptions(context);
   checkURLs(plan);
-  const [dataDir, walDir, snapDir] = [plan.dataDir, plan.walDir, plan.snapDir].map((path) =>
-    resolveShellPath(call.shell.cwd, path),
-  ) as [string, string, string];
+  const resolve = (path: string): string => resolveShellPath(call.shell.cwd, path);
+  const [dataDir, walDir, snapDir] = [resolve(plan.dataDir), resolve(plan.walDir), resolve(plan.snapDir)];
   if (files.stat(dataDir) && (files.names(dataDir)?.length ?? 1) > 0)
     throw new CobraError(`data-dir ${JSON.stringify(plan.dataDir)} not empty or could not be read`);
   if (flags.string('wal-dir') !== '' && files.stat(walDir))

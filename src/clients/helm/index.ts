@@ -14,10 +14,11 @@ import { withLimitNotices } from '../kubectl/limitNotices.ts';
 import type { WaitResult, Program, Wait } from '#lib/sim/index.ts';
 import type { HelmCommand } from './call.ts';
 import { commands } from './commands/index.ts';
-import { runHelmCompletion } from './completing/index.ts';
+import { runHelmCompletion } from './completion/index.ts';
 import facts from './helm.json' with { type: 'json' };
 import { wrapHelmError } from './errors.ts';
 import { withEnvironmentDefaults, readHelmSettings } from './settings.ts';
+import { getOwn } from '#lib/json.ts';
 
 interface HelmCaller extends CobraInvocation {
   environment: KubectlEnvironment;
@@ -67,8 +68,7 @@ const createHelmApp = (environment: KubectlEnvironment): CobraApp<HelmCaller, Wa
   name: 'helm',
   facts: { ...facts, flags: withEnvironmentDefaults(environment, facts.flags) },
   silencesUsage: true,
-  describe: (path) =>
-    (facts.commands as Readonly<Record<string, { long?: string; short: string }>>)[path]?.long?.trimEnd() ?? '',
+  describe: (path) => getOwn<{ long?: string; short: string }>(facts.commands, path)?.long?.trimEnd() ?? '',
   actions: Object.fromEntries(commands.map((command) => [command.path, actionOf(command)])),
 });
 

@@ -1,5 +1,5 @@
 // kubectl's error types and the formatting of all its error messages. Mirrors cmdutil.CheckErr.
-import { toError } from '#lib/errors.ts';
+import { toError, joinErrorMessages } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { ApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
 
@@ -68,7 +68,7 @@ export const flattenErrors = (error: Error): Error[] =>
 
 function formatAggregate(error: AggregateError): string {
   const texts = [...new Set(flattenErrors(error).map(rawErrorMessageOf))];
-  return texts.length === 1 ? (texts[0] as string) : `[${texts.join(', ')}]`;
+  return joinErrorMessages(texts);
 }
 
 /** Removes the ignored errors from an error or aggregate. Returns undefined if none remain (utilerrors.FilterOut). */

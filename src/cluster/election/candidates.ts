@@ -18,7 +18,7 @@ import { loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 const leaderElectedPrograms = ['kube-controller-manager', 'kube-scheduler'] as const;
 export type LeaderElectedProgram = (typeof leaderElectedPrograms)[number];
 export const usesLeaderElection = (program: string): program is LeaderElectedProgram =>
-  leaderElectedPrograms.includes(program as LeaderElectedProgram);
+  leaderElectedPrograms.some((each) => each === program);
 
 /** The name of the simulation process that runs leader election. It has one key per candidate. */
 export const leaderElectionProcessName = 'leader-election';

@@ -42,6 +42,7 @@ import {
   leaderElectionProcessName,
   listCandidateKeys,
   listLeaderKeys,
+  usesLeaderElection,
 } from './candidates.ts';
 
 export interface LeaderElectionDeps {
@@ -79,7 +80,8 @@ export const createLeaderElector = (deps: LeaderElectionDeps): Component => ({
   ],
   start: () => listCandidateKeys(deps.hosts),
   reconcile(key, context) {
-    const [program, name] = key.split('/') as [LeaderElectedProgram, string];
+    const [program = '', name] = key.split('/');
+    if (!usesLeaderElection(program)) return undefined;
     const host = deps.hosts.find((each) => each.name === name);
     const argv = host && findCommandLine(host, program);
     const candidate = host?.candidates?.[program];

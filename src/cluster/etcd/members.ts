@@ -36,6 +36,7 @@ import {
 } from './memberExits.ts';
 import { copyEtcdState } from './copy.ts';
 import { pruneUnreferencedImages, type EtcdDatabaseImages, saveDatabaseImage, databaseImageName } from './images.ts';
+import { type AtLeast, hasAtLeast } from '#lib/tuples.ts';
 
 const advertised = ({ commandLine }: RunningEtcd): string[] =>
   commandLine.list('initial-advertise-peer-urls', 'http://localhost:2380');
@@ -51,8 +52,7 @@ const sharesURL = (urls: readonly string[], member: EtcdMemberInfo): boolean =>
  * Builds the initial membership from the first members seen: the first one founded the cluster and the others joined
  * it.
  */
-function initialMembership(running: readonly RunningEtcd[]): EtcdMembership {
-  const [first, ...others] = running as [RunningEtcd, ...RunningEtcd[]];
+function initialMembership([first, ...others]: AtLeast<RunningEtcd, 1>): EtcdMembership {
   const { cluster, members } = newMembership(`${nameOf(first)}=${advertised(first)[0]}`, tokenOf(first));
   const joined = others.map(
     (each, i): EtcdMemberInfo => ({ ID: memberId(advertised(each), tokenOf(each), i + 1), peerURLs: advertised(each) }),
@@ -126,7 +126,7 @@ class Members {
   }
 
   /** Makes the first members seen the owners of the existing database. */
-  adopt(running: readonly RunningEtcd[]): void {
+  adopt(running: AtLeast<RunningEtcd, 1>): void {
     const membership = this.state.etcd.membership ?? initialMembership(running);
     this.state.etcd.membership = membership;
     for (const each of running)
@@ -136,7 +136,7 @@ class Members {
           (membership.members[0] as EtcdMemberInfo),
       );
     // The founding member is the leader.
-    const [first] = running as [RunningEtcd];
+    const [first] = running;
     setEtcdLeader(this.state, (this.open[first.host.name] as ActiveEtcdMember).id);
   }
 
@@ -315,7 +315,7 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
   const members = new Members(state, enqueue);
   const { open } = members;
   const first = isNew ? running.filter((each) => known === undefined || startOf(each) === known) : [];
-  if (first.length > 0) members.adopt(first);
+  if (hasAtLeast(first, 1)) members.adopt(first);
   for (const name of Object.keys(open))
     if (!running.some((each) => each.host.name === name && startOf(each) === open[name]?.startedAt))
       members.close(name);

@@ -10,6 +10,7 @@ import type { Pki } from './pki.ts';
 import type { ProfileNode, ClusterProfile } from './profile.ts';
 import { withRbacChanges } from './releaseRbac.ts';
 import type { Release } from '#releases/index.ts';
+import { textBefore, textAfterLast } from '#lib/formats/cut.ts';
 
 const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 
@@ -54,9 +55,8 @@ function apiServices(now: string, release: Release): KubeObject[] {
     ...builtInApiOf(release).groups.flatMap(({ name, versions: of }) => of.map((version) => `${name}/${version}`)),
   ];
   return versions.map((groupVersion) => {
-    const [group, version] = groupVersion.includes('/')
-      ? (groupVersion.split('/') as [string, string])
-      : ['', groupVersion];
+    const group = groupVersion.includes('/') ? textBefore(groupVersion, '/') : '';
+    const version = textAfterLast(groupVersion, '/');
     return {
       apiVersion: 'apiregistration.k8s.io/v1',
       kind: 'APIService',

@@ -32,8 +32,7 @@ export { isRunning } from './programs.ts';
  * The age of a cluster when the user first sees it, in milliseconds. Events expire after an hour, so a cluster without
  * a Pod network is younger and its Events still explain the problem.
  */
-export const initialClusterAge = (name: ProfileName): number =>
-  ((profiles[name] as ClusterProfile).hasNoNetwork ? 25 : 75) * 60_000;
+export const initialClusterAge = (name: ProfileName): number => (profiles[name].hasNoNetwork ? 25 : 75) * 60_000;
 
 /** Creates the certificates and keys. `names` is given for a cluster whose hosts were renamed. */
 export function createProfilePki(

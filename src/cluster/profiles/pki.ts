@@ -16,6 +16,7 @@ import { seededBytes, type Instant } from '#lib/sim/index.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
 import rsaKeys from './facts/keys.json' with { type: 'json' };
 import type { ClusterProfile } from './profile.ts';
+import { getOwn } from '#lib/json.ts';
 
 export interface Pki {
   ca: string;
@@ -39,7 +40,7 @@ class Issuer {
 
   /** Returns the pregenerated RSA key for `name`, or else an elliptic curve key like those that kubelets generate. */
   keys(name: string): KeyPair {
-    const known = (rsaKeys as Record<string, string>)[name];
+    const known = getOwn<string>(rsaKeys, name);
     return known ? rsaKeyPair(known) : ecKeyPair(seededBytes(32, this.seed, 'key', name));
   }
 

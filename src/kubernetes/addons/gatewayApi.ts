@@ -1,6 +1,7 @@
 // The Gateway API CRDs only. The Gateway controller is a separate add-on.
 import type { KubeObject } from '../apimachinery/object.ts';
 import definitions from './facts/gatewayApi.json' with { type: 'json' };
+import { textBefore } from '#lib/formats/cut.ts';
 
 /** The minor version in which each kind joined the standard channel, if later than v1.0. */
 const since: Readonly<Record<string, number>> = {
@@ -17,7 +18,7 @@ const since: Readonly<Record<string, number>> = {
 export function gatewayApi(tag = 'v1.6.1', channel = 'standard'): KubeObject[] {
   const minor = Number(tag.split('.')[1]);
   const available = (definitions as unknown as KubeObject[]).filter(
-    ({ metadata }) => (since[metadata.name.split('.')[0] as string] ?? 0) <= minor,
+    ({ metadata }) => (since[textBefore(metadata.name, '.')] ?? 0) <= minor,
   );
   const bundleAnnotations = {
     'gateway.networking.k8s.io/bundle-version': tag,

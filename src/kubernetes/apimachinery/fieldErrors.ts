@@ -40,7 +40,7 @@ export class FieldPath {
   }
 
   child(...names: string[]): FieldPath {
-    return names.reduce((path, name) => new FieldPath(path.text ? `${path.text}.${name}` : name), this as FieldPath);
+    return names.reduce<FieldPath>((path, name) => new FieldPath(path.text ? `${path.text}.${name}` : name), this);
   }
 
   index(i: number): FieldPath {

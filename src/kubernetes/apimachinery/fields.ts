@@ -23,7 +23,7 @@ function termsOf(text: string): string[] {
 function unescapeValue(text: string): string {
   let out = '';
   for (let i = 0; i < text.length; i++) {
-    const char = text[i] as string;
+    const char = text.charAt(i);
     if (char === '\\') {
       const escaped = text[++i];
       if (escaped === undefined || !'\\,='.includes(escaped))
@@ -46,11 +46,8 @@ export function parseFieldSelector(text: string): FieldRequirement[] {
     .map((term) => {
       const parts = /^(.*?)(!=|==|=)(.*)$/s.exec(term);
       if (!parts) throw new Error(`invalid selector: '${text}'; can't understand '${term}'`);
-      return {
-        field: parts[1] as string,
-        operator: parts[2] === '!=' ? '!=' : '=',
-        value: unescapeValue(parts[3] as string),
-      };
+      const [, field = '', operator, value = ''] = parts;
+      return { field, operator: operator === '!=' ? '!=' : '=', value: unescapeValue(value) };
     });
 }
 

@@ -92,7 +92,7 @@ class Parser {
 
   private identifier(): JsonPathNode {
     const start = this.at;
-    while (this.at < this.input.length && isAlphaNumeric(this.input[this.at] as string)) this.at++;
+    while (this.at < this.input.length && isAlphaNumeric(this.input.charAt(this.at))) this.at++;
     const name = this.input.slice(start, this.at);
     return name === 'true' || name === 'false'
       ? { kind: 'bool', value: name === 'true' }
@@ -151,12 +151,8 @@ class Parser {
     const text = this.input.slice(start, this.at - 2);
     const comparison = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);
     if (!comparison) return { kind: 'filter', left: parseAction(text), operator: 'exists', right: [] };
-    return {
-      kind: 'filter',
-      left: parseAction(comparison[1] as string),
-      operator: comparison[2] as string,
-      right: parseAction(comparison[3] as string),
-    };
+    const [, left = '', operator = '', right = ''] = comparison;
+    return { kind: 'filter', left: parseAction(left), operator, right: parseAction(right) };
   }
 }
 

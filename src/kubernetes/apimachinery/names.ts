@@ -1,6 +1,7 @@
 // Validators for names, label values, ports and addresses, with the messages of
 // k8s.io/apimachinery/pkg/util/validation. Each returns a list of errors, which is empty for a valid value.
 import { parseIpAddress } from '#lib/formats/ip.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 export type NameRule = (value: string) => string[];
 
@@ -43,9 +44,9 @@ export function isQualifiedName(value: string): string[] {
     ];
   const errors: string[] = [];
   const name = parts[parts.length - 1] as string;
-  if (parts.length === 2) {
+  if (hasLength(parts, 2)) {
     if (parts[0] === '') errors.push(`prefix part ${emptyError}`);
-    else errors.push(...prefixed('prefix part ', isKeyPrefix(parts[0] as string)));
+    else errors.push(...prefixed('prefix part ', isKeyPrefix(parts[0])));
   }
   if (name === '') errors.push(`name part ${emptyError}`);
   else if (byteLength(name) > 63) errors.push(`name part ${maxLengthError(63, 'bytes')}`);

@@ -7,8 +7,8 @@ export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 const patternError = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const suffixError = "unable to parse quantity's suffix";
 
-const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'] as const;
-const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const;
+const decimalSuffixes: readonly string[] = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
+const binarySuffixes: readonly string[] = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const nano = 1_000_000_000n;
 const limit = 2n ** 63n - 1n;
 
@@ -26,9 +26,9 @@ const decimalScale = (exponent: number, format: QuantityFormat): Scale => ({
 });
 
 function scaleOf(suffix: string): Scale {
-  const decimal = (decimalSuffixes as readonly string[]).indexOf(suffix);
+  const decimal = decimalSuffixes.indexOf(suffix);
   if (decimal >= 0) return decimalScale((decimal - 3) * 3, 'DecimalSI');
-  const binary = (binarySuffixes as readonly string[]).indexOf(suffix);
+  const binary = binarySuffixes.indexOf(suffix);
   if (binary >= 0) return { format: 'BinarySI', numerator: 1024n ** BigInt(binary), denominator: 1n };
   const exponent = /^[eE]([+-]?\d+)$/.exec(suffix);
   if (!exponent || Math.abs(Number(exponent[1])) > 100_000) throw new Error(suffixError);
@@ -157,13 +157,12 @@ export class Quantity {
 function keepsOriginalString(whole: string, fraction: string, suffix: string, format: QuantityFormat): boolean {
   const digits = whole + fraction;
   if (format === 'BinarySI') {
-    const power = (binarySuffixes as readonly string[]).indexOf(suffix);
+    const power = binarySuffixes.indexOf(suffix);
     return fraction === '' && digits.length + 3 * power <= 14 && (BigInt(digits) & 7n) !== 0n;
   }
   const exponent =
-    (format === 'DecimalExponent'
-      ? Number(suffix.slice(1))
-      : ((decimalSuffixes as readonly string[]).indexOf(suffix) - 3) * 3) - fraction.length;
+    (format === 'DecimalExponent' ? Number(suffix.slice(1)) : (decimalSuffixes.indexOf(suffix) - 3) * 3) -
+    fraction.length;
   return (
     digits.length <= 18 && exponent >= -9 && exponent % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0')
   );

@@ -37,14 +37,14 @@ const space = /[ \t\r\n]/;
 /** Returns the longest symbol at this position, since one character can start a two-character symbol. */
 function symbolAt(text: string, at: number): Token {
   const two = text.slice(at, at + 2);
-  const literal = symbols.has(two) ? two : (text[at] as string);
+  const literal = symbols.has(two) ? two : text.charAt(at);
   return { kind: literal as TokenKind, literal };
 }
 
 function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   for (let at = 0; at < text.length; ) {
-    const char = text[at] as string;
+    const char = text.charAt(at);
     if (space.test(char)) {
       at++;
       continue;
@@ -56,7 +56,7 @@ function tokensOf(text: string): Token[] {
       continue;
     }
     let end = at;
-    while (end < text.length && !special.test(text[end] as string) && !space.test(text[end] as string)) end++;
+    while (end < text.length && !special.test(text.charAt(end)) && !space.test(text.charAt(end))) end++;
     const literal = text.slice(at, end);
     tokens.push({ kind: literal === 'in' || literal === 'notin' ? literal : 'identifier', literal });
     at = end;

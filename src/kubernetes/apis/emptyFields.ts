@@ -3,6 +3,7 @@
 import fields from './facts/emptyFields.json' with { type: 'json' };
 import { mayBeNil } from './protobuf.ts';
 import { withTypeChanges } from './typeChanges.ts';
+import { getOwn } from '#lib/json.ts';
 
 type Fields = Readonly<Record<string, string>>;
 type FieldsByType = Map<string, readonly string[]>;
@@ -18,7 +19,7 @@ const none: readonly string[] = [];
 export function nullFields(typeName = ''): readonly string[] {
   let names = nulls.get(typeName);
   if (!names) {
-    names = withTypeChanges((fields.null as Fields)[typeName], typeName, 'nullFields')?.split(' ') ?? none;
+    names = withTypeChanges(getOwn<string>(fields.null, typeName), typeName, 'nullFields')?.split(' ') ?? none;
     nulls.set(typeName, names);
   }
   return names;

@@ -201,9 +201,9 @@ export function findMissingResourcesError(hard: readonly string[], pod: Json): s
     const [which, resource] = name.startsWith('limits.')
       ? ['limits', name.slice(7)]
       : ['requests', name.replace('requests.', '')];
-    if (pod.spec.resources?.[which]?.[resource as string] !== undefined) continue;
+    if (pod.spec.resources?.[which]?.[resource] !== undefined) continue;
     const containers = [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])].filter(
-      (c: Json) => c.resources?.[which]?.[resource as string] === undefined,
+      (c: Json) => c.resources?.[which]?.[resource] === undefined,
     );
     if (containers.length > 0)
       missing.push(

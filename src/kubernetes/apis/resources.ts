@@ -2,12 +2,13 @@
 // behavior and the changes of later releases.
 import discovery from './facts/discovery.json' with { type: 'json' };
 import tables from './facts/tables.json' with { type: 'json' };
-import type { Json } from '#lib/json.ts';
+import { type Json, getOwn } from '#lib/json.ts';
 import type { DecodeResult } from './decode.ts';
 import { kinds } from './index.ts';
 import type { Kind } from './kind.ts';
 import { type OpenApiSchema, getSchemaByName, typeOfKind } from './schema.ts';
 import { newestRelease, type Release } from '#releases/index.ts';
+import type { BuiltInResources } from './types.ts';
 
 export interface GroupVersionKind {
   group: string;
@@ -170,7 +171,7 @@ function buildResourceInfo(
     get columns() {
       const key = `${r.name}.${r.groupVersion}`;
       const changed = release.apiChanges.findLast((changes) => changes.tables[key])?.tables;
-      return (changed ?? (tables as Record<string, ColumnDefinition[]>))[key] ?? defaultColumns;
+      return getOwn<readonly ColumnDefinition[]>(changed ?? tables, key) ?? defaultColumns;
     },
     logic: kind.forRelease ? { ...kind, ...kind.forRelease(release) } : kind,
     prefix: `/registry/${specialKeyPrefixes[text] ?? r.name}/`,
@@ -189,7 +190,7 @@ const defaultColumns: readonly ColumnDefinition[] = [
 
 /** Adds the resources of later releases. Within a group version, discovery lists resources by name. */
 function discoverResources({ apiChanges }: Release): DiscoveredResource[] {
-  const all = [...(discovery.resources as DiscoveredResource[])];
+  const all: DiscoveredResource[] = [...discovery.resources];
   for (const added of apiChanges.flatMap((changes): readonly DiscoveredResource[] => changes.discovery.resources)) {
     const first = all.findIndex((r) => r.groupVersion === added.groupVersion);
     const previous = all.findLastIndex((r) => r.groupVersion === added.groupVersion && r.name < added.name);
@@ -251,3 +252,10 @@ export const findBuiltInByKind = (gvk: GroupVersionKind): ResourceDefinition | u
   builtInApiOf(newestRelease).findByKind(gvk);
 export const findBuiltInByName = (text: string): ResourceDefinition | undefined =>
   builtInApiOf(newestRelease).findByName(text);
+
+/** Like `findBuiltInByName`, for a name that the compiler has checked. */
+export function getBuiltIn(name: keyof BuiltInResources): ResourceDefinition {
+  const found = findBuiltInByName(name);
+  if (!found) throw new TypeError(`${name} is not a built-in resource`);
+  return found;
+}

@@ -53,8 +53,7 @@ class StructType {
     const { properties } = node.schema;
     this.shortName = node.name ? shortTypeName(node.name) : undefined;
     this.isOpen = node.schema['x-kubernetes-preserve-unknown-fields'] || !properties;
-    this.defaults = Object.keys(properties ?? {}).flatMap((field) => {
-      const schema = properties?.[field] as OpenApiSchema;
+    this.defaults = Object.entries(properties ?? {}).flatMap(([field, schema]) => {
       return hasDefault(node, field, schema) && isUsableDefault(schema) ? [{ field, fallback: schema.default }] : [];
     });
   }

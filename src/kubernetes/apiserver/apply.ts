@@ -225,9 +225,8 @@ function checkType({ resource, info, request: { body } }: ResourceContext): void
 export function handleServerSideApply(context: ResourceContext): ApiHandlerResult {
   const { resource, info, server, request } = context;
   // A value that is not a string counts as missing.
-  const [apiVersion, kind] = [request.body?.apiVersion, request.body?.kind].map((value) =>
-    typeof value === 'string' ? value : '',
-  ) as [string, string];
+  const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+  const [apiVersion, kind] = [textOf(request.body?.apiVersion), textOf(request.body?.kind)];
   if (!apiVersion || !kind)
     throw badRequest(`invalid object type: ${['', ...apiVersion.split('/')].slice(-2).join('/')}, Kind=${kind}`);
   checkType(context);

@@ -13,6 +13,7 @@ import { queryValue, type RequestInfo } from './route.ts';
 import type { Storage } from './storage.ts';
 import type { FieldSet } from './fieldSets.ts';
 import type { Release } from '#releases/index.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 /** A user's request that the API server rejected. */
 export interface RejectedRequest {
@@ -198,7 +199,7 @@ export function getFieldManager(context: RequestContext): string {
   const given = getQueryParam(context, 'fieldManager');
   if (given) return given;
   const agent = context.request.headers?.userAgent ?? 'unknown';
-  return agent.split('/')[0] as string;
+  return textBefore(agent, '/');
 }
 
 /** A handler's result: a status code and a body. */

@@ -105,7 +105,7 @@ function unsetFieldValue(struct: OpenApiSchema, element: string): Json {
   const { name, schema } = resolveSchemaRef(struct);
   const { properties, required } = schema;
   const value = getOwn(properties, field)?.default;
-  const isZero = isObject(value) ? Object.keys(value as object).length === 0 : value !== undefined && !value;
+  const isZero = isObject(value) ? Object.keys(value).length === 0 : value !== undefined && !value;
   return isZero ? value : required?.includes(field) || nullFields(name).includes(field) ? null : undefined;
 }
 
@@ -226,8 +226,7 @@ export function filterExistingFields(
 
 export function unionFieldSets(a: FieldSet, b: FieldSet): FieldSet {
   const out: FieldSet = { ...a };
-  for (const name of Object.keys(b))
-    out[name] = out[name] ? unionFieldSets(out[name], b[name] as FieldSet) : (b[name] as FieldSet);
+  for (const [name, part] of Object.entries(b)) out[name] = out[name] ? unionFieldSets(out[name], part) : part;
   return sortFieldSet(out);
 }
 

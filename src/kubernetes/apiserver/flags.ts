@@ -46,5 +46,5 @@ export function isServed(
   const names = group ? [`${group}/${version}`] : ['api/v1', 'v1'];
   const toggles = [...names.map((name) => `${name}/${resource}`), ...names, stability(version), 'api/all'];
   const mostSpecific = toggles.find((toggle) => Object.hasOwn(runtimeConfig, toggle));
-  return mostSpecific === undefined || (runtimeConfig[mostSpecific] as boolean);
+  return mostSpecific === undefined || runtimeConfig[mostSpecific] === true;
 }

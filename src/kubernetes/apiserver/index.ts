@@ -1,6 +1,12 @@
 // The API server: the handler chain from request to response. It is synchronous and independent of HTTP.
 import { errorMessage } from '#lib/errors.ts';
-import { builtInApiOf, findBuiltInByName, builtInResources, type ResourceDefinition } from '../apis/resources.ts';
+import {
+  builtInApiOf,
+  findBuiltInByName,
+  builtInResources,
+  type ResourceDefinition,
+  getBuiltIn,
+} from '../apis/resources.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   ApiError,
@@ -127,8 +133,8 @@ export class ApiServer implements Transport, ApiServerServices {
     });
     this.custom = new CustomResources(this.storage);
     this.aggregation = new ApiAggregator(this.storage);
-    const group = (name: string): ResourceDefinition =>
-      findBuiltInByName(`${name}.rbac.authorization.k8s.io`) as ResourceDefinition;
+    const group = (name: 'roles' | 'clusterroles' | 'rolebindings' | 'clusterrolebindings'): ResourceDefinition =>
+      getBuiltIn(`${name}.rbac.authorization.k8s.io`);
     this.rules = {
       find: (resource, name, namespace) => this.storage.get(group(resource), namespace, name),
       list: (resource, namespace) => this.storage.stored(group(resource), namespace),

@@ -161,7 +161,7 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
     const entry = createManagedFieldsEntry(
       context,
       'Update',
-      own < 0 ? changed : unionFieldSets((entries[own] as ParsedManagedFields).fieldsV1, changed),
+      entries[own] ? unionFieldSets(entries[own].fieldsV1, changed) : changed,
     );
     if (own < 0) entries.push(entry);
     else entries[own] = entry;

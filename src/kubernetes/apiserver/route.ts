@@ -1,6 +1,7 @@
 // Derives the verb and target resource from a request's method and path. Mirrors RequestInfo in
 // k8s.io/apiserver/pkg/endpoints/request.
 import type { ApiRequest } from '../client/index.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 export type RequestVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 
@@ -70,8 +71,8 @@ export function parseRequestInfo(request: ApiRequest): RequestInfo {
   }
   // /namespaces/NAME is the Namespace itself. /namespaces/NAME/RESOURCE is a namespaced resource, except for the
   // Namespace's status and finalize subresources.
-  if (parts[0] === 'namespaces' && parts.length > 2 && !['status', 'finalize'].includes(parts[2] as string)) {
-    info.namespace = parts[1] as string;
+  if (parts[0] === 'namespaces' && hasAtLeast(parts, 3) && !['status', 'finalize'].includes(parts[2])) {
+    info.namespace = parts[1];
     parts.splice(0, 2);
   }
   [info.resource = '', info.name, info.subresource = ''] = parts;

@@ -5,6 +5,7 @@ import { parseSelector } from '../apimachinery/labels.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { badRequest } from '../apimachinery/status.ts';
 import { getQueryParam, type RequestContext, type ResourceContext } from './context.ts';
+import { getOwn } from '#lib/json.ts';
 
 export type SelectionPredicate = (object: KubeObject) => boolean;
 
@@ -61,9 +62,10 @@ function fieldGetter(
 ): (object: KubeObject) => string {
   const known = logic.selectableFields ?? {};
   const hasOwn = Object.keys(known).length > 0;
-  if (Object.hasOwn(known, field)) return known[field] as (object: KubeObject) => string;
-  if (Object.hasOwn(commonFieldGetters, field) && (namespaced || !hasOwn || field !== 'metadata.namespace'))
-    return commonFieldGetters[field] as (object: KubeObject) => string;
+  const specific = getOwn(known, field);
+  if (specific) return specific;
+  const common = getOwn(commonFieldGetters, field);
+  if (common && (namespaced || !hasOwn || field !== 'metadata.namespace')) return common;
   // Upstream's error message differs between kinds with and without kind-specific selectable fields.
   if (!hasOwn && !isCustom)
     throw new Error(

@@ -5,7 +5,7 @@ import type { AuthenticatedUser } from './users.ts';
 /** Splits a CSV line into fields. Quoted fields may contain commas. */
 const parseCsvLine = (line: string): string[] =>
   [...line.matchAll(/(?:^|,)\s*(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
-    ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? (plain as string).trim(),
+    ([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain.trim(),
   );
 
 /** Returns the token's user, or undefined if the file does not list the token. */

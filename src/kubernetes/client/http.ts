@@ -27,7 +27,7 @@ const accepts: Readonly<Record<NonNullable<RequestHeaders['accept']>, string>> =
 function toHttpRequest({ method, path, query = {}, headers = {}, body, credential }: ApiRequest): ApiHttpRequest {
   const search = new URLSearchParams(
     Object.entries(query).flatMap(([name, value]) =>
-      [value].flat().map((each) => [name, String(each)] as [string, string]),
+      [value].flat().map((each): [string, string] => [name, String(each)]),
     ),
   ).toString();
   const { accept = 'json', contentType = 'application/json', impersonate, userAgent = 'kubectl' } = headers;

@@ -30,7 +30,7 @@ function splitByBudgets(
   budgets: readonly PodDisruptionBudget[],
 ): { violating: Pod[]; free: Pod[] } {
   const allowed = new Map(budgets.map((budget) => [budget, budget.status?.disruptionsAllowed ?? 0]));
-  const out = { violating: [] as Pod[], free: [] as Pod[] };
+  const out: { violating: Pod[]; free: Pod[] } = { violating: [], free: [] };
   for (const pod of pods) {
     const of = budgets.filter(
       (b) =>

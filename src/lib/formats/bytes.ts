@@ -5,8 +5,8 @@ const encoder = new TextEncoder();
 const surrogateBase = 0xdc00;
 
 /** Returns the length of the UTF-8 sequence that starts at `at`, or 0 if it is invalid. */
-function sequenceAt(bytes: Uint8Array, at: number): number {
-  const lead = bytes[at] as number;
+function sequenceAt(bytes: Buffer, at: number): number {
+  const lead = bytes.readUInt8(at);
   const length =
     lead < 0x80
       ? 1
@@ -37,11 +37,12 @@ export function fromBytes(bytes: Uint8Array): string {
     return isBinaryString(text) ? Buffer.from(bytes).toString('latin1') : text;
   } catch {
     const parts: string[] = [];
-    for (let at = 0; at < bytes.length; ) {
-      const length = sequenceAt(bytes, at);
-      const lead = bytes[at] as number;
+    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    for (let at = 0; at < buffer.length; ) {
+      const length = sequenceAt(buffer, at);
+      const lead = buffer.readUInt8(at);
       let code = length === 0 ? surrogateBase + lead : length === 1 ? lead : lead & (0x7f >> length);
-      for (let i = 1; i < length; i++) code = (code << 6) | ((bytes[at + i] as number) & 0x3f);
+      for (let i = 1; i < length; i++) code = (code << 6) | (buffer.readUInt8(at + i) & 0x3f);
       parts.push(String.fromCodePoint(code));
       at += length || 1;
     }

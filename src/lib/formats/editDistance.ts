@@ -2,23 +2,22 @@
 
 /** Returns the Levenshtein distance: the number of insertions, deletions and substitutions. */
 export function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++)
-      next.push(
-        Math.min(
-          (row[j] as number) + 1,
-          (next[j - 1] as number) + 1,
-          (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1),
-        ),
-      );
-    row = next;
+  // `row[j]` is the distance between the part of `a` read so far and the first `j + 1` characters of `b`.
+  let row = Array.from({ length: b.length }, (_, j) => j + 1);
+  let distance = b.length;
+  for (let i = 0; i < a.length; i++) {
+    let diagonal = i;
+    distance = i + 1;
+    row = row.map((above, j) => {
+      distance = Math.min(above + 1, distance + 1, diagonal + (a[i] === b[j] ? 0 : 1));
+      diagonal = above;
+      return distance;
+    });
   }
-  return row[b.length] as number;
+  return distance;
 }
 
-/** Whether `found` is a likely typo of `wanted`, or one is a prefix of the other. */
+/** Whether `found` is a likely typo of `requested`, or one is a prefix of the other. */
 export function isSimilarName(found: string, requested: string): boolean {
   if (found.startsWith(requested) || (requested.startsWith(found) && found.length > 2)) return true;
   return editDistance(found, requested) <= Math.max(1, Math.floor(requested.length / 4));

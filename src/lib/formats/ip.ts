@@ -1,4 +1,5 @@
 // IP addresses and prefixes as integers: parsing, canonical formatting and containment checks.
+import { textAfterLast } from './cut.ts';
 
 export interface IpAddress {
   family: 4 | 6;
@@ -22,7 +23,7 @@ function ipv4Bits(text: string): bigint | undefined {
 function hexGroups(text: string): bigint[] | undefined {
   if (text === '') return [];
   const parts = text.split(':');
-  const last = parts[parts.length - 1] as string;
+  const last = textAfterLast(text, ':');
   let tail: bigint[] = [];
   if (last.includes('.')) {
     const bits = ipv4Bits(last);
@@ -36,9 +37,10 @@ function hexGroups(text: string): bigint[] | undefined {
 
 function ipv6Bits(text: string): bigint | undefined {
   const halves = text.split('::');
+  const [before = '', after = ''] = halves;
   if (halves.length > 2) return undefined;
-  const head = hexGroups(halves[0] as string);
-  const tail = halves.length === 2 ? hexGroups(halves[1] as string) : [];
+  const head = hexGroups(before);
+  const tail = hexGroups(after);
   if (!head || !tail) return undefined;
   const missing = 8 - head.length - tail.length;
   if (halves.length === 1 ? missing !== 0 : missing < 1) return undefined;

@@ -60,11 +60,11 @@ export function parseGoDuration(text: string): number {
   if (rest === '') throw invalid();
   let total = 0;
   while (rest !== '') {
-    const match = /^(\d*)(\.(\d*))?/.exec(rest) as RegExpExecArray;
-    if (match[0] === '' || (match[1] === '' && !match[3])) throw invalid();
+    const match = /^(\d*)(\.(\d*))?/.exec(rest);
+    if (!match?.[0] || (match[1] === '' && !match[3])) throw invalid();
     rest = rest.slice(match[0].length);
-    const unit = /^[^\d.]*/.exec(rest)?.[0] as string;
-    if (unit === '') throw new Error(`time: missing unit in duration ${goQuote(text)}`);
+    const unit = /^[^\d.]+/.exec(rest)?.[0];
+    if (!unit) throw new Error(`time: missing unit in duration ${goQuote(text)}`);
     const size = getOwn(units, unit);
     if (size === undefined) throw new Error(`time: unknown unit ${goQuote(unit)} in duration ${goQuote(text)}`);
     total += Number(match[0] === `${match[1]}.` ? match[1] : match[0]) * size;

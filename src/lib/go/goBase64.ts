@@ -7,7 +7,7 @@ function findInvalidOffset(text: string): number | undefined {
   if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) return undefined;
   let count = 0;
   for (let at = 0; at < text.length; at++) {
-    const char = text[at] as string;
+    const char = text.charAt(at);
     if (isBreak(char)) continue;
     if (/[A-Za-z0-9+/]/.test(char)) {
       count = (count + 1) % 4;

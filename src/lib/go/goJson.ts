@@ -73,7 +73,7 @@ class Scanner {
     let same = 1;
     while (this.text[this.at + same] === word[same]) same += 1;
     this.at += same;
-    this.fail(`in literal ${word} (expecting ${quoted(word[same] as string)})`);
+    this.fail(`in literal ${word} (expecting ${quoted(word.charAt(same))})`);
   }
 
   private string(): string {
@@ -161,7 +161,8 @@ export function readJson(text: string, start: number): { value: Json; end: numbe
 export function jsonKind(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
-  return { boolean: 'bool', bigint: 'number' }[typeof value as string] ?? typeof value;
+  if (typeof value === 'boolean') return 'bool';
+  return typeof value === 'bigint' ? 'number' : typeof value;
 }
 
 /** Returns the error of json.Unmarshal into a map, or undefined if it succeeds. */

@@ -153,10 +153,9 @@ class Sorter<T> {
       const [middle] = inOrder(high, third);
       return inOrder(low, middle)[1];
     };
-    let positions = [1, 2, 3].map((i) => start + quarter * i) as [number, number, number];
-    if (length >= minNintherLength)
-      positions = positions.map((position) => median(position - 1, position, position + 1)) as typeof positions;
-    return { pivot: median(...positions), swaps };
+    const sample = (at: number): number => (length >= minNintherLength ? median(at - 1, at, at + 1) : at);
+    const pivot = median(sample(start + quarter), sample(start + quarter * 2), sample(start + quarter * 3));
+    return { pivot, swaps };
   }
 
   private heap(start: number, end: number): void {

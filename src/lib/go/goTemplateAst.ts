@@ -1,5 +1,6 @@
 // The syntax tree of a Go template.
 import type { GoInt } from './goValues.ts';
+import type { AtLeast } from '../tuples.ts';
 
 interface At {
   at: number;
@@ -20,7 +21,7 @@ export type GoTemplateOperand = At &
   );
 
 export interface GoTemplateCommand extends At {
-  args: GoTemplateOperand[];
+  args: AtLeast<GoTemplateOperand, 1>;
 }
 
 export interface GoTemplatePipeline extends At {

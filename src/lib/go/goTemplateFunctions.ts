@@ -30,7 +30,7 @@ function indexOnce(item: Json, key: Json): Json {
   if (isNil(item)) throw new Error('index of nil pointer');
   if (typeof item === 'string') {
     const bytes = Buffer.from(item);
-    return new GoInt(bytes[positionIn(bytes.length, key)] as number, 'uint8');
+    return new GoInt(bytes.readUInt8(positionIn(bytes.length, key)), 'uint8');
   }
   if (isList(item)) return item[positionIn(item.length, key)];
   if (!isMap(item)) throw new Error(`can't index item of type ${goTypeOf(item)}`);
@@ -88,7 +88,7 @@ function compare(left: Json, right: Json): number {
     if (isNil(value) || typeof value === 'boolean' || (typeof value === 'object' && !(value instanceof GoInt)))
       throw new Error('invalid type for comparison');
   const [a, b] = comparable(left, right);
-  return typeof a === 'string' ? byCodePoint(a, b as string) : a < b ? -1 : a === b ? 0 : 1;
+  return typeof a === 'string' && typeof b === 'string' ? byCodePoint(a, b) : a < b ? -1 : a === b ? 0 : 1;
 }
 
 function equalsAny(first: Json, ...others: Json[]): boolean {
@@ -104,7 +104,7 @@ const htmlCodes: Record<string, string> = {
   "'": '&#39;',
   '\0': '\ufffd',
 };
-const html = (text: string): string => text.replace(/[<>&"'\0]/g, (char) => htmlCodes[char] as string);
+const html = (text: string): string => text.replace(/[<>&"'\0]/g, (char) => htmlCodes[char] ?? char);
 
 const jsCodes: Record<string, string> = {
   '\\': '\\\\',

@@ -11,6 +11,7 @@ import {
 import { type GoTemplateToken, type GoTemplateTokenKind, tokenizeTemplate } from './goTemplateLexer.ts';
 import { unquote } from './goUnquote.ts';
 import { GoInt } from './goValues.ts';
+import { hasAtLeast } from '../tuples.ts';
 
 const describeToken = ({ kind, text }: GoTemplateToken): string => {
   if (kind === 'eof') return 'EOF';
@@ -276,7 +277,7 @@ class Parser {
     }
     if (commands.length === 0) this.fail(`missing value for ${context}`);
     commands.slice(1).forEach((command, i) => {
-      const first = command.args[0] as GoTemplateOperand;
+      const first = command.args[0];
       if (first.kind === 'constant' || first.kind === 'dot' || first.kind === 'nil')
         this.fail(`non executable command in pipeline stage ${i + 2}`);
     });
@@ -303,7 +304,7 @@ class Parser {
       else if (token.kind !== 'pipe') this.unexpected(token, 'operand');
       break;
     }
-    if (args.length === 0) this.fail('empty command');
+    if (!hasAtLeast(args, 1)) this.fail('empty command');
     return { args, at, source: args.map((arg) => arg.source).join(' ') };
   }
 

@@ -251,7 +251,7 @@ class GoTemplateExecutor {
   }
 
   private command(command: GoTemplateCommand, final: Json): Json {
-    const [first, ...rest] = command.args as [GoTemplateOperand, ...GoTemplateOperand[]];
+    const [first, ...rest] = command.args;
     if (first.kind === 'function') return this.named(first, command, rest, final);
     if (first.kind === 'field' || first.kind === 'chain' || first.kind === 'variable')
       return this.chain(first, rest, final);

@@ -13,7 +13,7 @@ const markup: Record<string, string> = {
 
 /** Encodes a string as encoding/json does. */
 const jsonString = (text: string): string =>
-  JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => markup[char] as string);
+  JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => markup[char] ?? char);
 
 /** Encodes a number as encoding/json does. */
 function jsonNumber(value: number): string {

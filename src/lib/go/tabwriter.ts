@@ -52,9 +52,7 @@ export class TabWriter {
     const lines = text.split('\n').map((line) => line.split('\t'));
     const widths = lines.map((): number[] => []);
     this.measure(lines, widths, 0, 0, lines.length);
-    return lines
-      .map((cells, i) => cells.map((cell, j) => this.padded(cell, (widths[i] as number[])[j])).join(''))
-      .join('\n');
+    return lines.map((cells, i) => cells.map((cell, j) => this.padded(cell, widths[i]?.[j])).join('')).join('\n');
   }
 
   private padded(cell: string, width: number | undefined): string {
@@ -75,7 +73,7 @@ export class TabWriter {
         lines.slice(start, end).map((cells) => widthOf(cells[column] as string)),
         column,
       );
-      for (let line = start; line < end; line++) (widths[line] as number[])[column] = width;
+      for (const row of widths.slice(start, end)) row[column] = width;
       this.measure(lines, widths, column + 1, start, end);
       start = end - 1;
     }

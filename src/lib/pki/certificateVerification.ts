@@ -62,7 +62,7 @@ function findAuthorityError(served: Certificate, authorities: readonly string[])
     (first.isCA
       ? 'crypto/rsa: verification error'
       : 'x509: invalid signature: parent certificate cannot sign this kind of certificate');
-  return `x509: certificate signed by unknown authority${first ? ` (possibly because of ${goQuote(hint as string)} while trying to verify candidate authority certificate ${goQuote(first.CN)})` : ''}`;
+  return `x509: certificate signed by unknown authority${first && hint ? ` (possibly because of ${goQuote(hint)} while trying to verify candidate authority certificate ${goQuote(first.CN)})` : ''}`;
 }
 
 /** Returns the error if none of the CAs signed the certificate, otherwise undefined. */

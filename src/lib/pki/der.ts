@@ -1,4 +1,5 @@
 // ASN.1 DER encoding and decoding, limited to the parts that certificates need.
+import { type AtLeast, hasAtLeast, type TupleLength } from '../tuples.ts';
 
 export interface DerValue {
   tag: number;
@@ -115,11 +116,18 @@ export function readDerChildren(value: DerValue): DerValue[] {
   return items;
 }
 
+/** Reads the elements of a SEQUENCE that has `required` mandatory ones. Throws if any of those is missing. */
+export function readDerFields<Count extends TupleLength>(value: DerValue, required: Count): AtLeast<DerValue, Count> {
+  const fields = readDerChildren(value);
+  if (!hasAtLeast(fields, required)) throw new Error('asn1: syntax error: sequence truncated');
+  return fields;
+}
+
 export const pem = (label: string, bytes: Buffer): string =>
   `-----BEGIN ${label}-----\n${(bytes.toString('base64').match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${label}-----\n`;
 
 /** Returns the bytes of the first PEM block with the label, or undefined if there is none. */
 export function readPem(text: string, label: string): Buffer | undefined {
-  const match = new RegExp(`-----BEGIN ${label}-----\\s+([A-Za-z0-9+/=\\s]+)-----END ${label}-----`).exec(text);
-  return match ? Buffer.from((match[1] as string).replace(/\s/g, ''), 'base64') : undefined;
+  const body = new RegExp(`-----BEGIN ${label}-----\\s+([A-Za-z0-9+/=\\s]+)-----END ${label}-----`).exec(text)?.[1];
+  return body ? Buffer.from(body.replace(/\s/g, ''), 'base64') : undefined;
 }

@@ -1,5 +1,6 @@
 // Signs and verifies the RS256 JWTs that the API server issues to ServiceAccounts.
 import { createHash, createHmac, createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
+import { hasLength } from '../tuples.ts';
 
 const encodeSegment = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 
@@ -29,8 +30,8 @@ export function decodeJwtClaims(token: string): Record<string, unknown> | undefi
 /** Returns the claims if this key signed the token, otherwise undefined. The caller must check the validity period. */
 export function verifyJwt(token: string, publicKey: string): Record<string, unknown> | undefined {
   const parts = token.split('.');
-  if (parts.length !== 3) return undefined;
-  const [head, claims, signature] = parts as [string, string, string];
+  if (!hasLength(parts, 3)) return undefined;
+  const [head, claims, signature] = parts;
   try {
     if (JSON.parse(Buffer.from(head, 'base64url').toString()).alg !== 'RS256') return undefined;
     if (

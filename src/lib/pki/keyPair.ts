@@ -4,7 +4,7 @@ import { memoizeByText } from '../memoize.ts';
 
 /** A block without its END line is not PEM data. */
 const block = /-----BEGIN ([A-Z ]+)-----[\s\S]*?-----END \1-----/g;
-const typesIn = (pem: string): string[] => [...pem.matchAll(block)].map(([, type]) => type as string);
+const typesIn = (pem: string): string[] => [...pem.matchAll(block)].map(([, type = '']) => type);
 
 /** Returns the error for a PEM certificate and key, or undefined if they match. */
 export const validateKeyPair = memoizeByText(findKeyPairError);

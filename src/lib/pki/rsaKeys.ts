@@ -22,9 +22,9 @@ function encoded(value: bigint): string {
 
 /** Returns the 2048-bit key with this index, which must be less than `keyCount`. */
 export function rsaKeyPairAt(choice: number): KeyPair {
-  const [p, q] = pairOf(choice).map((i) =>
-    BigInt(`0x${Buffer.from(primes[i] as string, 'base64').toString('hex')}`),
-  ) as [bigint, bigint];
+  const primeAt = (i: number): bigint => BigInt(`0x${Buffer.from(primes[i] as string, 'base64').toString('hex')}`);
+  const [first, second] = pairOf(choice);
+  const [p, q] = [primeAt(first), primeAt(second)];
   const d = modularInverse(exponent, (p - 1n) * (q - 1n));
   const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: modularInverse(q, p) };
   const jwk = {

@@ -2,7 +2,7 @@
 // sign with it, so each key is decoded once.
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto';
 import { memoizeByText } from '../memoize.ts';
-import { type DerValue, derNull, oid, readDer, readDerChildren, readPem, sequence } from './der.ts';
+import { derNull, oid, readDer, readPem, sequence, readDerFields } from './der.ts';
 import { signEcdsa } from './ecdsa.ts';
 
 interface SigningKey {
@@ -23,7 +23,7 @@ export const encodePublicKey = (text: string): Buffer => readPem(text, 'PUBLIC K
 
 /** Returns the key identifier used in certificates: a hash of the public key, truncated to 160 bits (RFC 7093). */
 export function keyIdOf(spki: Buffer): Buffer {
-  const [, point] = readDerChildren(readDer(spki)) as [DerValue, DerValue];
+  const [, point] = readDerFields(readDer(spki), 2);
   return createHash('sha256').update(point.content.subarray(1)).digest().subarray(0, 20);
 }
 

@@ -1,17 +1,17 @@
 // Reads every attribute of the subject of a certificate or a certificate request.
-import { type DerValue, decodeOid, readDer, readDerChildren, readPem } from './der.ts';
+import { type DerValue, decodeOid, readDer, readDerChildren, readPem, readDerFields } from './der.ts';
 import type { DistinguishedNameAttributes } from './x509.ts';
 
 /** The PEM text must be valid. */
 export function readSubjectAttributes(text: string): DistinguishedNameAttributes {
   const request = readPem(text, '(?:NEW )?CERTIFICATE REQUEST');
-  const [body] = readDerChildren(readDer(request ?? (readPem(text, 'CERTIFICATE') as Buffer))) as [DerValue];
+  const [body] = readDerFields(readDer(request ?? (readPem(text, 'CERTIFICATE') as Buffer)), 1);
   const fields = readDerChildren(body);
   const subject = fields[request ? 1 : fields[0]?.tag === 0xa0 ? 5 : 4] as DerValue;
   return readDerChildren(subject)
     .flatMap((set) => readDerChildren(set))
     .map((attribute) => {
-      const [type, value] = readDerChildren(attribute) as [DerValue, DerValue];
+      const [type, value] = readDerFields(attribute, 2);
       return [decodeOid(type.content), value.content.toString()] as const;
     });
 }

@@ -19,12 +19,14 @@ import {
   time,
   decodeDerTime,
   utf8,
+  readDerFields,
 } from './der.ts';
 import { parseIpAddress, formatIpAddress } from '../formats/ip.ts';
 import { deepCopy } from '../json.ts';
 import { memoizeByText } from '../memoize.ts';
 import type { KeyPair } from './keyEncoding.ts';
 import { encodePublicKey, keyIdOf, loadSigningKey } from './signingKey.ts';
+import { hasAtLeast } from '../tuples.ts';
 
 export { detachedSignature, signJwt, verifyJwt } from './jwt.ts';
 export { ecKeyPair, type KeyPair, rsaKeyPair } from './keyEncoding.ts';
@@ -170,7 +172,7 @@ function subjectOf(name: DerValue): CertificateSubject {
   const subject: CertificateSubject = { CN: '', O: [] };
   for (const set of readDerChildren(name)) {
     for (const part of readDerChildren(set)) {
-      const [type, value] = readDerChildren(part) as [DerValue, DerValue];
+      const [type, value] = readDerFields(part, 2);
       const text = value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1');
       if (decodeOid(type.content) === oids.CN) subject.CN = text;
       else if (decodeOid(type.content) === oids.O) subject.O.push(text);
@@ -188,9 +190,9 @@ function ipOfBytes(bytes: Buffer): string {
 function readExtensions(list: DerValue | undefined): Extras {
   const extras: Extras = { isCA: false, dnsNames: [], ips: [] };
   for (const extension of list ? readDerChildren(list) : []) {
-    const parts = readDerChildren(extension);
-    const type = decodeOid((parts[0] as DerValue).content);
-    const value = readDer((parts[parts.length - 1] as DerValue).content);
+    const parts = readDerFields(extension, 2);
+    const type = decodeOid(parts[0].content);
+    const value = readDer((parts[2] ?? parts[1]).content);
     if (type === oids.basicConstraints) extras.isCA = readDerChildren(value)[0]?.content[0] === 0xff;
     if (type === oids.extKeyUsage)
       extras.extendedUsages = readDerChildren(value).map(({ content }) => decodeOid(content));
@@ -212,17 +214,12 @@ export const parseCertificate = (text: string): Certificate => deepCopy(parseSha
 function decodeCertificate(text: string): Certificate {
   const bytes = readPem(text, 'CERTIFICATE');
   if (!bytes) throw new Error('data does not contain any valid RSA or ECDSA certificates');
-  const [body] = readDerChildren(readDer(bytes)) as [DerValue];
+  const [body] = readDerFields(readDer(bytes), 1);
   const fields = readDerChildren(body);
-  const [serial, , issuer, validity, name, spki] = fields.slice(fields[0]?.tag === 0xa0 ? 1 : 0) as [
-    DerValue,
-    DerValue,
-    DerValue,
-    DerValue,
-    DerValue,
-    DerValue,
-  ];
-  const [notBefore, notAfter] = readDerChildren(validity) as [DerValue, DerValue];
+  const afterVersion = fields.slice(fields[0]?.tag === 0xa0 ? 1 : 0);
+  if (!hasAtLeast(afterVersion, 6)) throw new Error('x509: malformed certificate');
+  const [serial, , issuer, validity, name, spki] = afterVersion;
+  const [notBefore, notAfter] = readDerFields(validity, 2);
   const wrapped = fields.find((field) => field.tag === 0xa3);
   const subject = subjectOf(name);
   return {
@@ -274,10 +271,8 @@ const hasValidSignature = memoizeByText((certificate: string, publicKey: string)
 
 /** Whether the CA signed the certificate and is allowed to sign. The caller must check the validity period. */
 export function isSignedByCa(certificate: Certificate | string, ca: Certificate | string): boolean {
-  const [text, signer] = [certificate, ca].map((each) => (typeof each === 'string' ? each : each.pem).trim()) as [
-    string,
-    string,
-  ];
+  const pemOf = (each: Certificate | string): string => (typeof each === 'string' ? each : each.pem).trim();
+  const [text, signer] = [pemOf(certificate), pemOf(ca)];
   if (signers.get(text) === signer) return true;
   const issued = typeof certificate === 'string' ? parseCertificate(certificate) : certificate;
   const issuer = typeof ca === 'string' ? parseCertificate(ca) : ca;
@@ -302,20 +297,20 @@ const digests: Readonly<Record<string, string | null>> = {
 export function parseCertificateRequest(text: string): CertificateRequest {
   const bytes = readPem(text, '(?:NEW )?CERTIFICATE REQUEST');
   if (!bytes) throw new Error('PEM block type must be CERTIFICATE REQUEST');
-  const [body, algorithm, signature] = readDerChildren(readDer(bytes)) as [DerValue, DerValue, DerValue];
-  const [, name, spki, attributes] = readDerChildren(body) as [DerValue, DerValue, DerValue, DerValue | undefined];
+  const [body, algorithm, signature] = readDerFields(readDer(bytes), 3);
+  const [, name, spki, attributes] = readDerFields(body, 3);
   const publicKey = pem('PUBLIC KEY', spki.bytes);
-  const digest = digests[decodeOid((readDerChildren(algorithm)[0] as DerValue).content)];
+  const digest = digests[decodeOid(readDerFields(algorithm, 1)[0].content)];
   if (digest === undefined) throw new Error('x509: cannot verify signature: algorithm unimplemented');
   if (!verifySignature(digest, body.bytes, createPublicKey(publicKey), signature.content.subarray(1)))
     throw new Error('x509: invalid signature');
   const extensionRequest =
     attributes &&
     readDerChildren(attributes).find(
-      (attribute) => decodeOid((readDerChildren(attribute)[0] as DerValue).content) === oids.extensionRequest,
+      (attribute) => decodeOid(readDerFields(attribute, 1)[0].content) === oids.extensionRequest,
     );
   const { dnsNames, ips } = readExtensions(
-    extensionRequest && readDerChildren(readDerChildren(extensionRequest)[1] as DerValue)[0],
+    extensionRequest && readDerChildren(readDerFields(extensionRequest, 2)[1])[0],
   );
   const subject = subjectOf(name);
   return { subject, ...subject, dnsNames, ips, publicKey };

@@ -11,11 +11,9 @@ export interface SleepHistory {
 
 /** Returns the instant `span` milliseconds after `from`, not counting time asleep. */
 export function afterAwakeTime({ sleeps = [] }: SleepHistory, from: Instant, span: number): Instant {
-  let first = sleeps.length;
-  while (first > 0 && (sleeps[first - 1] as SleepPeriod)[1] > from) first--;
+  const first = sleeps.findLastIndex(([, awake]) => awake <= from) + 1;
   let at = from + span;
-  for (let i = first; i < sleeps.length; i++) {
-    const [asleep, awake] = sleeps[i] as SleepPeriod;
+  for (const [asleep, awake] of sleeps.slice(first)) {
     if (asleep >= at) break;
     at += awake - Math.max(asleep, from);
   }

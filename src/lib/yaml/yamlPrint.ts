@@ -21,9 +21,10 @@ function numberAt(chars: string[], at: number, start: number): [value: number, e
 function naturalOrder(left: string, right: string): number {
   const a = [...left];
   const b = [...right];
-  for (let i = 0; i < a.length && i < b.length; i++) {
-    const x = a[i] as string;
-    const y = b[i] as string;
+  for (let i = 0; ; i++) {
+    const x = a[i];
+    const y = b[i];
+    if (x === undefined || y === undefined) break;
     if (x === y) continue;
     const byCode = (x.codePointAt(0) as number) - (y.codePointAt(0) as number);
     if (isLetter(x) && isLetter(y)) return byCode;
@@ -65,7 +66,7 @@ const isPrintable = (char: string): boolean =>
 const startIndicators = new Set(['#', ',', '[', ']', '{', '}', '&', '*', '!', '|', '>', "'", '"', '%', '@', '`']);
 
 function hasIndicators(text: string): boolean {
-  const first = text[0] as string;
+  const first = text.charAt(0);
   if (/^(---|\.\.\.)/.test(text) || startIndicators.has(first)) return true;
   if ('?:-'.includes(first) && (text.length === 1 || isBlank(text[1]) || isBreak(text[1]))) return true;
   return /:([ \t\r\n\u0085\u2028\u2029]|$)/.test(text.slice(1)) || /[\s\0]#/.test(text);
@@ -100,8 +101,7 @@ function foldLines(
   let at = column;
   let afterSpace = false;
   const chars = [...text];
-  for (let i = 0; i < chars.length; i++) {
-    const char = chars[i] as string;
+  for (const [i, char] of chars.entries()) {
     if (char === ' ' && !afterSpace && at > width && canBreakAt(i) && chars[i + 1] !== ' ') {
       out += `\n${' '.repeat(indent)}`;
       at = indent;
@@ -143,10 +143,7 @@ function toEscapeSequence(char: string): string {
   if (known) return known;
   const code = char.codePointAt(0) as number;
   const [letter, width] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];
-  return `\\${letter}${code
-    .toString(16)
-    .toUpperCase()
-    .padStart(width as number, '0')}`;
+  return `\\${letter}${code.toString(16).toUpperCase().padStart(width, '0')}`;
 }
 
 function doubleQuoted(text: string, column: number, indent: number, width: number): string {
@@ -156,8 +153,7 @@ function doubleQuoted(text: string, column: number, indent: number, width: numbe
   let out = '"';
   let at = column + 1;
   let afterSpace = false;
-  for (let i = 0; i < pieces.length; i++) {
-    const char = pieces[i] as string;
+  for (const [i, char] of pieces.entries()) {
     if (char === ' ' && !afterSpace && at > width && i > 0 && i < pieces.length - 1) {
       const guard = pieces[i + 1] === ' ' ? '\\' : '';
       out += `\n${' '.repeat(indent)}${guard}`;

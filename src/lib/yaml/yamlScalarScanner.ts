@@ -153,7 +153,10 @@ interface Header {
 function blockHeader(cursor: YamlCursor, start: YamlCursor['mark']): Header {
   const header: Header = { chomp: '', increment: 0 };
   const chomp = (): void => {
-    if (cursor.at() === '+' || cursor.at() === '-') header.chomp = cursor.take() as '+' | '-';
+    const indicator = cursor.at();
+    if (indicator !== '+' && indicator !== '-') return;
+    header.chomp = indicator;
+    cursor.take();
   };
   const digit = (): void => {
     if (!/\d/.test(cursor.at())) return;

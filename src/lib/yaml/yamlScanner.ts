@@ -212,7 +212,7 @@ export class YamlScanner {
     this.removeKey();
     this.mayStartKey = false;
     const start = cursor.mark;
-    const name = /^%([0-9A-Za-z_-]*)/.exec(cursor.text.slice(cursor.index))?.[1] as string;
+    const name = /^%([0-9A-Za-z_-]+)/.exec(cursor.text.slice(cursor.index))?.[1] ?? '';
     cursor.skip(1 + name.length);
     if (name === '') cursor.fail('could not find expected directive name', start);
     if (!cursor.isSpaceOrEnd()) cursor.fail('found unexpected non-alphabetical character', start);
@@ -292,7 +292,7 @@ export class YamlScanner {
     this.saveKey();
     this.mayStartKey = false;
     const start = cursor.mark;
-    const name = /^[0-9A-Za-z_-]*/.exec(cursor.text.slice(cursor.index + 1))?.[0] as string;
+    const name = /^[0-9A-Za-z_-]+/.exec(cursor.text.slice(cursor.index + 1))?.[0] ?? '';
     cursor.skip(1 + name.length);
     if (name === '' || !(cursor.isSpaceOrEnd() || '?:,]}%@`'.includes(cursor.at())))
       cursor.fail('did not find expected alphabetic or numeric character', start);

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { packTarFiles, unpackTarFiles } from '#lib/formats/tar.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Chart, ChartFile } from './types.ts';
+import { errorCode } from '#lib/errors.ts';
 
 const maxChartBytes = 100 * 1024 * 1024;
 const maxFileBytes = 5 * 1024 * 1024;
@@ -14,7 +15,7 @@ function decompressArchive(archive: Uint8Array): string {
   try {
     return asText(gunzipSync(archive, { maxOutputLength: maxChartBytes }));
   } catch (error) {
-    if ((error as { code?: string }).code === 'ERR_BUFFER_TOO_LARGE')
+    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
       throw new Error(`decompressed chart is larger than the maximum size ${maxChartBytes}`);
     throw new Error(archive.length === 0 ? 'EOF' : 'gzip: invalid header');
   }

@@ -7,6 +7,7 @@ import { coalesceValues, coalesceTables } from '../values/coalesce.ts';
 import { isTable, type HelmValues } from '../values/documents.ts';
 import { setSubcharts, type ChartDependency, type HelmLogger } from './chart.ts';
 import type { Chart } from './types.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 /** Returns the mapping at a dotted path. Throws if a segment is not a mapping. */
 const tableAt = (values: HelmValues, path: string): HelmValues =>
@@ -17,8 +18,8 @@ const tableAt = (values: HelmValues, path: string): HelmValues =>
 
 /** Returns the value at a dotted path, or undefined if it is missing or a mapping. */
 function valueAt(values: HelmValues, path: string): Json {
-  const keys = path.split('.');
-  const last = keys.pop() as string;
+  const keys = path.split('.').slice(0, -1);
+  const last = textAfterLast(path, '.');
   const table = keys.reduce((inner: Json, key) => (isTable(inner) ? inner[key] : undefined), values);
   return isTable(table) && !isTable(table[last]) ? table[last] : undefined;
 }

@@ -24,7 +24,7 @@ const escapeRegexpChar = (char: string): string => char.replace(/[\\^$.*+?()[\]{
 export function compilePathPattern(pattern: string): (path: string) => boolean {
   let source = '';
   for (let i = 0; i < pattern.length; i++) {
-    const char = pattern[i] as string;
+    const char = pattern.charAt(i);
     const escaped = char === '\\' ? pattern[++i] : undefined;
     const found = char === '[' ? parseCharacterClass(pattern, i, '^') : undefined;
     if ((char === '[' && !found) || (char === '\\' && escaped === undefined))
@@ -44,7 +44,7 @@ export function compileFilesGlob(pattern: string): (path: string) => boolean {
   let source = '';
   let depth = 0;
   for (let i = 0; i < pattern.length; i++) {
-    const char = pattern[i] as string;
+    const char = pattern.charAt(i);
     const found = char === '[' ? parseCharacterClass(pattern, i, '!') : undefined;
     if (found) {
       source += found.source;

@@ -50,7 +50,8 @@ export const create: HelmCommand = {
   run(call) {
     const { environment, flags, print } = call;
     const { files, cwd } = environment;
-    const path = join(cwd, call.args[0] as string);
+    const [target = ''] = call.args;
+    const path = join(cwd, target);
     const name = path.slice(path.lastIndexOf('/') + 1);
     print(`Creating ${call.args[0]}\n`);
     checkName(name);

@@ -14,6 +14,7 @@ import { validateReleaseName, connectReleaseContext } from '../releases/releaseC
 import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { resolveNameAndChart } from './install.ts';
 import { clientReleaseOf } from '../../kubectl/environment.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /**
  * Returns the capabilities from the flags. With --validate or --dry-run=server, queries the cluster instead and enables
@@ -97,8 +98,8 @@ function checkName(call: HelmCall, name: string): void {
 
 /** A single argument is the chart, and the release name defaults to `release-name`. */
 const resolveTemplateArgs = (call: HelmCall): { name: string; reference: string } =>
-  call.args.length === 1 && !call.flags.string('name-template')
-    ? { name: 'release-name', reference: call.args[0] as string }
+  hasLength(call.args, 1) && !call.flags.string('name-template')
+    ? { name: 'release-name', reference: call.args[0] }
     : resolveNameAndChart(call);
 
 export const template: HelmCommand = {

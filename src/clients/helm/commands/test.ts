@@ -8,9 +8,9 @@ import { findRelease, connectReleaseContext } from '../releases/releaseContext.t
 /** Builds the predicate for --filter: `name=x` includes a test and `!name=x` excludes it. */
 function createHookFilter({ flags }: HelmCall): (hook: ReleaseHook) => boolean {
   const filters = flags.list('filter');
-  const [included, excluded] = [/^name=/, /^!\s?name=/].map((form) =>
-    filters.filter((filter) => form.test(filter)).map((filter) => filter.replace(form, '')),
-  ) as [string[], string[]];
+  const namesAfter = (form: RegExp): string[] =>
+    filters.filter((filter) => form.test(filter)).map((filter) => filter.replace(form, ''));
+  const [included, excluded] = [namesAfter(/^name=/), namesAfter(/^!\s?name=/)];
   return ({ name }) => !excluded.includes(name) && (included.length === 0 || included.includes(name));
 }
 

@@ -60,7 +60,8 @@ export const defaultCapabilitiesOf = ({ tools: { helm } }: Release): HelmCapabil
 export function parseKubeVersion(text: string): KubeVersion {
   const match = /^\s*v?(\d+)\.(\d+)(?:\.\d+)*([^\d.].*)?\s*$/.exec(text);
   if (!match) throw new Error(`invalid kube version '${text}': could not parse ${goQuote(text)} as version`);
-  return { Version: text.startsWith('v') ? text : `v${text}`, Major: match[1] as string, Minor: match[2] as string };
+  const [, Major = '', Minor = ''] = match;
+  return { Version: text.startsWith('v') ? text : `v${text}`, Major, Minor };
 }
 
 /** Strips the distribution suffix: `v1.33.4-gke.1` becomes `v1.33.4`. */

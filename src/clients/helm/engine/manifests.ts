@@ -86,8 +86,8 @@ export function sortManifests(
 ): { manifests: HelmManifest[]; hooks: HelmHook[] } {
   const manifests: HelmManifest[] = [];
   const hooks: HelmHook[] = [];
-  for (const source of [...files.keys()].sort(byCodePoint)) {
-    for (const text of splitManifests(files.get(source) as string)) {
+  for (const [source, content] of [...files].sort(([a], [b]) => byCodePoint(a, b))) {
+    for (const text of splitManifests(content)) {
       const { apiVersion = '', kind = '', metadata = {} } = parseManifestHead(source, text);
       const manifest = { source, apiVersion, kind, name: metadata.name ?? '', text };
       const { 'helm.sh/hook': types, ...annotations } = metadata.annotations ?? {};

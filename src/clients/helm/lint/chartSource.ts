@@ -45,7 +45,10 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
     const find = (name: string) => inside.find((file) => file.name === name);
     return {
       path: join(cwd, chartPath),
-      read: (name) => tryOrUndefined(() => chartFileText(find(name) as NonNullable<ReturnType<typeof find>>)),
+      read(name) {
+        const file = find(name);
+        return file && tryOrUndefined(() => chartFileText(file));
+      },
       kindOf: (name) =>
         find(name) ? 'file' : inside.some((file) => file.name.startsWith(`${name}/`)) ? 'directory' : undefined,
       chart: () => loadChartFiles(inside, log),

@@ -129,8 +129,10 @@ export class ReleaseStorage {
     const key = keyOf(name, version);
     try {
       const object = this.cluster.factory.request('GET', this.path(key));
-      const labels = Object.entries(object.metadata.labels ?? {}).filter(([label]) => !systemLabels.includes(label));
-      return decodeRelease(this.driver.textOf(object), Object.fromEntries(labels) as Record<string, string>);
+      const labels = Object.entries<string>(object.metadata.labels ?? {}).filter(
+        ([label]) => !systemLabels.includes(label),
+      );
+      return decodeRelease(this.driver.textOf(object), Object.fromEntries(labels));
     } catch (error) {
       if (isNotFound(error)) throw new ReleaseNotFound();
       throw error instanceof ApiError

@@ -46,7 +46,7 @@ export function readIndex(text: string): HelmRepositoryIndex {
       'error unmarshaling JSON: while decoding JSON: json: cannot unmarshal string into Go value of type repo.IndexFile',
     );
   if (!index.apiVersion) throw new Error('no API version specified');
-  const entries = Object.entries((index.entries ?? {}) as Record<string, Json[]>).map(([name, versions]) => [
+  const entries = Object.entries<Json[]>(index.entries ?? {}).map(([name, versions]) => [
     name,
     (versions ?? []).filter((each) => each?.name && each.version),
   ]);

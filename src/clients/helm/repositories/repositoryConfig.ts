@@ -1,5 +1,5 @@
 // Manages the repositories that the user has added: repositories.yaml and the cached copies of their indexes.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, errorCode } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
@@ -27,7 +27,7 @@ export function loadRepositories({ environment, settings }: RepositoryContext): 
   try {
     text = environment.files.readFile(settings.repositoryConfig);
   } catch (error) {
-    if ((error as { code?: string }).code === 'ENOENT') return [];
+    if (errorCode(error) === 'ENOENT') return [];
     throw new Error(`couldn't load repositories file (${settings.repositoryConfig}): ${errorMessage(error)}`);
   }
   return parseYaml(text)?.repositories ?? [];

@@ -32,7 +32,7 @@ export function formatSchemaNumber(value: number): string {
   if (value !== 0 && (size >= 1e6 || size < 1e-4)) {
     const [mantissa, power = ''] = value.toExponential().split('e');
     const exponent = `${power.startsWith('-') ? '-' : ''}${power.slice(1).padStart(2, '0')}`;
-    return `${mantissa}×10${exponent.replace(/./g, (char) => superscripts[char] as string)}`;
+    return `${mantissa}×10${exponent.replace(/./g, (char) => superscripts[char] ?? char)}`;
   }
   const [whole = '', ...fraction] = String(value).split('.');
   return [whole.replace(/\B(?=(\d{3})+$)/g, ','), ...fraction].join('.');

@@ -111,8 +111,7 @@ class FlagParser {
   }
 
   run(): ParsedKubectlArguments {
-    while (this.rest.length > 0) {
-      const word = this.rest.shift() as string;
+    for (let word = this.rest.shift(); word !== undefined; word = this.rest.shift()) {
       if (word === '--') {
         this.out.argsLenAtDash = this.out.args.length;
         this.out.args.push(...this.rest);
@@ -145,7 +144,7 @@ class FlagParser {
   private shorts(letters: string): void {
     for (let at = 0; at < letters.length; at += 1) {
       const left = letters.slice(at);
-      const flag = this.set.byShort.get(left[0] as string);
+      const flag = this.set.byShort.get(left.charAt(0));
       if (!flag) throw new Error(`unknown shorthand flag: '${left[0]}' in -${left}`);
       const value = this.shortValue(flag, left);
       if (flag.deprecated)
@@ -162,7 +161,8 @@ class FlagParser {
     if (left.length > 2 && left[1] === '=') return left.slice(2);
     if (flag.alone) return undefined;
     if (left.length > 1) return left.slice(1);
-    if (this.rest.length > 0) return this.rest.shift() as string;
+    const next = this.rest.shift();
+    if (next !== undefined) return next;
     throw new Error(`flag needs an argument: '${left[0]}' in -${left}`);
   }
 

@@ -5,6 +5,7 @@ import { commandDescriptionOf } from './descriptions.ts';
 import examples from './examples.json' with { type: 'json' };
 import { flagDescription } from './flagDescriptions.ts';
 import type { Release } from '#releases/index.ts';
+import { getOwn } from '#lib/json.ts';
 
 const rootGroups: readonly (readonly [title: string, first: string])[] = [
   ['Basic Commands (Beginner)', 'create'],
@@ -46,9 +47,7 @@ function groupSections(command: KubectlCommandFact): string {
  * empty.
  */
 function exampleLines(command: KubectlCommandFact): string {
-  const own = Object.entries(
-    (examples as Readonly<Record<string, Readonly<Record<string, string>>>>)[command.command] ?? {},
-  );
+  const own = Object.entries(getOwn<Readonly<Record<string, string>>>(examples, command.command) ?? {});
   const paragraphs = own.map(([comment, lines]) => `${comment.replace(/^/gm, '# ')}\n${lines}`.replace(/^/gm, '  '));
   return paragraphs.length > 0 ? `Examples:\n${paragraphs.join('\n  \n')}\n\n` : '';
 }

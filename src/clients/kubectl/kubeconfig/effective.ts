@@ -11,6 +11,7 @@ import { CommandError, ConfigurationError } from '../errors.ts';
 import { parseRequestTimeout } from '../requestTimeout.ts';
 import type { KubeconfigModel } from './config.ts';
 import { exists, loadConfig, type LoadingRules, loadingRules } from './load.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 export interface Impersonation {
   user: string;
@@ -101,7 +102,7 @@ export class EffectiveConfig {
     const inPod = this.isEmpty() ? this.podAccess() : undefined;
     if (inPod) return inPod;
     const problems = [...this.userProblems(user), ...this.clusterProblems(cluster)];
-    if (problems.length === 1) throw new CommandError(problems[0] as string);
+    if (hasLength(problems, 1)) throw new CommandError(problems[0]);
     if (problems.length > 1) throw new ConfigurationError(problems);
     const isDefault = !cluster.server;
     const trust = isDefault ? undefined : this.trust(cluster);

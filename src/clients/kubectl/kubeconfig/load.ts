@@ -1,5 +1,5 @@
 // Locates kubeconfig files and merges them. Mirrors clientcmd.ClientConfigLoadingRules.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, errorCode } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -8,6 +8,7 @@ import { readYamlText } from '../textFiles.ts';
 import { type KubeconfigModel, emptyConfig, decodeKubeconfig, pathFields, kubeconfigSections } from './config.ts';
 import { validateKubeconfigFile } from './check.ts';
 import { directoryOf, join, splitPathList, toSlashes } from './paths.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** The kubeconfig files to load. `explicit` is the value of --kubeconfig. */
 export interface LoadingRules {
@@ -37,9 +38,10 @@ export function loadingRules(environment: KubectlEnvironment, explicit: string):
     const file = `${environment.home}/.kube/config`;
     return { explicit: '', files: [file], defaultFile: file };
   }
-  const defaultFile =
-    list.length === 1 ? list[0] : (list.find((path) => exists(environment, path)) ?? list.at(-1) ?? '');
-  return { explicit: '', files: list, defaultFile: defaultFile as string };
+  const defaultFile = hasLength(list, 1)
+    ? list[0]
+    : (list.find((path) => exists(environment, path)) ?? list.at(-1) ?? '');
+  return { explicit: '', files: list, defaultFile };
 }
 
 /** Cached, because a script or a lab's setup runs many commands with the same kubeconfig. */
@@ -51,7 +53,7 @@ export function readConfigFile(environment: KubectlEnvironment, path: string): K
   try {
     text = readYamlText(environment, path);
   } catch (error) {
-    if ((error as { code?: string }).code === 'ENOENT') return emptyConfig();
+    if (errorCode(error) === 'ENOENT') return emptyConfig();
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
   }
   try {

@@ -11,6 +11,7 @@ import {
   originalId,
   type KustomizeResource,
 } from './resource.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 /** Returns the namespaces of the ServiceAccount subjects of a RoleBinding or ClusterRoleBinding. */
 const subjectNamespaces = ({ object }: KustomizeResource): string[] =>
@@ -58,12 +59,9 @@ function selectReferent(
     const sameBase = found.filter((candidate) => sameAffixes(candidate, referrer));
     if (sameBase.length > 0) found = sameBase;
   }
-  if (
-    found.length > 1 &&
-    !found.every((candidate) => idOf(candidate).name === idOf(found[0] as KustomizeResource).name)
-  ) {
+  if (hasAtLeast(found, 2) && !found.every((candidate) => idOf(candidate).name === idOf(found[0]).name)) {
     throw new CommandError(
-      `multiple matches for ${formatResourceId({ ...idOf(found[0] as KustomizeResource), name })}:\n  ${found.map((c) => formatResourceId(idOf(c))).join('\n  ')}`,
+      `multiple matches for ${formatResourceId({ ...idOf(found[0]), name })}:\n  ${found.map((c) => formatResourceId(idOf(c))).join('\n  ')}`,
     );
   }
   return found[0];

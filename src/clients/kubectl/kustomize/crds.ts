@@ -6,6 +6,7 @@ import { type Json, isObject } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
 import type { TransformerConfig } from './configurations.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 type Definitions = Readonly<Record<string, Json>>;
 
@@ -86,6 +87,6 @@ export function addCrdDefinitions(known: TransformerConfig, text: string, file: 
   for (const type of Object.keys(definitions)) {
     const properties = propertiesOf(definitions[type]);
     if (['kind', 'apiVersion', 'metadata'].every((name) => properties[name]))
-      readType(known, type.split('.').at(-1) as string, definitions, type, []);
+      readType(known, textAfterLast(type, '.'), definitions, type, []);
   }
 }

@@ -4,6 +4,7 @@ import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { type Json, isObject } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 interface Struct {
   struct: string;
@@ -196,7 +197,7 @@ function decodeValue(value: Json, of: Shape, at: FieldLocation): Json {
 
 /** Decodes keys in sorted order, as in the JSON that Go reads, so the alphabetically first error is reported. */
 function decodeStruct(value: Record<string, Json>, { struct: type, fields }: Struct, path: string): Json {
-  const owner = type.split('.').at(-1) as string;
+  const owner = textAfterLast(type, '.');
   const member = (typed: string): [string, Json] => {
     const name = Object.hasOwn(fields, typed)
       ? typed

@@ -6,6 +6,8 @@ import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { resolveKustomizePath, loadFile, loadBytes } from './files.ts';
 import { newResource, type KustomizeResource } from './resource.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 type Pair = [key: string, value: Uint8Array];
 
@@ -35,7 +37,7 @@ function literalPair(source: string): Pair {
 function filePair({ environment, path }: GeneratorDirectory, source: string): Pair {
   const parts = source.split('=');
   if (parts.length > 2) throw new CommandError(`source ${goQuote(source)} key name or file path contains '='`);
-  const [key, file] = parts.length === 1 ? [source.split('/').at(-1) as string, source] : (parts as [string, string]);
+  const [key, file] = hasLength(parts, 2) ? parts : [textAfterLast(source, '/'), source];
   if (key === '') throw new CommandError(`missing key name for file path "${file}" in source "${source}"`);
   if (file === '') throw new CommandError(`missing file path for key name "${key}" in source "${source}"`);
   return [key, loadBytes(environment, path, file)];

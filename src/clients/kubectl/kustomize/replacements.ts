@@ -17,7 +17,7 @@ function splitFieldPath(path: string): string[] {
   let part = '';
   let depth = 0;
   for (let i = 0; i < path.length; i++) {
-    const char = path[i] as string;
+    const char = path.charAt(i);
     if (char === '\\' && path[i + 1] === '.') part += path[++i];
     else if (char === '.' && depth === 0) {
       parts.push(part);

@@ -1,5 +1,5 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, errorCode } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
@@ -167,7 +167,7 @@ export function readPreferences(
     raw = findPreferenceDocument(file.path, readYamlText(environment, file.path));
   } catch (error) {
     if (file.explicit) throw new Error(`kuberc error kuberc: ${errorMessage(error)}`);
-    if ((error as { code?: string }).code !== 'ENOENT')
+    if (errorCode(error) !== 'ENOENT')
       environment.stderr(`kuberc: no preferences loaded from ${file.path}: ${errorMessage(error)}`);
     return undefined;
   }

@@ -40,10 +40,8 @@ function columnsOfFile(text: string): Column[] {
   if (!headerLine && specLine === undefined)
     throw new CommandError(`invalid template, missing header line. ${expectedFile}`);
   if (!specLine) throw new CommandError(`invalid template, missing spec line. ${expectedFile}`);
-  const [headers, specs] = [headerLine ?? '', specLine].map((line) => line.split(/\s+/).filter((word) => word)) as [
-    string[],
-    string[],
-  ];
+  const wordsOf = (line = ''): string[] => line.split(/\s+/).filter((word) => word);
+  const [headers, specs] = [wordsOf(headerLine), wordsOf(specLine)];
   if (headers.length !== specs.length)
     throw new CommandError(
       `number of headers (${headers.length}) and field specifications (${specs.length}) don't match`,

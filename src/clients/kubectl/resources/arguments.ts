@@ -2,6 +2,7 @@
 import { formatGroupResource } from '../discovery/mapping.ts';
 import { CommandError } from '../errors.ts';
 import type { RestMapper } from '../factory.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 export interface ResourceArguments {
   /** Resource types. Each applies to all of `names`, or to a selector. */
@@ -52,6 +53,6 @@ export function parseResourceArguments(typed: readonly string[], mapper: () => R
     );
   }
   if (slashed > 0) return { types: [], names: [], pairs: args.map(splitPair) };
-  if (args.length === 0) return { types: [], names: [], pairs: [] };
-  return { types: expandCategories(mapper, splitTypes(args[0] as string)), names: args.slice(1), pairs: [] };
+  if (!hasAtLeast(args, 1)) return { types: [], names: [], pairs: [] };
+  return { types: expandCategories(mapper, splitTypes(args[0])), names: args.slice(1), pairs: [] };
 }

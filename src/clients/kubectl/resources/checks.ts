@@ -5,6 +5,7 @@ import { type Json, isObject } from '#lib/json.ts';
 import { decode, DecodeError } from '#kubernetes/apis/decode.ts';
 import { specialTypeNames, getSchemaByName } from '#kubernetes/apis/schema.ts';
 import { CommandError } from '../errors.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 const stopValidation = 'if you choose to ignore these errors, turn validation off with --validate=false';
 
@@ -29,7 +30,7 @@ export function splitApiVersionString(apiVersion: string): { group: string; vers
 /** Throws the --validate error if there are any errors. */
 export function throwValidationErrors(errors: readonly string[], source: string): void {
   if (errors.length > 0)
-    throw validationError(source, errors.length === 1 ? (errors[0] as string) : `[${[...new Set(errors)].join(', ')}]`);
+    throw validationError(source, hasLength(errors, 1) ? errors[0] : `[${[...new Set(errors)].join(', ')}]`);
 }
 
 export const validationError = (source: string, reason: string): CommandError =>

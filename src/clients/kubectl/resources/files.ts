@@ -1,13 +1,11 @@
 // Expands a -f argument to file paths.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, errorCode } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlEnvironment, FileStat } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { rootOf, toSlashes } from '../kubeconfig/paths.ts';
 
 const extensions = ['.json', '.yaml', '.yml'];
-
-const errorCode = (error: unknown): string => (error as { code?: string }).code ?? '';
 
 function statOf(environment: KubectlEnvironment, path: string): FileStat | undefined {
   try {

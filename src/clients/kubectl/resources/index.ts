@@ -14,6 +14,7 @@ import { type ResourceVisitPlan, VisitorResult } from './result.ts';
 import type { ResourceBuilderContext } from './infos.ts';
 import { readManifestInput } from '../textFiles.ts';
 import { fileSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 export type {
   FilenameOptions,
@@ -132,7 +133,7 @@ function pathSources(
 function urlSource(context: ResourceBuilderContext, options: ResourceBuilderOptions, url: string): ResourceSource {
   return function* () {
     const response = context.environment.fetch?.(url);
-    const host = url.replace(/^https?:\/\//, '').split('/')[0] as string;
+    const host = textBefore(url.replace(/^https?:\/\//, ''), '/');
     if (!response) yield { error: new Unreachable(host, dnsLookupError(context.environment, host)) };
     else if (response.error)
       yield { error: new Unreachable(host, response.error.endsWith('refused') ? undefined : response.error) };

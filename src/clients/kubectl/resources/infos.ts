@@ -55,10 +55,8 @@ function findMapping(
 
 /** Returns an object's name and namespace. Non-string values become ''. */
 export function nameAndNamespaceOf({ metadata }: Json): { name: string; namespace: string } {
-  const [name, namespace] = [metadata?.name, metadata?.namespace].map((text) =>
-    typeof text === 'string' ? text : '',
-  ) as [string, string];
-  return { name, namespace };
+  const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+  return { name: textOf(metadata?.name), namespace: textOf(metadata?.namespace) };
 }
 
 function mappingOf(

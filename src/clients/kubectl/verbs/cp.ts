@@ -6,6 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findOrDefaultContainer } from '../pods.ts';
 import { sendExecRequest } from './exec/remote.ts';
 import { assertPodNotCompleted } from './exec/find.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 interface FileSpec {
   /** '' for a local path. */
@@ -25,7 +26,7 @@ function parseSpec(text: string): FileSpec {
   if (pieces.length > 2) throw new CommandError(invalidFileSpec);
   return {
     pod: pieces.at(-1) as string,
-    namespace: pieces.length === 2 ? (pieces[0] as string) : '',
+    namespace: hasLength(pieces, 2) ? pieces[0] : '',
     path: text.slice(colon + 1),
   };
 }
@@ -132,8 +133,8 @@ export const cp: KubectlVerb = {
   command: 'cp',
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   *run(call): Program<number> {
-    if (call.args.length !== 2) throw new CommandError('source and destination are required');
-    const [source, target] = call.args.map(parseSpec) as [FileSpec, FileSpec];
+    if (!hasLength(call.args, 2)) throw new CommandError('source and destination are required');
+    const [source, target] = [parseSpec(call.args[0]), parseSpec(call.args[1])];
     if (source.pod && target.pod) throw new CommandError('one of src or dest must be a local file specification');
     if (!source.path || !target.path) throw new CommandError('filepath can not be empty');
     if (!source.pod && !target.pod) throw new CommandError('one of src or dest must be a remote file specification');

@@ -47,6 +47,7 @@ import { taint } from './taint.ts';
 import { topNode, topPod } from './top/index.ts';
 import { version } from './version.ts';
 import { wait } from './wait/index.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 const verbs: Readonly<Record<string, () => KubectlVerb>> = {
   __complete: () => complete,
@@ -113,7 +114,5 @@ const families: Readonly<Record<string, () => readonly KubectlVerb[]>> = {
 /** Returns a command's implementation; undefined for a command that only groups subcommands. */
 export function verbFor(command: string): KubectlVerb | undefined {
   const single = getOwn(verbs, command);
-  return single
-    ? single()
-    : getOwn(families, command.split(' ')[0] as string)?.().find((verb) => verb.command === command);
+  return single ? single() : getOwn(families, textBefore(command, ' '))?.().find((verb) => verb.command === command);
 }

@@ -14,7 +14,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\u2029': '\\u2029',
 };
 export const compactJson = (value: Json): string =>
-  stringifyJson(value).replace(/[<>&\u2028\u2029]/g, (char) => escapes[char] as string);
+  stringifyJson(value).replace(/[<>&\u2028\u2029]/g, (char) => escapes[char] ?? char);
 
 /** Serializes an object for the annotation: without the annotation itself, and with a trailing newline. */
 function lastAppliedText(object: Json): string {

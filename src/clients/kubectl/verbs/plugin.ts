@@ -5,6 +5,7 @@ import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
 import { type KubectlCommandFact, commandPath, findChild, rootCommand } from '../grammar/commands.ts';
 import { splitPathList } from '../kubeconfig/paths.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 function namesIn(call: KubectlCall, directory: string): string[] {
   const { files } = call.environment;
@@ -61,7 +62,7 @@ export const pluginList: KubectlVerb = {
     const problems: string[] = [];
     const seen = new Map<string, string>();
     for (const path of paths) {
-      const name = path.split('/').at(-1) as string;
+      const name = textAfterLast(path, '/');
       call.print(call.flags.bool('name-only') ? name : path);
       const warnings = warningsOf(call, path, name, seen.get(name));
       for (const warning of warnings) call.printError(`  - warning: ${warning}`);

@@ -13,6 +13,7 @@ import { runAttached } from './runAttached.ts';
 import { writeQuery } from './write.ts';
 import { typedPrinter } from '../typedObjects.ts';
 import { clientReleaseOf } from '../environment.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** Matches the image references that Go's parser (distribution/reference) accepts. */
 const imageReferencePattern =
@@ -99,8 +100,8 @@ function parseLabels(text: string, emptyKeyError?: string): Record<string, strin
     text.split(',').map((part) => {
       const pair = part.split('=');
       if (emptyKeyError && pair.length === 2 && pair[0] === '') throw new CommandError(emptyKeyError);
-      if (pair.length !== 2 || pair[0] === '') throw new CommandError(`unexpected label spec: ${part}`);
-      return pair as [string, string];
+      if (!hasLength(pair, 2) || pair[0] === '') throw new CommandError(`unexpected label spec: ${part}`);
+      return pair;
     }),
   );
 }

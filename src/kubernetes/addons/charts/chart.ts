@@ -6,6 +6,7 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ChartComponent, type ChartSource, servicePortsOf, valuesKeyOf } from './source.ts';
 import { account, helpers, roles, service, workload, wrapInCondition } from './templates.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 /** Shallow-merges `values` into the mapping at `path`, creating it if necessary. */
 function mergeAtPath(all: Record<string, Json>, path: readonly string[], values: Json): void {
@@ -21,7 +22,7 @@ function serviceValues(part: ChartComponent): Json {
   const values: Record<string, Json> = { type: part.serviceType ?? 'ClusterIP', annotations: {} };
   const set = (path: string, value: Json): void => {
     const keys = path.split('.');
-    mergeAtPath(values, keys.slice(0, -1), { [keys.at(-1) as string]: value });
+    mergeAtPath(values, keys.slice(0, -1), { [textAfterLast(path, '.')]: value });
   };
   for (const { port, portKey, nodePortKey } of ports) {
     set(portKey, port);

@@ -8,6 +8,7 @@ import type { WebResponse } from '#lib/wire/index.ts';
 import { buildChartFiles, chartMetadataOf, findChartVersion, listedVersionsOf } from './chart.ts';
 import { hubNames, registries, repositories } from './repositories.ts';
 import type { ChartSource } from './source.ts';
+import { textAfterLast } from '#lib/formats/cut.ts';
 
 /** The publication time of all charts. */
 const published = '2026-03-01T12:00:00Z';
@@ -97,7 +98,7 @@ function searchHub(query: string): Json {
   );
   return {
     data: found.map(({ root, source }) => {
-      const owner = hubNames[root] ?? (root.split('/').at(-1) as string);
+      const owner = hubNames[root] ?? textAfterLast(root, '/');
       const [version = '', app_version = ''] = (source.versions[0] as string).split(' ');
       return {
         id: `${owner}/${source.name}`,

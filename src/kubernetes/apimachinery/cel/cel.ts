@@ -16,6 +16,7 @@ import type { CelSizeBounds } from './celSizes.ts';
 import { type CelType, formatCelType } from './celTypes.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { Quantity } from '../quantity.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 export type CelVariables = Readonly<Record<string, unknown>>;
 
@@ -106,9 +107,7 @@ function program(expression: string): Program {
     } catch (error) {
       const { range, message } = error as { range?: { start: number }; message: string };
       throw new CelError(
-        range
-          ? formatCelSyntaxError(expression, range.start, message.split('\n')[0] as string)
-          : (message.split('\n')[0] as string),
+        range ? formatCelSyntaxError(expression, range.start, textBefore(message, '\n')) : textBefore(message, '\n'),
       );
     }
     programs.set(expression, found);
@@ -125,7 +124,7 @@ const errorTranslations: readonly (readonly [RegExp, (found: RegExpExecArray) =>
 ];
 
 function translateRuntimeError(message: string): string {
-  const first = message.split('\n')[0] as string;
+  const first = textBefore(message, '\n');
   for (const [pattern, translate] of errorTranslations) {
     const found = pattern.exec(first);
     if (found) return translate(found);

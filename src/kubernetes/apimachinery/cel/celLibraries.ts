@@ -21,7 +21,7 @@ function succeeds(read: () => unknown): boolean {
 /** https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-quantity-library */
 const quantities = (celEnv: Environment): Environment =>
   celEnv
-    .registerType('Quantity', { ctor: Quantity } as never)
+    .registerType('Quantity', { ctor: Quantity })
     .registerFunction('quantity(string): Quantity', (text: string) => parseQuantity(text))
     .registerFunction('isQuantity(string): bool', (text: string) => succeeds(() => parseQuantity(text)))
     .registerFunction('Quantity.isGreaterThan(Quantity): bool', (a: Quantity, b: Quantity) => a.compare(b) > 0)

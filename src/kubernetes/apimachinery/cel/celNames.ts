@@ -30,6 +30,6 @@ export const isReserved = (name: string): boolean => reserved.has(name);
 /** Returns the escaped identifier, or undefined if the name cannot be escaped. */
 export function escapeCelName(name: string): string | undefined {
   if (reserved.has(name)) return `__${name}__`;
-  const escaped = name.replaceAll('__', '__underscores__').replace(/[.\-/]/g, (c) => escapes[c] as string);
+  const escaped = name.replaceAll('__', '__underscores__').replace(/[.\-/]/g, (c) => escapes[c] ?? c);
   return /^[A-Za-z_]\w*$/.test(escaped) ? escaped : undefined;
 }

@@ -114,8 +114,8 @@ const isGlobal = (address: IpAddress): boolean =>
 
 const addresses = (celEnv: Environment): Environment =>
   celEnv
-    .registerType('IP', { ctor: Ip } as never)
-    .registerType('CIDR', { ctor: Cidr } as never)
+    .registerType('IP', { ctor: Ip })
+    .registerType('CIDR', { ctor: Cidr })
     .registerConstant('ip', 'map', {})
     .registerFunction('isIP(string): bool', (text: string) => parseIpAddress(text) !== undefined)
     .registerFunction('isCIDR(string): bool', (text: string) => parseIpPrefix(text) !== undefined)
@@ -162,7 +162,7 @@ const urlOf = (text: string): Url => {
 
 const urls = (celEnv: Environment): Environment =>
   celEnv
-    .registerType('URL', { ctor: Url } as never)
+    .registerType('URL', { ctor: Url })
     .registerFunction('isURL(string): bool', (text: string) => URL.canParse(text))
     .registerFunction('url(string): URL', urlOf)
     .registerFunction('URL.getScheme(): string', (url: Url) => url.value.protocol.slice(0, -1))
@@ -200,7 +200,7 @@ const isSemver = (text: string): boolean => {
 
 const versions = (celEnv: Environment): Environment =>
   celEnv
-    .registerType('Semver', { ctor: Semver } as never)
+    .registerType('Semver', { ctor: Semver })
     .registerFunction('semver(string): Semver', semverOf)
     .registerFunction('isSemver(string): bool', isSemver)
     .registerFunction('Semver.major(): int', (v: Semver) => BigInt(v.parts[0]))
@@ -220,7 +220,7 @@ const rules: Readonly<Record<string, NameRule>> = {
 
 const formats = (celEnv: Environment): Environment => {
   const named = celEnv
-    .registerType('NamedFormat', { ctor: NamedFormat } as never)
+    .registerType('NamedFormat', { ctor: NamedFormat })
     .registerConstant('format', 'map', {})
     .registerConstant('jsonpatch', 'map', {})
     .registerConstant('strings', 'map', {})
@@ -249,8 +249,8 @@ const authorizer = (celEnv: Environment): Environment => {
     path: 'path',
   } as const;
   const typed = celEnv
-    .registerType('Authorizer', { ctor: CelAuthorizer, fields: { requestResource: 'Authorizer' } } as never)
-    .registerType('AuthorizerDecision', { ctor: AuthorizerDecision } as never)
+    .registerType('Authorizer', { ctor: CelAuthorizer, fields: { requestResource: 'Authorizer' } })
+    .registerType('AuthorizerDecision', { ctor: AuthorizerDecision })
     .registerFunction(
       'Authorizer.serviceAccount(string, string): Authorizer',
       (a: CelAuthorizer, namespace: string, name: string) => a.with({ serviceAccount: { namespace, name } }),

@@ -2,13 +2,15 @@
 import { type FieldError, type FieldPath, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain, isValidPortNum } from '../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 const form = '; desired format: https://host[/path]';
 
 function urlErrors(at: FieldPath, text: string): FieldError[] {
   const [, scheme = '', authority = '', rest = ''] =
     /^(?:([a-z][a-z0-9+.-]*):)?(?:\/\/([^/?#]*))?(.*)$/is.exec(text) ?? [];
-  const [user, host] = authority.includes('@') ? (authority.split('@') as [string, string]) : [undefined, authority];
+  const parts = authority.split('@');
+  const [user, host] = hasAtLeast(parts, 2) ? parts : [undefined, authority];
   const [, query = '', fragment = ''] = /^[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s.exec(rest) ?? [];
   const errors: FieldError[] = [];
   if (scheme.toLowerCase() !== 'https')

@@ -9,6 +9,7 @@ import {
   prefixContains,
   formatIpPrefix,
 } from '#lib/formats/ip.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 /** Strips the leading zeros that legacy parsers accept in IPv4 octets. */
 const stripLeadingZeros = (text: string): string => text.replace(/(^|[.:])0+(?=\d+(\.|$|\/))/g, '$1');
@@ -81,7 +82,7 @@ export function ipWarnings(at: string, value: string): string[] {
 
 export function cidrWarnings(at: string, value: string): string[] {
   const prefix = parseIpPrefix(value);
-  if (prefix?.family !== 6 || isMapped(value.split('/')[0] as string) || formatIpPrefix(prefix) === value) return [];
+  if (prefix?.family !== 6 || isMapped(textBefore(value, '/')) || formatIpPrefix(prefix) === value) return [];
   return [
     `${at}: IPv6 CIDR value ${JSON.stringify(value)} should be in RFC 5952 canonical format (${JSON.stringify(formatIpPrefix(prefix))})`,
   ];

@@ -4,6 +4,7 @@ import { canonicalizeQuantity, parseQuantity, type Quantity } from '../../apimac
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Container, LimitRangeItem, PersistentVolumeClaimSpec, Pod } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
+import { joinErrorMessages } from '#lib/errors.ts';
 
 type Amounts = Record<string, string>;
 
@@ -172,11 +173,6 @@ export const limitRanger: AdmissionPlugin = {
         .filter((typedResources) => typedResources.type === limit.type)
         .flatMap((typedResources) => violations(limit, typedResources)),
     );
-    if (broken.length > 0)
-      throw forbidden(
-        request.resource,
-        request.name,
-        broken.length === 1 ? (broken[0] as string) : `[${broken.join(', ')}]`,
-      );
+    if (broken.length > 0) throw forbidden(request.resource, request.name, joinErrorMessages(broken));
   },
 };

@@ -4,6 +4,7 @@ import { deepEqual } from '#lib/json.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isWrite, createAdmissionReader, isRequestFor } from './types.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 const throwForbidden = (request: AdmissionRequest, reason: string): never => {
   throw forbidden(request.resource, request.name, reason);
@@ -31,7 +32,7 @@ const kubeletLabels = new Set([
 const isWithinDomain = (domain: string, parent: string): boolean => domain === parent || domain.endsWith(`.${parent}`);
 
 function isLabelAllowed(key: string): boolean {
-  const domain = key.includes('/') ? (key.split('/')[0] as string) : '';
+  const domain = key.includes('/') ? textBefore(key, '/') : '';
   if (isWithinDomain(domain, 'node-restriction.kubernetes.io')) return false;
   if (!isWithinDomain(domain, 'kubernetes.io') && !isWithinDomain(domain, 'k8s.io')) return true;
   return (

@@ -6,12 +6,14 @@ import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Container, Pod, ResourceQuota } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 /** Resources that every container must specify if a quota limits them. */
 const compute = /^(cpu|memory|(requests|limits)\.(cpu|memory))$/;
 
 function specifiesResource(container: Container, name: string): boolean {
-  const [list, resource] = name.includes('.') ? (name.split('.') as [string, string]) : ['requests', name];
+  const parts = name.split('.');
+  const [list, resource] = hasAtLeast(parts, 2) ? parts : ['requests', name];
   return container.resources?.[list === 'limits' ? 'limits' : 'requests']?.[resource] !== undefined;
 }
 
@@ -35,8 +37,8 @@ function computeUsageDelta(request: AdmissionRequest): QuotaUsage {
   if (!request.old) return after;
   const before = computeQuotaUsage(request.resourceText, request.old);
   const delta: QuotaUsage = {};
-  for (const name of Object.keys(after)) {
-    const more = (after[name] as Quantity).sub(before[name] ?? Quantity.of(0));
+  for (const [name, amount] of Object.entries(after)) {
+    const more = amount.sub(before[name] ?? Quantity.of(0));
     if (more.sign > 0) delta[name] = more;
   }
   return delta;

@@ -1,6 +1,6 @@
 // API aggregation: the resources of groups that APIServices delegate to other servers, and whether those servers are
 // available.
-import { findBuiltInByName, type ResourceDefinition, formatGroupResource } from '../../apis/resources.ts';
+import { type ResourceDefinition, formatGroupResource, getBuiltIn } from '../../apis/resources.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { createApiError } from '../../apimachinery/status.ts';
@@ -20,7 +20,7 @@ export interface AggregatedGroupVersion {
   isAvailable: boolean;
 }
 
-const apiServices = findBuiltInByName('apiservices.apiregistration.k8s.io') as ResourceDefinition;
+const apiServices = getBuiltIn('apiservices.apiregistration.k8s.io');
 
 export class ApiAggregator {
   constructor(private readonly storage: Storage) {}

@@ -1,5 +1,5 @@
 // Simulates metrics-server, which serves the results of its latest kubelet scrape. The values are computed on read.
-import { findBuiltInByName, type ResourceDefinition } from '../../apis/resources.ts';
+import { getBuiltIn } from '../../apis/resources.ts';
 import { notFound } from '../../apimachinery/status.ts';
 import type { Json } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
@@ -14,11 +14,11 @@ const resolution = 15_000;
 /** A Pod must run for three scrape intervals, by the kubelet's clock, before a CPU rate can be reported. */
 const warmUp = 3 * resolution;
 
-const [nodesInfo, podsInfo, servicesInfo] = ['nodes', 'pods', 'apiservices.apiregistration.k8s.io'].map(
-  (name) => findBuiltInByName(name) as ResourceDefinition,
-) as [ResourceDefinition, ResourceDefinition, ResourceDefinition];
+const nodesInfo = getBuiltIn('nodes');
+const podsInfo = getBuiltIn('pods');
+const servicesInfo = getBuiltIn('apiservices.apiregistration.k8s.io');
 
-const configMapsInfo = findBuiltInByName('configmaps') as ResourceDefinition;
+const configMapsInfo = getBuiltIn('configmaps');
 
 /** The latest scrape of one node. */
 interface Scrape {

@@ -40,7 +40,7 @@ function schemaOf(kind: string, own: Record<string, OpenApiSchema>): OpenApiSche
     apiVersion: text,
     kind: text,
     metadata,
-    timestamp: { type: 'string', format: 'date-time' } as OpenApiSchema,
+    timestamp: { type: 'string', format: 'date-time' } satisfies OpenApiSchema,
     window: text,
     ...own,
   };

@@ -9,6 +9,7 @@ import { approvalOf } from '../../apis/apiextensions/customresourcedefinition/ap
 import { cleanupFinalizer } from '../registry/customResourceDefinitions.ts';
 import { crdRegistrationController } from './registration.ts';
 import { isEstablished } from './resource.ts';
+import { joinErrorMessages } from '#lib/errors.ts';
 
 const resource = 'customresourcedefinitions.apiextensions.k8s.io';
 const credential: Credential = { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] };
@@ -37,7 +38,7 @@ interface Names {
 
 function formatNameConflict(used: readonly string[]): string {
   const texts = used.map((name) => `${JSON.stringify(name)} is already in use`);
-  return texts.length === 1 ? (texts[0] as string) : `[${texts.join(', ')}]`;
+  return joinErrorMessages(texts);
 }
 
 function acceptNames(definition: KubeObject, others: readonly KubeObject[]): Names {

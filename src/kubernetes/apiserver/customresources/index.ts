@@ -2,11 +2,11 @@
 // as the CRD is established.
 import { deepFreeze } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { findBuiltInByName, type ResourceDefinition, formatGroupResource } from '../../apis/resources.ts';
+import { type ResourceDefinition, formatGroupResource, getBuiltIn } from '../../apis/resources.ts';
 import type { LazyObjectList, Storage } from '../storage.ts';
 import { getCrdResources } from './resource.ts';
 
-const definitions = findBuiltInByName('customresourcedefinitions.apiextensions.k8s.io') as ResourceDefinition;
+const definitions = getBuiltIn('customresourcedefinitions.apiextensions.k8s.io');
 
 export class CustomResources {
   constructor(private readonly storage: Storage) {}
@@ -47,7 +47,7 @@ const servedVersionCache = new WeakMap<KubeObject, { info: ResourceDefinition; a
 export function toServedCustomResource(info: ResourceDefinition, object: KubeObject): KubeObject {
   const known = servedVersionCache.get(object);
   if (known?.info === info) return known.as;
-  const as = deepFreeze((info.logic.fromStored?.(object) ?? object) as KubeObject);
+  const as = deepFreeze(info.logic.fromStored?.(object) ?? object);
   servedVersionCache.set(object, { info, as });
   return as;
 }

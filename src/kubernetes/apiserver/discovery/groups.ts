@@ -7,6 +7,7 @@ import { noSuchResource } from '../../apimachinery/status.ts';
 import { builtInApiOf, formatGroupVersion, type ResourceDefinition, type Subresource } from '../../apis/resources.ts';
 import type { RequestContext } from '../context.ts';
 import { compareKubeVersions } from '../customresources/resource.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 
 interface Group {
   name: string;
@@ -42,8 +43,8 @@ function computeServedGroups(context: RequestContext): Group[] {
   const served = new Set(context.server.resources().map(formatGroupVersion));
   const all = builtInApiOf(context.server.release()).groups.flatMap((g) => {
     const versions = g.versions.filter((v) => served.has(`${g.name}/${v}`));
-    return versions.length > 0
-      ? [{ ...g, versions, preferred: versions.includes(g.preferred) ? g.preferred : (versions[0] as string) }]
+    return hasAtLeast(versions, 1)
+      ? [{ ...g, versions, preferred: versions.includes(g.preferred) ? g.preferred : versions[0] }]
       : [];
   });
   const added = new Map<string, Set<string>>();
@@ -107,8 +108,9 @@ const hashes = new Map<string, string>();
 function storageVersionHash({ group, version, kind, storedAs, encodedIn }: ResourceDefinition): string {
   const stored = storedAs ?? { group, version: encodedIn ?? version, kind };
   const text = `${stored.group}/${stored.version}/${stored.kind}`;
-  if (!hashes.has(text)) hashes.set(text, createHash('sha256').update(text).digest().subarray(0, 8).toString('base64'));
-  return hashes.get(text) as string;
+  const hash = hashes.get(text) ?? createHash('sha256').update(text).digest().subarray(0, 8).toString('base64');
+  hashes.set(text, hash);
+  return hash;
 }
 
 const toApiResource = (r: ResourceDefinition): Json => ({

@@ -2,6 +2,7 @@
 // server supports.
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import { deleteOptionsType, listTypeNameOf, patchType, statusType, typeNameForGvk } from './schemas.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 /** An operation, independent of the OpenAPI version. */
 export interface OpenApiOperation {
@@ -100,7 +101,7 @@ function operationOf({ resource, kind, type, part }: Subject, verb: string, isNa
     },
     deleteOptions: { type: deleteOptionsType, accepts: any },
   };
-  const group = resource.group ? (resource.group.split('.')[0] as string) : 'core';
+  const group = resource.group ? textBefore(resource.group, '.') : 'core';
   const camel = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
   return {
     ...shape,

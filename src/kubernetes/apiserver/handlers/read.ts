@@ -8,7 +8,7 @@ import { registryHooksOf } from '../registry/index.ts';
 
 /** Converts a stored object to the served API version. */
 export const toServed = (resource: ResourceDefinition, object: KubeObject): KubeObject =>
-  resource.storedAs && resource.logic.fromStored ? (resource.logic.fromStored(object) as KubeObject) : object;
+  resource.storedAs && resource.logic.fromStored ? resource.logic.fromStored(object) : object;
 
 export function getObject(context: ResourceContext): KubeObject {
   const { resource, info, server } = context;

@@ -8,7 +8,7 @@ import {
   isManagedByAllocator,
   parseServiceRanges,
 } from '../../apis/networking/servicecidr/ranges.ts';
-import { findBuiltInByName, type ResourceDefinition } from '../../apis/resources.ts';
+import { type ResourceDefinition, getBuiltIn } from '../../apis/resources.ts';
 import type { ResourceContext } from '../context.ts';
 
 interface IpRange {
@@ -26,8 +26,8 @@ function parseRange(cidr: string): IpRange {
   return { cidr, base: ipToNumber(ip), size: 2 ** (32 - Number(bits)) };
 }
 
-const networkingResource = (name: string): ResourceDefinition =>
-  findBuiltInByName(`${name}.networking.k8s.io`) as ResourceDefinition;
+const networkingResource = (name: 'ipaddresses' | 'servicecidrs'): ResourceDefinition =>
+  getBuiltIn(`${name}.networking.k8s.io`);
 
 /** Lists the IPv4 ranges that accept new allocations. The flag stands in until the default ServiceCIDR is created. */
 function listReadyRanges({ server }: ResourceContext): IpRange[] {

@@ -3,6 +3,7 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { badRequest, notFound } from '../../apimachinery/status.ts';
 import { type KubeletClient, getQueryParam, type ResourceContext } from '../context.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /**
  * The response to a successful preflight request, which a client sends to get any error as a plain response before it
@@ -20,7 +21,7 @@ export function resolveContainerName(context: ResourceContext, pod: KubeObject):
       throw badRequest(`container ${requested} is not valid for pod ${pod.metadata.name}`);
     return requested;
   }
-  if (containers.length === 1) return containers[0] as string;
+  if (hasLength(containers, 1)) return containers[0];
   const hint = init.length > 0 ? ` or one of the init containers: [${init.join(' ')}]` : '';
   throw badRequest(
     `a container name must be specified for pod ${pod.metadata.name}, choose one of: [${containers.join(' ')}]${hint}`,

@@ -33,7 +33,7 @@ const unavailable = (message: string): ApiError => createApiError(503, 'ServiceU
 
 const buildQueryString = ({ request }: ResourceContext): string => {
   const pairs = Object.entries(request.query ?? {}).flatMap(([name, values]) =>
-    [values].flat().map((value) => [name, value] as [string, string]),
+    [values].flat().map((value): [string, string] => [name, value]),
   );
   return pairs.length ? `?${new URLSearchParams(pairs)}` : '';
 };

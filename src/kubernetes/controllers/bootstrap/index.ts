@@ -47,7 +47,7 @@ export const bootstrapSigner: Component = {
     const text = map?.data?.kubeconfig;
     if (!map || text === undefined) return undefined;
     client.update('configmaps', map, (draft) => {
-      const others = Object.entries(draft.data as Record<string, string>).filter(([key]) => !key.startsWith(prefix));
+      const others = Object.entries(draft.data ?? {}).filter(([key]) => !key.startsWith(prefix));
       draft.data = { ...Object.fromEntries(others), ...computeSignatures(text, client, now) };
     });
     return undefined;

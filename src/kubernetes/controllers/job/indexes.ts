@@ -10,8 +10,8 @@ export const completionIndexOf = (pod: Pod): number => Number(pod.metadata.annot
 export function parseIndexes(text: string | undefined): Set<number> {
   const found = new Set<number>();
   for (const part of (text ?? '').split(',').filter(Boolean)) {
-    const [first, last] = part.split('-').map(Number);
-    for (let i = first as number; i <= (last ?? (first as number)); i++) found.add(i);
+    const [first = 0, last = first] = part.split('-').map(Number);
+    for (let i = first; i <= last; i++) found.add(i);
   }
   return found;
 }

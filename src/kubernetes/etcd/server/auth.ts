@@ -211,11 +211,11 @@ type KeyAccess = [range: EtcdKeyRange, writes: boolean];
 
 const accessOfPut = ({ key, prev_kv: shows }: PutRequest): KeyAccess[] => [
   [{ key }, true],
-  ...(shows ? [[{ key }, false] as KeyAccess] : []),
+  ...(shows ? [[{ key }, false] satisfies KeyAccess] : []),
 ];
 const accessOfDelete = ({ prev_kv: shows, ...range }: DeleteRangeRequest): KeyAccess[] => [
   [range, true],
-  ...(shows ? [[range, false] as KeyAccess] : []),
+  ...(shows ? [[range, false] satisfies KeyAccess] : []),
 ];
 
 function accessOfOperation(operation: RequestOp): KeyAccess[] {

@@ -11,26 +11,14 @@ export class RpcError extends Error {
 
 const errorFactory = (code: string) => (text: string) => (): RpcError => new RpcError(code, `etcdserver: ${text}`);
 
-const [invalid, precondition, outOfRange, notFound, unavailable, exhausted, denied, unauthenticated] = [
-  'InvalidArgument',
-  'FailedPrecondition',
-  'OutOfRange',
-  'NotFound',
-  'Unavailable',
-  'ResourceExhausted',
-  'PermissionDenied',
-  'Unauthenticated',
-].map(errorFactory) as [
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-  ErrorFactory,
-];
-type ErrorFactory = ReturnType<typeof errorFactory>;
+const invalid = errorFactory('InvalidArgument');
+const precondition = errorFactory('FailedPrecondition');
+const outOfRange = errorFactory('OutOfRange');
+const notFound = errorFactory('NotFound');
+const unavailable = errorFactory('Unavailable');
+const exhausted = errorFactory('ResourceExhausted');
+const denied = errorFactory('PermissionDenied');
+const unauthenticated = errorFactory('Unauthenticated');
 
 export const etcdErrors = {
   emptyKey: invalid('key is not provided'),

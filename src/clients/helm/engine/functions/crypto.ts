@@ -14,9 +14,9 @@ const hash =
     createHash(name).update(text).digest('hex');
 
 function adler32(text: string): string {
-  const [a, b] = Buffer.from(text).reduce(
-    ([low, high], byte) => [(low + byte) % 65_521, (high + low + byte) % 65_521] as [number, number],
-    [1, 0] as [number, number],
+  const [a, b] = Buffer.from(text).reduce<[number, number]>(
+    ([low, high], byte) => [(low + byte) % 65_521, (high + low + byte) % 65_521],
+    [1, 0],
   );
   return String(b * 65_536 + a);
 }
@@ -62,9 +62,9 @@ function derivePassword(counter: number, kind: string, password: string, user: s
   const count = Buffer.alloc(4);
   count.writeUInt32BE(counter);
   const seed = createHmac('sha256', key).update(sized(site)).update(count).digest();
-  const form = forms[(seed[0] as number) % forms.length] as string;
+  const form = forms[seed.readUInt8(0) % forms.length] as string;
   return [...form]
-    .map((sign, i) => characterClasses[sign]?.[(seed[i + 1] as number) % (characterClasses[sign]?.length ?? 1)])
+    .map((sign, i) => characterClasses[sign]?.[seed.readUInt8(i + 1) % (characterClasses[sign]?.length ?? 1)])
     .join('');
 }
 
@@ -124,8 +124,8 @@ export function createCryptoFunctions({ random }: TemplateFunctionDeps): Readonl
     }),
     uuidv4: goFunction('', () => {
       const bytes = Buffer.from(random(16));
-      bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
-      bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
+      bytes[6] = (bytes.readUInt8(6) & 0x0f) | 0x40;
+      bytes[8] = (bytes.readUInt8(8) & 0x3f) | 0x80;
       return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
     }),
   };

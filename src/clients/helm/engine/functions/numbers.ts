@@ -12,8 +12,8 @@ const minInt64 = -(2n ** 63n);
 /** Parses a Go integer literal in any base, with optional underscores. Returns 0 if it is invalid or out of range. */
 function parseGoInteger(text: string): bigint {
   const match = /^([+-]?)(0[xX][\da-fA-F_]+|0[bB][01_]+|0[oO]?[0-7_]*|[1-9][\d_]*)$/.exec(text);
-  if (!match) return 0n;
-  const digits = (match[2] as string).replaceAll('_', '');
+  if (!match?.[2]) return 0n;
+  const digits = match[2].replaceAll('_', '');
   const size = BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits.toLowerCase());
   const value = match[1] === '-' ? -size : size;
   return int64(value) === value ? value : 0n;

@@ -54,13 +54,11 @@ function joinUrl(address: Record<string, Json>): string {
       throw new Error(`unable to parse ${name} key, must be of type string, but ${goKindOf(value)} found`);
     return value;
   };
-  const [scheme, host, userinfo, path, opaque] = ['scheme', 'host', 'userinfo', 'path', 'opaque'].map(part) as [
-    string,
-    string,
-    string,
-    string,
-    string,
-  ];
+  const scheme = part('scheme');
+  const host = part('host');
+  const userinfo = part('userinfo');
+  const path = part('path');
+  const opaque = part('opaque');
   const authority = host || userinfo ? `//${userinfo && `${userinfo}@`}${host}` : '';
   const location = opaque || `${authority}${authority && path && !path.startsWith('/') ? '/' : ''}${encodeURI(path)}`;
   return `${scheme && `${scheme}:`}${location}${part('query') && `?${part('query')}`}${part('fragment') && `#${part('fragment')}`}`;

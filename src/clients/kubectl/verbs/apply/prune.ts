@@ -6,6 +6,7 @@ import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import { logLine } from '../../log.ts';
 import { cascadePolicy } from '../delete/index.ts';
 import { lastAppliedAnnotation } from '../lastApplied.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** The kinds that are pruned unless --prune-allowlist is given (upstream: pkg/cmd/util/prune). */
 const defaultKinds = [
@@ -32,9 +33,9 @@ const deprecationWarning =
 
 function parseKind(text: string): { apiVersion: string; kind: string } {
   const parts = text.split('/');
-  if (parts.length !== 3)
+  if (!hasLength(parts, 3))
     throw new CommandError(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
-  const [group, version, kind] = parts as [string, string, string];
+  const [group, version, kind] = parts;
   return { apiVersion: group === 'core' ? version : `${group}/${version}`, kind };
 }
 
@@ -99,9 +100,9 @@ export function findPrunableObjects(
     environment.stderr(logLine('W', environment.now(), 'prune.go:76', deprecationWarning));
   const scopes: [RestMapping, string | undefined][] = [
     ...[...namespaces].flatMap((namespace) =>
-      mappings.filter((m) => m.namespaced).map((m) => [m, namespace] as [RestMapping, string]),
+      mappings.filter((m) => m.namespaced).map((m): [RestMapping, string] => [m, namespace]),
     ),
-    ...mappings.filter((m) => !m.namespaced).map((m) => [m, undefined] as [RestMapping, undefined]),
+    ...mappings.filter((m) => !m.namespaced).map((m): [RestMapping, undefined] => [m, undefined]),
   ];
   const isLeft = (object: Json): boolean =>
     object.metadata.annotations?.[lastAppliedAnnotation] !== undefined && !uids.has(object.metadata.uid);

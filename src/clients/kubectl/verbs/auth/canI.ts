@@ -5,6 +5,7 @@ import { exitError, Unreachable } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
 import { columnWriter } from '../../printers/index.ts';
 import { breakdownRule, compactRules, type AuthPolicyRule, formatPolicyRule } from './rules.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 const knownVerbs = new Set([
   'create',
@@ -33,11 +34,11 @@ const warn = (call: KubectlCall, text: string): void => call.environment.stderr(
 
 function argumentsOf(call: KubectlCall): [string, string] {
   const { args } = call;
-  if (args.length !== 2)
+  if (!hasLength(args, 2))
     throw new CommandError(
       "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
     );
-  return [args[0] as string, args[1] as string];
+  return [args[0], args[1]];
 }
 
 /** Treats the type as unknown if the server is unreachable. */

@@ -10,9 +10,7 @@ function printTable(call: KubectlCall, user: Json): void {
   if (user.username) writer.write(`Username\t${user.username}\n`);
   if (user.uid) writer.write(`UID\t${user.uid}\n`);
   if (user.groups?.length) writer.write(`Groups\t[${user.groups.join(' ')}]\n`);
-  for (const [key, values] of Object.entries((user.extra ?? {}) as Record<string, string[]>).sort(([a], [b]) =>
-    a < b ? -1 : 1,
-  ))
+  for (const [key, values] of Object.entries<string[]>(user.extra ?? {}).sort(([a], [b]) => (a < b ? -1 : 1)))
     writer.write(`Extra: ${key}\t[${values.join(' ')}]\n`);
   writer.flush();
 }

@@ -4,6 +4,7 @@ import type { KubectlCall } from '../../call.ts';
 import { type RestMapping, buildResourcePath, formatGroupResource } from '../../discovery/mapping.ts';
 import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
 import { type CompletionCandidates, completionDirectives, toCandidates } from './result.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 type Complete = (call: KubectlCall, args: readonly string[], current: string) => CompletionCandidates;
 
@@ -31,7 +32,7 @@ const objectsOf = (call: KubectlCall, type: string): Json[] =>
   });
 
 const namesOf = (call: KubectlCall, types: string): string[] =>
-  types.split(',').flatMap((type) => objectsOf(call, type).map((object) => object.metadata.name as string));
+  types.split(',').flatMap((type) => objectsOf(call, type).map((object) => object.metadata.name));
 
 const filterCandidates = (words: readonly string[], args: readonly string[], current: string): string[] =>
   words.filter((word) => word.startsWith(current) && !args.includes(word));
@@ -154,7 +155,7 @@ const podOnly: Complete = (call, args, current) => (args.length === 0 ? podOrOwn
 const podAnd =
   (next: (call: KubectlCall, target: string, current: string) => CompletionCandidates): Complete =>
   (call, args, current) =>
-    args.length === 0 ? podOrOwner(call, current) : args.length === 1 ? next(call, args[0] as string, current) : none;
+    args.length === 0 ? podOrOwner(call, current) : hasLength(args, 1) ? next(call, args[0], current) : none;
 const podAndContainer = podAnd(containersOf);
 
 /** Completes `local:remote` with the ports of a Pod or Service. */

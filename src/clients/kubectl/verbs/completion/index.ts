@@ -12,7 +12,7 @@ export const completion: KubectlVerb = {
   run(call) {
     if (call.args.length === 0) throw usageError(call, 'Shell not specified.');
     if (call.args.length > 1) throw usageError(call, 'Too many arguments. Expected only the shell type.');
-    const shell = call.args[0] as string;
+    const [shell = ''] = call.args;
     const script = getOwn(completionScripts, shell);
     if (script === undefined) throw usageError(call, `Unsupported shell type ${goQuote(shell)}.`);
     call.environment.stdout(script);

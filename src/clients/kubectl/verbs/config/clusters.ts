@@ -57,7 +57,7 @@ export const setCluster: KubectlVerb = {
   command: 'config set-cluster',
   run(call) {
     requireArgs(call, 1);
-    const name = call.args[0] as string;
+    const [name = ''] = call.args;
     validateFlags(call);
     changeConfig(call, (config) => {
       const old = config.clusters.get(name);

@@ -11,7 +11,7 @@ export const useContext: KubectlVerb = {
   command: 'config use-context',
   run(call) {
     requireArgs(call, 1);
-    const name = call.args[0] as string;
+    const [name = ''] = call.args;
     if (name === '') throw new CommandError('empty context names are not allowed');
     changeConfig(call, (config) => {
       if (!config.contexts.has(name)) throw new CommandError(`no context exists with the name: ${quote(name)}`);

@@ -105,7 +105,7 @@ export const setCredentials: KubectlVerb = {
   run(call) {
     if (call.args.length !== 1) throw unexpectedArgs(call, 'unexpected args');
     checkPairs(call);
-    const name = call.args[0] as string;
+    const [name = ''] = call.args;
     validateFlags(call);
     changeConfig(call, (config) => {
       const old = config.users.get(name);

@@ -11,7 +11,7 @@ function remove(call: KubectlCall, section: KubeconfigSection, subject: string):
     showHelp(call);
     return 0;
   }
-  const name = call.args[0] as string;
+  const [name = ''] = call.args;
   const file = loadingRulesOf(call).defaultFile;
   changeConfig(call, (config) => {
     if (!config[section].has(name)) throw new CommandError(`cannot delete ${subject} ${name}, not in ${file}`);

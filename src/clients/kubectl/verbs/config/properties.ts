@@ -98,7 +98,7 @@ export const unsetProperty: KubectlVerb = {
   command: 'config unset',
   run(call) {
     requireArgs(call, 1);
-    const name = call.args[0] as string;
+    const [name = ''] = call.args;
     const path = parsePropertyPath(name);
     changeConfig(call, (config) => unset(config, path), 'typed');
     call.print(`Property ${goQuote(name)} unset.`);

@@ -8,6 +8,7 @@ import { guessMapping } from '../../resources/infos.ts';
 import { withLastApplied } from '../lastApplied.ts';
 import { fieldValidation, writeQuery } from '../write.ts';
 import { typedPrinter } from '../../typedObjects.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 export interface CreateSubcommand {
   /** For example `create deployment`. */
@@ -28,8 +29,8 @@ export interface CreateSubcommand {
 /** Returns the name argument. Throws unless there is exactly one before `--`. */
 export function requireNameArgument(call: KubectlCall): string {
   const given = call.argsLenAtDash < 0 ? call.args : call.args.slice(0, call.argsLenAtDash);
-  if (given.length !== 1) throw usageError(call, `exactly one NAME is required, got ${given.length}`);
-  return given[0] as string;
+  if (!hasLength(given, 1)) throw usageError(call, `exactly one NAME is required, got ${given.length}`);
+  return given[0];
 }
 
 /** Returns the arguments after `--`. */

@@ -6,6 +6,7 @@ import type { Json } from '#lib/json.ts';
 import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
 import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 export const namespace: KubectlVerb = defineCreateSubcommand({
   command: 'create namespace',
@@ -25,8 +26,8 @@ function parseHardLimits(text: string): Record<string, string> | undefined {
   return Object.fromEntries(
     text.split(',').map((part) => {
       const pair = part.split('=');
-      if (pair.length !== 2) throw new CommandError(`Invalid argument syntax ${part}, expected <resource>=<value>`);
-      return [pair[0] as string, canonicalizeQuantity(pair[1] as string)];
+      if (!hasLength(pair, 2)) throw new CommandError(`Invalid argument syntax ${part}, expected <resource>=<value>`);
+      return [pair[0], canonicalizeQuantity(pair[1])];
     }),
   );
 }

@@ -2,10 +2,11 @@
 import type { Json } from '#lib/json.ts';
 import { seededSuffix } from '#lib/sim/index.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { buildResources, type ResourceInfo } from '../../resources/index.ts';
+import { buildResources } from '../../resources/index.ts';
 import { typedCopy } from '../../typedObjects.ts';
 import { argsAfterDash, defineCreateSubcommand, buildObjectMeta } from './shared.ts';
 import { clientReleaseOf } from '../../environment.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** Derives a container name from an image: the last path segment, without tag or digest. */
 function nameOfImage(image: string): string {
@@ -74,10 +75,10 @@ const podTemplate = (call: KubectlCall, name: string, restartPolicy: string): Js
 /** Builds a manually triggered Job from a CronJob's template. */
 function* fromCronJob(call: KubectlCall, name: string, source: string): Program<Json> {
   const infos = (yield* buildResources(call, { args: [source], flatten: true })).infos();
-  if (infos.length !== 1) throw new CommandError('from must be an existing cronjob');
-  const cronJob = typedCopy((infos[0] as ResourceInfo).object, clientReleaseOf(call.environment));
+  if (!hasLength(infos, 1)) throw new CommandError('from must be an existing cronjob');
+  const cronJob = typedCopy(infos[0].object, clientReleaseOf(call.environment));
   if (cronJob.kind !== 'CronJob')
-    throw new CommandError(`unknown object type *${(infos[0] as ResourceInfo).mapping.version}.${cronJob.kind}`);
+    throw new CommandError(`unknown object type *${infos[0].mapping.version}.${cronJob.kind}`);
   const { metadata, spec } = cronJob.spec.jobTemplate;
   return {
     kind: 'Job',

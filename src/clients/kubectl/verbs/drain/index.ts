@@ -1,5 +1,5 @@
 // kubectl cordon, uncordon and drain: take nodes out of service and return them to it.
-import { toError } from '#lib/errors.ts';
+import { toError, joinErrorMessages } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -64,7 +64,7 @@ function formatError(error: Error): string {
     error instanceof AggregateError
       ? [...new Set((error.errors as Error[]).map(({ message }) => message))]
       : [error.message];
-  return texts.length === 1 ? (texts[0] as string) : `[${texts.join(', ')}]`;
+  return joinErrorMessages(texts);
 }
 
 function reportPendingPods(call: KubectlCall, node: string, error: Error): void {

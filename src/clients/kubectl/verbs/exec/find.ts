@@ -3,6 +3,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
 import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
 import { buildResources, type ResourceInfo, type ResourceBuilderOptions } from '../../resources/index.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** Resolves exactly one object. A name without a type refers to a Pod. */
 export function* findSingleResource(
@@ -18,8 +19,8 @@ export function* findSingleResource(
     flatten: true,
     continueOnError: true,
   })).infos();
-  if (infos.length !== 1) throw new CommandError(errorMessage);
-  return infos[0] as ResourceInfo;
+  if (!hasLength(infos, 1)) throw new CommandError(errorMessage);
+  return infos[0];
 }
 
 /** Returns the object if it is a Pod, and otherwise the best of its Pods. */

@@ -17,7 +17,7 @@ interface ExecArguments {
 function readArguments(call: KubectlCall): ExecArguments {
   const { args, argsLenAtDash: dash, flags } = call;
   const hasFiles = flags.list('filename').length > 0;
-  const resource = args.length > 0 && dash !== 0 ? (args[0] as string) : '';
+  const resource = dash === 0 ? '' : (args[0] ?? '');
   const { execRejectsExtraArguments } = clientReleaseOf(call.environment).features;
   const separated = dash >= 0 && !(execRejectsExtraArguments && dash > 1);
   if (!separated && (args.length > 1 || (args.length > 0 && hasFiles)))

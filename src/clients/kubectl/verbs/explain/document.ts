@@ -94,7 +94,7 @@ export class ExplainSchemaSet {
 
   /** The schema's description, followed by those of its reference target, items or map values. */
   descriptionsOf(schema: ExplainSchema): string[] {
-    const own = schema?.description ? [schema.description as string] : [];
+    const own = schema?.description ? [schema.description] : [];
     const ref = this.refOf(schema);
     const inner =
       ref !== undefined

@@ -1,5 +1,5 @@
 // kubectl kuberc view and set: show and modify the user's preferences.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, errorCode } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yamlPrint.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
@@ -19,7 +19,7 @@ function readKuberc(call: KubectlCall, path: string): string | undefined {
   try {
     return call.environment.files.readFile(path);
   } catch (error) {
-    if ((error as { code?: string }).code === 'ENOENT') return undefined;
+    if (errorCode(error) === 'ENOENT') return undefined;
     throw new CommandError(`error reading kuberc file: ${errorMessage(error)}`);
   }
 }

@@ -117,4 +117,4 @@ export function* patchEachTarget(
 
 /** Fetches the current version of the object from the API server. */
 export const fetchLatest = (call: KubectlCall, info: ResourceInfo): KubeObject =>
-  call.factory.request('GET', pathOfInfo(info)) as KubeObject;
+  call.factory.request('GET', pathOfInfo(info));

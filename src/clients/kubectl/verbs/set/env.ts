@@ -18,6 +18,7 @@ import {
   noResourcesError,
   selectedContainers,
 } from './shared.ts';
+import { textBefore } from '#lib/formats/cut.ts';
 
 interface EnvChanges {
   set: Json[];
@@ -38,7 +39,7 @@ function splitArguments(args: readonly string[]): { resources: string[]; specs: 
 function readLines(text: string): Json[] {
   return text
     .split('\n')
-    .map((line) => line.replace(/\r$/, '').split('#')[0] as string)
+    .map((line) => textBefore(line.replace(/\r$/, ''), '#'))
     .filter((line) => line.includes('='))
     .map((line) => ({ name: line.slice(0, line.indexOf('=')), value: line.slice(line.indexOf('=') + 1) }));
 }

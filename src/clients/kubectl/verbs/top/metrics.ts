@@ -12,7 +12,7 @@ const versions = ['v1', 'v1beta1'];
 export type TopResourceUsage = Readonly<Record<string, Quantity>>;
 
 export const usageOf = (amounts: Json): TopResourceUsage =>
-  Object.fromEntries(Object.entries(amounts ?? {}).map(([name, text]) => [name, parseQuantity(text as string)]));
+  Object.fromEntries(Object.entries<string>(amounts ?? {}).map(([name, text]) => [name, parseQuantity(text)]));
 
 /** The base path of the metrics API. Throws if the API is not available. */
 export function metricsPath(call: KubectlCall): string {

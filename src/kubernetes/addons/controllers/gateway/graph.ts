@@ -131,9 +131,9 @@ function buildRoute(
 
 /** Orders by creation time, oldest first, then by namespace and name. */
 const byAge = (a: StoredObject, b: StoredObject): number => {
-  const [one, other] = [a, b].map(
-    ({ metadata }) => `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`,
-  ) as [string, string];
+  const sortKey = ({ metadata }: StoredObject): string =>
+    `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`;
+  const [one, other] = [sortKey(a), sortKey(b)];
   return one < other ? -1 : Number(one > other);
 };
 

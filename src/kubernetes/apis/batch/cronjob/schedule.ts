@@ -1,6 +1,7 @@
 // The project's only cron schedule parser. Its error messages match those of the API server's parser.
 import { getOwn } from '#lib/json.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** The values that a cron field matches. If day of month or day of week is `*`, the other one decides. */
 interface CronField {
@@ -76,8 +77,8 @@ function parseRange(text: string, bounds: Bounds): CronField {
   }
   let step = 1;
   if (steps.length > 1) throw new ScheduleError(`too many slashes: ${text}`);
-  if (steps.length === 1) {
-    step = number(steps[0] as string);
+  if (hasLength(steps, 1)) {
+    step = number(steps[0]);
     // `3/5` means from 3 to the maximum, in steps of 5.
     if (single) high = bounds.high;
   }

@@ -15,6 +15,7 @@ import type { Json } from '#lib/json.ts';
 import { validateWithNameRule, validateNonNegative } from '../../support/checks.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 const limits = { rules: 20, codes: 255, patterns: 20, indexes: 64 * 1024 };
 const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];
@@ -111,7 +112,7 @@ function countIndexes(text: string, completions: number): number {
         `the fragment ${JSON.stringify(interval)} violates the requirement that an index interval can have at most two parts separated by '-'`,
       );
     const first = indexOf(parts[0] as string, completions);
-    const end = parts.length === 2 ? indexOf(parts[1] as string, completions) : first;
+    const end = hasLength(parts, 2) ? indexOf(parts[1], completions) : first;
     if (parts.length === 2 && first >= end)
       throw new IndexesError(`non-increasing order, previous: ${first}, current: ${end}`);
     if (last !== undefined && last >= first)

@@ -1,5 +1,5 @@
 // Extracts the subject and the subject alternative names from a certificate signing request.
-import { readDerChildren, type DerValue, decodeOid, readDer, readPem, tags } from '#lib/pki/der.ts';
+import { readDerChildren, type DerValue, decodeOid, readDer, readPem, tags, readDerFields } from '#lib/pki/der.ts';
 import { formatIpAddress } from '#lib/formats/ip.ts';
 
 const extensionRequest = '1.2.840.113549.1.9.14';
@@ -23,7 +23,7 @@ function collect<Key>(pairs: readonly (readonly [Key, string])[]): Map<Key, stri
 }
 
 function subjectPair(part: DerValue): [string, string] {
-  const [type, value] = readDerChildren(part) as [DerValue, DerValue];
+  const [type, value] = readDerFields(part, 2);
   return [decodeOid(type.content), value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1')];
 }
 
@@ -32,14 +32,14 @@ function alternativeText({ tag, content }: DerValue): string {
   return formatIpAddress({ family: content.length === 4 ? 4 : 6, bits: BigInt(`0x${content.toString('hex')}`) });
 }
 
-const typeOf = (value: DerValue): string => decodeOid((readDerChildren(value)[0] as DerValue).content);
+const typeOf = (value: DerValue): string => decodeOid(readDerFields(value, 1)[0].content);
 
 function alternativeNames(attributes: DerValue | undefined): DerValue[] {
   const extensionAttribute = (attributes ? readDerChildren(attributes) : []).find(
     (attribute) => typeOf(attribute) === extensionRequest,
   );
   if (!extensionAttribute) return [];
-  const extensions = readDerChildren(readDerChildren(extensionAttribute)[1] as DerValue)[0] as DerValue;
+  const extensions = readDerFields(readDerFields(extensionAttribute, 2)[1], 1)[0];
   const names = readDerChildren(extensions).find((extension) => typeOf(extension) === subjectAltName);
   return names ? readDerChildren(readDer((readDerChildren(names).at(-1) as DerValue).content)) : [];
 }
@@ -48,8 +48,8 @@ function alternativeNames(attributes: DerValue | undefined): DerValue[] {
 export function parseCsrNames(text: string): CsrNames {
   const bytes = readPem(text, 'CERTIFICATE REQUEST');
   if (!bytes) throw new Error('PEM block type must be CERTIFICATE REQUEST');
-  const [body] = readDerChildren(readDer(bytes)) as [DerValue];
-  const [, name, , attributes] = readDerChildren(body) as [DerValue, DerValue, DerValue, DerValue | undefined];
+  const [body] = readDerFields(readDer(bytes), 1);
+  const [, name, , attributes] = readDerFields(body, 3);
   return {
     subject: collect(readDerChildren(name).flatMap((set) => readDerChildren(set).map(subjectPair))),
     alternative: collect(alternativeNames(attributes).map((each) => [each.tag, alternativeText(each)] as const)),

@@ -69,7 +69,8 @@ function pemError(base64: string): string | undefined {
   const text = Buffer.from(base64, 'base64').toString('latin1');
   const block = /-----BEGIN ([^\n-]*)-----\r?\n([\s\S]*?)-----END \1-----/.exec(text);
   if (block?.[1] !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
-  const der = Buffer.from((block[2] as string).replace(/^[A-Za-z-]+:.*\n/gm, ''), 'base64');
+  const [, , body = ''] = block;
+  const der = Buffer.from(body.replace(/^[A-Za-z-]+:.*\n/gm, ''), 'base64');
   if (der.length === 0) return 'asn1: syntax error: sequence truncated';
   return der[0] === 0x30 ? undefined : "asn1: structure error: tags don't match";
 }

@@ -4,6 +4,7 @@ import { isDNS1123Subdomain } from '../../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { containersOf } from './context.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 const limits = { specKiB: 64, domain: 256, user: 104 };
 const netBios = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;
@@ -17,7 +18,7 @@ function userNameErrors(name: string): string[] {
   const parts = name.split('\\');
   if (parts.length > 2) return ['runAsUserName cannot contain more than one backslash'];
   const user = parts.at(-1) as string;
-  const domain = parts.length === 2 ? (parts[0] as string) : undefined;
+  const domain = hasLength(parts, 2) ? parts[0] : undefined;
   const faults: string[] = [];
   if (domain !== undefined && domain.length >= limits.domain)
     faults.push(`runAsUserName's Domain length must be under ${limits.domain} characters`);

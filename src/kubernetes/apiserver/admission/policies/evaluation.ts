@@ -2,6 +2,7 @@
 import { CelError, type CelEvalResult, runCel } from '../../../apimachinery/cel/cel.ts';
 import { celMatchConditionsBudget, celRuntimeCostBudget } from '../../../apimachinery/cel/celMeter.ts';
 import type { ValidatingWebhook } from '../../../apis/types.ts';
+import { hasLength } from '#lib/tuples.ts';
 
 /** An expression failed to evaluate. The message appears in the denial. */
 export class PolicyEvaluationError extends Error {}
@@ -59,8 +60,8 @@ export function matchesConditions(
   }
   if (errors.length === 0) return true;
   if (failurePolicy === 'Ignore') return false;
-  return errors.length === 1
-    ? (errors[0] as PolicyEvaluationError)
+  return hasLength(errors, 1)
+    ? errors[0]
     : new PolicyEvaluationError(`[${errors.map(({ message }) => message).join(', ')}]`);
 }
 
