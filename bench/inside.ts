@@ -1,7 +1,7 @@
 // Scenarios that run the source code in one process. Prints the rows of the scenario named by the argument as JSON.
 import { Cluster } from '#cluster/index.ts';
 import { runScriptOnHost } from '#practice/session/scripts/run.ts';
-import { labHome } from '#app/store/home.ts';
+import { labHome } from '#app/system/home.ts';
 import { openLab, resetCluster } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { packCluster } from '#app/store/pack.ts';

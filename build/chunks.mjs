@@ -163,7 +163,7 @@ export const appChunks = {
     'src/app/shell/index.ts',
     'src/app/shell/userShell.ts',
     'src/app/shell/ssh.ts',
-    'src/app/editor/editorShell.ts',
+    'src/app/shell/editorShell.ts',
     'src/app/editor/mirror.ts',
     'src/app/editor/recovery.ts',
   ],

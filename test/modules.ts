@@ -13,43 +13,13 @@ export interface ModuleRule {
 /** Enough to be a client of the API. */
 const api = ['kubernetes/client', 'kubernetes/apis', 'kubernetes/apimachinery'];
 
-/** The modules of the app that use the real computer's files, processes and network. They may import each other. */
-const computer = ['system', 'content', 'store', 'cluster', 'run', 'proofs', 'editor', 'shell', 'remote'].map(
+/** The modules of the app below its user interfaces. Each may import only those before it. */
+const appBase = ['system', 'store', 'content', 'cluster', 'run', 'editor', 'session', 'shell'].map(
   (name) => `app/${name}`,
 );
+const below = (name: string): string[] => appBase.slice(0, appBase.indexOf(name));
 
-const computerRule: ModuleRule = {
-  imports: [
-    ...computer,
-    'app/serve',
-    'linux',
-    'kubernetes',
-    'clients',
-    'node/commands',
-    'cluster',
-    'practice/labs',
-    'practice/session',
-    'practice/scenarios',
-    'practice/i18n',
-    'practice/dashboard',
-    'practice/trace',
-  ],
-  packages: [
-    'lowdb',
-    'cross-spawn',
-    'node:buffer',
-    'node:fs',
-    'node:os',
-    'node:path',
-    'node:tty',
-    'node:url',
-    'node:child_process',
-    'node:net',
-    'node:tls',
-    'node:worker_threads',
-    'node:zlib',
-  ],
-};
+const files = ['node:fs', 'node:os', 'node:path'];
 
 export const modules: Readonly<Record<string, ModuleRule>> = {
   lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 're2js'] },
@@ -180,14 +150,88 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session'] },
 
-  ...Object.fromEntries(computer.map((name) => [name, computerRule])),
+  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:tty'] },
+  'app/store': {
+    imports: [
+      ...below('app/store'),
+      'kubernetes/client',
+      'clients/kubectl',
+      'cluster',
+      'practice/labs',
+      'practice/session',
+    ],
+    packages: [...files, 'lowdb', 'node:buffer', 'node:child_process', 'node:zlib'],
+  },
+  'app/content': {
+    imports: [
+      ...below('app/content'),
+      'cluster',
+      'practice/i18n',
+      'practice/labs',
+      'practice/scenarios',
+      'practice/session',
+    ],
+    packages: [...files, 'node:url', 'node:zlib'],
+  },
+  'app/cluster': {
+    imports: [
+      ...below('app/cluster'),
+      'kubernetes/client',
+      'cluster',
+      'practice/dashboard',
+      'practice/session',
+      'practice/trace',
+    ],
+    packages: files,
+  },
+  'app/run': {
+    imports: [
+      ...below('app/run'),
+      'app/serve',
+      'kubernetes/addons',
+      'kubernetes/client',
+      'clients',
+      'linux/shell',
+      'cluster',
+    ],
+    packages: [...files, 'cross-spawn', 'node:child_process'],
+  },
+  'app/editor': {
+    imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', 'practice/session'],
+    packages: [...files, 'node:child_process'],
+  },
+  'app/session': {
+    imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],
+    packages: files,
+  },
+  'app/shell': {
+    imports: [
+      ...below('app/shell'),
+      'app/serve',
+      'kubernetes/client',
+      'clients/kubectl',
+      'linux/shell',
+      'node/commands',
+      'cluster',
+      'practice/session',
+    ],
+    packages: [...files, 'node:child_process', 'node:tty'],
+  },
+  'app/remote': {
+    imports: [...below('app/shell'), 'kubernetes/client', 'clients/kubectl', 'practice/session'],
+    packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
+  },
+  'app/proofs': {
+    imports: [...below('app/run'), 'linux', 'cluster', 'practice/labs', 'practice/session'],
+    packages: files,
+  },
   'app/serve': {
-    imports: [...api, 'kubernetes/apiserver', 'cluster', 'practice/session'],
+    imports: [...api, 'app/system', 'kubernetes/apiserver', 'cluster', 'practice/session'],
     packages: ['node:http', 'node:https', 'node:net', 'node:tls', 'node:stream', 'node:zlib', 'node:crypto'],
   },
   'app/ui': {
     imports: [
-      ...computer,
+      ...appBase,
       'practice/session',
       'practice/scenarios',
       'practice/i18n',

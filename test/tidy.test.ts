@@ -129,7 +129,6 @@ describe('imports', () => {
         imports.filter(({ to }) => isInternal(to)).map(({ to }) => target(path, to)),
       ]),
     );
-    for (const path of needs.keys()) if (path.startsWith('src/app/ui/')) needs.delete(path); // Temporary exemption.
     const done = new Set<string>();
     const cycles: string[] = [];
     const visit = (path: string, way: readonly string[]): void => {

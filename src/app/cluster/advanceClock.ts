@@ -1,6 +1,7 @@
 // Advances a cluster's clock. A long advance reports progress and saves checkpoints, so an interruption keeps the time
 // already simulated.
 import { monotonicNow } from '../system/sleep.ts';
+import type { OnAdvanceProgress } from '../system/report.ts';
 
 interface AdvanceableClock {
   readonly now: number;
@@ -8,15 +9,6 @@ interface AdvanceableClock {
   readonly hasDeferredWork?: boolean;
   advance(until: number, shouldPause?: () => boolean): void;
 }
-
-export interface AdvanceProgress {
-  from: number;
-  now: number;
-  until: number;
-}
-
-/** Progress callback for a long clock advance; called without an argument when it is done. */
-export type OnAdvanceProgress = (reached?: AdvanceProgress) => void;
 
 const minute = 60_000;
 /** An advance that finishes within this many milliseconds reports no progress. */

@@ -1,6 +1,6 @@
 // Keeps a cluster up to date in a process that stays open, in slices that are short enough for it to handle keys and
 // signals in between.
-import { nextEventTime } from '../run/drive.ts';
+import { nextEventTime } from './leasedCluster.ts';
 import type { LabLease } from './index.ts';
 
 /** How often an idle process checks for due events, in milliseconds. */

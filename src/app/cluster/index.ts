@@ -6,16 +6,17 @@ import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#
 import { runHostProgram } from '#practice/session/terminal/commandEnvironment.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { hasSandboxBackup, isSwitchInterrupted, rollBackSwitch } from '../store/sandboxBackup.ts';
-import { withDiskErrors } from '../store/disk.ts';
-import { exportKubeconfig } from '../run/exportKubeconfig.ts';
+import { withDiskErrors } from '../system/disk.ts';
+import { exportKubeconfig } from './exportKubeconfig.ts';
 import { ClusterLease } from './lease.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
 import { warn } from '../system/report.ts';
 import { formatProfileKey, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
-import { getSandboxRelease } from './release.ts';
+import { getSandboxRelease } from '../content/release.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
+import { errorCode } from '../system/errors.ts';
 
 export { connectToApiServer };
 
@@ -114,7 +115,7 @@ function isLost(path: string): boolean {
   try {
     return /^\0*$/.test(readFileSync(path, 'latin1'));
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT';
+    return errorCode(error) === 'ENOENT';
   }
 }
 

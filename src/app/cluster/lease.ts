@@ -3,10 +3,11 @@
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
 import { ClusterClock, type ClockRecord, type SnapshotDeadline } from './clock.ts';
-import { type DiskError, isUnwritable, ensureDirectory } from '../store/disk.ts';
+import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
-import { type OnAdvanceProgress, advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
+import type { OnAdvanceProgress } from '../system/report.ts';
+import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
 import {
   type ClusterLifecycle,
   type Interval,

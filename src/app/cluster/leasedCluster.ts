@@ -49,3 +49,11 @@ export function passInterval(
   advance(cluster.sleep ? Math.min(due, sleepsAt) : due);
   cluster.sleep?.(due);
 }
+
+export interface EventQueueState {
+  sim: { now: number; agenda: readonly { at: number }[] };
+}
+
+/** Returns when the cluster next has work to do. */
+export const nextEventTime = ({ hasDeferredWork, state: { sim } }: LeasedCluster<EventQueueState>): number =>
+  hasDeferredWork ? sim.now : (sim.agenda[0]?.at ?? Number.POSITIVE_INFINITY);

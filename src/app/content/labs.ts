@@ -26,7 +26,7 @@ import {
   withReleaseValues,
 } from '#practice/session/labs/index.ts';
 import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
-import { getChosenRelease } from '../cluster/release.ts';
+import { getChosenRelease } from './release.ts';
 import type { Release } from '#releases/index.ts';
 
 const labsDirectory = (): string => join(packageDirectory(), 'labs');

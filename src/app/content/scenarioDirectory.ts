@@ -4,6 +4,7 @@ import { basename, join, relative, sep } from 'node:path';
 import { fromBytes } from '#lib/formats/bytes.ts';
 import { formatMebibytes } from '#lib/limits.ts';
 import { type DirectoryEntry, type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
+import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;
 /** Links can make a small directory appear to have any number of entries. */
@@ -19,7 +20,7 @@ function access<Result>(path: string, action: () => Result): Result | undefined 
   try {
     return action();
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
+    const code = errorCode(error);
     if (code === undefined) throw error;
     if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
     throw new ScenarioError(`${path} cannot be read (${code === 'EACCES' ? 'permission denied' : code})`);

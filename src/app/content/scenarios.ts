@@ -5,7 +5,7 @@ import { type Course, type CourseEntry, readCourse } from '#practice/scenarios/c
 import { type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
 import { isScenario, loadScenario } from '#practice/scenarios/index.ts';
 import { type Lab, pinRelease, SessionError } from '#practice/session/labs/index.ts';
-import { getChosenRelease } from '../cluster/release.ts';
+import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory } from './scenarioDirectory.ts';
 
 function withScenarioErrors<Result>(path: string, action: () => Result): Result {

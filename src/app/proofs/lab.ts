@@ -11,7 +11,7 @@ import {
 } from '#practice/session/labs/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 import { createClusterState } from '../cluster/index.ts';
-import { getChosenRelease } from '../cluster/release.ts';
+import { getChosenRelease } from '../content/release.ts';
 import { type LabProofResult, type ProofOptions, type ProofScript, proveScript, scriptsOf } from './scriptProof.ts';
 import { proveSteps } from './stepProof.ts';
 

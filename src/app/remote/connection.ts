@@ -5,7 +5,7 @@ import type { Transport } from '#kubernetes/client/index.ts';
 import { Unreachable } from '#clients/kubectl/errors.ts';
 import { type KubeconfigContextEntries, readContextEntries } from '#clients/kubectl/kubeconfig/entries.ts';
 import { createRealFileSystem } from '../run/files.ts';
-import { userHomeDirectory } from '../store/home.ts';
+import { userHomeDirectory } from '../system/home.ts';
 import { sleep } from '../system/sleep.ts';
 import { credentialSource } from './credentials.ts';
 import { SyncHttpClient, type NetworkFailure, type RemoteHttpRequest } from './syncHttpClient.ts';

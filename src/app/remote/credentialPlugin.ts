@@ -4,6 +4,7 @@ import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/labs/index.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';
+import { errorCode } from '../system/errors.ts';
 
 interface RemoteCredentials extends ClientCertificate {
   token?: string;
@@ -39,7 +40,7 @@ function runPlugin(
     env: { ...process.env, ...pluginEnv, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
   });
-  const code = (done.error as NodeJS.ErrnoException | undefined)?.code;
+  const code = errorCode(done.error);
   if (code === 'ENOENT')
     throw credentialsError(
       `exec: executable ${command} not found${installHint ? ` (${String(installHint).trim().split('\n')[0]})` : ''}`,

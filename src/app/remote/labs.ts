@@ -8,7 +8,7 @@ import {
   Session,
   SessionError,
 } from '#practice/session/labs/index.ts';
-import { openSession, createDiskSessionStore } from '../store/diskSessionStore.ts';
+import { openSession, createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { sleep } from '../system/sleep.ts';
 import { createRemoteConnection } from './connection.ts';
 

@@ -6,13 +6,10 @@ import { runExternalProgram } from './externalProgram.ts';
 import { ClusterReplacedError, type ClusterLease, type LeasedCluster } from '../cluster/lease.ts';
 import { sleep } from '../system/sleep.ts';
 import { readAllStdin, readStdinLine } from '../system/stdio.ts';
+import { type EventQueueState, nextEventTime } from '../cluster/leasedCluster.ts';
 
 /** How often a waiting command polls for changes, in milliseconds. */
 const pollInterval = 50;
-
-interface EventQueueState {
-  sim: { now: number; agenda: readonly { at: number }[] };
-}
 
 type AnyLease = Pick<
   ClusterLease<EventQueueState, LeasedCluster<EventQueueState>>,
@@ -62,10 +59,6 @@ export function performWait(wait: Exclude<Wait, Ports>, lease: AnyLease): WaitRe
   if (lease.clusterId === clusterId || wait.for === 'input' || wait.for === 'program') return result;
   throw new ClusterReplacedError(wait.for === 'editor' ? `Your changes are in ${(result as EditorResult).path}.` : '');
 }
-
-/** Returns when the cluster next has work to do. */
-export const nextEventTime = ({ hasDeferredWork, state: { sim } }: LeasedCluster<EventQueueState>): number =>
-  hasDeferredWork ? sim.now : (sim.agenda[0]?.at ?? Number.POSITIVE_INFINITY);
 
 function waitWithoutLease(wait: Exclude<Wait, Ports>, lease: AnyLease): WaitResult {
   const next = nextEventTime(lease.cluster);

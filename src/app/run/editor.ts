@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
+import { errorCode } from '../system/errors.ts';
 
 function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
   for (;;) {
@@ -13,7 +14,7 @@ function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
       writeFileSync(path, text, { flag: 'wx', mode: 0o600 });
       return path;
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      if (errorCode(error) !== 'EEXIST') throw error;
     }
   }
 }
@@ -40,8 +41,7 @@ function launchEditor(command: string, path: string, { env, cwd, print }: Editor
     ? spawnSync(`${command} ${JSON.stringify(path)}`, { ...options, shell })
     : spawn.sync(words[0] ?? 'vi', [...words.slice(1), path], options);
   print?.(String(done.stdout ?? ''));
-  if ((done.error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT')
-    return `unable to launch the editor ${JSON.stringify(command)}`;
+  if (errorCode(done.error) === 'ENOENT') return `unable to launch the editor ${JSON.stringify(command)}`;
   if (done.error || done.status !== 0)
     return `there was a problem with the editor ${JSON.stringify(needsShell(command) ? `${shell} -c ${command}` : command)}`;
   return undefined;

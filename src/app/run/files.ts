@@ -16,6 +16,7 @@ import {
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listHelmPaths } from '#clients/helm/settings.ts';
 import type { KubectlFileSystem, SymbolicLink } from '#clients/kubectl/environment.ts';
+import { errorCode, errorField } from '../system/errors.ts';
 
 /** Go's message for each errno (syscall.Errno.Error on Linux). */
 const errnoMessages: Readonly<Record<string, string>> = {
@@ -47,7 +48,8 @@ function withPathError<Result>(operation: string, path: string, action: () => Re
   try {
     return action();
   } catch (error) {
-    const { code = 'EIO', syscall } = error as NodeJS.ErrnoException;
+    const code = errorCode(error) ?? 'EIO';
+    const syscall = errorField(error, 'syscall');
     // In Go, opening a directory succeeds and reading it fails.
     throw new PathError(code === 'EISDIR' && syscall === 'read' ? 'read' : operation, path, code);
   }

@@ -10,7 +10,7 @@ import { formatLocalCommand, recordEnvironment, recordWaits } from '../store/att
 import { recordStep } from '../store/attempts/stepRecorder.ts';
 import { driveProgram } from './drive.ts';
 import { createLabPathRedirect, createRealFileSystem } from './files.ts';
-import { currentAccount, labHome, userHomeDirectory } from '../store/home.ts';
+import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
 import { fetchFromLoopback } from './loopback.ts';
 import { connectThroughLease, type LabLease, openLab, type LabProfile } from '../cluster/index.ts';
 import { BufferedOutput } from './output.ts';

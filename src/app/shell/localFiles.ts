@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { FileError, type FileInfo, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
+import { errorCode } from '../system/errors.ts';
 
 const mappedErrorCodes = new Set([
   'EACCES',
@@ -33,7 +34,7 @@ function withFileErrors<Result>(action: () => Result): Result {
   try {
     return action();
   } catch (error) {
-    const { code = '' } = error as NodeJS.ErrnoException;
+    const code = errorCode(error) ?? '';
     throw mappedErrorCodes.has(code) ? new FileError(code as FileError['code']) : error;
   }
 }

@@ -6,10 +6,10 @@ import { parseSshArguments } from '#node/commands/index.ts';
 import type { ShellFileSystem } from '#linux/shell/index.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
 import type { RecordedLine } from './lineRecorder.ts';
-import { openSession } from '../store/diskSessionStore.ts';
+import { openSession } from '../session/diskSessionStore.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
-import { stdioWindow, type TerminalWindow } from './terminalWindow.ts';
+import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
 import { localFiles } from './localFiles.ts';
 import { InteractiveShell } from './terminal.ts';
 

@@ -15,16 +15,16 @@ import {
   type TerminalState,
 } from '#practice/session/labs/index.ts';
 import { connectThroughLease, type LabLease } from '../cluster/index.ts';
-import { isUnwritable } from '../store/disk.ts';
-import { EditorManager } from '../editor/editors.ts';
+import { isUnwritable } from '../system/disk.ts';
+import { EditorManager } from './editors.ts';
 import { recoverMirrors } from '../editor/recovery.ts';
 import type { BufferedOutput } from '../run/output.ts';
 import { warn } from '../system/report.ts';
 import { CommandLineDriver } from './commandLineDriver.ts';
-import { stdioWindow, type TerminalWindow } from './terminalWindow.ts';
+import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
 import { PipedInput, stdinChunks } from './pipedInput.ts';
 import { TerminalPorts } from './terminalPorts.ts';
-import { SharedLease } from './sharedLease.ts';
+import { SharedLease } from '../cluster/sharedLease.ts';
 import { createLabCommand, type LabCommandHandler } from './labCommand.ts';
 import { LineInputBuffer } from './lineInputBuffer.ts';
 import { recordBackgroundJobs, type RecordedLine, recordLine } from './lineRecorder.ts';

@@ -3,7 +3,7 @@
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult, ListenWait, ServeWait } from '#lib/sim/index.ts';
 import { listenInSimulation } from '#practice/session/scripts/unattended.ts';
-import type { SharedLease } from './sharedLease.ts';
+import type { SharedLease } from '../cluster/sharedLease.ts';
 
 type Ports = import('../serve/ports.ts').Ports;
 

@@ -13,7 +13,7 @@ import {
   type LabShellConfig,
   zshLines,
 } from './userShellRc.ts';
-import { writeWrapperScripts, wrapperNames } from './wrappers.ts';
+import { writeWrapperScripts, wrapperNames } from '../run/wrappers.ts';
 
 interface LabLocation {
   lab: string;

@@ -14,6 +14,7 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { processExists } from './lockOwner.ts';
 import { sleep } from '../system/sleep.ts';
+import { errorCode } from '../system/errors.ts';
 
 /** The errors that Windows returns when replacing a file that another process has open. */
 const busyErrorCodes = new Set(['EPERM', 'EACCES', 'EBUSY']);
@@ -24,12 +25,7 @@ export function replaceFile(from: string, to: string): void {
       renameSync(from, to);
       return;
     } catch (error) {
-      if (
-        process.platform !== 'win32' ||
-        tries === 50 ||
-        !busyErrorCodes.has((error as NodeJS.ErrnoException).code ?? '')
-      )
-        throw error;
+      if (process.platform !== 'win32' || tries === 50 || !busyErrorCodes.has(errorCode(error) ?? '')) throw error;
       sleep(10);
     }
   }

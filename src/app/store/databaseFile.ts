@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LowSync, type SyncAdapter } from 'lowdb';
 import { deepFreeze } from '#lib/json.ts';
-import { type DiskError, isUnwritable, ensureDirectory } from './disk.ts';
+import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from './format.ts';
 import { FileLock } from './lock.ts';
 import { type SavedKinds, migrateSaved } from './migrations.ts';

@@ -4,10 +4,11 @@
 // claim is stale), and then replaces `lock`. A dead claimant is taken over in the same way.
 import { existsSync, linkSync, readdirSync, readFileSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type DiskError, isUnwritable, withDiskErrors } from './disk.ts';
+import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
 import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
 import { replaceFile } from './atomicWrite.ts';
 import { monotonicNow, sleep } from '../system/sleep.ts';
+import { errorCode } from '../system/errors.ts';
 
 /** How long to wait for a single holder, in milliseconds. The timeout restarts for each new holder. */
 const lockTimeout = 120_000;
@@ -26,8 +27,6 @@ class LockError extends Error {
   }
 }
 
-const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException).code;
-
 /** Atomically creates `path` with this text. Returns false if it exists. */
 function createAtomically(path: string, text: string, token: string): boolean {
   const draft = `${path}.${token}.draft`;
@@ -38,8 +37,8 @@ function createAtomically(path: string, text: string, token: string): boolean {
   } catch (error) {
     // A missing draft was cleaned up while half written, mistaken for a dead process's, so retry. A missing directory
     // is an error.
-    if (codeOf(error) === 'EEXIST' || (codeOf(error) === 'ENOENT' && existsSync(dirname(path)))) return false;
-    if (!['EPERM', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'].includes(codeOf(error) ?? '')) throw error;
+    if (errorCode(error) === 'EEXIST' || (errorCode(error) === 'ENOENT' && existsSync(dirname(path)))) return false;
+    if (!['EPERM', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'].includes(errorCode(error) ?? '')) throw error;
     return createPlain(path, text); // a file system without hard links
   } finally {
     remove(draft);
@@ -51,7 +50,7 @@ function createPlain(path: string, text: string): boolean {
     writeFileSync(path, text, { flag: 'wx' });
     return true;
   } catch (error) {
-    if (codeOf(error) === 'EEXIST') return false;
+    if (errorCode(error) === 'EEXIST') return false;
     throw error;
   }
 }
@@ -60,7 +59,7 @@ function remove(path: string): void {
   try {
     unlinkSync(path);
   } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw error;
+    if (errorCode(error) !== 'ENOENT') throw error;
   }
 }
 
@@ -71,7 +70,7 @@ function readLockOwner(path: string): LockOwner | undefined {
     return parseOwner(text) ?? tornFileOwner(path);
   } catch (error) {
     // On Windows a file that is being removed cannot be opened for an instant.
-    if (['ENOENT', 'EPERM', 'EBUSY', 'EACCES'].includes(codeOf(error) ?? '')) return undefined;
+    if (['ENOENT', 'EPERM', 'EBUSY', 'EACCES'].includes(errorCode(error) ?? '')) return undefined;
     throw error;
   }
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileAtomically } from './atomicWrite.ts';
-import { labHome } from './home.ts';
+import { labHome } from '../system/home.ts';
 
 export interface Preferences {
   /** Whether the app receives mouse events. If not, the terminal handles the mouse. */

@@ -2,7 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
-import { ensureDirectory, withDiskErrors } from './disk.ts';
+import { ensureDirectory, withDiskErrors } from '../system/disk.ts';
 import { DatabaseFile } from './databaseFile.ts';
 import { packCluster } from './pack.ts';
 import { warn } from '../system/report.ts';

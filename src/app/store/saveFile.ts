@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, rmSync, 
 import { join } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { checksum } from './checksum.ts';
-import { withDiskErrors } from './disk.ts';
+import { withDiskErrors } from '../system/disk.ts';
 import { currentSaveFormat, oldestSaveFormat, type SaveOrigin, version } from './format.ts';
 import { replaceFile, fsyncDirectory, writeDurably } from './atomicWrite.ts';
 import { warn } from '../system/report.ts';

@@ -1,7 +1,8 @@
 // Saves text for the user as a new file in the working directory, or else in their home directory.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { userHomeDirectory } from '../store/home.ts';
+import { userHomeDirectory } from './home.ts';
+import { errorCode } from './errors.ts';
 
 /** Writes to an unused file name, so that existing files are never overwritten. */
 function writeNew(directory: string, name: string, extension: string, text: string): string {
@@ -11,7 +12,7 @@ function writeNew(directory: string, name: string, extension: string, text: stri
       writeFileSync(path, text, { flag: 'wx' });
       return path;
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      if (errorCode(error) !== 'EEXIST') throw error;
     }
   }
 }

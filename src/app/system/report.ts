@@ -1,9 +1,17 @@
 // Reports warnings, progress and failures of the store and the simulation to the user.
 import { toError } from '#lib/errors.ts';
 import { formatUserMessage } from './invocation.ts';
-import { toDiskError } from '../store/disk.ts';
-import type { AdvanceProgress, OnAdvanceProgress } from '../cluster/advanceClock.ts';
+import { toDiskError } from './disk.ts';
 import { isStderrTerminal, writeError } from './stdio.ts';
+
+export interface AdvanceProgress {
+  from: number;
+  now: number;
+  until: number;
+}
+
+/** Progress callback for a long clock advance; called without an argument when it is done. */
+export type OnAdvanceProgress = (reached?: AdvanceProgress) => void;
 
 /** Warnings that are deferred while the app occupies the screen. */
 let deferredWarnings: string[] | undefined;

@@ -5,6 +5,7 @@ import { isatty } from 'node:tty';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { sleep } from './sleep.ts';
+import { errorCode } from './errors.ts';
 
 /** The exit status of a process killed by SIGPIPE, used when the reader of stdout has closed the pipe. */
 const brokenPipeStatus = 128 + 13;
@@ -27,7 +28,7 @@ function write(descriptor: number, text: string): void {
     try {
       at += writeSync(descriptor, bytes, at);
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
+      const code = errorCode(error);
       if (code === 'EPIPE' || code === 'EOF') {
         isStdoutBroken ||= descriptor === 1;
         return;
@@ -50,7 +51,7 @@ function readSome(into: Buffer): number {
     try {
       return readSync(0, into);
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
+      const code = errorCode(error);
       if (code === 'EOF') return 0; // Windows reports end of input as an error
       if (code !== 'EAGAIN') throw error;
       sleep(5);

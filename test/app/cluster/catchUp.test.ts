@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { newTerminal } from '#practice/session/labs/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
-import { stdioWindow } from '#app/shell/terminalWindow.ts';
+import { stdioWindow } from '#app/system/terminalWindow.ts';
 import { openLab } from '#app/cluster/index.ts';
 
 it('Ctrl-C interrupts a command line that waits for the cluster to catch up, and the next one continues', async () => {

@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { Ports } from '#app/serve/ports.ts';
 import { parseEditorArguments } from '#app/editor/arguments.ts';
 import { filterNanorc, filterVimrc } from '#app/editor/vimrc.ts';
-import { exportKubeconfig } from '#app/run/exportKubeconfig.ts';
+import { exportKubeconfig } from '#app/cluster/exportKubeconfig.ts';
 import { adminKubeconfig } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { scp } from '#app/shell/ssh.ts';

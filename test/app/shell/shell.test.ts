@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { newTerminal, type TerminalState } from '#practice/session/labs/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
-import { chooseEditor } from '#app/shell/userEditor.ts';
+import { chooseEditor } from '#app/editor/userEditor.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 
 let folder: string;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { newTerminal, type TerminalState } from '#practice/session/labs/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
-import { stdioWindow } from '#app/shell/terminalWindow.ts';
+import { stdioWindow } from '#app/system/terminalWindow.ts';
 import { type RunningCommandLine, InteractiveShell } from '#app/shell/terminal.ts';
 
 export interface RunningLine {

@@ -7,7 +7,7 @@ import { afterAll, expect, it } from 'vitest';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { Session } from '#practice/session/labs/index.ts';
-import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { migrationSteps } from '#app/store/migrations.ts';

@@ -6,7 +6,7 @@ import { LowSync } from 'lowdb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { HostFiles } from '#linux/shell/index.ts';
 import { Session } from '#practice/session/labs/index.ts';
-import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { performWait } from '#app/run/drive.ts';
 import { FileMirror } from '#app/editor/mirror.ts';
 import { MirrorNames } from '#app/editor/names.ts';

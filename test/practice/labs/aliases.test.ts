@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { loadDrills } from '#practice/labs/drills/load.ts';
 import { type Lab, loadLab } from '#practice/labs/index.ts';
 import { loadPage } from '#practice/labs/pages/load.ts';

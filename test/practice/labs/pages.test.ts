@@ -15,7 +15,7 @@ import { readPages, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
 import { sampleCases } from '../../sampling.ts';
 import { bornOnce } from './learner.ts';
-import { getChosenRelease } from '#app/cluster/release.ts';
+import { getChosenRelease } from '#app/content/release.ts';
 
 const pages = readPages();
 const file = 'labs/pages/storage/claims.md';

@@ -13,7 +13,7 @@ import { renderStep, type StepActivity, tutorialText } from '#app/ui/screens/tut
 import { createTheme } from '#app/ui/text/theme.ts';
 import { bornOnce } from './learner.ts';
 import { runLineForOutput } from '../../terminalScreen.ts';
-import { getChosenRelease } from '#app/cluster/release.ts';
+import { getChosenRelease } from '#app/content/release.ts';
 
 /** Milliseconds for the user to read the step or the output, and for the cluster to act on a command. */
 const readingTimeMs = 10_000;

@@ -4,13 +4,13 @@ import { rmSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { type LabLease, resetCluster } from '../../cluster/index.ts';
 import { openUserLab } from '../../run/kubectl.ts';
-import { createDiskSessionStore } from '../../store/diskSessionStore.ts';
+import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { runInBackground } from '../../cluster/background.ts';
 import { keepAliveInterval } from '../../cluster/clock.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
-import { closeOrphanedCluster, openDrillLab } from '../../store/diskSessionStore.ts';
+import { closeOrphanedCluster, openDrillLab } from '../../session/diskSessionStore.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
 import { ClusterPoller } from '../../cluster/clusterPoller.ts';
@@ -22,7 +22,7 @@ import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import type { AddCommand } from './types.ts';
-import { getChosenRelease } from '../../cluster/release.ts';
+import { getChosenRelease } from '../../content/release.ts';
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {

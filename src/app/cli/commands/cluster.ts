@@ -1,13 +1,13 @@
 // cka-lab cluster new: replaces the sandbox cluster with a new one.
 import { type Command, Option } from 'commander';
 import { profileNames, resolveProfile } from '#cluster/profiles/names.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { resetCluster, type LabProfile } from '../../cluster/index.ts';
 import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 import { releaseOfProfile } from '#cluster/profiles/profile.ts';
-import { getSandboxRelease, parseRelease } from '../../cluster/release.ts';
+import { getSandboxRelease, parseRelease } from '../../content/release.ts';
 import { baselineRelease, selectableReleases } from '#releases/index.ts';
 
 export const cluster: AddCommand = (program) => {

@@ -1,7 +1,7 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
 import type { FoundPage } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatSearchResults, formatOtherMatches, formatPageList, formatDocsPage } from '../text/docsText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { searchDrills, Session } from '#practice/session/labs/index.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
-import { createDiskSessionStore, openDrillLab, openSession } from '../../store/diskSessionStore.ts';
+import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import type { LabLease } from '../../cluster/index.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';

@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ExamOptions, Session } from '#practice/session/labs/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

@@ -1,5 +1,5 @@
 // cka-lab inside FOLDER [-c LINE]: a hidden command that external editors are given as their shell.
-import { runEditorShell as run } from '../../editor/editorShell.ts';
+import { runEditorShell as run } from '../../shell/editorShell.ts';
 import type { AddCommand } from './types.ts';
 
 export const inside: AddCommand = (program) =>

@@ -1,7 +1,7 @@
 // cka-lab labs: lists and searches the available labs.
 import { Option } from 'commander';
 import { difficultyNames, filterLabs, type LabFilter, labStates, printable } from '#practice/session/labs/index.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { labsJson } from '../text/json.ts';

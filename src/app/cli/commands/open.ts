@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { SessionError } from '#practice/session/labs/index.ts';
 import { isRealLabActive } from '../../remote/labs.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { deferWarningsUntilExit } from '../../system/report.ts';
 import { writeError } from '../../system/stdio.ts';
 import type { EntryPoint, EntrySubject } from '../../ui/screens/home/entryPoints.ts';

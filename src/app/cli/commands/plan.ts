@@ -1,7 +1,7 @@
 // cka-lab plan: shows today's list, and saves the exam date and the daily time if they are given.
 import { Option } from 'commander';
 import { experienceLevels, type StudyGoal } from '#practice/labs/index.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

@@ -2,12 +2,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/labs/index.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatProgress } from '../text/progressText.ts';
 import type { AddCommand } from './types.ts';
+import { errorCode } from '../../system/errors.ts';
+import { errorMessage } from '#lib/errors.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -22,7 +24,8 @@ function withFileErrors<Result>(verb: string, file: string, action: () => Result
     return action();
   } catch (error) {
     if (error instanceof SessionError) throw error;
-    const { code, message } = error as NodeJS.ErrnoException;
+    const code = errorCode(error);
+    const message = errorMessage(error);
     throw new SessionError(`Cannot ${verb} ${file}: ${reasons[code ?? ''] ?? code ?? message}`);
   }
 }

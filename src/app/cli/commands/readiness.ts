@@ -1,5 +1,5 @@
 // cka-lab readiness: estimates the exam score.
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

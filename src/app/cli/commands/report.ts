@@ -1,5 +1,5 @@
 // cka-lab report: prints an exam report as text, JSON or Markdown.
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { reportMarkdown, formatExamReport } from '../text/reportText.ts';

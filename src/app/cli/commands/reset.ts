@@ -1,5 +1,5 @@
 // cka-lab reset: restarts the current lab from its initial state.
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatSetupReport } from '../text/stepText.ts';

@@ -8,11 +8,13 @@ import { recordClientWrites } from '../../store/attempts/stepRecorder.ts';
 import { formatEnvAssignment } from '../../system/invocation.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
-import { withDiskErrors } from '../../store/disk.ts';
+import { withDiskErrors } from '../../system/disk.ts';
 import { withLease } from '../../cluster/lease.ts';
 import { writeFileAtomically } from '../../store/atomicWrite.ts';
 import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
+import { errorCode } from '../../system/errors.ts';
+import { errorMessage } from '#lib/errors.ts';
 
 const defaultPort = 6443;
 
@@ -26,7 +28,8 @@ async function listen(lease: LabLease, port: number): Promise<HttpsServerHandle>
   try {
     return await serveHttps(lease, port, ({ transport }) => transport && recordClientWrites(lease, transport));
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
+    const code = errorCode(error);
+    const message = errorMessage(error);
     if (code === 'EADDRINUSE')
       throw new Error(
         `127.0.0.1:${port} is already in use, possibly by another \`cka-lab serve\`. Use --port 0 to select a free port.`,

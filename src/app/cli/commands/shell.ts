@@ -1,7 +1,7 @@
 // cka-lab shell: starts the user's shell with the simulated kubectl available.
 import type { Session } from '#practice/session/labs/index.ts';
-import { labHome } from '../../store/home.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { labHome } from '../../system/home.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { runUserShell } from '../../shell/userShell.ts';
 import type { AddCommand } from './types.ts';

@@ -1,6 +1,6 @@
 // cka-lab skip: continues with the next step of a scenario, for example if its check needs something that is not
 // simulated.
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatOpenedPage } from '../text/stepText.ts';

@@ -8,7 +8,7 @@ import {
   SessionError,
 } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

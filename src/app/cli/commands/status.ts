@@ -1,6 +1,6 @@
 // cka-lab status: shows whether a lab or an exam is in progress. Exits with 0 in either case.
 import { isRealLabActive, openRealLabs } from '../../remote/labs.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatStatus, type PracticeStatus, statusJson } from '../text/statusText.ts';

@@ -1,5 +1,5 @@
 // cka-lab stop: stops the current lab. On a real cluster, it deletes the resources that the lab created.
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import {
   withKubectlErrors,
   isRealLabActive,

@@ -2,7 +2,7 @@
 import Table from 'cli-table3';
 import type { Command } from 'commander';
 import type { TutorialSummary } from '#practice/session/labs/index.ts';
-import { openSession } from '../../store/diskSessionStore.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { trimLineEnds } from '../text/labList.ts';

@@ -18,6 +18,7 @@ import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength, trimLineEnds } from './labList.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
+import { formatLocalDate } from '../../system/localTime.ts';
 
 const verdictOf = ({ score, pass, passed }: Pick<ExamReport, 'score' | 'pass' | 'passed'>): string =>
   `${score} of 100 points: ${passed ? 'passed' : 'not passed'} (${pass} to pass)`;
@@ -33,9 +34,6 @@ const trendOf = ({ change, earlier }: ExamReport): string =>
   change === undefined
     ? ''
     : `, ${change >= 0 ? '+' : ''}${change} compared with your previous exam (previous best ${Math.max(...earlier.filter(({ part }) => !part).map(({ score }) => score))})`;
-
-const dayOf = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 function sharesText(title: string, shares: readonly GroupScore[], { theme }: OutputStyle): string {
   const table = new Table({ ...borderlessTableOptions, head: [title, 'POINTS', ''].map(theme.quiet) });
@@ -62,7 +60,7 @@ function formatPreviousExams({ earlier }: ExamReport, { theme }: OutputStyle): s
   });
   for (const { at, exam, practice, score, passed, time } of earlier)
     table.push([
-      dayOf(at),
+      formatLocalDate(at),
       `${exam}${practice ? ', practice' : ''}`,
       String(score),
       passed ? 'passed' : 'not passed',
@@ -164,7 +162,7 @@ export function reportMarkdown(report: ExamReport): string {
           ...tableOf(
             ['Date', 'Exam', 'Points', 'Result', 'Time'],
             earlier.map((one) => [
-              dayOf(one.at),
+              formatLocalDate(one.at),
               `${one.exam}${one.practice ? ', practice' : ''}`,
               String(one.score),
               one.passed ? 'passed' : 'not passed',

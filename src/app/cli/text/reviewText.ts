@@ -13,6 +13,7 @@ import {
 import { toJson } from './json.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
+import { formatLocalTime } from '../../system/localTime.ts';
 
 export function formatReview(review: AttemptReview, { theme, width }: OutputStyle): string {
   const { id, commands } = review;
@@ -51,9 +52,6 @@ export const attemptListJson = (attempts: readonly AttemptListing[]): string =>
       retryOf: header?.retryOf ?? null,
     })),
   );
-
-const formatLocalTime = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
 
 function toRow({ id, header }: AttemptListing): string[] {
   if (!header) return [String(id), '', '', 'unreadable'];

@@ -11,6 +11,7 @@ import { maxRequestBodyBytes, requestTooLarge } from '#kubernetes/apiserver/size
 import { decodeProtobuf } from '../protobuf/decode.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { parseJson } from '#lib/go/int64.ts';
+import { errorCode } from '../../system/errors.ts';
 
 /** Throws RequestEntityTooLarge as soon as the body exceeds the limit. */
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
@@ -31,7 +32,7 @@ function gunzipBody(bytes: Buffer): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: maxRequestBodyBytes });
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
+    throw errorCode(error) === 'ERR_BUFFER_TOO_LARGE'
       ? requestTooLarge()
       : badRequest(`the request body is not valid gzip data: ${errorMessage(error)}`);
   }

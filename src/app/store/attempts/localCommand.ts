@@ -4,7 +4,7 @@ import { basename, isAbsolute, parse, relative, resolve, sep } from 'node:path';
 import type { KubectlEnvironment } from '#clients/kubectl/index.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { Program, WaitResult } from '#lib/sim/index.ts';
-import { userHomeDirectory } from '../home.ts';
+import { userHomeDirectory } from '../../system/home.ts';
 import { ignoreErrors } from './journal.ts';
 import type { StepRecorder } from './stepRecorder.ts';
 

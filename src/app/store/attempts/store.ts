@@ -16,7 +16,7 @@ import type {
 } from '#practice/session/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { replaceFile } from '../atomicWrite.ts';
-import { ensureDirectory, withDiskErrors } from '../disk.ts';
+import { ensureDirectory, withDiskErrors } from '../../system/disk.ts';
 import { currentSaveFormat, isCurrentVersion, type SaveOrigin, version } from '../format.ts';
 import { packCluster, unpackCluster } from '../pack.ts';
 import {

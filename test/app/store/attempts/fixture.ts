@@ -1,7 +1,7 @@
 // A session that records to a temporary lab home, with terminals and a clock that a test can advance.
 import { onTestFinished, vi } from 'vitest';
 import { InteractiveShell } from '#app/shell/terminal.ts';
-import { createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { newTerminal, Session } from '#practice/session/labs/index.ts';

@@ -10,11 +10,9 @@ import { alignLeftRight, fitToWidth } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { resultsScreen } from '../results/screen.tsx';
 import { startExam } from './start.ts';
+import { formatLocalTime } from '../../../system/localTime.ts';
 
 type Item = 'draw' | { offer: ExamSummary } | { record: ExamRecord; number: number };
-
-const formatLocalTime = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
 
 function offerRow(offer: ExamSummary, width: number): ListRow<Item> {
   const best = offer.unseen ? 'unseen' : offer.best === undefined ? 'not taken' : `best ${offer.best} of 100`;

@@ -7,6 +7,7 @@ import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { formatCount } from '../../text/inlineText.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import type { PagerPage } from '../pager/state.ts';
+import { formatLocalDate } from '../../../system/localTime.ts';
 
 const barLength = 10;
 
@@ -19,9 +20,6 @@ function tallyLines(name: string, tally: ProgressTotals, width: number, indent: 
   const [first = '', ...rest] = wrapSpans([{ text: name }], width - widthOf(right) - indent.length);
   return [alignLeftRight(`${indent}${first}`, right, width), ...rest.map((line) => `${indent}  ${line}`)];
 }
-
-const dateOf = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 /** Pads each right-hand column to its widest cell so that the rows line up. */
 function alignColumns(rows: readonly (readonly string[])[], width: number): string[] {
@@ -38,7 +36,7 @@ function streakLine({ days: now, longest, today }: ProgressView['streak']): stri
 
 const examRows = ({ exams }: ProgressView): string[][] =>
   exams.map(({ at, title, score, pass, practice }) => [
-    `${dateOf(at)}  ${title}${practice ? ', practice' : ''}`,
+    `${formatLocalDate(at)}  ${title}${practice ? ', practice' : ''}`,
     `${score} of 100, ${score >= pass ? 'passed' : 'not passed'}`,
   ]);
 
@@ -46,7 +44,7 @@ const recentAttemptRows = ({ attempts }: ProgressView, titleOf: (id: string) => 
   attempts
     .slice(0, 20)
     .map(({ at, lab, points, time, hints }) => [
-      `${dateOf(at)}  ${titleOf(lab)}`,
+      `${formatLocalDate(at)}  ${titleOf(lab)}`,
       hints > 0 ? formatCount(hints, 'hint') : '',
       `  ${points} of 100`,
       `  ${formatClockDuration(time)}`,

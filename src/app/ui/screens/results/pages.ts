@@ -10,6 +10,7 @@ import { renderCheckResult } from '../pager/checks.ts';
 import { extractScriptCommands } from '../pager/solution.ts';
 import { renderRelatedDocs } from '../pager/score.ts';
 import type { PagerPage } from '../pager/state.ts';
+import { formatLocalDate } from '../../../system/localTime.ts';
 
 export function taskPage(
   task: TaskReport,
@@ -70,9 +71,6 @@ const renderBulletSection = (title: string, texts: readonly string[], width: num
     ? []
     : [theme.title(title), '', ...texts.flatMap((text) => renderMarkdown(`- ${text}`, width, theme)), ''];
 
-const dateOf = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
-
 export function statisticsPage(report: ExamReport, theme: Theme): PagerPage {
   return {
     title: `Statistics: ${report.title}`,
@@ -96,7 +94,7 @@ export function statisticsPage(report: ExamReport, theme: Theme): PagerPage {
         ? ['This is your first exam.']
         : report.earlier.map(({ exam, at, score, passed, practice, time }) =>
             alignLeftRight(
-              `${dateOf(at)}  ${exam}${practice ? ', practice' : ''}`,
+              `${formatLocalDate(at)}  ${exam}${practice ? ', practice' : ''}`,
               `${score} of 100, ${passed ? theme.success('passed'.padEnd(10)) : theme.failure('not passed')}  ${formatClockDuration(time)}`,
               width,
             ),

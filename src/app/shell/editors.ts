@@ -1,13 +1,13 @@
 // The editors of one terminal: decides whether a request from a simulated host may open one, and tracks those that are
 // suspended.
 import type { ShellEditorResult, ShellEditorWait } from '#linux/shell/index.ts';
-import { chooseEditor, type ProcessEnvironment } from '../shell/userEditor.ts';
-import type { SharedLease } from '../shell/sharedLease.ts';
-import type { CommandLineContext } from '../shell/waits.ts';
-import { editorFamily, parseEditorArguments } from './arguments.ts';
-import { editInApp } from './builtIn.ts';
-import { RunningEditor } from './index.ts';
-import { type EditorRequest, programName } from './launch.ts';
+import { chooseEditor, type ProcessEnvironment } from '../editor/userEditor.ts';
+import type { SharedLease } from '../cluster/sharedLease.ts';
+import type { CommandLineContext } from './waits.ts';
+import { editorFamily, parseEditorArguments } from '../editor/arguments.ts';
+import { editInApp } from '../editor/builtIn.ts';
+import { RunningEditor } from '../editor/index.ts';
+import { type EditorRequest, programName } from '../editor/launch.ts';
 
 const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Cluster } from '#cluster/index.ts';
-import { closeOrphanedCluster, createDiskSessionStore } from '#app/store/diskSessionStore.ts';
+import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { openLab } from '#app/cluster/index.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'desk-'));

@@ -5,12 +5,12 @@ import { resolve } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { openLab } from '../cluster/index.ts';
 import { withLease } from '../cluster/lease.ts';
-import { stdioWindow } from '../shell/terminalWindow.ts';
-import { InteractiveShell } from '../shell/terminal.ts';
+import { stdioWindow } from '../system/terminalWindow.ts';
+import { InteractiveShell } from './terminal.ts';
 import { writeError, writeOut } from '../system/stdio.ts';
-import { FileMirror } from './mirror.ts';
-import { syncMirror } from './recovery.ts';
-import { readSession } from './session.ts';
+import { FileMirror } from '../editor/mirror.ts';
+import { syncMirror } from '../editor/recovery.ts';
+import { readSession } from '../editor/session.ts';
 
 /** Variables that each shell sets itself. */
 const shellManagedVariables = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);

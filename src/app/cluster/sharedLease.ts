@@ -1,6 +1,6 @@
 // A reference-counted lease, shared by a terminal's foreground command, background jobs and port connections.
-import { catchUpQuietly } from '../cluster/background.ts';
-import type { LabLease } from '../cluster/index.ts';
+import { catchUpQuietly } from './background.ts';
+import type { LabLease } from './index.ts';
 
 export class SharedLease {
   private holders = 0;

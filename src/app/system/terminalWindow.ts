@@ -1,7 +1,7 @@
 // The interface between a running command line and its terminal window.
 
 import type { ShellWindowSize } from '#linux/shell/index.ts';
-import { writeOut } from '../system/stdio.ts';
+import { writeOut } from './stdio.ts';
 
 /** Receives a command line's output and lets it take over the whole terminal. */
 export interface TerminalWindow extends ShellWindowSize {

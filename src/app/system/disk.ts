@@ -1,7 +1,8 @@
 // Converts file system errors into messages that name the file and suggest a fix.
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { quoteShellArgument } from '../system/invocation.ts';
+import { quoteShellArgument } from './invocation.ts';
+import { errorCode, errorField } from './errors.ts';
 
 export class DiskError extends Error {
   override name = 'DiskError';
@@ -9,10 +10,7 @@ export class DiskError extends Error {
 
 /** Whether a write failed because the disk is full or read-only, or because permission was denied. */
 export const isUnwritable = (error: unknown): error is DiskError =>
-  error instanceof DiskError &&
-  ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'].includes(
-    (error.cause as NodeJS.ErrnoException | undefined)?.code ?? '',
-  );
+  error instanceof DiskError && ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'].includes(errorCode(error.cause) ?? '');
 
 /**
  * Returns the directory to chown if the path or an ancestor belongs to another user while its parent belongs to the
@@ -67,7 +65,9 @@ const messagesByCode: Readonly<Record<string, (path: string) => string>> = {
  * carry no path.
  */
 export function toDiskError(error: unknown, path?: string): unknown {
-  const { code = '', syscall, path: named = path } = error as NodeJS.ErrnoException;
+  const code = errorCode(error) ?? '';
+  const syscall = errorField(error, 'syscall');
+  const named = errorField(error, 'path') ?? path;
   if (error instanceof DiskError || !syscall || named === undefined) return error;
   const formatMessage = messagesByCode[code];
   return formatMessage ? new DiskError(formatMessage(path ?? named), { cause: error }) : error;
@@ -93,7 +93,7 @@ function mkdirWithParents(path: string): void {
   try {
     mkdirSync(path);
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
+    const code = errorCode(error);
     // Another process created it in the meantime.
     if (code === 'EEXIST' && statSync(path).isDirectory()) return;
     const parent = dirname(path);

@@ -2,9 +2,9 @@
 import { existsSync, unlinkSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
-import { editorFamily, findUnsafeArgument, isKnownEditor } from '../editor/arguments.ts';
+import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { editInRealEditor } from '../run/editor.ts';
-import type { TerminalWindow } from './terminalWindow.ts';
+import type { TerminalWindow } from '../system/terminalWindow.ts';
 
 export type ProcessEnvironment = Readonly<Record<string, string | undefined>>;
 

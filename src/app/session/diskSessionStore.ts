@@ -13,13 +13,13 @@ import {
   hasSandboxBackup,
   backUpSandbox,
   loadSandboxBackup,
-} from './sandboxBackup.ts';
-import { DiskAttemptStore } from './attempts/store.ts';
+} from '../store/sandboxBackup.ts';
+import { DiskAttemptStore } from '../store/attempts/store.ts';
 import { idleTimeout } from '../cluster/clock.ts';
-import { ensureDirectory, withDiskErrors } from './disk.ts';
+import { ensureDirectory, withDiskErrors } from '../system/disk.ts';
 import { syncEditors } from '../editor/recovery.ts';
 import { findSessions } from '../editor/session.ts';
-import { labHome } from './home.ts';
+import { labHome } from '../system/home.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { loadDeployedCluster } from '../content/deployedClusters.ts';
 import {
@@ -41,12 +41,13 @@ import {
 } from '../content/labs.ts';
 import { type ClusterReplaceOptions, withLease } from '../cluster/lease.ts';
 import { readOfferedLabs } from '../content/offeredLabs.ts';
-import { packCluster } from './pack.ts';
-import { ExamFile, LabsFile, ProgressFile } from './progress.ts';
+import { packCluster } from '../store/pack.ts';
+import { ExamFile, LabsFile, ProgressFile } from '../store/progress.ts';
 import { warn } from '../system/report.ts';
-import { decodeSavedCluster } from './savedCluster.ts';
-import { SaveFile } from './saveFile.ts';
+import { decodeSavedCluster } from '../store/savedCluster.ts';
+import { SaveFile } from '../store/saveFile.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
+import { localDayOf } from '../system/localTime.ts';
 
 type State = ReturnType<SessionStore['createCluster']>;
 
@@ -254,7 +255,7 @@ export function createDiskSessionStore(
     writeWorkDirectory: (directory, files) => recreateDirectory(directoryOf(directory), files),
     readFile: (directory, path, until) => readText(resolveWithin(directoryOf(directory), path), until),
     now: () => Date.now(),
-    day: (at) => Math.floor((at - new Date(at).getTimezoneOffset() * 60_000) / (24 * 3600_000)),
+    day: localDayOf,
   };
 }
 
