@@ -7,7 +7,7 @@ const expectedComponents = ['kube-controller-manager', 'kube-scheduler'];
 
 function findMissingComponents(pods: readonly Json[]): string[] {
   const names = new Set(
-    pods.filter(({ metadata }) => metadata.namespace === 'kube-system').map(({ metadata }) => metadata.name as string),
+    pods.filter(({ metadata }) => metadata.namespace === 'kube-system').map(({ metadata }) => metadata.name),
   );
   const hosts = [...names].flatMap((name) => /^kube-apiserver-(.+)/.exec(name)?.[1] ?? []);
   return hosts

@@ -51,7 +51,7 @@ export function checkCelType(expression: string, variables: readonly string[]): 
   strictEnvironment ??= registerLibraries(new Environment({ ...options, unlistedVariablesAreDyn: false }));
   const known = variables.reduce((all, name) => all.registerVariable(name, 'dyn'), strictEnvironment.clone());
   const { valid, type, error } = known.check(expression);
-  return valid ? { type: String(type) } : { fault: errorMessage(error).split('\n')[0] as string };
+  return valid ? { type: String(type) } : { fault: errorMessage(error).replace(/\n.*/s, '') };
 }
 
 /**
@@ -62,7 +62,7 @@ export function evaluateCel(expression: string, variables: Readonly<Record<strin
   try {
     return parseCel(expression)(variables as never);
   } catch (error) {
-    const { code } = error as { code?: string };
+    const code = error instanceof Error && 'code' in error ? error.code : undefined;
     if (code === 'unknown_variable' || toError(error).name === 'ParseError') throw error;
     return undefined;
   }

@@ -24,6 +24,9 @@ export const domainWeights: Readonly<Record<ExamDomain, number>> = {
   storage: 10,
 };
 
+/** From the largest to the smallest share. */
+export const examDomains = Object.keys(domainWeights) as ExamDomain[];
+
 export type PlaceholderValue = string | number;
 
 /** The values of one attempt, by placeholder name. */

@@ -206,8 +206,8 @@ function validatePlaceholders(value: Json, directory: string, texts: LabFiles, d
 
 /** Formats an offset in a string as `line:column`. */
 function formatPosition(text: string, at: number): string {
-  const lines = text.slice(0, at).split('\n');
-  return `${lines.length}:${(lines.at(-1) as string).length + 1}`;
+  const before = text.slice(0, at);
+  return `${before.split('\n').length}:${before.length - before.lastIndexOf('\n')}`;
 }
 
 function validateNames(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {

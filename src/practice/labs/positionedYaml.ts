@@ -40,7 +40,7 @@ export class PositionedYaml {
       ...errors.map(({ pos, message, code }) =>
         this.formatError(
           pos[0],
-          friendlyMessages[code] ?? (message.split('\n')[0] as string).replace(/ at line \d+, column \d+:?$/, ''),
+          friendlyMessages[code] ?? message.replace(/\n.*/s, '').replace(/ at line \d+, column \d+:?$/, ''),
         ),
       ),
       ...this.findUndefinedAliases(),
@@ -103,7 +103,7 @@ export class PositionedYaml {
 
   /** Requires the value of this key to match the file name. */
   requireFileName(key: string): void {
-    const name = (this.file.split('/').at(-1) as string).replace(/\.yaml$/, '');
+    const name = this.file.slice(this.file.lastIndexOf('/') + 1).replace(/\.yaml$/, '');
     if (this.value[key] !== name) this.throwIfInvalid([{ path: [key], message: `must match the file name "${name}"` }]);
   }
 

@@ -163,7 +163,7 @@ export function outerLabSchema(hasSteps: boolean): JsonSchema {
 /** A list of checks for editors. `required` names the fields that every check in it must have. */
 const checkListSchema = (description: string, required: readonly string[]): JsonSchema => {
   const items = { $ref: '#/definitions/check' };
-  return { type: 'array', minItems: 1, description, items: { allOf: [items, { required }] } as JsonSchema };
+  return { type: 'array', minItems: 1, description, items: { allOf: [items, { required }] } };
 };
 
 /** The complete schema as a document for editors. */

@@ -9,7 +9,7 @@ let kindsByName: ReadonlyMap<string, string> | undefined;
 /** Resolves a singular, plural or short name, such as `netpol`, to its lowercase kind. */
 function findKind(name: string): string | undefined {
   kindsByName ??= new Map(
-    (discovery.resources as { name: string; kind: string; shortNames?: string[] }[])
+    discovery.resources
       .filter((resource) => !resource.name.includes('/'))
       .flatMap(({ name: plural, kind, shortNames = [] }) =>
         [kind.toLowerCase(), plural, ...shortNames].map((alias) => [alias, kind.toLowerCase()] as const),

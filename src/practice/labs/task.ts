@@ -7,7 +7,7 @@ import type { Lab } from './lab.ts';
  * task.
  */
 export function taskHosts({ host, hosts = [], task }: Pick<Lab, 'host' | 'hosts' | 'task'>): string[] {
-  const inTask = [...task.matchAll(/`ssh ([\w.-]+)`/g)].map(([, name]) => name as string);
+  const inTask = task.match(/(?<=`ssh )[\w.-]+(?=`)/g) ?? [];
   return [...new Set([...(host === undefined ? [] : [host]), ...hosts, ...inTask])];
 }
 
@@ -16,7 +16,7 @@ function workingFiles({ checks, given }: Pick<Lab, 'checks' | 'given'>): Set<str
   const answers = checks.flatMap(({ path, host }: CheckSpec & { path?: string; host?: string }) =>
     path === undefined || host !== undefined ? [] : [path],
   );
-  return new Set([...answers, ...given].map((path) => path.replace(/^\.\//, '').split('/')[0] as string));
+  return new Set([...answers, ...given].map((path) => path.replace(/^\.\//, '').replace(/\/.*/s, '')));
 }
 
 /**

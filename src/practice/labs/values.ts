@@ -9,7 +9,10 @@ const token = /__([A-Z][A-Z0-9_]*?)__/g;
 
 /** The placeholders in a string, in lowercase, with their offsets. */
 export const findPlaceholders = (text: string): { name: string; at: number }[] =>
-  [...text.matchAll(token)].map(({ 1: name, index }) => ({ name: (name as string).toLowerCase(), at: index }));
+  [...text.matchAll(token)].map(({ 0: placeholder, index }) => ({
+    name: placeholder.slice(2, -2).toLowerCase(),
+    at: index,
+  }));
 
 export const placeholderNamesIn = (text: string): string[] => findPlaceholders(text).map(({ name }) => name);
 

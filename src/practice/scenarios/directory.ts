@@ -58,8 +58,8 @@ function describeSyntaxError(text: string, { message }: Error): string {
   if (text.trim() === '') return 'the file is empty';
   const position = /(?: in JSON)? at position (\d+).*$/.exec(message);
   if (!position) return message.replace(/ is not valid JSON$/, '').replace(/\s+/g, ' ');
-  const lines = text.slice(0, Number(position[1])).split('\n');
-  return `${message.slice(0, position.index)} at line ${lines.length}, column ${(lines.at(-1) as string).length + 1}`;
+  const before = text.slice(0, Number(position[1]));
+  return `${message.slice(0, position.index)} at line ${before.split('\n').length}, column ${before.length - before.lastIndexOf('\n')}`;
 }
 
 /** Returns undefined if the file does not exist. A field that is null or an empty string counts as missing. */

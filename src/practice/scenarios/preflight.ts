@@ -86,7 +86,7 @@ class RequirementFinder {
     const name = path.replace(/^\/(?:usr\/)?s?bin\//, '');
     const urls = this.listUrls(name, args).filter((url) => this.lacksUrl(url, isCertain));
     return [
-      ...(this.lacksProgram(name, isCertain) ? [['program', name] as Requirement] : []),
+      ...(this.lacksProgram(name, isCertain) ? [['program', name] satisfies Requirement] : []),
       ...urls.map((url): Requirement => ['URL', url]),
       ...(name === 'apt' || name === 'apt-get' ? this.findPackages(args) : []),
       ...(name === 'kubectl' || name === 'k' ? this.findKustomizations(args) : []),

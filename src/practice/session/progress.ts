@@ -31,6 +31,7 @@ import {
 } from '../study/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
+import { examDomains } from '../labs/lab.ts';
 
 export interface ProgressTotals {
   labs: number;
@@ -184,7 +185,7 @@ export class ProgressTracker {
   }
 
   private domains(labs: readonly Lab[], model: StudyModel): DomainProgress[] {
-    return (Object.keys(domainWeights) as ExamDomain[]).map((domain) => {
+    return examDomains.map((domain) => {
       const own = labs.filter((lab) => lab.domain === domain);
       const names = [...new Set(own.map(({ competency }) => competency))].sort();
       const competencies = names.map((competency) => ({

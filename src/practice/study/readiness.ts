@@ -3,6 +3,7 @@ import { domains, domainWeights, type ExamDomain, targetTimeShare } from '../lab
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel, TaskResult } from './model.ts';
 import { type SkillStanding, sumOf } from './strength.ts';
+import { examDomains } from '../labs/lab.ts';
 
 const passMark = 66;
 /** The typical number of tasks in the exam. */
@@ -48,8 +49,6 @@ export interface Readiness extends ScoreEstimate {
   /** The three skills that would add the most points, each with a lab that trains it. */
   gains: readonly { skill: string; title: string; points: number; lab: string | null }[];
 }
-
-const examDomains = Object.keys(domainWeights) as ExamDomain[];
 
 export const countDifferentTasks = (tasks: readonly TaskResult[]): number => new Set(tasks.map(({ id }) => id)).size;
 

@@ -19,7 +19,7 @@ export interface HostCommandLine {
 }
 
 const staticPods = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler'] as const;
-const isStatic = (component: ClusterComponent): boolean => (staticPods as readonly string[]).includes(component);
+const isStatic = (component: ClusterComponent): boolean => staticPods.some((name) => name === component);
 
 const manifests = '/etc/kubernetes/manifests';
 /**

@@ -19,10 +19,11 @@ export async function readBody(request: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
   let size = 0;
   // Keep the connection open on an early exit, so that the client still receives the size error.
-  for await (const part of request.iterator({ destroyOnReturn: false })) {
-    size += (part as Buffer).length;
+  const chunks: AsyncIterable<Buffer> = request.iterator({ destroyOnReturn: false });
+  for await (const part of chunks) {
+    size += part.length;
     if (size > maxRequestBodyBytes) throw requestTooLarge();
-    parts.push(part as Buffer);
+    parts.push(part);
   }
   const bytes = Buffer.concat(parts);
   return request.headers['content-encoding'] === 'gzip' ? gunzipBody(bytes) : bytes;
@@ -92,7 +93,7 @@ const readers: Readonly<Record<string, (bytes: Buffer) => DecodedRequestBody>> =
 
 /** `kind` is the kind that the path expects, used in error messages about a body that has none. */
 export function decodeBody(method: string, header: string, bytes: Buffer, kind: string): DecodedRequestBody {
-  const type = (header.split(';')[0] as string).trim().toLowerCase();
+  const type = header.replace(/;.*/s, '').trim().toLowerCase();
   if (method === 'PATCH') return decodePatch(type, bytes, kind);
   if (bytes.length === 0 && (method === 'DELETE' || kind === '')) return { value: undefined, strict: [] };
   const reader = readers[type || 'application/json'];

@@ -10,17 +10,12 @@ import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 /** The fastest of gzip's nine compression levels. */
 const fastest = 1;
 
-const markup: Readonly<Record<string, string>> = {
-  '<': '\\u003c',
-  '>': '\\u003e',
-  '&': '\\u0026',
-  '\u2028': '\\u2028',
-  '\u2029': '\\u2029',
-};
-
 /** Serializes to one line and escapes HTML characters, as Go does. */
 const compact = (value: Json): string =>
-  stringifyJson(value).replace(/[<>&\u2028\u2029]/g, (char) => markup[char] as string);
+  stringifyJson(value).replace(
+    /[<>&\u2028\u2029]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 type SerializationCache = WeakMap<object, Buffer>;
 const wholes = new WeakMap<object, SerializedBody>();

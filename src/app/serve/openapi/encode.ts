@@ -7,6 +7,8 @@ import type { Json } from '#lib/json.ts';
 import { encodeBytesField, encodeDoubleField, encodeIntegerField, parseProtobufFieldType } from '../protobuf/wire.ts';
 import fields from './fields.json' with { type: 'json' };
 
+const fieldsByType: Readonly<Record<string, Record<string, string>>> = fields;
+
 type FieldEncoder = (number: number, value: Json) => Buffer;
 
 const textField = (number: number, value: string): Buffer => encodeBytesField(number, Buffer.from(value));
@@ -32,7 +34,7 @@ const types = new Map<string, readonly FieldType[]>();
 function fieldsOf(type: string): readonly FieldType[] {
   let known = types.get(type);
   if (!known) {
-    known = Object.entries((fields as Record<string, Record<string, string>>)[type] ?? {}).map(([number, text]) => {
+    known = Object.entries(fieldsByType[type] ?? {}).map(([number, text]) => {
       const [name = '', typeText = ''] = text.split(' ');
       return { number: Number(number), name, ...parseProtobufFieldType(typeText) };
     });

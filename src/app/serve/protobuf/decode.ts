@@ -9,7 +9,7 @@ import fields from './fields.json' with { type: 'json' };
 import { type ProtobufField, readProtobufFields, parseProtobufFieldType } from './wire.ts';
 
 type Fields = Readonly<Record<string, string>>;
-const types = fields as Readonly<Record<string, Fields>>;
+const types: Readonly<Record<string, Fields>> = fields;
 
 /** The prefix of every object: `k8s` and a zero byte. */
 const magic = Buffer.from([0x6b, 0x38, 0x73, 0x00]);

@@ -111,9 +111,8 @@ export class SpdyConnection {
       const head = this.bytes.subarray(0, 8);
       const body = this.bytes.subarray(8, 8 + length);
       this.bytes = this.bytes.subarray(8 + length);
-      if ((head[0] as number) & 0x80)
-        await this.controlled(head[3] as number, body, ((head[4] as number) & finFlag) !== 0);
-      else this.received(head.readUInt32BE(0), body, ((head[4] as number) & finFlag) !== 0);
+      if (head.readUInt8(0) & 0x80) await this.controlled(head.readUInt8(3), body, (head.readUInt8(4) & finFlag) !== 0);
+      else this.received(head.readUInt32BE(0), body, (head.readUInt8(4) & finFlag) !== 0);
     }
   }
 

@@ -55,7 +55,8 @@ export const createSpdyChannels =
       () => socket.destroy(),
       {
         opened(stream, { streamtype = '' }) {
-          const channel = (remoteCommandChannels as Readonly<Record<string, number>>)[streamtype];
+          const channels: Readonly<Record<string, number>> = remoteCommandChannels;
+          const channel = channels[streamtype];
           if (channel !== undefined) streams.set(channel, stream);
           if (streams.size === expected) open();
         },

@@ -1,7 +1,7 @@
 // exec and attach for external clients: relays stdin, output and the exit status over the connection's channels.
 import type { IncomingMessage } from 'node:http';
 import type { Json } from '#lib/json.ts';
-import { ApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag } from '#kubernetes/apiserver/route.ts';
 import { endOfInputKey, type ExecResponse } from '#kubernetes/client/index.ts';
 import { toBytes } from '#lib/formats/bytes.ts';
@@ -67,7 +67,7 @@ export class RemoteCommandSession {
       .then(() => this.run())
       .then(
         (status) => this.send(remoteCommandChannels.error, JSON.stringify(status)),
-        (error) => this.send(remoteCommandChannels.error, JSON.stringify(toErrorResponse(error).body as ApiStatus)),
+        (error) => this.send(remoteCommandChannels.error, JSON.stringify(toErrorResponse(error).body)),
       )
       .then(() => this.connection?.close());
   }

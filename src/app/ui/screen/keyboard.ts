@@ -99,24 +99,23 @@ function parseFirstKey(text: string): { key: KeyPress | undefined; length: numbe
     const typed = /^[^\x00-\x1f\x7f]+/.exec(text)?.[0];
     return typed
       ? { key: { name: 'text', text: typed }, length: typed.length }
-      : named(controlKeyName(text[0] as string), 1);
+      : named(controlKeyName(text.charAt(0)), 1);
   }
   const sequence = /^\x1b\[\[?([\d;:<=>?]*)([@-~])/.exec(text);
   if (sequence?.[0].startsWith('\x1b[['))
-    return named(`f${'ABCDE'.indexOf(sequence[2] as string) + 1}`, sequence[0].length);
+    return named(`f${'ABCDE'.indexOf(sequence[0].slice(-1)) + 1}`, sequence[0].length);
   if (sequence?.[1]?.startsWith('<'))
     return { key: parseMouseReport(sequence[1].slice(1), sequence[2] === 'm'), length: sequence[0].length };
   if (sequence) {
     const [first, modifier] = (sequence[1] as string).split(';');
-    const name = sequence[2] === '~' ? keysByNumber[first as string] : keysByFinalByte[sequence[2] as string];
+    const name = sequence[2] === '~' ? keysByNumber[first as string] : keysByFinalByte[sequence[0].slice(-1)];
     return named(name && withModifiers(name, modifier), sequence[0].length);
   }
-  const application = /^\x1bO([\x20-\x7e])/.exec(text);
-  if (application) return named(keysByFinalByte[application[1] as string], 3);
+  if (/^\x1bO[\x20-\x7e]/.test(text)) return named(keysByFinalByte[text.charAt(2)], 3);
   if (text.length === 1 || /^\x1b(?:O|\[\[?[\d;:<=>?]*)$/.test(text)) return undefined;
   const after = parseFirstKey(text.slice(1));
   if (!after?.key) return after && { ...after, length: after.length + 1 };
-  const name = after.key.name === 'text' ? (after.key.text[0] as string) : after.key.name;
+  const name = after.key.name === 'text' ? after.key.text.charAt(0) : after.key.name;
   return named(`alt-${name}`, 1 + (after.key.name === 'text' ? 1 : after.length));
 }
 

@@ -51,7 +51,7 @@ export class HistoryNavigator {
   ): HistoryMatch | undefined {
     const lines = this.lines();
     for (let index = from.index; index >= 0 && index <= lines.length; index += direction) {
-      const line = index === lines.length ? current : (lines[index] as string);
+      const line = lines[index] ?? current;
       const start = index === from.index ? from.at : direction < 0 ? line.length : 0;
       const at = start < 0 ? -1 : direction < 0 ? line.lastIndexOf(text, start) : line.indexOf(text, start);
       if (at >= 0) return { line, index, at };

@@ -147,7 +147,7 @@ export class Scrollback {
   private take([piece, parameters, final]: RegExpMatchArray): void {
     if (final !== undefined) this.control(parameters as string, final);
     else if (this.moves[piece]) this.moves[piece]();
-    else if ((piece[0] as string) >= ' ' && piece[0] !== '\x7f') this.put(piece);
+    else if (piece.charAt(0) >= ' ' && piece[0] !== '\x7f') this.put(piece);
   }
 
   private readonly nextLine = (): void => {

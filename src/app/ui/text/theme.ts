@@ -32,7 +32,7 @@ export interface Theme {
 /** `level` is chalk's color level; 0 disables colors. */
 export function createTheme(level: 0 | 1 | 2 | 3): Theme {
   const color: ChalkInstance = new Chalk({ level });
-  const weight: ChalkInstance = new Chalk({ level: Math.max(level, 1) as 1 });
+  const weight: ChalkInstance = new Chalk({ level: level === 0 ? 1 : level });
   return {
     hasColor: level > 0,
     title: (text) => weight.bold(text),

@@ -6,6 +6,8 @@ export interface TextSpan {
   style?: (text: string) => string;
 }
 
+type WordGroup = [Word, ...Word[]];
+
 interface Word {
   text: string;
   width: number;
@@ -37,14 +39,17 @@ function splitLongWord(word: Word, width: number): Word[] {
 }
 
 /** Groups words that no whitespace separates, such as `code` and the period after it, so that they wrap together. */
-function groupAdjacentWords(words: readonly Word[]): Word[][] {
-  const found: Word[][] = [];
-  let joined = false;
+function groupAdjacentWords(words: readonly Word[]): WordGroup[] {
+  const found: WordGroup[] = [];
+  let open: WordGroup | undefined;
   for (const word of words) {
     const blank = /^\s/.test(word.text);
-    if (!blank && joined) (found.at(-1) as Word[]).push(word);
-    else found.push([word]);
-    joined = !blank;
+    if (!blank && open) open.push(word);
+    else {
+      const group: WordGroup = [word];
+      found.push(group);
+      open = blank ? undefined : group;
+    }
   }
   return found;
 }
@@ -58,31 +63,32 @@ function trimTrailingSpace(line: Word[]): Word[] {
 }
 
 export function wrapSpans(spans: readonly TextSpan[], width: number): string[] {
-  const lines: Word[][] = [[]];
+  const lines: Word[][] = [];
+  let line: Word[] = [];
   let used = 0;
   const breakLine = (): void => {
-    trimTrailingSpace(lines.at(-1) as Word[]);
-    lines.push([]);
+    lines.push(trimTrailingSpace(line));
+    line = [];
     used = 0;
   };
   for (const unit of groupAdjacentWords(wordsOf(spans))) {
-    const first = unit[0] as Word;
+    const first = unit[0];
     const size = unit.reduce((sum, word) => sum + word.width, 0);
     if (first.text === hardBreak) breakLine();
     else if (/^\s/.test(first.text)) {
       if (used > 0 && used + size <= width) {
-        (lines.at(-1) as Word[]).push({ ...first, text: ' '.repeat(size) });
+        line.push({ ...first, text: ' '.repeat(size) });
         used += size;
       }
     } else {
       if (used > 0 && used + size > width) breakLine();
       for (const piece of unit.flatMap((word) => splitLongWord(word, width))) {
         if (used + piece.width > width) breakLine();
-        (lines.at(-1) as Word[]).push(piece);
+        line.push(piece);
         used += piece.width;
       }
     }
   }
-  trimTrailingSpace(lines.at(-1) as Word[]);
+  lines.push(trimTrailingSpace(line));
   return lines.map(renderWords);
 }

@@ -20,6 +20,8 @@ export interface JsonSchema {
   minimum?: number;
   maximum?: number;
   pattern?: string;
+  /** Only in the schema for editors. */
+  allOf?: readonly object[];
   /** The current name of a deprecated key; see aliases.ts. */
   aliasOf?: string;
   /** For editors. */

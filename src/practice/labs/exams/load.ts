@@ -46,7 +46,7 @@ const schema: JsonSchema = {
 
 function validateExam({ id, tasks }: Json, file: string): SchemaViolation[] {
   const errors: SchemaViolation[] = [];
-  const expected = (file.split('/').at(-1) as string).replace(/\.yaml$/, '');
+  const expected = file.slice(file.lastIndexOf('/') + 1).replace(/\.yaml$/, '');
   if (id !== expected) errors.push({ path: ['id'], message: `must match the file name "${expected}"` });
   const sum = tasks.reduce((total: number, { weight }: Json) => total + weight, 0);
   if (sum !== 100) errors.push({ path: ['tasks'], message: `the weights add up to ${sum}, but must add up to 100` });

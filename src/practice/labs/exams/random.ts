@@ -1,6 +1,6 @@
 // Draws a random exam: each domain gets its share of the time, easy, medium and hard labs appear in fixed proportions,
 // and the total fits the time limit.
-import { type ExamDomain, type Lab, domainWeights } from '../lab.ts';
+import { examDomains, type Lab, domainWeights } from '../lab.ts';
 import { type StringHasher, labsInDomain } from './fill.ts';
 import type { ExamPlan } from './plan.ts';
 
@@ -110,7 +110,7 @@ export function shuffleLabs(labs: readonly Lab[], seed: number, hash: StringHash
 /** Draws a full exam. The same labs and seed always give the same exam. */
 export function drawExam(labs: readonly Lab[], seed: number, hash: StringHasher): ExamPlan {
   const shuffled = shuffleLabs(labs, seed, hash);
-  const drawn = (Object.keys(domainWeights) as ExamDomain[]).flatMap((domain) =>
+  const drawn = examDomains.flatMap((domain) =>
     drawDomain(labsInDomain(shuffled, domain), (examMinutes * targetTimeShare.aim * domainWeights[domain]) / 100),
   );
   const chosen = balanceDuration(drawn, shuffled).sort(byDomain);

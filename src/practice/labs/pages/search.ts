@@ -121,6 +121,7 @@ export function searchPages(pages: readonly DocsPage[], query: string): FoundPag
     .map(({ page, worth }) => {
       if (worth.every((one) => one >= 90)) return { page, words };
       const lines = plainLinesOf(page);
-      return { page, line: lines[bestMatchingLines(lines, words)[0] as number]?.trim() ?? '', words };
+      const [best] = bestMatchingLines(lines, words);
+      return { page, line: best === undefined ? '' : (lines[best]?.trim() ?? ''), words };
     });
 }

@@ -3,6 +3,8 @@
 export interface PartialCommandLine {
   /** The words with quotes removed. The last one is still being typed. */
   words: string[];
+  /** The last word. */
+  current: string;
   /** The offset of the last word in the line, including its opening quote. */
   from: number;
   /** The unclosed quote at the end of the line, if any. */
@@ -26,11 +28,11 @@ class Scanner {
 
   scan(): PartialCommandLine {
     for (let i = 0; i < this.line.length; ) i += this.take(i);
-    const words = [...this.words, this.word ?? ''];
-    while (words.length > 1 && (commandPrefixKeywords.has(words[0] as string) || isAssignment(words[0] as string)))
-      words.shift();
+    const command = this.words.findIndex((word) => !commandPrefixKeywords.has(word) && !isAssignment(word));
+    const current = this.word ?? '';
     return {
-      words,
+      words: [...(command < 0 ? [] : this.words.slice(command)), current],
+      current,
       from: this.word === undefined ? this.line.length : this.from,
       quote: this.quote,
       isFile: this.isFile,
@@ -39,7 +41,7 @@ class Scanner {
 
   /** Consumes input at index `i` and returns the number of characters consumed. */
   private take(i: number): number {
-    const char = this.line[i] as string;
+    const char = this.line.charAt(i);
     const two = this.line.slice(i, i + 2);
     if (two === '$(' && this.quote !== "'") return this.command(2);
     if (this.quote === "'") return this.inQuotes(char);

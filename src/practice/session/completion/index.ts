@@ -52,7 +52,8 @@ export function completeLine(shell: Shell, line: string, runProgram: RunProgram)
 /** `sudo -u root kubectl ge` is completed as `kubectl ge`. */
 function stripWrapperCommands(typed: PartialCommandLine): PartialCommandLine {
   const { words } = typed;
-  if (words.length < 2 || !wrapperCommands.has(words[0] as string)) return typed;
+  const [command] = words.slice(0, -1);
+  if (command === undefined || !wrapperCommands.has(command)) return typed;
   const next = words.findIndex((word, index) => index > 0 && index < words.length - 1 && !word.startsWith('-'));
   return stripWrapperCommands({ ...typed, words: next < 0 ? words.slice(-1) : words.slice(next) });
 }
@@ -74,7 +75,7 @@ function variables(shell: Shell, line: string, [, brace = '', start = '']: RegEx
 }
 
 function completeCommandName(shell: Shell, typed: PartialCommandLine): Proposal {
-  const word = typed.words.at(-1) as string;
+  const word = typed.current;
   if (word.includes('/') || word.startsWith('~')) return files(shell, typed);
   const names = new Set([
     ...shell.aliases.keys(),
@@ -93,7 +94,7 @@ function completeCommandName(shell: Shell, typed: PartialCommandLine): Proposal 
 
 /** Completes the hostnames listed in /etc/hosts. */
 function completeHostname(shell: Shell, typed: PartialCommandLine): Proposal {
-  const word = typed.words.at(-1) as string;
+  const word = typed.current;
   const { files } = shell.machine;
   const names = parseHostsFile(files.stat('/etc/hosts') ? files.read('/etc/hosts') : '').flatMap((line) => line.names);
   const [user = ''] = /^.*@/.exec(word) ?? [];
@@ -107,7 +108,7 @@ function completeHostname(shell: Shell, typed: PartialCommandLine): Proposal {
 
 /** Completes a systemctl subcommand and then unit names. For journalctl, completes a unit name after `-u`. */
 function completeSystemd(shell: Shell, typed: PartialCommandLine): Proposal {
-  const word = typed.words.at(-1) as string;
+  const word = typed.current;
   const [name, ...args] = typed.words;
   const wantsVerb = name === 'systemctl' && args.slice(0, -1).every((arg) => arg.startsWith('-'));
   if (name === 'journalctl' && !/^(?:-\w*u|--unit)$/.test(args.at(-2) ?? '')) return files(shell, typed);

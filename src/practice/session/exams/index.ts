@@ -107,10 +107,11 @@ export class ExamRunner {
   }
 
   resume(): ExamView {
-    if (this.saved().pausedAt === undefined) throw new SessionError('The exam is not paused.');
+    const { pausedAt } = this.saved();
+    if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
     const now = this.store.now();
     this.save((exam) => {
-      exam.paused += now - (exam.pausedAt as number);
+      exam.paused += now - pausedAt;
       delete exam.pausedAt;
       exam.entering = exam.current;
     });

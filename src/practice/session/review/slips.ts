@@ -12,7 +12,7 @@ export type GradeSeries = readonly (StateGrade | undefined)[];
 const stoppedStatuses = new Set([130, 141, 148]);
 
 export const isFailureStatus = (status: number | null | undefined): boolean =>
-  Boolean(status) && !stoppedStatuses.has(status as number);
+  status ? !stoppedStatuses.has(status) : false;
 
 const kindsByMistake: Readonly<Record<string, Slip['kind']>> = {
   namespace: 'namespace',

@@ -87,10 +87,10 @@ const isLiteralBang = (text: string, isQuoted: boolean): boolean =>
 function scanLiteralPrefix(text: string, quote: string): { length: number; quote: string } {
   let open = quote;
   for (let i = 0; i < text.length; i += 1) {
-    const char = text[i] as string;
+    const char = text.charAt(i);
     if (char === '\\' && open !== "'") i += 1;
     else if (open === '' ? char === "'" || char === '"' : char === open) open = open === '' ? char : '';
-    else if (char === '#' && open === '' && (i === 0 || /[\s;|&(]/.test(text[i - 1] as string))) break;
+    else if (char === '#' && open === '' && (i === 0 || /[\s;|&(]/.test(text.charAt(i - 1)))) break;
     else if (char === '!' && open !== "'" && !isLiteralBang(text.slice(i), open === '"'))
       return { length: i, quote: open };
   }

@@ -14,7 +14,7 @@ function scanLine({ quote, documents }: ContinuationState, line: string): Contin
   const more = [...documents];
   let open: Quote = quote;
   for (let i = 0; i < line.length; i += 1) {
-    const char = line[i] as string;
+    const char = line.charAt(i);
     if (open !== '') {
       if (char === '\\' && open === '"') i += 1;
       else if (char === open) open = '';
@@ -23,8 +23,9 @@ function scanLine({ quote, documents }: ContinuationState, line: string): Contin
     else if (char === '#' && /^$|[\s;|&(]$/.test(line.slice(0, i))) break;
     else if (char === '<') {
       const document = /^<<(?!<)-?\s*(?:'([^']+)'|"([^"]+)"|\\?([^\s;&|<>()]+))/.exec(line.slice(i));
-      if (document) more.push(document[1] ?? document[2] ?? (document[3] as string));
-      i += (/^<+/.exec(line.slice(i)) as RegExpExecArray)[0].length - 1;
+      const delimiter = document?.[1] ?? document?.[2] ?? document?.[3];
+      if (delimiter !== undefined) more.push(delimiter);
+      while (line[i + 1] === '<') i += 1;
     }
   }
   return { quote: open, documents: more };

@@ -64,8 +64,7 @@ export class ComponentsViewState {
   }
 
   private get index(): number {
-    const found =
-      this.at === undefined ? -1 : this.seen.findLastIndex(({ step }) => step.revision <= (this.at as number));
+    const found = this.seen.findLastIndex(({ step }) => this.at !== undefined && step.revision <= this.at);
     return found < 0 ? this.seen.length - 1 : found;
   }
 

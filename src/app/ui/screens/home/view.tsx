@@ -60,7 +60,7 @@ function layOutStudy(
   if (details.at(-1) === '') details.pop();
   const count = Math.min(choices.length, Math.max(1, spare - details.length));
   const firstPending = choices.findIndex(({ run }) => run);
-  const anchor = Math.max(firstPending, choices.indexOf(selected as HomeRow));
+  const anchor = Math.max(firstPending, selected ? choices.indexOf(selected) : -1);
   const first = firstVisibleRow(choices.length, count, anchor);
   return [
     [
@@ -94,7 +94,7 @@ export function HomeView(props: HomeProps) {
   ];
   const spare = height - sections.flat().length;
   const lines = sections.flatMap((section, i) => (sections.length - i <= spare ? ['', ...section] : section));
-  const first = firstVisibleRow(lines.length, height, lines.indexOf(selected as HomeRow));
+  const first = firstVisibleRow(lines.length, height, selected ? lines.indexOf(selected) : -1);
   const body = lines.slice(first, first + height).map((line, y) => {
     if (typeof line === 'string') return fitToWidth(line, width + 2);
     if (line.run) app.pointer.onClick({ y: 1 + y }, line.run);

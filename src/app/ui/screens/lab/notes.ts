@@ -15,7 +15,7 @@ function renderResult(result: CheckResult, width: number, theme: Theme): string[
   const [finding] = result.findings;
   const details = [
     ...(finding ? [...wrap('Expected: ', finding.expected), ...wrap('Found: ', finding.found)] : []),
-    ...(result.output ? wrap('Output: ', result.output.split('\n').at(-1) as string) : []),
+    ...(result.output ? wrap('Output: ', result.output.slice(result.output.lastIndexOf('\n') + 1)) : []),
     ...(result.why ? wrap('Why: ', result.why) : []),
   ];
   const title = status === 'not scored' ? `${result.title} (scored once another check passes)` : result.title;

@@ -62,7 +62,8 @@ export class DocsPageReader {
     lines.push(...docsLinkLines(this.page.docs, width, this.theme).slice(1));
     this.drawn = { width, lines, pieces };
     this.stops = bestMatchingLines(lines.map(stripStyles), this.words);
-    if (this.stop < this.stops.length) this.goTo(this.stops[this.stop] as number);
+    const match = this.stops[this.stop];
+    if (match !== undefined) this.goTo(match);
   }
 
   private goTo(line: number): void {
