@@ -54,11 +54,15 @@ export const scriptsOf = (lab: Lab, solutionName: string): ProofScript[] => [
   ),
 ];
 
+export interface ProofStart extends Pick<PreparedLabCluster, 'before'> {
+  cluster: Cluster;
+}
+
 export interface ProofOptions {
   /** Skips the slow checks of a wrong answer if a quick one already fails. */
   stopsEarly?: boolean;
   /** Runs the script in another way, such as in a recorded attempt. Returns its stderr. */
-  run?(cluster: Cluster, text: string): string;
+  run?(start: ProofStart, text: string): string;
 }
 
 /** Check kinds that only read state. The others advance time on cluster copies, which is slow when they fail. */
@@ -71,10 +75,10 @@ export const quickChecksOf = (checks: Lab['checks']): Lab['checks'] =>
 const expectedStderr = /^(W\d{4} |Warning: ignoring DaemonSet-managed Pods: )/;
 
 /** Returns the lines of the script's stderr, or the error message if it never ends. */
-function runForStderr(cluster: Cluster, text: string, { run }: ProofOptions): string[] {
+function runForStderr(start: ProofStart, text: string, { run }: ProofOptions): string[] {
   if (text === '') return [];
   try {
-    return (run?.(cluster, text) ?? runScript(cluster, text).stderr).split('\n').filter(Boolean);
+    return (run?.(start, text) ?? runScript(start.cluster, text).stderr).split('\n').filter(Boolean);
   } catch (error) {
     if (error instanceof EndlessWait) return [error.message];
     throw error;
@@ -89,7 +93,7 @@ export function proveScript(
   options: ProofOptions = {},
 ): LabProofResult {
   const cluster = new Cluster(state, false);
-  const stderr = runForStderr(cluster, text, options);
+  const stderr = runForStderr({ cluster, before }, text, options);
   const { expected, accepts } = expectations[kind];
   const grade = (checks: Lab['checks']) => {
     const score = scoreLab({ ...lab, checks }, cluster, before, (path) => givenFilesOf(lab)[path]);

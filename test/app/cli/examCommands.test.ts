@@ -2,10 +2,10 @@
 // process; some are killed midway.
 // @module-tag long
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { node, programs, shippedPackageDir } from '../../shipped/package.ts';
 import { cleanProcessEnv } from '../../environment.ts';
 
@@ -248,4 +248,33 @@ globalThis.Date = class extends Date { constructor(...args) { args.length === 0 
     expect([late, points()]).toEqual([0, 40]);
     delete (env as Record<string, string>).NODE_OPTIONS;
   });
+});
+
+it('a lab that breaks a convention gets warnings, and still passes', () => {
+  type('cka-lab lab new st-noisy --domain storage');
+  const directory = join(home, 'storage', 'st-noisy');
+  appendFileSync(join(directory, 'solution.sh'), 'echo no such folder >&2\n');
+  const textWarning = '2> storage/st-noisy: warning: replace "folder" with the term that kubernetes.io uses\n';
+  const validated = type('cka-lab lab validate storage/st-noisy');
+  expect(validated).toContain(textWarning);
+  expect(validated).not.toContain('=> ');
+  const tested = type('cka-lab lab test storage/st-noisy');
+  expect(tested).toContain(textWarning);
+  expect(tested).toContain('2> solution.sh, values 1: warning: printed on standard error: no such folder\n');
+  expect(tested).toContain('\nAll tests passed.\n');
+  expect(tested).not.toContain('=> ');
+});
+
+it('a new lab goes into labs/ in the root of a clone', () => {
+  const schema = join(home, 'labs', 'lab.schema.json');
+  mkdirSync(join(home, 'labs'), { recursive: true });
+  onTestFinished(() => rmSync(join(home, 'labs'), { recursive: true }));
+  writeFileSync(schema, '{}');
+  rmSync(join(home, 'lab.schema.json'), { force: true });
+  expect(type('cka-lab lab new st-built-in --domain storage')).toContain(
+    'Created a working example lab in labs/storage/st-built-in.',
+  );
+  expect(existsSync(join(home, 'labs', 'storage', 'st-built-in', 'lab.yaml'))).toBe(true);
+  expect(existsSync(join(home, 'lab.schema.json'))).toBe(false);
+  expect(readFileSync(schema, 'utf8')).toBe('{}');
 });

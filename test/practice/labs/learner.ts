@@ -10,7 +10,7 @@ import { SimulatedUser, type UserCommandResult } from '../../recorded/user.ts';
 import type { Release } from '#releases/index.ts';
 
 /** Caches the last prepared lab, because verification runs several scripts against it in a row. */
-let ready: { key: string; prepared: PreparedLabCluster } | undefined;
+let cached: { key: string; prepared: PreparedLabCluster } | undefined;
 
 /** Returns a settled cluster for the profile, which the caller may mutate. */
 export const bornOnce = (profile: Parameters<typeof settledClusterState>[0], release?: Release): ClusterState =>
@@ -19,9 +19,8 @@ export const bornOnce = (profile: Parameters<typeof settledClusterState>[0], rel
 /** Returns a lab's cluster in its starting state, which the caller may mutate. */
 export function prepareLabCached(lab: Lab, prepare = prepareLabCluster): PreparedLabCluster {
   const key = JSON.stringify([lab.id, lab.kubernetes, lab.prepare, lab.files]);
-  if (ready?.key !== key) ready = { key, prepared: prepare(lab, bornOnce(lab.profile, declaredReleaseOf(lab))) };
-  const { state, before } = ready.prepared;
-  return { state: copyClusterState(state), before };
+  if (cached?.key !== key) cached = { key, prepared: prepare(lab, bornOnce(lab.profile, declaredReleaseOf(lab))) };
+  return { ...cached.prepared, state: copyClusterState(cached.prepared.state) };
 }
 
 export interface Learner {
@@ -32,18 +31,18 @@ export interface Learner {
 
 export function createLearner(lab: Lab): Learner {
   const { state, before } = prepareLabCached(lab);
-  const person = new SimulatedUser(state, givenFilesOf(lab));
+  const user = new SimulatedUser(state, givenFilesOf(lab));
   const read = (path: string): string | undefined => {
     try {
-      return readFileSync(join(person.cwd, path), 'utf8');
+      return readFileSync(join(user.cwd, path), 'utf8');
     } catch {
       return undefined;
     }
   };
   return {
     // The braces force the script to run in real bash.
-    script: (text) => person.type(`{\n${text}\n}`),
-    score: () => gradeLab(lab, createLabWorld(person.cluster).fork(), before, read),
-    leave: () => person.leave(),
+    script: (text) => user.type(`{\n${text}\n}`),
+    score: () => gradeLab(lab, createLabWorld(user.cluster).fork(), before, read),
+    leave: () => user.leave(),
   };
 }

@@ -8,10 +8,9 @@ import { DiskAttemptStore } from '#app/store/attempts/store.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { packCluster } from '#app/store/pack.ts';
 import { createTerminal, runInSimulatedTime } from '#app/proofs/script.ts';
-import { Cluster } from '#cluster/index.ts';
+import type { ProofStart } from '#app/proofs/scriptProof.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import type { PreparedLabCluster } from '#practice/session/labs/prepare.ts';
 import { isReadOnlyLine } from '#practice/session/review/commandText.ts';
 import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
@@ -41,7 +40,6 @@ function splitScript(script: string, wantsMore: (text: string) => boolean): stri
 }
 
 export interface RecordedRun {
-  cluster: Cluster;
   stderr: string;
   /** Asserts that the review of a correct solution has no slips. */
   expectNoSlips(): void;
@@ -63,18 +61,15 @@ const objectLookupsOf = ({ checks }: Lab): Lab['checks'] =>
 /** The grade of the starting state, which the scripts of a lab share, by lab and checks. */
 const initialGrades = new Map<string, ReturnType<DiskAttemptStore['readGrades']>>();
 
-export async function runRecorded(
-  lab: Lab,
-  { state, before }: PreparedLabCluster,
-  script: string,
-): Promise<RecordedRun> {
+export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: string): RecordedRun {
+  const { state } = cluster;
   const home = mkdtempSync(join(tmpdir(), 'recorded-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const attempts = new DiskAttemptStore(home);
-  const desk = { ...createMemorySessionStore([lab], bornOnce, Date.now, { drills: readDrills() }), attempts };
-  const id = startRecording(desk, state, { template: lab, before }, lab.id) as number;
+  const store = { ...createMemorySessionStore([lab], bornOnce, Date.now, { drills: readDrills() }), attempts };
+  const id = startRecording(store, state, { template: lab, before }, lab.id);
+  if (id === undefined) throw new Error('the recording did not start');
   attempts.append(id, { type: 'enter' });
-  const cluster = new Cluster(state, false);
   const terminal = createTerminal(cluster);
   const statesBefore: string[][] = [];
   let stderr = '';
@@ -89,7 +84,7 @@ export async function runRecorded(
         },
       }),
     );
-    await runInSimulatedTime(program, cluster);
+    runInSimulatedTime(program, cluster);
   }
   attempts.close(state);
   const review = (checks: Lab['checks']): AttemptReview => {
@@ -97,15 +92,14 @@ export async function runRecorded(
     attempts.read = () => ({ ...record, setup: { ...record.setup, template: { ...lab, checks } } });
     const key = JSON.stringify([lab.id, checks]);
     // The first saved state is the starting state, unless the script waited before its first change.
-    const isShared = new RecordedAttempt(desk, attempts, id).timeline.steps[0]?.change !== undefined;
+    const isShared = new RecordedAttempt(store, attempts, id).timeline.steps[0]?.change !== undefined;
     if (isShared) attempts.saveGrades(id, initialGrades.get(key) ?? {});
-    const result = finish(new AttemptReviews(desk).review(id));
+    const result = finish(new AttemptReviews(store).review(id));
     if (isShared) initialGrades.set(key, Object.fromEntries(Object.entries(attempts.readGrades(id)).slice(0, 1)));
     expect(result.notices).toEqual([]);
     return result;
   };
   return {
-    cluster,
     stderr,
     expectNoSlips() {
       // Part of the checks cannot reach the full score, which alone makes an unverified change a slip.
@@ -122,7 +116,7 @@ export async function runRecorded(
       }
     },
     expectRetries() {
-      const attempt = new RecordedAttempt(desk, attempts, id);
+      const attempt = new RecordedAttempt(store, attempts, id);
       const { steps } = attempt.timeline;
       expect(steps).toHaveLength(statesBefore.length);
       for (const [i, { change, line }] of steps.entries())

@@ -37,7 +37,7 @@ const files = {
 
 const load = (changed = {}) => loadLab('storage/st-orchard', { ...files, ...changed });
 
-async function prove(changed = {}): Promise<string[]> {
+function prove(changed = {}): string[] {
   const lines: string[] = [];
   for (const { name, points, passed, details } of proveLab(load(changed), bornOnce))
     lines.push([passed ? 'PASS' : 'FAIL', name, points, ...details].join(' '));
@@ -56,8 +56,8 @@ describe('a lab with steps', () => {
     expect(() => load({ 'lab.yaml': `${document}task: Begin.\n` })).toThrow(/:20:1: .*unknown field task/);
   });
 
-  it('is tested step by step', async () => {
-    expect(await prove()).toEqual([
+  it('is tested step by step', () => {
+    expect(prove()).toEqual([
       'PASS step 1, untouched 0',
       'PASS step 1, solution 100',
       'PASS step 1, wrong/empty 0',
@@ -66,9 +66,9 @@ describe('a lab with steps', () => {
     ]);
   });
 
-  it('fails its test if a setup script fails or a solution is missing', async () => {
+  it('fails its test if a setup script fails or a solution is missing', () => {
     const changed = { 'files/setup.sh': '\nexit 2', 'lab.yaml': document.replace(/ +solution: cp.*\n/, '') };
-    expect(await prove(changed)).toEqual([
+    expect(prove(changed)).toEqual([
       'FAIL intro, setup.sh, line 2  the script failed with status 2',
       'FAIL step 1  A step that has checks needs a solution to be tested.',
     ]);

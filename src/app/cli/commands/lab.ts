@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { printable } from '#lib/formats/printable.ts';
 import { type LabFiles, LabError, loadLab, PreparationError, formatSetupError } from '#practice/labs/index.ts';
 import {
   domains,
@@ -13,11 +14,14 @@ import {
 } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { readPages, readSkills, readFilesRecursively } from '../../content/labs.ts';
+import { findConventionWarnings } from '../../proofs/conventions.ts';
 import { proveLab } from '../../proofs/lab.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
+
+const schemaFile = 'lab.schema.json';
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
@@ -29,54 +33,57 @@ function scaffoldLab(id: string, domain: string): void {
     throw new SessionError(`Unknown domain "${domain}". Valid domains: ${Object.keys(domains).join(', ')}.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id))
     throw new SessionError(`Invalid lab ID "${id}". Use lowercase letters, digits, and hyphens.`);
-  const folder = join(domain, id);
-  if (existsSync(folder) && readdirSync(folder).length > 0) throw new SessionError(`${folder} already exists.`);
-  for (const [path, text] of Object.entries(createLabTemplate(id, domain))) write(join(folder, path), text);
+  // In the root of a clone, the lab joins the built-in ones.
+  const root = existsSync(join('labs', schemaFile)) ? 'labs' : '.';
+  const directory = join(root, domain, id);
+  if (existsSync(directory) && readdirSync(directory).length > 0)
+    throw new SessionError(`${directory} already exists.`);
+  for (const [path, text] of Object.entries(createLabTemplate(id, domain))) write(join(directory, path), text);
   // Editors use this schema to autocomplete and validate lab.yaml.
-  if (!existsSync('lab.schema.json')) write('lab.schema.json', `${JSON.stringify(labSchema(), undefined, 2)}\n`);
+  if (!existsSync(join(root, schemaFile))) write(schemaFile, `${JSON.stringify(labSchema(), undefined, 2)}\n`);
   writeOut(
     formatUserMessage(
-      `Created a working example lab in ${folder}. Edit it to write your lab.\nRun \`cka-lab lab validate ${folder}\` to check its files, and \`cka-lab lab test ${folder}\` to test its grading.\n`,
+      `Created a working example lab in ${directory}. Edit it to write your lab.\nRun \`cka-lab lab validate ${directory}\` to check its files, and \`cka-lab lab test ${directory}\` to test its grading.\n`,
     ),
   );
 }
 
 /** Prints one error per line and sets the exit code to 1. */
-function reportErrors(faults: readonly string[]): void {
-  writeError(`${faults.join('\n')}\n`);
+function reportErrors(errors: readonly string[]): void {
+  writeError(`${errors.join('\n')}\n`);
   process.exitCode = 1;
 }
 
+/** Warnings do not change the exit code. */
+function reportWarnings(subject: string, warnings: readonly string[]): void {
+  for (const warning of warnings) writeError(`${printable(`${subject}: warning: ${warning}`)}\n`);
+}
+
 /**
- * Loads a lab from a directory whose last two path segments are its domain and ID. If the lab is invalid, prints the
- * errors and omits `lab`.
+ * Loads a lab from a directory whose last two path segments are its domain and ID. Prints its warnings or, if the
+ * lab is invalid, prints the errors and omits `lab`.
  */
-function readLabDirectory(folder: string): { texts: LabFiles; lab?: Lab } {
-  const absolutePath = resolve(folder);
+function readLabDirectory(directory: string): { texts: LabFiles; lab?: Lab } {
+  const absolutePath = resolve(directory);
   if (!existsSync(join(absolutePath, 'lab.yaml')))
-    throw new SessionError(`${folder} is not a lab directory: lab.yaml was not found.`);
+    throw new SessionError(`${directory} is not a lab directory: lab.yaml was not found.`);
   const name = absolutePath.split(/[\\/]/).slice(-2).join('/');
   const texts = readFilesRecursively(absolutePath);
   try {
-    return {
-      texts,
-      lab: loadLab(
-        name,
-        texts,
-        readPages().map(({ id }) => id),
-        readSkills(),
-      ),
-    };
+    const pageIds = readPages().map(({ id }) => id);
+    const lab = loadLab(name, texts, pageIds, readSkills());
+    reportWarnings(directory, findConventionWarnings(lab));
+    return { texts, lab };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     // Print the path as the user typed it, so that editors can open it.
-    reportErrors(error.faults.map((fault) => fault.replace(name, folder.replace(/\/$/, ''))));
+    reportErrors(error.faults.map((fault) => fault.replace(name, directory.replace(/\/$/, ''))));
     return { texts };
   }
 }
 
-function validate(folder: string): void {
-  const { lab } = readLabDirectory(folder);
+function validate(directory: string): void {
+  const { lab } = readLabDirectory(directory);
   if (!lab) return;
   const tasks = lab.steps ?? [lab];
   const counts = [
@@ -85,32 +92,33 @@ function validate(folder: string): void {
     formatCount(tasks.flatMap(({ wrong = {} }) => Object.keys(wrong)).length, 'wrong answer'),
   ];
   writeOut(
-    `${folder}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${folder}\` to test its grading.\n`,
+    `${directory}: ${counts.join(', ')}, no errors. Run ${substituteInvocation('`cka-lab lab test')} ${directory}\` to test its grading.\n`,
   );
 }
 
 function runLabTests(lab: Lab): void {
   const { theme } = detectOutputStyle();
-  let bad = 0;
-  for (const { name, points, passed, expected, details } of proveLab(lab)) {
+  let failures = 0;
+  for (const { name, points, passed, expected, details, warnings = [] } of proveLab(lab)) {
     const result = [...(points === undefined ? [] : [`${points} points`]), ...(passed ? [] : [`expected ${expected}`])];
     writeOut(
       `${passed ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${result.join(', ')}\n${details.map((line) => `    ${line}\n`).join('')}`,
     );
-    if (!passed) bad += 1;
+    reportWarnings(name, warnings);
+    if (!passed) failures += 1;
   }
-  writeOut(bad === 0 ? 'All tests passed.\n' : `${formatCount(bad, 'test')} failed.\n`);
-  process.exitCode = bad === 0 ? 0 : 1;
+  writeOut(failures === 0 ? 'All tests passed.\n' : `${formatCount(failures, 'test')} failed.\n`);
+  process.exitCode = failures === 0 ? 0 : 1;
 }
 
-function test(folder: string): void {
-  const { texts, lab } = readLabDirectory(folder);
+function test(directory: string): void {
+  const { texts, lab } = readLabDirectory(directory);
   if (!lab) return;
   try {
     runLabTests(lab);
   } catch (error) {
     if (!(error instanceof PreparationError)) throw error;
-    reportErrors([formatSetupError(error, folder.replace(/\/$/, ''), texts)]);
+    reportErrors([formatSetupError(error, directory.replace(/\/$/, ''), texts)]);
   }
 }
 
@@ -120,7 +128,7 @@ export const lab: AddCommand = (program) => {
     .description('create and test your own labs (see docs/writing-labs.md)');
   command
     .command('new')
-    .description('create a lab from a template in the directory DOMAIN/ID')
+    .description('create a lab from a template in DOMAIN/ID, or labs/DOMAIN/ID in a clone')
     .argument('<id>', 'ID of the new lab')
     .requiredOption('--domain <name>', `exam domain: one of ${Object.keys(domains).join(', ')}`)
     .action((id: string, { domain }: { domain: string }) => scaffoldLab(id, domain));

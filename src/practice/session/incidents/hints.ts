@@ -27,12 +27,12 @@ export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base
 }
 
 /** Reveals the next hint for the open fault, or repeats its last one if all have been shown. */
-export function revealIncidentHint(desk: SessionStore, plan: IncidentPlan): { text: string; number: number } {
-  const shown = desk.readProgress().opened?.incidentHints ?? [];
-  const hints = desk.withCluster((cluster) => findOpenFault(cluster, plan))?.hints ?? [];
+export function revealIncidentHint(store: SessionStore, plan: IncidentPlan): { text: string; number: number } {
+  const shown = store.readProgress().opened?.incidentHints ?? [];
+  const hints = store.withCluster((cluster) => findOpenFault(cluster, plan))?.hints ?? [];
   const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? noEvidenceHint;
   if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
-  desk.changeProgress((draft) => {
+  store.changeProgress((draft) => {
     if (!draft.opened) return;
     draft.opened.incidentHints = [...shown, text];
     draft.opened.hints += 1;

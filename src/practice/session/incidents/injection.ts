@@ -32,15 +32,15 @@ const maxQueuedPerRun = 400;
 function runInjectionStep(cluster: Cluster, step: InjectionStep): void {
   const workHost = workHostOf(cluster.state);
   const { host, run } = typeof step === 'string' ? { host: workHost.name, run: step } : step;
-  const machine = allMachines(cluster.state).find(({ name }) => name === host) ?? workHost;
-  const before = { ...machine.files };
+  const target = allMachines(cluster.state).find(({ name }) => name === host) ?? workHost;
+  const before = { ...target.files };
   const { status, stderr } = runScriptOnHost(cluster, host, `set -e\n${run}`);
   if (status !== 0) throw new PreparationError(run.trim(), stderr.trim());
-  for (const [path, file] of Object.entries(machine.files)) {
+  for (const [path, file] of Object.entries(target.files)) {
     const original = before[path]?.at;
     if (file.at === original) continue;
     const { at: _, ...undated } = file;
-    machine.files[path] = original === undefined ? undated : { ...undated, at: original };
+    target.files[path] = original === undefined ? undated : { ...undated, at: original };
   }
 }
 

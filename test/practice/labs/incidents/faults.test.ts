@@ -17,6 +17,6 @@ it.each(catalog.applications.map((application) => [application.id, application] 
 );
 
 for (const [{ id }, tier] of sampleCases(80, catalog.faults.toReversed()))
-  it(id, tier, async () => {
-    expect(await proveIncident(createIncidentWith(id), true)).toEqual([]);
+  it(id, tier, () => {
+    expect(proveIncident(createIncidentWith(id))).toEqual([]);
   });

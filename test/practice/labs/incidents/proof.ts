@@ -3,7 +3,6 @@ import { readIncidentCatalog } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
 import {
   declaredReleaseOf,
   drawValues,
@@ -70,37 +69,35 @@ export function grade(lab: Incident, cluster: Cluster, checks = lab.checks): { p
   };
 }
 
-async function gradeAfter(lab: Incident, state: ClusterState, script: string): Promise<ReturnType<typeof grade>> {
+function gradeAfter(lab: Incident, state: ClusterState, script: string): ReturnType<typeof grade> {
   const cluster = new Cluster(copyClusterState(state), false);
-  await runScript(cluster, script);
+  runScript(cluster, script);
   return grade(lab, cluster);
 }
 
 /** Returns the problems of the `also` and `wrong` repairs of an incident with one fault. */
-async function proveOtherRepairs(lab: Incident, state: ClusterState): Promise<string[]> {
+function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
   const problems: string[] = [];
   const { also = [], wrong = [] } = lab.incident.faults[0] ?? {};
-  for (const script of also)
-    problems.push(...(await gradeAfter(lab, state, script)).findings.map((one) => `also: ${one}`));
-  for (const script of wrong)
-    if ((await gradeAfter(lab, state, script)).points === 100) problems.push(`scores 100: ${script}`);
+  for (const script of also) problems.push(...gradeAfter(lab, state, script).findings.map((one) => `also: ${one}`));
+  for (const script of wrong) if (gradeAfter(lab, state, script).points === 100) problems.push(`scores 100: ${script}`);
   return problems;
 }
 
 /** Returns the problems that were found. */
-export async function proveIncident(lab: Incident, withOtherRepairs = false): Promise<string[]> {
+export function proveIncident(lab: Incident): string[] {
   const state = brokenState(lab);
-  const problems = withOtherRepairs ? await proveOtherRepairs(lab, state) : [];
+  const problems = lab.incident.faults.length === 1 ? proveOtherRepairs(lab, state) : [];
   const cluster = new Cluster(state, false);
   // The other checks earn points only together with one of these.
-  const goals = (lab.checks as HealthCheckSpec[]).filter(({ kept }) => !kept);
+  const goals = lab.checks.filter((check) => !('kept' in check && check.kept));
   const untouched = grade(lab, cluster, goals);
   if (untouched.points > 0) problems.push(`scores ${untouched.points} untouched: ${untouched.findings.join('; ')}`);
   for (const [i, script] of lab.solution.split(/^(?=# Cause \d)/m).entries()) {
     // The evidence of the first fault must be visible from the start.
     const found = (i === 0 ? findVisibleFault : findOpenFault)(cluster, lab.incident)?.id;
     const expected = lab.incident.faults[i]?.id;
-    const { status, stdout, stderr } = await runScript(cluster, script);
+    const { status, stdout, stderr } = runScript(cluster, script);
     if (found !== expected) problems.push(`the hints are about ${found}, not ${expected}:\n${stdout}${stderr}`);
     if (status !== 0) problems.push(`the repair of ${expected} failed: ${stderr}`);
   }

@@ -46,10 +46,10 @@ async function takeExam(
 const firstWrong = ({ wrong }: Lab): string => Object.values(wrong)[0] ?? '';
 
 /** Returns the points that a script earns in the standalone lab. */
-async function pointsFor(lab: Lab, script: string): Promise<number> {
+function pointsFor(lab: Lab, script: string): number {
   const { state, before } = prepareLabCached(lab);
   const cluster = new Cluster(state, false);
-  if (script !== '') await runScript(cluster, script);
+  if (script !== '') runScript(cluster, script);
   return scoreLab(lab, cluster, before, (path) => givenFilesOf(lab)[path]).points;
 }
 
@@ -69,7 +69,7 @@ describe.each(plans.map((plan) => [plan.id, plan] as const))('%s', (_, plan) => 
       const expected: [number, number][] = [];
       for (const { n, lab: id, values = {} } of report.tasks) {
         const lab = withValues(readLabs().find((each) => each.id === id) as Lab, values);
-        expected.push([n, await pointsFor(lab, firstWrong(lab))]);
+        expected.push([n, pointsFor(lab, firstWrong(lab))]);
       }
       expect(report.tasks.map(({ n, points }) => [n, points])).toEqual(expected);
       expect(report.score).toBeLessThan(100);
