@@ -17,7 +17,7 @@ import {
   loadLab,
   loadPage,
   loadSkills,
-  loadTutorial,
+  isTutorial,
   pageGroups,
   type Skill,
   type Tutorial,
@@ -54,6 +54,8 @@ const pagesDirectory = (root: string): string => join(root, 'pages');
 
 const incidentsDirectory = (root: string): string => join(root, 'incidents');
 
+const tutorialsDirectory = (root: string = labsDirectory()): string => join(root, 'tutorials');
+
 const skillsFile = (): string => join(labsDirectory(), 'skills.yaml');
 
 export const loadSkillList = (): readonly Skill[] => loadSkills('labs/skills.yaml', readLabText(skillsFile()));
@@ -71,7 +73,9 @@ export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] =
 export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
   const pages = loadPages(root).map(({ id }) => id);
   return listSubdirectories(root)
-    .filter((directory) => directory !== pagesDirectory(root) && directory !== incidentsDirectory(root))
+    .filter(
+      (directory) => ![pagesDirectory(root), incidentsDirectory(root), tutorialsDirectory(root)].includes(directory),
+    )
     .flatMap(listSubdirectories)
     .map((directory) =>
       loadLab(
@@ -114,13 +118,16 @@ export function loadIncidentCatalog(root: string = labsDirectory()): IncidentCat
   };
 }
 
-const tutorialsFolder = (): string => join(labsDirectory(), 'tutorials');
-
 /** Loads the tutorials in teaching order. */
 export const loadTutorials = (): readonly Tutorial[] =>
-  loadFiles(tutorialsFolder(), (file, text) => loadTutorial(file, text, readSkills())).sort(
-    (a, b) => a.order - b.order,
-  );
+  listSubdirectories(tutorialsDirectory())
+    .map((directory) => {
+      const name = `labs/tutorials/${basename(directory)}`;
+      const lab = loadLab(name, readFilesRecursively(directory), undefined, readSkills());
+      if (!isTutorial(lab)) throw new Error(`${name}/lab.yaml: \`kind: tutorial\` is missing`);
+      return lab;
+    })
+    .sort((a, b) => a.order - b.order);
 
 /** Adapts content to the release that the user has chosen, and caches the result. */
 function createReleaseReader<Item>(
@@ -137,7 +144,7 @@ function createReleaseReader<Item>(
 }
 
 export const readTutorials = createReleaseReader(
-  createContentReader('tutorials', tutorialsFolder, loadTutorials),
+  createContentReader('tutorials', tutorialsDirectory, loadTutorials),
   (tutorial, release) => withReleaseValues(tutorial, declaredReleaseOf(pinRelease(tutorial, release))),
 );
 

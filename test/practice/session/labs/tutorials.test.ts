@@ -1,0 +1,260 @@
+// Tests the tutorial runner: unmet requirements, saved positions, and errors in tutorial files.
+import { expect, it } from 'vitest';
+import { createEmptyProgress, isTutorial, loadLab, mergeProgress, type Tutorial } from '#practice/labs/index.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
+import { createLabWorld } from '#practice/session/world.ts';
+import { readTutorials } from '#app/content/labs.ts';
+import { bornOnce } from '../../labs/learner.ts';
+
+/** Milliseconds for the user to read the output and for the cluster to act on a command. */
+const readingTimeMs = 10_000;
+
+const tutorialSource = (step: string): string => `id: second
+steps:
+  - id: one
+    solution: kubectl get pods
+    ${step}
+    title: List Pods
+    text: List the Pods.
+    explanation: These are the Pods.
+  - {id: two, solution: kubectl get nodes, output: [node01], title: Nodes, text: List them., explanation: Done.}
+order: 2
+title: Second
+summary: The second tutorial.
+minutes: 1
+kind: tutorial
+skills: [pods]
+drills: [dr-scale]
+lab: web
+expectations: {pods: some Pods}
+`;
+
+function loadSecond(step: string, more = '', files = {}): Tutorial {
+  const lab = loadLab('labs/tutorials/second', { 'lab.yaml': tutorialSource(step) + more, ...files });
+  if (!isTutorial(lab)) throw new Error('the lab is not a tutorial');
+  return lab;
+}
+
+const createStore = (second = loadSecond('output: [NAME, Running]')) =>
+  createMemorySessionStore(
+    [],
+    () => bornOnce('standard'),
+    () => 5000,
+    { tutorials: [...readTutorials().slice(0, 1), second] },
+  );
+
+it('reports unmet requirements and how to remove conflicting objects', () => {
+  const store = createStore();
+  const runner = new TutorialRunner(store);
+  const type = (line: string, seconds = 10) =>
+    store.withCluster((cluster) => {
+      createLabWorld(cluster).kubectl(line.split(' '), {});
+      cluster.advance(cluster.now + seconds * 1000);
+      runner.recheck(cluster);
+      const { steps, unmet } = runner.current();
+      const { expectation, remove, instead, isPending } = unmet ?? {};
+      return steps.done ?? { expectation, remove, ...(instead ? { instead, isPending } : {}) };
+    });
+  runner.enter();
+  expect(type('get pods')).toEqual({ expectation: 'two', remove: undefined });
+  const remove = 'kubectl delete deployment hello';
+  expect(type('create deployment hello --image=nginx')).toEqual({ expectation: 'two', remove });
+  type('delete deployment hello');
+  expect(type('create deployment hello --image=ngnix --replicas=2')).toEqual({ expectation: 'nginx', remove });
+  expect(type('delete deployment hello')).toEqual({ expectation: 'two', remove: undefined });
+  // The user is never advised to wait for a state that waiting cannot reach.
+  const instead = 'kubectl events --types=Warning';
+  expect(type('create deployment hello --image=nginx:none --replicas=2')).toEqual({
+    expectation: 'able',
+    remove: undefined,
+    instead,
+    isPending: false,
+  });
+  type('delete deployment hello');
+  type('cordon node01');
+  type('cordon node02');
+  expect(type('create deployment hello --image=nginx --replicas=2')).toEqual({
+    expectation: 'able',
+    remove: undefined,
+    instead,
+    isPending: false,
+  });
+  type('delete deployment hello');
+  type('uncordon node01');
+  expect(type('create deployment hello --image=nginx --replicas=2', 0)).toEqual({
+    expectation: 'ready',
+    remove: undefined,
+  });
+  expect(type('get pods')).toBe('here');
+});
+
+it('shows how to restart stopped services when the user leaves', () => {
+  const store = createStore();
+  const runner = new TutorialRunner(store);
+  const type = (host: string, line: string) =>
+    store.withCluster((cluster) => createLabWorld(cluster).shell(host, line));
+  expect(runner.repairs()).toEqual([]);
+  type('node02', 'systemctl stop kubelet');
+  expect(runner.repairs()).toEqual(['ssh node02 sudo systemctl start kubelet']);
+  type('node02', 'systemctl start kubelet');
+  expect(runner.repairs()).toEqual([]);
+});
+
+it('resumes where the user left off, detects steps already done, and is offered only to new users', () => {
+  const store = createStore();
+  const type = (line: string): unknown =>
+    store.withCluster((cluster) => {
+      createLabWorld(cluster).kubectl(line.split(' '), {});
+      cluster.advance(cluster.now + readingTimeMs);
+    });
+  const first = new TutorialRunner(store);
+  const look = (): boolean => store.withCluster((cluster) => first.recheck(cluster));
+  expect([first.lastState, first.isOffered, first.isPossible]).toEqual(['new', true, true]);
+  first.enter();
+  expect([look(), first.current().steps.page]).toEqual([false, 1]);
+  type('create deployment hello --image=nginx --replicas=2');
+  expect([look(), look(), first.current().steps.done]).toEqual([true, false, 'here']);
+  first.openNextStep();
+  const later = new TutorialRunner(store);
+  later.enter();
+  expect([later.lastState, later.current().steps.page, later.current().steps.done]).toEqual(['started', 2, undefined]);
+  later.finish();
+  expect([later.lastState, later.isOffered, later.find().id]).toEqual(['finished', false, 'second']);
+});
+
+const statesOf = (runner: TutorialRunner) => runner.list().map(({ tutorial: _, ...progress }) => progress);
+
+it('completes a step when one command prints the expected output', () => {
+  const store = createStore();
+  const runner = new TutorialRunner(store);
+  const print = (text: string) => {
+    runner.recordOutput(text);
+    store.withCluster((cluster) => runner.recheck(cluster));
+    return runner.current().steps.done;
+  };
+  runner.enter('second');
+  expect([print('NAME\n'), print('Running\n'), print('NAME\nweb Running\n')]).toEqual([undefined, undefined, 'here']);
+  runner.openNextStep();
+  expect(print('')).toBeUndefined();
+});
+
+it('keeps a position in each tutorial, starting from the progress of an earlier release', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'first', step: 'keys' };
+  });
+  const runner = new TutorialRunner(store);
+  expect([runner.find().id, statesOf(runner)]).toEqual(['first', [{ state: 'started', step: 10 }, { state: 'new' }]]);
+  runner.enter('second');
+  runner.openNextStep();
+  runner.enter('first');
+  expect([runner.current().steps.page, statesOf(runner)[1]]).toEqual([10, { state: 'started', step: 2 }]);
+  runner.enter('second');
+  runner.finish();
+  expect([runner.find().id, statesOf(runner)[1]]).toEqual(['first', { state: 'finished', finishedAt: 5000 }]);
+  runner.enter('second');
+  runner.restart();
+  expect(statesOf(runner)).toEqual([{ state: 'new' }, { state: 'started', step: 1, finishedAt: 5000 }]);
+});
+
+it('keeps a tutorial finished that was finished in an earlier release', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'first', step: 'tidy', done: 'here', over: true };
+  });
+  const runner = new TutorialRunner(store);
+  runner.enter();
+  runner.restart();
+  expect(statesOf(runner)).toEqual([{ state: 'finished' }, { state: 'started', step: 1 }]);
+});
+
+it('resumes after the steps that an earlier release saved as passed while the user reread them', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'first', step: 'ask', done: 'here', passed: 'cordon' };
+  });
+  const runner = new TutorialRunner(store);
+  runner.enter();
+  expect(runner.current().steps).toMatchObject({ page: 3, done: 'here' });
+  runner.openNextStep();
+  expect(store.readProgress().walk).toEqual({ walk: 'first', step: 'drain' });
+});
+
+it('starts at the first step if the saved step no longer exists', () => {
+  const store = createStore();
+  store.changeProgress((draft) => {
+    draft.walk = { walk: 'second', step: 'removed' };
+  });
+  expect(statesOf(new TutorialRunner(store))[1]).toEqual({ state: 'started', step: 1 });
+});
+
+it("sets up a step without advancing the sandbox's clock or recording an attempt", () => {
+  const step = 'output: [NAME]\n    given: [web.yaml]\n    prepare: [kubectl apply -f web.yaml]';
+  const manifest =
+    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}';
+  const store = createStore(loadSecond(step, '', { 'files/web.yaml': manifest }));
+  const runner = new TutorialRunner(store);
+  runner.enter('second');
+  const [file, phase] = store.withCluster((cluster) => [
+    cluster.state.base.files['/home/candidate/web.yaml']?.text,
+    createLabWorld(cluster).kubectl(['get', 'pod', 'web', '-o', 'jsonpath={.status.phase}'], {}).stdout,
+  ]);
+  expect([file, phase]).toEqual([manifest, 'Pending']);
+  runner.finish();
+  expect(store.readProgress()).toEqual({
+    ...createEmptyProgress(),
+    walk: { walk: 'second', step: 'two', done: 'here', over: true },
+    tutorials: { second: { finishedAt: 5000 } },
+  });
+});
+
+it('finishes although a cleanup command fails, and runs the remaining ones', () => {
+  const cleanup = 'cleanup: [kubectl delete pod missing, kubectl cordon node01]';
+  const store = createStore(loadSecond('output: [NAME]', cleanup));
+  const runner = new TutorialRunner(store);
+  runner.enter('second');
+  expect([runner.finish(), runner.lastState]).toEqual([false, 'finished']);
+  const args = ['get', 'node', 'node01', '-o', 'jsonpath={.spec.unschedulable}'];
+  expect(store.withCluster((cluster) => createLabWorld(cluster).kubectl(args, {}).stdout)).toBe('true');
+});
+
+it('accepts `comes` as the earlier name of `eventually`', () => {
+  expect(loadSecond('output: [NAME]\n    comes: [pods]')).toEqual(loadSecond('output: [NAME]\n    eventually: [pods]'));
+});
+
+it('rejects the fields of a lab that describe a new cluster', () => {
+  expect(() => loadSecond('output: [NAME]', 'profile: ha')).toThrow('unknown field profile');
+});
+
+it('imports finish times but not positions', () => {
+  const position = { walk: 'pods', step: 'run' };
+  const own = { ...createEmptyProgress(), tutorials: { first: { finishedAt: 9 }, rbac: { finishedAt: 1 } } };
+  const other = { ...own, tutorials: { first: { finishedAt: 2 }, rbac: { finishedAt: 3 }, pods: { position } } };
+  expect(mergeProgress(own, other).tutorials).toEqual({ first: { finishedAt: 9 }, rbac: { finishedAt: 3 } });
+});
+
+it('rejects an unknown tutorial', () => {
+  expect(() => new TutorialRunner(createStore()).enter('secnd')).toThrow(
+    'Unknown tutorial "secnd". Did you mean second? Run `cka-lab tutorial list` to list the tutorials.',
+  );
+});
+
+it.each([
+  [
+    'checks: [{kind: converge, resource: pods, conditions: [{that: "true", expect: pods}]}]',
+    "labs/tutorials/second/lab.yaml:5:21: must be one of authz, file, host, object, because tutorials run in the user's sandbox",
+  ],
+  ['prepare: [rest]\n    output: [NAME]', 'the setup of a tutorial step cannot wait'],
+  ['skip: 5', 'a step needs `checks` or `output`'],
+  ['output: [NAME]\n    background: setup.sh', 'unknown field background'],
+  ['output: [NAME]\n    given: [web.yaml]', 'second/lab.yaml:6:13: files/web.yaml does not exist'],
+  ['output: ["("]', 'second/lab.yaml:5:14: Invalid regular expression'],
+  ['output: [NAME]\n    hints: [Use get.]', 'a step with hints cannot have `output` or `skip`'],
+  [
+    'checks: [{kind: object, resource: pods, conditions: [{that: "true", expect: other}]}]',
+    '"other" is missing from `expectations`',
+  ],
+])('reports an error in the step %j', (step, message) => {
+  expect(() => loadSecond(step)).toThrow(message);
+});
