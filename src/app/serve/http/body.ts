@@ -11,6 +11,7 @@ import { maxRequestBodyBytes, requestTooLarge } from '#kubernetes/apiserver/size
 import { decodeProtobuf } from '../protobuf/decode.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { parseJson } from '#lib/go/int64.ts';
+import { errorCode } from '../../system/errors.ts';
 
 /** Throws RequestEntityTooLarge as soon as the body exceeds the limit. */
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
@@ -18,10 +19,11 @@ export async function readBody(request: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
   let size = 0;
   // Keep the connection open on an early exit, so that the client still receives the size error.
-  for await (const part of request.iterator({ destroyOnReturn: false })) {
-    size += (part as Buffer).length;
+  const chunks: AsyncIterable<Buffer> = request.iterator({ destroyOnReturn: false });
+  for await (const part of chunks) {
+    size += part.length;
     if (size > maxRequestBodyBytes) throw requestTooLarge();
-    parts.push(part as Buffer);
+    parts.push(part);
   }
   const bytes = Buffer.concat(parts);
   return request.headers['content-encoding'] === 'gzip' ? gunzipBody(bytes) : bytes;
@@ -31,7 +33,7 @@ function gunzipBody(bytes: Buffer): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: maxRequestBodyBytes });
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
+    throw errorCode(error) === 'ERR_BUFFER_TOO_LARGE'
       ? requestTooLarge()
       : badRequest(`the request body is not valid gzip data: ${errorMessage(error)}`);
   }
@@ -91,7 +93,7 @@ const readers: Readonly<Record<string, (bytes: Buffer) => DecodedRequestBody>> =
 
 /** `kind` is the kind that the path expects, used in error messages about a body that has none. */
 export function decodeBody(method: string, header: string, bytes: Buffer, kind: string): DecodedRequestBody {
-  const type = (header.split(';')[0] as string).trim().toLowerCase();
+  const type = header.replace(/;.*/s, '').trim().toLowerCase();
   if (method === 'PATCH') return decodePatch(type, bytes, kind);
   if (bytes.length === 0 && (method === 'DELETE' || kind === '')) return { value: undefined, strict: [] };
   const reader = readers[type || 'application/json'];
