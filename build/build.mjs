@@ -1,7 +1,15 @@
 // Builds the distribution: a bundle for each program, their lazily loaded data, an initial cluster for each profile,
 // and the labs.
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -10,8 +18,9 @@ import { factsApart } from './facts.mjs';
 import { inkAtOnce } from './ink.mjs';
 import { notices } from './notices.mjs';
 import { optional, packagesApart } from './packages.mjs';
+import { writePrebuiltData } from './prebuilt.mjs';
 import { reportProgress } from './progress.mjs';
-import { buildInChunks } from './splitBundle.mjs';
+import { buildInChunks, loadChunkExports } from './splitBundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
@@ -19,7 +28,7 @@ const dist = join(root, 'dist');
 const out = join(root, `dist.${process.pid}`);
 
 /** Packages that few kubectl commands need. */
-const seldom = [
+const lazyPackages = [
   'yaml',
   'cli-table3',
   'cross-spawn',
@@ -57,9 +66,9 @@ const common = {
   },
   alias: { 'react-devtools-core': join(root, 'build/devtools.mjs') },
 };
-const noticed = notices(root);
-const plugins = [factsApart(root, out), inkAtOnce(root), noticed.plugin];
-const options = { ...common, plugins: [...plugins, packagesApart(seldom, out, [noticed.plugin])] };
+const licenses = notices(root);
+const plugins = [factsApart(root, out), inkAtOnce(root), licenses.plugin];
+const options = { ...common, plugins: [...plugins, packagesApart(lazyPackages, out, [licenses.plugin])] };
 
 /**
  * CommonJS packages load Node's built-in modules with require, which ES modules lack. The oldest supported Node also
@@ -71,14 +80,27 @@ const modules = {
   },
 };
 
-/**
- * Runs the built program that writes the initial clusters and the labs, so that they need not be generated at startup.
- */
-function writeProfiles() {
-  mkdirSync(join(out, 'profiles'));
-  const done = spawnSync(process.execPath, [join(out, 'prebuild.js'), out], { stdio: 'inherit' });
-  rmSync(join(out, 'prebuild.js'));
-  if (done.status !== 0) throw new Error('the profiles could not be made');
+async function bundlePrograms() {
+  const allChunks = { ...sharedChunks, ...appChunks };
+  const exportsByPath = await loadChunkExports({ root, out, chunks: allChunks, options, ...modules });
+  const bundle = (name, later) =>
+    buildInChunks({ root, out, name, entry: `src/app/cli/${name}.ts`, later, exportsByPath, options });
+  await Promise.all([bundle('kubectl', sharedChunks), bundle('cka-lab', allChunks)]);
+}
+
+/** Bundles the program that generates the prebuilt data, and returns the files that determine its behavior. */
+async function bundleGenerator(outfile) {
+  const { metafile } = await build({
+    ...common,
+    ...modules,
+    plugins,
+    metafile: true,
+    external: optional,
+    entryPoints: ['src/app/cli/prebuild.ts'],
+    outfile,
+  });
+  const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
+  return [...sources, 'package-lock.json', 'build/build.mjs', 'build/facts.mjs', 'build/entries.mjs'];
 }
 
 /** Removes directories left by interrupted builds. */
@@ -97,47 +119,26 @@ function isAlive(pid) {
   }
 }
 
-try {
-  removeLeftovers();
-  mkdirSync(out);
-  reportProgress('building, step 1 of 2: bundling the programs');
-  await Promise.all([
-    buildInChunks({
-      root,
-      out,
-      name: 'kubectl',
-      entry: 'src/app/cli/kubectl.ts',
-      later: sharedChunks,
-      options,
-      ...modules,
-    }),
-    buildInChunks({
-      root,
-      out,
-      name: 'cka-lab',
-      entry: 'src/app/cli/cka-lab.ts',
-      later: { ...sharedChunks, ...appChunks },
-      options,
-      ...modules,
-    }),
-    build({
-      ...common,
-      ...modules,
-      plugins,
-      external: optional,
-      entryPoints: ['src/app/cli/prebuild.ts'],
-      outfile: join(out, 'prebuild.js'),
-    }),
-  ]);
-  reportProgress('building, step 2 of 2: preparing the clusters and labs');
-  writeProfiles();
-  noticed.write(join(out, 'LICENSES.txt'));
-  writeFileSync(join(out, 'built'), '');
-  const old = `${dist}.old.${process.pid}`;
-  if (existsSync(dist)) renameSync(dist, old);
-  renameSync(out, dist);
-  rmSync(old, { recursive: true, force: true });
-  reportProgress('the build is complete');
-} finally {
-  rmSync(out, { recursive: true, force: true });
+/** `reuse` selects the prebuilt data to copy from the previous build (see prebuilt.mjs). */
+export async function buildDistribution(reuse) {
+  const startedAt = new Date();
+  try {
+    removeLeftovers();
+    mkdirSync(out);
+    reportProgress('building, step 1 of 2: bundling the programs');
+    await bundlePrograms();
+    reportProgress('building, step 2 of 2: preparing the clusters and labs');
+    const record = await writePrebuiltData({ root, dist, out, reuse, bundleGenerator });
+    licenses.write(join(out, 'LICENSES.txt'));
+    writeFileSync(join(out, 'built'), JSON.stringify(record));
+    // A source file that was saved during the build must count as newer than the build.
+    utimesSync(join(out, 'built'), startedAt, startedAt);
+    const old = `${dist}.old.${process.pid}`;
+    if (existsSync(dist)) renameSync(dist, old);
+    renameSync(out, dist);
+    rmSync(old, { recursive: true, force: true });
+    reportProgress(`the build is complete${record.isStale ? ', with clusters from an earlier build' : ''}`);
+  } finally {
+    rmSync(out, { recursive: true, force: true });
+  }
 }

@@ -1,0 +1,76 @@
+// Tests which prebuilt data a build generates again, with a stand-in for the generator.
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readBuildRecord, type Reuse, writePrebuiltData } from '../../build/prebuilt.mjs';
+
+const outputs = { profiles: 'profiles/plain.gz', applications: 'profiles/application-a.gz', content: 'labs.json' };
+const allParts = Object.keys(outputs);
+const program = 'src/simulator.ts';
+const lab = 'labs/storage/a/lab.yaml';
+const application = 'labs/incidents/applications/a.yaml';
+const otherInputs = [
+  'src/releases/a.ts',
+  'src/cluster/profiles/names.ts',
+  'src/practice/labs/a.ts',
+  'src/app/content/a.ts',
+  'locales/en.yaml',
+];
+
+let root: string;
+let counter = 0;
+
+function change(path: string, text = String(counter++)): void {
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), text);
+}
+
+/** Returns the parts that were generated, as opposed to copied. */
+async function build(reuse: Reuse): Promise<string[]> {
+  const [dist, out, id] = [join(root, 'dist'), join(root, 'out'), String(counter++)];
+  const bundleGenerator = async (outfile: string): Promise<string[]> => {
+    writeFileSync(
+      outfile,
+      `for (const part of process.argv.slice(3))
+        require('node:fs').writeFileSync(process.argv[2] + '/' + ${JSON.stringify(outputs)}[part], '${id}');`,
+    );
+    return [program];
+  };
+  mkdirSync(out);
+  change('out/built', JSON.stringify(await writePrebuiltData({ root, dist, out, reuse, bundleGenerator })));
+  rmSync(dist, { recursive: true, force: true });
+  renameSync(out, dist);
+  return Object.entries(outputs).flatMap(([part, file]) =>
+    readFileSync(join(dist, file), 'utf8') === id ? [part] : [],
+  );
+}
+
+const isStale = () => readBuildRecord(join(root, 'dist'))?.isStale;
+
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), 'cka-lab-prebuilt-'));
+  for (const path of [program, lab, application, ...otherInputs]) change(path);
+  expect(await build('stale')).toEqual(allParts);
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+it.each([
+  ['src/app/ui/screen.ts', []],
+  [lab, ['content']],
+  [application, ['applications', 'content']],
+  [program, allParts],
+])('after a change to %s, generates %j', async (path, parts) => {
+  change(path);
+  expect([await build('current'), isStale()]).toEqual([parts, false]);
+});
+
+it('a clean build copies nothing', async () => expect(await build('none')).toEqual(allParts));
+
+it('the next ordinary build replaces what a fast build kept or derived from it', async () => {
+  change(program);
+  expect([await build('stale'), isStale()]).toEqual([[], true]);
+  change(application);
+  expect([await build('stale'), isStale()]).toEqual([['applications', 'content'], true]);
+  expect([await build('current'), isStale()]).toEqual([allParts, false]);
+});
