@@ -66,7 +66,7 @@ function subjectText({ user = '', groups }: AuthzSpec): string {
 export const authz: CheckKind<AuthzSpec> = {
   kind: 'authz',
   description: 'The permissions of a user, group member or ServiceAccount',
-  protects: ({ allow, role, kept }) => kept ?? (allow ?? role) === undefined,
+  protects: ({ allow, role, kept }) => kept ?? (allow ?? role?.grants) === undefined,
   fields: { ...permissionFields, kept: keptField },
   required: [],
   validate: validatePermissionSpec,

@@ -135,13 +135,14 @@ function checkRole({ role }: PermissionSpec, { client }: LabCluster, possible: (
   const resource: string = `${role.namespace === undefined ? 'clusterroles' : 'roles'}.rbac.authorization.k8s.io`;
   const target = { ...role, resource };
   const object = client.find(resource, role.name, role.namespace);
-  if (!object) return missingObjectFinding(client, target);
+  if (!object) return role.grants && missingObjectFinding(client, target);
   const actual = [{ rules: object.rules ?? [] }];
-  const wanted = [{ rules: role.grants.flatMap(toRules) }];
+  const wanted = [{ rules: (role.grants ?? []).flatMap(toRules) }];
+  const tolerated = { rules: (role.mayGrant ?? []).flatMap(toRules) };
   const expected = `${describeTarget(target)} allows exactly what the task names`;
   const missing = findUncovered(wanted, actual, possible);
   if (missing) return { expected, found: `it does not allow a subject to ${describeAction(missing)}` };
-  const excess = findUncovered(actual, wanted, possible);
+  const excess = findUncovered(actual, [...wanted, tolerated], possible);
   return excess && { expected, found: `it also allows a subject to ${describeAction(excess)}`, slip: 'allowed' };
 }
 

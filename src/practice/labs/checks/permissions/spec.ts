@@ -30,8 +30,8 @@ export interface PermissionSpec {
   mayLose?: PermissionSet[];
   /** The subject has nothing except for this, `allow` and the cluster's defaults. */
   mayHave?: PermissionSet[];
-  /** A Role or, without a namespace, a ClusterRole whose rules must mean exactly `grants`. */
-  role?: { name: string; namespace?: string; grants: PermissionSet[] };
+  /** A Role or, without a namespace, a ClusterRole whose rules must mean `grants`, and at most also `mayGrant`. */
+  role?: { name: string; namespace?: string; grants?: PermissionSet[]; mayGrant?: PermissionSet[] };
 }
 
 const text: JsonSchema = { type: 'string', minLength: 1 };
@@ -68,6 +68,17 @@ const permissionList = (description: string): JsonSchema => ({
   },
 });
 
+const ruleList = (description: string): JsonSchema => ({
+  type: 'array',
+  description,
+  items: {
+    type: 'object',
+    properties: { verbs: stringList, resources: ruleFields.resources, name: text, urls: ruleFields.urls },
+    required: ['verbs'],
+    additionalProperties: false,
+  },
+});
+
 export const permissionFields: Readonly<Record<string, JsonSchema>> = {
   user: { ...text, description: 'A user, or system:serviceaccount:NAMESPACE:NAME' },
   groups: { ...stringList, description: 'The groups of the user, in addition to system:authenticated' },
@@ -78,21 +89,14 @@ export const permissionFields: Readonly<Record<string, JsonSchema>> = {
   mayHave: permissionList("The subject may have no permission except for these, `allow` and the cluster's defaults"),
   role: {
     type: 'object',
-    description: 'A Role or, without a namespace, a ClusterRole whose rules must grant exactly these permissions',
+    description: 'A Role or, without a namespace, a ClusterRole whose rules are compared, whether or not it is bound',
     properties: {
       name: text,
       namespace: text,
-      grants: {
-        type: 'array',
-        items: {
-          type: 'object',
-          properties: { verbs: stringList, resources: ruleFields.resources, name: text, urls: ruleFields.urls },
-          required: ['verbs'],
-          additionalProperties: false,
-        },
-      },
+      grants: ruleList('What the role must allow'),
+      mayGrant: ruleList('What the role may also allow'),
     },
-    required: ['name', 'grants'],
+    required: ['name'],
     additionalProperties: false,
   },
 };
@@ -120,7 +124,7 @@ export function validatePermissionSpec(spec: PermissionSpec): string[] {
     clusterRole ? !(verbs ?? resources ?? urls) : Boolean(verbs && (resources ?? urls));
   return [
     ...(needsUser && spec.user === undefined ? ['user is missing'] : []),
-    ...([...sets, ...(spec.role?.grants ?? [])].every(isComplete)
+    ...([...sets, ...(spec.role?.grants ?? []), ...(spec.role?.mayGrant ?? [])].every(isComplete)
       ? []
       : ['a permission needs either verbs with resources or urls, or a clusterRole']),
   ];

@@ -22,7 +22,7 @@ function visitPath(value: Json, path: string, visit: (parent: Json, key: string)
 /** Removes matching entries from the map or list at a path, and then the field itself if it is empty. */
 function removeEntries(object: Json, path: string, isRemoved: (key: string, value: Json) => boolean): void {
   visitPath(object, path, (parent, key) => {
-    const kept = Object.entries(parent[key]).filter(([name, value]) => !isRemoved(name, value));
+    const kept = Object.entries(parent[key] ?? {}).filter(([name, value]) => !isRemoved(name, value));
     if (kept.length === 0) delete parent[key];
     else parent[key] = Array.isArray(parent[key]) ? kept.map(([, value]) => value) : Object.fromEntries(kept);
   });

@@ -11,7 +11,7 @@ export class SearchLimitError extends Error {
 }
 
 /** The number of formula nodes that one search may visit, which takes about a second. */
-const searchLimit = 10_000_000;
+const searchLimit = 3_000_000;
 
 /** A test in compiled form: bit N of `mask` is set if case N of the variable passes. */
 interface Leaf {

@@ -154,6 +154,15 @@ it.each([
   );
 });
 
+it('role accepts less than mayGrant, but not more', () => {
+  const check = (name: string, ...verbs: string[]): string[] =>
+    findingsOf(start, 'authz', { role: { name, namespace: 'mill', mayGrant: [{ verbs, resources: ['pods'] }] } });
+  expect([...check('reader', '*'), ...check('missing', 'get')]).toEqual([]);
+  expect(check('reader', 'list')).toEqual([
+    'Role reader in namespace mill allows exactly what the task names | it also allows a subject to get pods',
+  ]);
+});
+
 it.each([
   [{ mayGain: [], mayLose: [{ group: 'ops', clusterRole: 'view' }] }, []],
   [{}, ['user is missing']],

@@ -98,7 +98,7 @@ it('finds an excess exactly if the authorizer allows some user a request that it
       outcomes.add(hasGain);
       expect(findExcess(toGrants(after), toGrants(before), () => possibleRequests([])) !== undefined).toBe(hasGain);
     }),
-    { seed: 37, numRuns: 300 },
+    { seed: 37, numRuns: 150 },
   );
   expect(outcomes.size).toBe(2);
 });

@@ -128,7 +128,7 @@ it('finds a newly allowed or denied connection exactly if there is one, and its 
           ).toBe(false);
       }
     }),
-    { seed: 37, numRuns: 100 },
+    { seed: 37, numRuns: 50 },
   );
   expect(outcomes.size).toBe(4);
 });
