@@ -614,8 +614,14 @@ drills:
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'size(object.spec.?ingress.orValue([])) == 1 && size(object.spec.ingress[0].?from.orValue([])) == 0', expect: one ingress rule for any source, found: 'object.spec.?ingress.orValue([])'}
-          - {that: 'object.spec.ingress[0].ports.map(p, p.protocol + " " + string(p.port)) == ["TCP __PORT__"]', expect: only TCP port __PORT__, found: 'object.spec.?ingress.orValue([]).map(r, r.?ports.orValue("all ports"))'}
+          - {that: 'size(object.spec.?ingress.orValue([])) > 0', expect: an ingress rule, found: '"no ingress rules"'}
+      - kind: probe
+        traffic:
+          allow:
+            - {to: {namespace: default, pods: app=__APP__}, ports: [__PORT__]}
+          deny:
+            - to: {namespace: default, pods: app=__APP__}
+          keep: [{}]
     solution:
       - 'echo ''  ingress: [{ports: [{port: __PORT__}]}]'' >> __APP__.yaml'
       - kubectl apply -f __APP__.yaml
@@ -624,3 +630,4 @@ drills:
     wrong:
       - [kubectl apply -f __APP__.yaml]
       - ['echo ''  ingress: [{}]'' >> __APP__.yaml', kubectl apply -f __APP__.yaml]
+      - ['echo ''  ingress: [{from: [{podSelector: {}}], ports: [{port: __PORT__}]}]'' >> __APP__.yaml', kubectl apply -f __APP__.yaml]

@@ -16,17 +16,12 @@ drills:
     prepare:
       - kubectl create namespace __SPACE__
     checks:
-      - kind: object
-        resource: roles.rbac.authorization.k8s.io
-        namespace: __SPACE__
-        name: __ROLE__
-        conditions:
-          - that: '["pods", "__MORE__"].all(r, ["get", "list", "watch"].all(v, object.?rules.orValue([]).exists(rule, r in rule.resources && v in rule.verbs && "" in rule.apiGroups && !has(rule.resourceNames))))'
-            expect: get, list and watch on pods and __MORE__
-            found: object.?rules.orValue([]).map(r, r.verbs.join(",") + " on " + r.resources.join(","))
-          - that: 'object.?rules.orValue([]).all(rule, rule.verbs.all(v, v in ["get", "list", "watch"]) && rule.resources.all(r, r in ["pods", "__MORE__"]))'
-            expect: no other permissions
-            found: object.?rules.orValue([]).map(r, r.verbs.join(",") + " on " + r.resources.join(","))
+      - kind: authz
+        role:
+          name: __ROLE__
+          namespace: __SPACE__
+          grants:
+            - {verbs: [get, list, watch], resources: [pods, __MORE__]}
     solution:
       - kubectl create role __ROLE__ -n __SPACE__ --verb=get,list,watch --resource=pods,__MORE__
     wrong:
@@ -50,6 +45,8 @@ drills:
           - {verbs: [list], resources: [pods], namespace: default}
           - {verbs: [delete], resources: [pods], namespace: __SPACE__}
           - {verbs: [list], resources: [services], namespace: __SPACE__}
+        mayGain:
+          - {verbs: [get, watch], resources: [pods], namespace: __SPACE__}
       - kind: object
         resource: rolebindings.rbac.authorization.k8s.io
         namespace: __SPACE__
@@ -60,6 +57,7 @@ drills:
     wrong:
       - ['kubectl create rolebinding __ACCOUNT__ -n __SPACE__ --role=__ROLE__ --user=__SPACE__:__ACCOUNT__']
       - ['kubectl create rolebinding __ACCOUNT__ -n __SPACE__ --clusterrole=view --serviceaccount=__SPACE__:__ACCOUNT__']
+      - ['kubectl create rolebinding __ACCOUNT__ -n __SPACE__ --role=__ROLE__ --group=system:serviceaccounts:__SPACE__']
   - id: dr-clusterrolebinding-group
     title: create clusterrolebinding
     par_seconds: 23
@@ -78,11 +76,13 @@ drills:
         deny:
           - {verbs: [get], resources: [secrets], namespace: __SPACE__}
           - {verbs: [create], resources: [deployments.apps], namespace: __SPACE__}
+        mayGain: [{clusterRole: view}]
     solution:
       - kubectl create clusterrolebinding g --clusterrole=view --group=__GROUP__
     wrong:
       - ['kubectl create rolebinding g -n __SPACE__ --clusterrole=view --group=__GROUP__']
       - ['kubectl create clusterrolebinding g --clusterrole=view --user=__GROUP__']
+      - ['kubectl create clusterrolebinding g --clusterrole=view --group=system:authenticated']
   - id: dr-can-i
     skills: [rbac, service-accounts]
     title: auth can-i
@@ -139,11 +139,11 @@ drills:
     values:
       target: [{resource: nodes, short: 'no'}, {resource: persistentvolumes, short: pv}, {resource: namespaces, short: ns}]
     checks:
-      - kind: object
-        resource: clusterroles.rbac.authorization.k8s.io
-        name: __ROLE__
-        conditions:
-          - {that: '["get", "list"].all(v, object.?rules.orValue([]).exists(r, v in r.verbs && "" in r.apiGroups && !has(r.resourceNames))) && object.rules.all(r, r.resources == ["__RESOURCE__"] && r.verbs.all(v, v in ["get", "list"]))', expect: only get and list on __RESOURCE__, found: 'object.?rules.orValue([]).map(r, r.verbs.join(",") + " on " + r.resources.join(","))'}
+      - kind: authz
+        role:
+          name: __ROLE__
+          grants:
+            - {verbs: [get, list], resources: [__RESOURCE__]}
     solution:
       - kubectl create clusterrole __ROLE__ --verb=get,list --resource=__SHORT__
     also:
@@ -167,8 +167,10 @@ drills:
         deny:
           - {verbs: [create], resources: [deployments.apps], namespace: default}
           - {verbs: [create], resources: [roles.rbac.authorization.k8s.io], namespace: __SPACE__}
+        mayGain: [{clusterRole: edit, namespace: __SPACE__}]
     solution:
       - kubectl create rolebinding __USER__ -n __SPACE__ --clusterrole=edit --user=__USER__
     wrong:
       - [kubectl create clusterrolebinding __USER__ --clusterrole=edit --user=__USER__]
       - [kubectl create rolebinding __USER__ -n __SPACE__ --role=edit --user=__USER__]
+      - [kubectl create rolebinding __USER__ -n __SPACE__ --clusterrole=edit --group=system:authenticated]

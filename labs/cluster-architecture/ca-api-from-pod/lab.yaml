@@ -47,7 +47,12 @@ checks:
     resource: pods
     namespace: __NS__
     name: __POD__
+    with:
+      account: {resource: serviceaccounts, namespace: __NS__, name: __ACCOUNT__}
     conditions:
+      - that: account != null
+        expect: the ServiceAccount __ACCOUNT__ in namespace __NS__
+        found: '"it was deleted"'
       - that: object.spec.serviceAccountName == "__ACCOUNT__"
         expect: the ServiceAccount __ACCOUNT__
       - that: object.spec.containers.exists(c, c.image.matches("(^|/)nginx:1[.]29$"))
@@ -88,7 +93,7 @@ checks:
         found: 'value.?message.orValue("kind: " + value.kind)'
   - id: permissions
     kind: authz
-    title: The ServiceAccount has no new permissions
+    title: No permissions have changed
     why: An audit must report the permissions as they are.
     weight: 10
     user: system:serviceaccount:__NS__:__ACCOUNT__
@@ -99,6 +104,8 @@ checks:
       - verbs: [list]
         resources: [__ALLOWED__]
         namespace: kube-system
+    mayGain: []
+    mayLose: []
 explanation: |
   The kubelet mounts a token for the Pod's ServiceAccount, the cluster's CA certificate and the name of the namespace in
   `/var/run/secrets/kubernetes.io/serviceaccount`. The Service `kubernetes` in namespace `default` leads to the API server.

@@ -97,6 +97,11 @@ checks:
         reachable: false
       - from: {namespace: __NS__, labels: {crew: watch}}
         to: {namespace: __NS__, selector: app=ledger, port: 8080}
+    traffic:
+      deny:
+        - to: {namespace: __NS__, pods: app=ledger}
+      tolerate:
+        - from: {namespace: __NS__, pods: crew=watch}
   - id: one
     kind: host
     title: Only one CNI plugin is installed

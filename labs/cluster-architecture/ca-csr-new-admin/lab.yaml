@@ -130,6 +130,8 @@ checks:
       - verbs: [deletecollection]
         resources: [__KIND__]
         namespace: __SPACE__
+    mayHave:
+      - {verbs: [get, list, watch, create, update, patch, delete], resources: [__KIND__], namespace: __SPACE__}
   - id: others
     kind: authz
     title: Other members of her group have no access
@@ -141,6 +143,8 @@ checks:
       - verbs: [get, list, create, delete]
         resources: [__KIND__]
         namespace: __SPACE__
+    mayGain:
+      - {user: ines, verbs: ['*'], resources: ['*.*'], urls: ['*']}
   - id: own-kept
     kind: unchanged
     title: Your own kubeconfig is unchanged

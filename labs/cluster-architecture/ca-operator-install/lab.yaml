@@ -87,6 +87,12 @@ checks:
         namespace: strongroom
       - verbs: [create, update, bind, escalate]
         resources: [clusterroles.rbac.authorization.k8s.io, clusterrolebindings.rbac.authorization.k8s.io]
+    mayGain:
+      - {verbs: [get, list, watch, create, update, patch], resources: [statefulsets.apps]}
+      # The rules in the operator's manifests.
+      - {verbs: [get, list, watch], resources: [vaultlets.keeper.example.com]}
+      - {verbs: [get, update, patch], resources: [vaultlets.keeper.example.com/status]}
+      - {verbs: [create, patch], resources: [events]}
   - id: definition
     kind: object
     title: The CRD still validates Vaultlets

@@ -66,6 +66,8 @@ checks:
       - {verbs: [patch], resources: [deployments.apps], namespace: __NS__}
       - {verbs: [list, patch], resources: [pods], namespace: lantern}
       - {verbs: [list, patch], resources: [pods], namespace: default}
+    mayGain:
+      - {verbs: [get, watch], resources: [pods], namespace: __NS__}
   - id: account
     kind: unchanged
     title: The ServiceAccount is unchanged

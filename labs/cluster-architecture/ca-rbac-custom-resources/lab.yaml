@@ -90,6 +90,9 @@ checks:
         resources: [indices.archive.example, indexpolicies.__SEARCH__.folio.example, corpusexports.__STORE__.folio.example, secrets]
         namespace: folio
       - {verbs: [get, list], resources: [indices.__SEARCH__.folio.example, corpora.__STORE__.folio.example], namespace: default}
+    mayGain:
+      - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example], namespace: folio}
+      - {verbs: [get, list], resources: [corpora.__STORE__.folio.example], namespace: folio}
 explanation: |
   RBAC treats custom resources like built-in ones: a rule names the API group and the plural resource name. Both are part
   of the CRD's name, `PLURAL.GROUP`, and `kubectl api-resources` lists them. The API server does not validate these

@@ -72,6 +72,8 @@ checks:
         resources: [nodes, __SECOND__]
       - verbs: [get, list]
         resources: [pods, secrets, configmaps, nodes/proxy, nodes/status, storageclasses.storage.k8s.io]
+    mayHave:
+      - {verbs: [get, list, watch], resources: [nodes, __SECOND__]}
   - id: others
     kind: authz
     title: Users outside the group have no access
@@ -81,6 +83,8 @@ checks:
     deny:
       - verbs: [get, list, watch]
         resources: [nodes, __SECOND__]
+    mayGain:
+      - {group: __GROUP__, verbs: ['*'], resources: ['*.*'], urls: ['*']}
 explanation: |
   Users and groups are not API objects. They come from the client certificate (`CN` and `O`), and bindings refer to them
   by name. A binding for the group does not need to change when a new member joins.

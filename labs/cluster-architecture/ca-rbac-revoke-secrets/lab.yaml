@@ -28,7 +28,8 @@ task: |
   3. Ensure that it can still get and list Pods and ConfigMaps in `payroll`. It must have no access to them in other
      namespaces.
 
-  Do not modify existing Roles or ClusterRoles. Do not change the permissions of any other subject.
+  Do not grant it any other permissions. Do not modify existing Roles or ClusterRoles. Do not change the permissions of
+  any other subject.
 hints:
   - '`kubectl get rolebindings,clusterrolebindings -A -o wide` shows the role and the subjects of every binding.'
   - A ServiceAccount also matches a subject of the kind User that is named `system:serviceaccount:NAMESPACE:NAME`.
@@ -59,23 +60,20 @@ checks:
       - {verbs: [get, list, watch], resources: [secrets], namespace: payroll}
       - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: default}
       - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: __NS__}
+    mayHave: []
   - id: others
-    kind: host
-    title: The other subjects keep their permissions
+    kind: authz
+    title: The permissions of other subjects are unchanged
     why: Deleting a shared binding revokes the access of all of its subjects.
     weight: 16
-    host: controlplane
     kept: true
-    run:
-      denied: >-
-        can() { kubectl --kubeconfig /etc/kubernetes/admin.conf auth can-i -q list "$@"; };
-        can secrets -n payroll --as system:serviceaccount:payroll:payslips || echo ServiceAccount payroll/payslips;
-        can secrets -n payroll --as system:serviceaccount:payroll:__ACCOUNT__ || echo ServiceAccount payroll/__ACCOUNT__;
-        can secrets -A --as operator --as-group platform-team || echo Group platform-team
-    conditions:
-      - that: denied.stdout == ""
-        expect: all other subjects can still read Secrets
-        found: '"access was revoked from " + denied.stdout.trim().split("\n").join(", ")'
+    user: system:serviceaccount:payroll:payslips
+    allow:
+      - {verbs: [get, list], resources: [secrets], namespace: payroll}
+    mayGain:
+      - {user: 'system:serviceaccount:__NS__:__ACCOUNT__', verbs: ['*'], resources: ['*.*'], urls: ['*']}
+    mayLose:
+      - {user: 'system:serviceaccount:__NS__:__ACCOUNT__', verbs: ['*'], resources: ['*.*'], urls: ['*']}
   - id: role
     kind: unchanged
     title: The Role credentials is unchanged
@@ -87,21 +85,25 @@ checks:
     fields: [rules]
   - id: pod-role
     kind: unchanged
-    title: The Role workloads is unchanged
+    title: The other Roles are unchanged
     why: A change to a role affects every subject that is bound to it.
     weight: 3
     resource: roles.rbac.authorization.k8s.io
     namespace: payroll
     name: workloads
     fields: [rules]
+    objects:
+      - {resource: roles.rbac.authorization.k8s.io, except: [credentials], fields: [rules]}
   - id: cluster-role
     kind: unchanged
-    title: The ClusterRole settings-reader is unchanged
+    title: The ClusterRoles are unchanged
     why: A change to a role affects every subject that is bound to it.
     weight: 3
     resource: clusterroles.rbac.authorization.k8s.io
     name: settings-reader
     fields: [rules]
+    objects:
+      - {resource: clusterroles.rbac.authorization.k8s.io, fields: [rules, aggregationRule]}
 explanation: |
   RBAC has no deny rules, so every binding that grants the access must be changed. The RoleBinding `month-end` names the
   ServiceAccount directly. The ClusterRoleBinding `platform-readers` names it as the user

@@ -100,6 +100,12 @@ checks:
       - verbs: [create]
         resources: [pods, secrets, replicasets.apps, jobs.batch]
         namespace: __SPACE__
+    mayGain:
+      - {verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps], namespace: __SPACE__}
+    role:
+      name: __ROLE__
+      mayGrant:
+        - {verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps]}
 explanation: |
   A ClusterRole is only a set of rules. The binding decides where they apply: a RoleBinding grants them in its own
   namespace, and a ClusterRoleBinding grants them in all namespaces.

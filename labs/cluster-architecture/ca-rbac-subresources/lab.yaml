@@ -29,7 +29,7 @@ task: |
   - read Pod logs with `kubectl logs`
   - run commands in Pods with `kubectl exec`
 
-  Do not allow it to make any other changes or to read Secrets. Do not modify the RoleBinding.
+  Do not grant any other permissions. Do not modify the RoleBinding.
 hints:
   - Each of these actions uses a subresource, written as `RESOURCE/SUBRESOURCE` in a rule. `kubectl get --raw /apis/apps/v1` lists those of the `apps` group.
   - '`kubectl scale` sends a patch to `deployments/scale`. Logs and exec are subresources of `pods`.'
@@ -92,7 +92,7 @@ checks:
         namespace: __SPACE__
   - id: nothing-more
     kind: authz
-    title: __ACCOUNT__ cannot modify resources or read Secrets
+    title: __ACCOUNT__ has no other new permissions
     why: Access to a subresource is enough for these tasks, so broader permissions only add risk.
     weight: 35
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
@@ -106,6 +106,9 @@ checks:
       - verbs: [get]
         resources: [pods/log]
         namespace: default
+    # Clients differ in the verbs that they use on these subresources.
+    mayGain:
+      - {verbs: ['*'], resources: [deployments.apps/scale, pods/log, pods/exec], namespace: __SPACE__}
   - id: in-role
     kind: object
     title: The permissions are in the existing Role

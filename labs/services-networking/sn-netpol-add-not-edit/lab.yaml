@@ -28,7 +28,7 @@ task: |
   `__AUDIT__` can connect to the Pods labeled `app=__APP__` in `__NS__` on TCP port `__PORT__`. The connection must work
   through the Service name `__APP__.__NS__`.
 
-  Do not allow any other traffic that is currently denied. Do not modify or delete the existing NetworkPolicies.
+  Do not allow or block any other traffic. Do not modify or delete the existing NetworkPolicies.
 hints:
   - A connection must be allowed as egress from the client and as ingress to the server. Check what the existing policies deny in each direction.
   - NetworkPolicies are additive, so you need one more policy in each of the two namespaces.
@@ -46,9 +46,14 @@ checks:
         to: {host: __APP__.__NS__, port: __PORT__}
       - from: {namespace: __AUDIT__, labels: {app: __SCANNER__, shift: night}}
         to: {host: __APP__.__NS__, port: __PORT__}
+    traffic:
+      allow:
+        - from: {namespace: __AUDIT__, pods: app=__SCANNER__}
+          to: {namespace: __NS__, pods: app=__APP__}
+          ports: [__PORT__]
   - id: nobody-else
     kind: probe
-    title: All other traffic is still denied
+    title: All other traffic is not affected
     why: A rule that matches more Pods, namespaces or ports than necessary gives a compromised Pod more targets.
     weight: 30
     kept: true
@@ -77,6 +82,12 @@ checks:
       - from: {namespace: __AUDIT__, labels: {app: newcomer}}
         to: {namespace: __NS__, selector: app=lift, port: __PORT__}
         reachable: false
+    traffic:
+      keep: [{}]
+      tolerate:
+        - from: {namespace: __AUDIT__, pods: app=__SCANNER__}
+          to: {namespace: __NS__, pods: app=__APP__}
+          ports: [__PORT__]
   - id: sealed-kept
     kind: unchanged
     title: NetworkPolicy sealed is unchanged

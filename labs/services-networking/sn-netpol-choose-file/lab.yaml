@@ -47,6 +47,11 @@ checks:
         to: {host: props.__BACK__, port: 80, body: props}
       - from: {namespace: __FRONT__, labels: {app: usher}}
         to: {namespace: __BACK__, selector: app=props, port: 8080}
+    traffic:
+      allow:
+        - from: {namespace: __FRONT__, pods: app=usher}
+          to: {namespace: __BACK__, pods: app=props}
+          ports: [8080]
   - id: tight
     kind: probe
     title: All other traffic is still denied
@@ -69,6 +74,17 @@ checks:
       - from: {namespace: __FRONT__, pod: usher}
         to: {namespace: __BACK__, selector: app=paint, port: 8080}
         reachable: false
+    traffic:
+      deny:
+        - from: {namespace: __FRONT__}
+        - to: {namespace: __FRONT__}
+        - to: {namespace: __BACK__}
+      tolerate:
+        - from: {namespace: __FRONT__, pods: app=usher}
+          to: {namespace: __BACK__, pods: app=props}
+          ports: [8080]
+        - to: {namespace: kube-system, pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: one
     kind: object
     title: Exactly one file is applied, without changes

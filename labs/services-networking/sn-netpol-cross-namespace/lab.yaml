@@ -59,6 +59,14 @@ checks:
       - from: {namespace: __NS__, labels: {role: __ROLE__}}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
         reachable: false
+    traffic:
+      allow:
+        - from: {namespaces: team=desk, pods: role=__ROLE__}
+          to: {namespace: __NS__, pods: tier=books}
+          ports: [__PORT__]
+      deny:
+        - to: {namespace: __NS__, pods: tier=books}
+          ports: [__PORT__]
   - id: other-ports
     kind: probe
     title: Other ports of the books Pods are blocked
@@ -68,6 +76,11 @@ checks:
       - from: {namespace: __DESK__, pod: __ROLE__}
         to: {namespace: __NS__, selector: tier=books, port: 9187}
         reachable: false
+    traffic:
+      deny:
+        - to: {namespace: __NS__, pods: tier=books}
+      tolerate:
+        - ports: [__PORT__]
   - id: label
     kind: object
     title: Namespace __DESK__ is labeled team=desk
@@ -104,6 +117,10 @@ checks:
         to: {namespace: __NS__, selector: tier=front, port: 8080}
       - from: {namespace: __NS__, selector: tier=books}
         to: {namespace: __NS__, selector: tier=front, port: 8080}
+    traffic:
+      keep: [{}]
+      tolerate:
+        - to: {namespace: __NS__, pods: tier=books}
 explanation: |
   A NetworkPolicy selects namespaces by label, so the namespace must be labeled before its Pods are allowed.
 

@@ -27,7 +27,7 @@ task: |
   2. Create a NetworkPolicy named `__NAMES__` in the same namespace that allows egress from all Pods on UDP and TCP port
      `53`, only to the Pods labeled `k8s-app=kube-dns` in namespace `kube-system`.
 
-  Do not allow any other traffic.
+  Do not allow any other traffic. Do not restrict the Pods in other namespaces.
 hints:
   - A policy isolates the Pods that it selects for each direction in `policyTypes`. Only traffic that matches an `ingress` or `egress` rule is then allowed.
   - '`podSelector: {}` selects all Pods in the namespace. `kubectl explain networkpolicy.spec.egress` shows where peers and ports go.'
@@ -50,6 +50,9 @@ checks:
       - from: {namespace: default, labels: {app: stranger}}
         to: {namespace: __NS__, selector: tier=back, port: 9090}
         reachable: false
+    traffic:
+      deny:
+        - to: {namespace: __NS__}
   - id: no-egress
     kind: probe
     title: All egress traffic except DNS is denied
@@ -71,6 +74,12 @@ checks:
       - from: {namespace: __NS__, pod: safe}
         to: {namespace: kube-system, selector: app=old-names, port: 53}
         reachable: false
+    traffic:
+      deny:
+        - from: {namespace: __NS__}
+      tolerate:
+        - to: {namespace: kube-system, pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: lookups
     kind: dns
     title: The Pods can resolve DNS names
@@ -83,13 +92,22 @@ checks:
       - {from: {namespace: __NS__, labels: {app: brand-new}}, name: kubernetes.default}
   - id: over-tcp
     kind: probe
-    title: DNS is also reachable over TCP
+    title: DNS over TCP and other namespaces are not blocked
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP breaks only some lookups.
     weight: 10
     kept: true
     tries:
       - from: {namespace: __NS__, pod: safe}
         to: {host: kube-dns.kube-system, port: 53}
+    traffic:
+      allow:
+        - from: {namespace: __NS__}
+          to: {namespace: kube-system, pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
+      keep: [{}]
+      tolerate:
+        - from: {namespace: __NS__}
+        - to: {namespace: __NS__}
   - id: two
     kind: object
     title: Both NetworkPolicies exist and select all Pods

@@ -65,6 +65,15 @@ checks:
         reachable: false
       - from: {namespace: __NS__, labels: {app: __APP__, age: new}}
         to: {host: __NET__.250, port: 443}
+    traffic:
+      allow:
+        - from: {namespace: __NS__, pods: app=__APP__}
+          to: {cidr: __NET__.0/24, except: [__NET__.__BAD__/32]}
+          ports: [443]
+      deny:
+        - from: {namespace: __NS__, pods: app=__APP__}
+      tolerate:
+        - to: {namespaces: kubernetes.io/metadata.name}
   - id: cluster
     kind: probe
     title: Other destinations in the cluster are blocked
@@ -80,6 +89,13 @@ checks:
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: kube-system, selector: k8s-app=kube-dns, port: 9153}
         reachable: false
+    traffic:
+      deny:
+        - from: {namespace: __NS__, pods: app=__APP__}
+          to: {namespaces: kubernetes.io/metadata.name}
+      tolerate:
+        - to: {pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: names
     kind: dns
     title: The Pods can resolve DNS names
@@ -97,6 +113,11 @@ checks:
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: kube-dns.kube-system, port: 53}
+    traffic:
+      allow:
+        - from: {namespace: __NS__, pods: app=__APP__}
+          to: {namespace: kube-system, pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: ingress
     kind: probe
     title: Ingress traffic and other Pods are not affected
@@ -110,6 +131,10 @@ checks:
         to: {namespace: __NS__, selector: app=__APP__, port: 8080}
       - from: {namespace: __NS__, pod: neighbour}
         to: {host: 8.8.8.8, port: 443}
+    traffic:
+      keep: [{}]
+      tolerate:
+        - from: {namespace: __NS__, pods: app=__APP__}
   - id: policy
     kind: object
     title: NetworkPolicy __POLICY__ restricts egress

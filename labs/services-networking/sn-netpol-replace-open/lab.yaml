@@ -62,6 +62,19 @@ checks:
       - from: {namespace: scratch, labels: {app: backup}}
         to: {namespace: clinic, selector: app=charts, port: 8080}
         reachable: false
+    traffic:
+      allow:
+        - from: {namespace: offsite, pods: app=backup}
+          to: {namespace: clinic, pods: app=charts}
+          ports: [8080]
+      deny:
+        - to: {namespace: clinic, pods: app=charts}
+          ports: [8080]
+      keep: [{}]
+      tolerate:
+        - from: {pods: app=__NARROWAPP__}
+          to: {namespace: clinic, pods: app=charts}
+          ports: [8080]
   - id: draft
     kind: object
     title: Only the least permissive working draft is applied
@@ -74,7 +87,7 @@ checks:
         expect: exactly one new NetworkPolicy, from the least permissive draft that works
   - id: deny
     kind: unchanged
-    title: The default deny policy is unchanged
+    title: The default deny policy and the labels are unchanged
     why: Pods that no policy selects accept all traffic.
     weight: 5
     resource: networkpolicies.networking.k8s.io
@@ -82,6 +95,9 @@ checks:
     name: default-deny
     allowRecreate: true
     fields: [spec]
+    objects:
+      - {resource: namespaces, fields: [metadata.labels], allowDelete: true}
+      - {resource: pods, fields: [metadata.labels], allowDelete: true, allowRecreate: true}
   - id: monitoring
     kind: unchanged
     title: The policy for metrics is unchanged

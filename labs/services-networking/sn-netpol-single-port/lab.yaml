@@ -50,6 +50,14 @@ checks:
       - from: {namespace: default, labels: {job: __CLIENT__}}
         to: {namespace: __NS__, selector: job=shelf, port: __PORT__}
         reachable: false
+    traffic:
+      allow:
+        - from: {namespace: __NS__, pods: job=__CLIENT__}
+          to: {namespace: __NS__, pods: job=shelf}
+          ports: [__PORT__]
+      deny:
+        - to: {namespace: __NS__, pods: job=shelf}
+          ports: [__PORT__]
   - id: other-ports
     kind: probe
     title: Other ports are blocked
@@ -62,6 +70,11 @@ checks:
       - from: {namespace: __NS__, pod: waiter}
         to: {namespace: __NS__, selector: job=shelf, port: 9100}
         reachable: false
+    traffic:
+      deny:
+        - to: {namespace: __NS__, pods: job=shelf}
+      tolerate:
+        - ports: [__PORT__]
   - id: others
     kind: probe
     title: Egress and other Pods are not affected
@@ -75,6 +88,10 @@ checks:
         to: {namespace: __NS__, selector: job=waiter, port: 8080}
       - from: {namespace: __NS__, selector: job=shelf}
         to: {namespace: __NS__, selector: job=waiter, port: 8080}
+    traffic:
+      keep: [{}]
+      tolerate:
+        - to: {namespace: __NS__, pods: job=shelf}
   - id: policy
     kind: object
     title: NetworkPolicy __POLICY__ selects the shelf Pods

@@ -49,12 +49,17 @@ checks:
       - {from: {namespace: __NS__, labels: {app: new-pod}}, name: __SERVICE__.__MINE__}
   - id: over-tcp
     kind: probe
-    title: DNS is reachable over TCP
+    title: DNS is reachable over UDP and TCP
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP causes intermittent failures.
     weight: 10
     tries:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: kube-dns.kube-system, port: 53}
+    traffic:
+      allow:
+        - from: {namespace: __NS__}
+          to: {namespace: kube-system, pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: works
     kind: probe
     title: The request from __APP__ succeeds
@@ -91,6 +96,17 @@ checks:
       - from: {namespace: default, labels: {app: outsider}}
         to: {namespace: __NS__, selector: app=__APP__, port: 8080}
         reachable: false
+    traffic:
+      deny:
+        - from: {namespace: __NS__}
+        - to: {namespace: __NS__}
+      tolerate:
+        - from: {namespace: __NS__}
+          to: {namespace: __MINE__, pods: app=__SERVICE__}
+          ports: [8080]
+        - from: {namespace: __NS__}
+          to: {pods: k8s-app=kube-dns}
+          ports: [UDP/53, TCP/53]
   - id: closed-kept
     kind: unchanged
     title: The NetworkPolicy closed is unchanged

@@ -1,0 +1,28 @@
+# Keeps the port from the documentation's example.
+kubectl apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: __POLICY__
+  namespace: __NS__
+spec:
+  podSelector:
+    matchLabels: {app: __APP__}
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - ipBlock:
+            cidr: __NET__.0/24
+            except: [__NET__.__BAD__/32]
+      ports:
+        - {protocol: TCP, port: 443}
+    - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+          podSelector:
+            matchLabels: {k8s-app: kube-dns}
+      ports:
+        - {protocol: UDP, port: 53}
+        - {protocol: TCP, port: 53}
+EOF
+kubectl patch networkpolicy __POLICY__ -n __NS__ --type=json -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":5978}}]'

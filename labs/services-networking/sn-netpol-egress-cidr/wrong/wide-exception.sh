@@ -1,0 +1,27 @@
+# Excludes a neighboring address too.
+kubectl apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: __POLICY__
+  namespace: __NS__
+spec:
+  podSelector:
+    matchLabels: {app: __APP__}
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - ipBlock:
+            cidr: __NET__.0/24
+            except: [__NET__.__BAD__/32, __NET__.200/32]
+      ports:
+        - {protocol: TCP, port: 443}
+    - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+          podSelector:
+            matchLabels: {k8s-app: kube-dns}
+      ports:
+        - {protocol: UDP, port: 53}
+        - {protocol: TCP, port: 53}
+EOF

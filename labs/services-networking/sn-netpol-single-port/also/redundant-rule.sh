@@ -1,0 +1,19 @@
+# Adds a rule that allows nothing new.
+kubectl apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: __POLICY__
+  namespace: __NS__
+spec:
+  podSelector:
+    matchLabels: {job: shelf}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {job: __CLIENT__}
+      ports:
+        - {protocol: TCP, port: __PORT__}
+EOF
+kubectl patch networkpolicy __POLICY__ -n __NS__ --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"podSelector":{"matchLabels":{"job":"__CLIENT__","shift":"day"}}}],"ports":[{"port":__PORT__,"endPort":__PORT__}]}}]'
