@@ -105,7 +105,7 @@ checks:
           to: {namespace: __MINE__, pods: app=__SERVICE__}
           ports: [8080]
         - from: {namespace: __NS__}
-          to: {pods: k8s-app=kube-dns}
+          to: {namespace: kube-system, pods: k8s-app=kube-dns}
           ports: [UDP/53, TCP/53]
   - id: closed-kept
     kind: unchanged

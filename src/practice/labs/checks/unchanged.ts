@@ -124,7 +124,8 @@ export const unchanged: CheckKind<UnchangedSpec> = {
     objects: selectionsField,
   },
   required: [],
-  validate: ({ objects = [] }) => validateSelections(objects),
+  validate: ({ resource, path, objects }) =>
+    (resource ?? path ?? objects) ? validateSelections(objects ?? []) : ['resource, path or objects is missing'],
   baseline: ({ objects }, world) => objects && recordSelections(objects, world),
   expressions: ({ condition }) => (condition ? [condition.that] : []),
   variables: () => ['old', 'object'],

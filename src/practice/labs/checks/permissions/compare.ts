@@ -108,7 +108,7 @@ function checkLosses({ spec, current, start, possible }: Comparison): Finding | 
   const loss = findExcess(listGrants(start), [...listGrants(current), ...permitted], possible);
   return (
     loss && {
-      expected: `all ${permitted.length > 0 ? 'other' : 'existing'} permissions are kept`,
+      expected: `all ${spec.mayLose.length > 0 ? 'other' : 'existing'} permissions are kept`,
       found: `${describeSubject(loss.subject)} can no longer ${describeRequest(loss.request)}`,
       slip: 'changed',
     }

@@ -100,6 +100,7 @@ it("covers only the lab's objects on a real cluster, and nothing without a basel
 });
 
 it('rejects a selection without a scope or with an invalid selector', () => {
+  expect(errorsOf('unchanged', {})).toEqual(['resource, path or objects is missing']);
   expect(errorsOf('unchanged', { objects: [{ selector: 'a in' }] })).toEqual([
     'a selection needs a resource or a namespace',
     '"a in" is not a label selector',
