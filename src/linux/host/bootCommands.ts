@@ -36,7 +36,7 @@ function expandScript(host: HostState, script: string, depth = 0): string[][] {
  */
 function cronCommands(host: HostState): string[] {
   const entries = (path: string, pattern: RegExp): string[] =>
-    [...(readFile(host, path) ?? '').matchAll(pattern)].map(([, command]) => command as string);
+    [...(readFile(host, path) ?? '').matchAll(pattern)].flatMap((match) => match.slice(1, 2));
   const system = [
     '/etc/crontab',
     ...(listDirectory(host, '/etc/cron.d') ?? [])

@@ -1,5 +1,6 @@
 // A host's filesystem: the host's files overlaid on the shared base image. Paths are absolute and normalized, and
 // parent directories exist implicitly.
+import { textBefore } from '#lib/strings.ts';
 import { baseFileAt, listBasePathsBelow, listBaseDirectory, removeBaseFile } from './disk/index.ts';
 import type { HostFile, HostState } from './state.ts';
 
@@ -56,7 +57,7 @@ export function listDirectory(host: HostState, path: string): string[] | undefin
   const names = new Set<string>(listBaseDirectory(host, path));
   for (const other in host.files)
     if (other.startsWith(prefix) && other.length > prefix.length)
-      names.add(other.slice(prefix.length).split('/')[0] as string);
+      names.add(textBefore(other.slice(prefix.length), '/'));
   return names.size || fileAt(host, path)?.directory ? [...names].sort() : undefined;
 }
 

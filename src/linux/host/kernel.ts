@@ -41,7 +41,7 @@ function listConfigFiles(host: HostState, directories: readonly string[]): strin
   for (const directory of [...directories].reverse())
     for (const name of listDirectory(host, directory) ?? [])
       if (name.endsWith('.conf')) paths.set(name, `${directory}/${name}`);
-  return [...paths.keys()].sort().map((name) => paths.get(name) as string);
+  return [...paths].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
 }
 
 const linesOf = (text: string | undefined, comments: RegExp): string[] =>
@@ -76,8 +76,8 @@ export const listSysctlFiles = (host: HostState): string[] =>
 
 export const parseSysctlFile = (text: string | undefined): { name: string; value: string }[] =>
   linesOf(text, /^[#;]/).flatMap((line) => {
-    const [, name, value] = /^-?([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
-    return name === undefined ? [] : [{ name: normalizeSysctlName(name), value: (value as string).trim() }];
+    const [, name, value = ''] = /^-?([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
+    return name === undefined ? [] : [{ name: normalizeSysctlName(name), value: value.trim() }];
   });
 
 /** Returns false if the parameter does not exist, for example because its module is not loaded. */

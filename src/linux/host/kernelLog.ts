@@ -84,7 +84,7 @@ export function logOomKill(host: HostState, run: ContainerRun, at: Instant): voi
     '[  pid  ]   uid  tgid total_vm      rss pgtables_bytes swapents oom_score_adj name',
     ...victims.map(row),
     `oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=${group.split('/').at(-1)},mems_allowed=0,oom_memcg=${group},task_memcg=${group},task=${comm},pid=${pid},uid=${uid}`,
-    ends[0] as string,
+    ...ends.slice(0, 1),
     `Tasks in ${group} are going to be killed due to memory.oom.group set`,
     ...ends,
   ]);

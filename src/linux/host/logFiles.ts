@@ -72,7 +72,11 @@ export function appendLog(
     before = { at, nanoseconds: before.at === at ? Math.min(before.nanoseconds + step, 999_999) : step * 5 };
     const stamp = formatLogTimestamp(at, before.nanoseconds);
     const parts =
-      text.length > maxLineLength ? (text.match(new RegExp(`[\\s\\S]{1,${maxLineLength}}`, 'g')) as string[]) : [text];
+      text.length > maxLineLength
+        ? Array.from({ length: Math.ceil(text.length / maxLineLength) }, (_, i) =>
+            text.slice(i * maxLineLength, (i + 1) * maxLineLength),
+          )
+        : [text];
     return parts.map((part, i) => `${stamp} ${stream} ${i < parts.length - 1 ? 'P' : 'F'} ${part}\n`).join('');
   });
   // Skip the lines of a large batch that repeated rotation would discard anyway.

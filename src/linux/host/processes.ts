@@ -1,4 +1,5 @@
 // A host's process table, combining the processes started by systemd, the container runtime and the user.
+import { textAfterLast } from '#lib/strings.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { fallbackPidOf, fallbackRuntimePidOf } from './pids.ts';
 import { findRunOfProgram } from './runIndex.ts';
@@ -80,7 +81,7 @@ const maxCommLength = 15;
 export function commOf([path = '']: readonly string[]): string {
   if (path === '/sbin/init') return 'systemd';
   const [first = ''] = path.split(/[: ]/);
-  return (first.split('/').at(-1) as string).replace(/^-/, '').slice(0, maxCommLength);
+  return textAfterLast(first, '/').replace(/^-/, '').slice(0, maxCommLength);
 }
 
 /** Programs that start as root and then switch to another user. */

@@ -167,7 +167,7 @@ export interface ContainerRun {
    * How far the program has been simulated, and the data needed to replay it to that point. Managed by the `containers`
    * module.
    */
-  past?: { until: Instant; read?: Record<string, string | null> };
+  past?: { until: Instant; read?: Record<string, string | null>; readAt?: Instant; renewedAt?: Instant };
   /** A signal that was or will be delivered and that the program handles itself. */
   signal?: { at: Instant; name: string };
   /** Log lines that incoming requests have produced since then. */

@@ -231,7 +231,7 @@ export function unitNames(host: HostState): string[] {
   const names = new Set<string>();
   for (const path of Object.keys(host.files)) {
     const [, directory, name] = /^(.*)\/([^/]+\.service)$/.exec(path) ?? [];
-    if (directory !== undefined && unitSearchPath.includes(directory)) names.add(name as string);
+    if (directory && name && unitSearchPath.includes(directory)) names.add(name);
   }
   return [...names].sort();
 }

@@ -52,8 +52,9 @@ class ArithmeticParser {
           `${text.trim()}: syntax error: invalid arithmetic operator (error token is "${text.slice(from).trim()}")`,
         );
       }
-      this.tokens.push(found[1] as string);
-      this.offsets.push(token.lastIndex - (found[1] as string).length);
+      const word = found[0].trimStart();
+      this.tokens.push(word);
+      this.offsets.push(token.lastIndex - word.length);
     }
   }
 

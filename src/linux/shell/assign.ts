@@ -10,12 +10,12 @@ import type { ShellProgram } from './tasks.ts';
 
 /** Parses a `[key]=value` element of an array literal. */
 function parseKeyedElement(text: string): { key: string; value: Word | undefined } | undefined {
-  const found = /^\[((?:[^\]"']|"[^"]*"|'[^']*')+)\]=([\s\S]*)$/.exec(text);
-  if (!found) return undefined;
-  const command = parse(`x ${found[2]}`).commands[0]?.command;
+  const [, key, assigned] = /^\[((?:[^\]"']|"[^"]*"|'[^']*')+)\]=([\s\S]*)$/.exec(text) ?? [];
+  if (key === undefined) return undefined;
+  const command = parse(`x ${assigned}`).commands[0]?.command;
   const value =
     command?.type === 'Command' ? command.suffix.find((part): part is Word => part.type === 'Word') : undefined;
-  return { key: (found[1] as string).replace(/^["']|["']$/g, ''), value };
+  return { key: key.replace(/^["']|["']$/g, ''), value };
 }
 
 type Element = { key: string; value: string } | { value: string };

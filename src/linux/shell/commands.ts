@@ -121,7 +121,7 @@ export class SimpleCommandRunner {
     const { shell } = this;
     const argv: string[] = node.name ? yield* expandWord(shell, node.name) : [];
     const declared: ExpandedAssignment[] = [];
-    const declares = declarationBuiltins.includes(argv[0] as string);
+    const declares = argv[0] !== undefined && declarationBuiltins.includes(argv[0]);
     for (const argument of node.args) {
       if (argument.type === 'Assignment') {
         if (declares) declared.push(yield* expandAssignment(shell, argument, true));

@@ -29,10 +29,10 @@ export function expandEscapes(text: string, octal: RegExp = /^[0-7]{1,3}/): { te
       out += String.fromCharCode(Number.parseInt(number, 8));
       i += number.length;
     } else if (hex) {
-      out += String.fromCodePoint(Number.parseInt((hex[1] ?? hex[2] ?? hex[3]) as string, 16));
+      out += String.fromCodePoint(Number.parseInt(hex.slice(1, 4).join(''), 16));
       i += hex[0].length;
-    } else if (escapes[rest[0] as string] !== undefined) {
-      out += escapes[rest[0] as string];
+    } else if (escapes[rest.charAt(0)] !== undefined) {
+      out += escapes[rest.charAt(0)];
       i += 1;
     } else out += '\\';
   }

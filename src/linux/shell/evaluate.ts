@@ -204,8 +204,8 @@ export class ShellEvaluator implements LoopEvaluator {
     const { shell } = this;
     const began = shell.machine.now();
     const statuses =
-      commands.length === 1
-        ? [yield* this.command(commands[0] as PipelineNode, io)]
+      commands.length === 1 && commands[0]
+        ? [yield* this.command(commands[0], io)]
         : yield* this.stages(commands, operators, io);
     shell.pipeStatus = statuses;
     const status = (shell.options.has('pipefail') ? statuses.findLast((one) => one !== 0) : statuses.at(-1)) ?? 0;

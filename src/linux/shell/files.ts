@@ -1,4 +1,5 @@
 // A host's filesystem as accessed by one user, with permission checks.
+import { textBefore } from '#lib/strings.ts';
 import {
   baseFileAt,
   listBasePathsBelow,
@@ -93,7 +94,7 @@ export class HostFiles implements ShellFileSystem {
     const names = new Set<string>();
     for (const other in this.host.files)
       if (other.startsWith(prefix) && other.length > prefix.length)
-        names.add(other.slice(prefix.length).split('/', 1)[0] as string);
+        names.add(textBefore(other.slice(prefix.length), '/'));
     for (const name of [
       ...listBaseDirectory(this.host, real),
       ...(real.startsWith('/proc') ? listProcDirectory(this.proc(), real) : []),
@@ -214,8 +215,9 @@ export class HostFiles implements ShellFileSystem {
 
   touch(path: string, at = this.now()): void {
     const real = this.real(path);
-    if (real === undefined || !this.entry(real)) this.write(path, '');
-    else this.host.files[real] = { ...(this.entry(real) as HostFile), at };
+    const file = real === undefined ? undefined : this.entry(real);
+    if (real === undefined || !file) this.write(path, '');
+    else this.host.files[real] = { ...file, at };
   }
 
   allows(path: string, access: 'r' | 'w' | 'x'): boolean {
@@ -280,7 +282,7 @@ export class HostFiles implements ShellFileSystem {
     const { programs } = this.options;
     if (!programs || this.host.gone?.includes(path)) return undefined;
     if (binSymlinks[path] !== undefined) return { text: '', mode: 0o777, owner: 'root', link: binSymlinks[path] };
-    return binDirectories.includes(path as '/usr/bin')
+    return binDirectories.some((directory) => directory === path)
       ? this.implied(path)
       : programFile(path, (name) => programs.has(name));
   }
@@ -290,7 +292,7 @@ export class HostFiles implements ShellFileSystem {
     if (!programs) return [];
     if (directory === '/') return Object.keys(binSymlinks).map((path) => path.slice(1));
     if (directory === '/usr') return binDirectories.map((path) => path.slice(5));
-    return binDirectories.includes(directory as '/usr/bin') ? listProgramsIn(directory, [...programs.keys()]) : [];
+    return binDirectories.some((each) => each === directory) ? listProgramsIn(directory, [...programs.keys()]) : [];
   }
 
   private implied(path: string): HostFile {

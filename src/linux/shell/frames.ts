@@ -133,7 +133,10 @@ export function* runInFrame(
   const { calls, traps } = shell;
   if (calls.length >= maxCallDepth) throw new KilledBySignal('SEGV');
   const hidden = frame.isFunction
-    ? uninheritedTraps(shell).flatMap((name) => (traps.has(name) ? [[name, traps.get(name) as string] as const] : []))
+    ? uninheritedTraps(shell).flatMap((name) => {
+        const action = traps.get(name);
+        return action === undefined ? [] : [[name, action] as const];
+      })
     : [];
   for (const [name] of hidden) traps.delete(name);
   shell.calls = [frame, ...calls];

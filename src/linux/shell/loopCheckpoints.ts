@@ -2,7 +2,7 @@
 // that ran before, so the script can resume from its latest checkpoint.
 import type { CompoundCommand, ParsedScript } from 'unbash';
 import type { Shell } from './types.ts';
-import type { ShellValue, ShellVariable } from './variables.ts';
+import type { ShellVariable } from './variables.ts';
 import type { LoopCheckpoint, ResumableLoop, SerializedVariable } from './checkpointTypes.ts';
 
 const serializeVariable = ({ value, ...marks }: ShellVariable): SerializedVariable => ({
@@ -11,7 +11,7 @@ const serializeVariable = ({ value, ...marks }: ShellVariable): SerializedVariab
 });
 const deserializeVariable = ({ value, map, ...marks }: SerializedVariable): ShellVariable => ({
   ...marks,
-  value: (map ? new Map(map) : value) as ShellValue | undefined,
+  value: map ? new Map(map) : value,
 });
 
 function changedVariables({ variables, initialEnvironment: environment }: Shell): LoopCheckpoint['variables'] {

@@ -1,4 +1,5 @@
 // The network as seen by programs on a host or in a container: interfaces, name resolution and connections.
+import { textBefore } from '#lib/strings.ts';
 import type { Connection } from '#lib/wire/index.ts';
 import type { CommandCall } from './machine.ts';
 import type { ConnectResult } from './networkTypes.ts';
@@ -22,4 +23,4 @@ export const networkEnvironmentOf = ({ shell }: Pick<CommandCall, 'shell'>): Net
 
 /** The IP addresses of the interfaces, as printed by `hostname -I`. */
 export const interfaceAddressesOf = (network: NetworkEnvironment): string[] =>
-  network.links().flatMap(({ inet }) => (inet === undefined ? [] : [inet.split('/')[0] as string]));
+  network.links().flatMap(({ inet }) => (inet === undefined ? [] : [textBefore(inet, '/')]));

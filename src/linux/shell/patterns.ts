@@ -81,7 +81,7 @@ function translateExtglob(operator: string, body: string, path: boolean): string
 function globToRegexSource(pattern: string, path = false): string {
   let out = '';
   for (let at = 0; at < pattern.length; at += 1) {
-    const char = pattern[at] as string;
+    const char = pattern.charAt(at);
     if ('?*+@!'.includes(char) && pattern[at + 1] === '(') {
       const end = groupEnd(pattern, at + 1);
       if (end > 0) {
@@ -311,7 +311,7 @@ function findBraceExpression(text: string): { from: number; to: number; pieces: 
       at = end;
       if (part === '{') depth += 1;
       if (part === '}' && --depth === 0) {
-        const [low, high, by] = pieces.length === 1 ? (pieces[0] as string).split('..') : [];
+        const [low, high, by] = pieces.length === 1 ? pieces.flatMap((piece) => piece.split('..')) : [];
         const all =
           pieces.length > 1 ? pieces : low !== undefined && high !== undefined ? range(low, high, by) : undefined;
         if (all) return { from, to: at, pieces: all };

@@ -111,7 +111,7 @@ class SyntaxPrinter {
         // bash prints `elif` as an `if` nested in `else`.
         const [next, ...others] = node.elif;
         // biome-ignore lint/suspicious/noThenProperty: `then` is a field of the syntax tree
-        const rest = next && ({ ...node, clause: next.clause, then: next.then, elif: others } as typeof node);
+        const rest = next && { ...node, clause: next.clause, then: next.then, elif: others };
         const otherwise = rest
           ? `${indentation(level + 1)}${this.compound(rest, level + 1)};`
           : node.else && inner(node.else);

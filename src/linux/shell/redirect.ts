@@ -105,9 +105,9 @@ function allocateDescriptor(shell: Shell, name: string, descriptors: Map<number,
 
 function* expandTarget(shell: Shell, word: Word | undefined): ShellProgram<string> {
   if (!word) throw new RedirectionError("syntax error near unexpected token `newline'");
-  const words = yield* expandWord(shell, word);
-  if (words.length !== 1) throw new RedirectionError(`${word.text}: ambiguous redirect`);
-  return words[0] as string;
+  const [target, ...others] = yield* expandWord(shell, word);
+  if (target === undefined || others.length > 0) throw new RedirectionError(`${word.text}: ambiguous redirect`);
+  return target;
 }
 
 function duplicate(descriptors: Map<number, InputSource | OutputSink>, number: number, target: string): void {

@@ -17,7 +17,7 @@ export interface ResolverConfig {
 
 /** Without a nameserver line, the resolver queries localhost. */
 export function parseResolvConf(text = ''): ResolverConfig {
-  const servers = [...text.matchAll(/^nameserver\s+(\S+)/gm)].map((match) => match[1] as string);
+  const servers = [...text.matchAll(/^nameserver\s+(\S+)/gm)].flatMap((match) => match.slice(1));
   const search = (/^search\s+(.*)$/m.exec(text)?.[1] ?? '')
     .split(/\s+/)
     .filter((domain) => domain !== '' && domain !== '.');

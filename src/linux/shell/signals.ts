@@ -35,8 +35,9 @@ export function signalName(text: string | number): string | undefined {
 /** Extracts a signal option such as `-9`, `-HUP` or `-SIGTERM`, and returns it with the remaining arguments. */
 export function extractSignalOption(args: readonly string[]): { signal: string | undefined; rest: string[] } {
   const at = args.findIndex((arg) => /^-(\d+|(SIG)?[A-Z]{2,}\d?)$/.test(arg));
+  const option = args[at];
   return {
-    signal: at < 0 ? undefined : signalName((args[at] as string).slice(1)),
+    signal: option === undefined ? undefined : signalName(option.slice(1)),
     rest: args.filter((_, i) => i !== at),
   };
 }

@@ -5,7 +5,7 @@ import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/ind
 import type { EditorResult, Program } from '#lib/sim/index.ts';
 import { type CommandCall, type ShellCommand, readAll, readLine, type ShellProgram } from '#linux/shell/index.ts';
 import { editOnHost } from './editors.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 import { runSubprocessOnHost } from './subprocess.ts';
 import { kubectlVersionOf } from '#linux/host/index.ts';
 
@@ -16,7 +16,7 @@ export const helm: ShellCommand = (call) => runApiClient(call, runHelm, '/usr/bi
 
 function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<number> {
   const { shell, out } = call;
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const own = createKubectlEnvironment(call);
   const environment: KubectlEnvironment = {
     ...own,

@@ -7,13 +7,13 @@ import {
   runProgram,
   type ShellProgram,
 } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 const sigtermExitStatus = 143;
 
 /** Listens on a port until the process is killed. */
 export function* listenUntilKilled(call: CommandCall, port: number): ShellProgram<number> {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   const { host, user } = machine;
   if (
     processesOf(host, machine.now()).some(({ sockets }) =>
@@ -42,7 +42,7 @@ export const setsid: ShellCommand = function* (call) {
     call.err.push(`setsid: no command specified\nTry 'setsid --help' for more information.\n`);
     return 1;
   }
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   const count = (): number => machine.host.left?.length ?? 0;
   const before = count();
   const program = runProgram(call, words);

@@ -7,6 +7,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import type {
+  CommandCall,
   ShellFileSystem,
   ShellMachine,
   FileSystemUser,
@@ -131,4 +132,12 @@ export function buildLoginEnvironment(machine: HostMachine): Record<string, stri
     PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
     PWD: home,
   };
+}
+
+const isHostMachine = (machine: ShellMachine): machine is HostMachine => 'isNode' in machine;
+
+/** Returns the host on which a command runs. Throws in a container, where no host command is installed. */
+export function machineOf({ shell: { machine } }: Pick<CommandCall, 'shell'>): HostMachine {
+  if (!isHostMachine(machine)) throw new TypeError('A host command was run outside a host');
+  return machine;
 }

@@ -14,12 +14,10 @@ import {
 } from '../runtime/index.ts';
 import { isActive } from '#linux/host/index.ts';
 import { type CommandCall, readAll, readLine, type ShellProgram } from '#linux/shell/index.ts';
-import type { HostMachine, HostContainerRuntime, ContainerInput } from './commandEnvironment.ts';
+import { type HostMachine, type HostContainerRuntime, type ContainerInput, machineOf } from './commandEnvironment.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from './urfave/index.ts';
 
 export const containerdSocketPath = '/run/containerd/containerd.sock';
-
-export const machineOf = ({ shell }: CommandCall): HostMachine => shell.machine as HostMachine;
 
 /**
  * The systemd units that must be active for each socket to accept connections. cri-dockerd implements CRI for Docker.

@@ -1,8 +1,8 @@
 // The containerd command as run from a shell, mainly to print its configuration.
+import { machineOf } from './commandEnvironment.ts';
 import { getOwn } from '#lib/json.ts';
 import { renderDefaultContainerdConfig } from '../runtime/index.ts';
 import { type CommandCall, type ShellCommand, syncCommand } from '#linux/shell/index.ts';
-import { machineOf } from './containerdClient.ts';
 
 const usage =
   'NAME:\n   containerd config - Information on the containerd config\n\nUSAGE:\n   containerd config [command [command options]]\n\nCOMMANDS:\n   default  See the output of the default config\n   dump     See the output of the final main config with imported in subconfig files\n';

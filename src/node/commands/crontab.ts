@@ -9,7 +9,7 @@ import {
   type ShellProgram,
   defineTool,
 } from '#linux/shell/index.ts';
-import { type HostMachine, loginUsers } from './commandEnvironment.ts';
+import { loginUsers, machineOf } from './commandEnvironment.ts';
 
 const fields = ['minute', 'hour', 'day-of-month', 'month', 'day-of-week'];
 const limits = [59, 23, 31, 12, 7];
@@ -38,7 +38,7 @@ function invalidField(line: string): string | undefined {
 }
 
 function install(call: CommandCall, path: string, user: string, text: string, source: string): number {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   for (const [i, line] of text.split('\n').entries()) {
     const field = invalidField(line);
     if (field) return fail(call, `"${source}":${i}: bad ${field}\nerrors in crontab file, can't install.`);
@@ -48,7 +48,7 @@ function install(call: CommandCall, path: string, user: string, text: string, so
 }
 
 function* edit(call: CommandCall, path: string, user: string): ShellProgram<number> {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   const saved = readFile(machine.host, path);
   const before = saved ?? '# m h  dom mon dow   command\n';
   const copy = `/tmp/crontab.${machine.user}`;
@@ -63,7 +63,7 @@ function* edit(call: CommandCall, path: string, user: string): ShellProgram<numb
 }
 
 export const crontab: ShellCommand = defineTool(['u=', 'l', 'r', 'e'], function* (call, options) {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   const user = options.value('u') ?? machine.user;
   if (user !== machine.user && machine.user !== 'root') return fail(call, 'must be privileged to use -u');
   if (!loginUsers.includes(user)) return fail(call, `crontab:  user \`${user}' unknown`);

@@ -2,7 +2,7 @@
 // there are none.
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type CommandCall, type ShellCommand, syncCommand } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { type HostMachine, machineOf } from './commandEnvironment.ts';
 
 const socket = 'unix:///var/run/docker.sock';
 
@@ -42,7 +42,7 @@ function outputOf({ args }: CommandCall, machine: HostMachine): { client: string
 
 export const docker: ShellCommand = syncCommand((call) => {
   const { args, out, err, shell } = call;
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   if (args[0] === '--version' || args[0] === '-v') {
     const version = versionOf(machine);
     out.push(`Docker version ${version}, build ${machine.host.packages?.['docker-ce-cli'] ? 'f52814d' : '297e128'}\n`);

@@ -9,7 +9,6 @@ import {
   type ShellProgram,
   write,
 } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
 
 const printError = ({ err, name }: CommandCall, text: string): number => {
   err.push(`${name}: ${text}\n`);
@@ -51,7 +50,7 @@ export function* editOnHost(call: CommandCall, wait: EditorWait): ShellProgram<E
   const { files } = shell.machine;
   const words = wait.command.split(/\s+/).filter((word) => word !== '');
   if (typeof findProgram(shell, words[0] ?? 'vi') !== 'function') return (yield wait) as EditorResult;
-  let mark = (shell.machine as HostMachine).now() % 1e10;
+  let mark = shell.machine.now() % 1e10;
   while (files.stat(`/tmp/${wait.prefix}${mark}${wait.extension}`)) mark += 1;
   const path = `/tmp/${wait.prefix}${mark}${wait.extension}`;
   files.write(path, wait.text);

@@ -2,10 +2,10 @@
 import { readFile } from '#linux/host/index.ts';
 import { type CommandCall, printToolError, type ToolOptions, defineSyncTool } from '#linux/shell/index.ts';
 import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 function formatStatus({ shell, env }: CommandCall): string {
-  const { host } = shell.machine as HostMachine;
+  const { host } = machineOf({ shell });
   const { facts } = host;
   const staticHostname = (readFile(host, '/etc/hostname') ?? '').trim();
   const system = /^PRETTY_NAME="?([^"\n]*)/m.exec(
@@ -30,7 +30,7 @@ function formatStatus({ shell, env }: CommandCall): string {
  * Only /etc/hostname can be changed, because the cluster and the simulation identify a host by its running hostname.
  */
 function setHostname(call: CommandCall, name: string, options: ToolOptions): number {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   if (machine.user !== 'root')
     return printSystemdError(call, 'Could not set hostname: Interactive authentication required.');
   if (!/^[a-z\d]([a-z\d.-]{0,62}[a-z\d])?$/i.test(name))

@@ -8,6 +8,7 @@ export const withImageNotice = (command: ShellCommand): ShellCommand =>
     const status = yield* command(call);
     if (status === 0 || !call.args.some((arg) => arg === 'pull' || arg === 'run')) return status;
     const image = call.args.find((arg) => explainMissingImage(arg) && 'error' in lookUpImage(arg));
-    if (image) call.err.push(explainMissingImage(image) as string);
+    const notice = image && explainMissingImage(image);
+    if (notice) call.err.push(notice);
     return status;
   };

@@ -55,7 +55,7 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   'apt-cache': aptCache,
   'apt-get': aptGet,
   'apt-mark': aptMark,
-  bash: createInteractiveBash(logins, tools.bash as ShellCommand),
+  bash: createInteractiveBash(logins, tools.bash),
   containerd,
   crictl: withImageNotice(crictl),
   crontab,

@@ -23,20 +23,21 @@ export function filterJournalEntries(
   { units = [], boot, kernel, since, until, priority, highestPriority = 0, grep, fields }: JournalFilter,
 ): JournalEntry[] {
   const patterns = units.map((unit) => compileGlob(unit));
-  return (host.journal ?? [])
-    .flatMap(linesOfEntry)
-    .filter(
-      (entry) =>
-        (units.length === 0 || patterns.some((pattern) => entry.unit !== undefined && pattern.test(entry.unit))) &&
-        (boot === undefined || entry.boot === boot) &&
-        (!kernel || entry.from === 'kernel') &&
-        (since === undefined || entry.at >= since) &&
-        (until === undefined || entry.at <= until) &&
-        (priority === undefined || (entry.priority ?? 6) <= priority) &&
-        (entry.priority ?? 6) >= highestPriority &&
-        [...(fields ?? [])].every(([name, values]) => values.includes(journalFieldsOf(host, entry)[name] as string)) &&
-        (grep === undefined || grep.test(entry.text)),
-    );
+  return (host.journal ?? []).flatMap(linesOfEntry).filter(
+    (entry) =>
+      (units.length === 0 || patterns.some((pattern) => entry.unit !== undefined && pattern.test(entry.unit))) &&
+      (boot === undefined || entry.boot === boot) &&
+      (!kernel || entry.from === 'kernel') &&
+      (since === undefined || entry.at >= since) &&
+      (until === undefined || entry.at <= until) &&
+      (priority === undefined || (entry.priority ?? 6) <= priority) &&
+      (entry.priority ?? 6) >= highestPriority &&
+      [...(fields ?? [])].every(([name, values]) => {
+        const value = journalFieldsOf(host, entry)[name];
+        return value !== undefined && values.includes(value);
+      }) &&
+      (grep === undefined || grep.test(entry.text)),
+  );
 }
 
 /** Returns an entry's journal fields, as printed by `-o json`. */

@@ -11,7 +11,7 @@ import {
 import { filterJournalEntries, type JournalFilter } from './journal.ts';
 import { formatEntry, outputFormats } from './journalFormats.ts';
 import { writeWithPager } from './editors.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 import { formatSystemdTimestamp, parseSystemdTimestamp } from './systemdTime.ts';
 
 const short: Readonly<Record<string, string>> = {
@@ -88,7 +88,7 @@ function parseArgs(args: readonly string[]): JournalctlArgs {
       continue;
     }
     for (let at = 1; at < arg.length; at += 1) {
-      const name = short[arg[at] as string];
+      const name = short[arg.charAt(at)];
       if (name === undefined) {
         parsedArgs.fault = `journalctl: invalid option -- '${arg[at]}'`;
         break;
@@ -193,7 +193,7 @@ function formatEntries(
 }
 
 function* follow(call: CommandCall, wanted: JournalFilter, options: JournalctlArgs['options']): ShellProgram<number> {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   let last = machine.host.journal?.at(-1);
   for (;;) {
     yield { for: 'change' };
@@ -229,7 +229,7 @@ function bootTable(host: HostState): string {
 }
 
 export const journalctl: ShellCommand = function* (call) {
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   const { host } = machine;
   const parsedArgs = parseArgs(call.args);
   const wanted = parsedArgs.fault ?? buildFilter(host, parsedArgs, machine.now());

@@ -12,10 +12,10 @@ import {
   unloadModule,
 } from '#linux/host/index.ts';
 import { type CommandCall, syncCommand } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { type HostMachine, machineOf } from './commandEnvironment.ts';
 
 export const kernelOf = ({ shell }: CommandCall): { machine: HostMachine; host: HostState; kernel: KernelState } => {
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const { host } = machine;
   host.kernel ??= { parameters: {}, modules: [], swaps: [] };
   return { machine, host, kernel: host.kernel };

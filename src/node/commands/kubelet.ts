@@ -2,7 +2,7 @@
 // systemd.
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { type ShellCommand, printToolError } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 import { installedVersionOf } from '#linux/host/index.ts';
 
 const help = `The kubelet is the primary "node agent" that runs on each
@@ -16,7 +16,7 @@ Usage:
 // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
 export const kubelet: ShellCommand = function* (call) {
   const { args, out, err, shell } = call;
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   // The kubelet is not installed on the user's workstation, which is not a node, or where its package was removed.
   if (machine.host === machine.environment.workstation() || (machine.host.packages && !machine.host.packages.kubelet)) {
     err.push(shell.formatError('kubelet: command not found'));

@@ -22,6 +22,7 @@ import {
   getUserAccount,
   hasLoginShell,
   loginUsers,
+  machineOf,
 } from './commandEnvironment.ts';
 import { startupScript } from './startupFiles.ts';
 
@@ -82,7 +83,7 @@ export function* connectOverSsh(
   user: string,
   port = '22',
 ): ShellProgram<HostMachine | undefined> {
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const [start] = machine.environment.hosts();
   const address = lookUpInHostsFile(machine, name) ?? name;
   const host = isLocalAddress(address, machine)
@@ -129,8 +130,9 @@ interface SshDestination {
 export function parseSshArguments(args: readonly string[]): SshDestination {
   const found: SshDestination = { flags: '', command: [] };
   let i = 0;
-  for (; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (!/^-./.test(arg)) {
       if (found.name !== undefined) break;
       const at = arg.lastIndexOf('@');
@@ -139,7 +141,7 @@ export function parseSshArguments(args: readonly string[]): SshDestination {
       continue;
     }
     for (let at = 1; at < arg.length; at += 1) {
-      const letter = arg[at] as string;
+      const letter = arg.charAt(at);
       if (!sshOptionLetters.valued.includes(letter)) {
         if (!sshOptionLetters.plain.includes(letter)) return { ...found, fault: `unknown option -- ${letter}` };
         found.flags += letter;
@@ -190,7 +192,7 @@ function* runSsh(call: CommandCall, logins: TerminalLogins): ShellProgram<number
   }
   const isShell = command.length === 0 && input.terminal && !flags.includes('T');
   // Another task's terminal starts as the user `candidate`.
-  const task = isShell && user !== 'root' ? taskOf(shell.machine as HostMachine, name) : undefined;
+  const task = isShell && user !== 'root' ? taskOf(machineOf({ shell }), name) : undefined;
   if (task !== undefined && logins.follow?.(task)) return 0;
   if (flags.includes('t') && !flags.includes('tt') && !input.terminal)
     err.push('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
@@ -274,7 +276,7 @@ function explainSudoRefusal({ host, files, user }: HostMachine, target: string):
 
 function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<number> {
   const { args, env, err, shell } = call;
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const { user, preservesEnvironment, isLogin, isShell, words } = parseSudoOptions(args);
   const refusal = explainSudoRefusal(machine, user);
   if (refusal !== undefined) {
@@ -337,7 +339,7 @@ export const su =
 /** root can become any user. Other users are prompted for a password, which always fails because no account has one. */
 function* switchUser(call: CommandCall, logins: TerminalLogins): ShellProgram<number> {
   const { args, out, err, input, shell } = call;
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const isLogin = args.some((arg) => ['-', '-l', '--login'].includes(arg));
   const at = args.findIndex((arg) => arg === '-c' || arg === '--command');
   const withShell = args.findIndex((arg) => arg === '-s' || arg === '--shell');
@@ -376,7 +378,7 @@ export const createInteractiveBash =
     return isPlain && input.terminal && shell.interactive
       ? enterNestedShell(() =>
           logins.enter(
-            (shell.machine as HostMachine).as(shell.machine.user),
+            machineOf({ shell }).as(shell.machine.user),
             shell.cwd,
             args.some((arg) => arg !== '-i'),
             env,

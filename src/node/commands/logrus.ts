@@ -1,6 +1,5 @@
 // Log output in logrus format: colored on a terminal, `key=value` pairs otherwise.
 import type { CommandCall } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
 
 type Level = 'info' | 'warning' | 'error' | 'fatal';
 
@@ -13,7 +12,7 @@ export function writeLogrusLine(
   message: string,
   fields: Readonly<Record<string, string>> = {},
 ): void {
-  const time = new Date((call.shell.machine as HostMachine).now()).toISOString().slice(0, 19);
+  const time = new Date(call.shell.machine.now()).toISOString().slice(0, 19);
   const more = (color: (name: string) => string): string =>
     Object.entries(fields)
       .map(([name, value]) => ` ${color(name)}=${quoteIfNeeded(value)}`)

@@ -1,11 +1,11 @@
 // reboot and shutdown -r: the host goes down immediately.
 import type { CommandCall, ShellCommand, ShellProgram } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 /** Reboots the host, which requires root. Returns the exit status. */
 // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
 export function* rebootHost({ shell, err }: CommandCall): ShellProgram<number> {
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   if (machine.user !== 'root') {
     err.push('Call to Reboot failed: Interactive authentication required.\n');
     return 1;

@@ -11,7 +11,7 @@ import {
   type ShellProgram,
   defineTool,
 } from '#linux/shell/index.ts';
-import { type HostMachine, getUserAccount } from './commandEnvironment.ts';
+import { type HostMachine, getUserAccount, machineOf } from './commandEnvironment.ts';
 import { connectOverSsh } from './logins.ts';
 
 /** A file operand as the user typed it, with its resolved host and path. */
@@ -47,7 +47,7 @@ function tryStat({ machine, path }: ScpLocation): FileInfo | undefined {
 
 /** Parses a local path or `[user@]host:path`. A colon after a slash is part of a file name. */
 function* resolveOperand(call: CommandCall, word: string): ShellProgram<ScpLocation | undefined> {
-  const here = call.shell.machine as HostMachine;
+  const here = machineOf(call);
   const [, target, named = ''] = /^([^/:]+):(.*)$/s.exec(word) ?? [];
   if (target === undefined) return { machine: here, remote: false, shown: word, path: call.shell.resolve(word) };
   const at = target.indexOf('@');

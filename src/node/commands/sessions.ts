@@ -8,7 +8,7 @@ import {
   systemOf,
   formatUptimeLine,
 } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 interface Session {
   user: string;
@@ -36,7 +36,7 @@ const line = (name: string, where: string, rest: string): string => `${name.padE
 export const who: ShellCommand = defineSyncTool(
   ['a|all', 'b|boot', 'H|heading', 'm', 'q|count', 'r|runlevel', 's|short', 'u|users'],
   (call, options) => {
-    const { host } = call.shell.machine as HostMachine;
+    const { host } = machineOf(call);
     const sessions = listSessions(call);
     if (options.has('q')) {
       call.out.push(`${sessions.map(({ user }) => user).join(' ')}\n# users=${sessions.length}\n`);
@@ -84,7 +84,7 @@ function formatEndAndDuration(from: number, until: number): string {
 export const last: ShellCommand = defineSyncTool(
   ['n|limit=', 'F|fulltimes', 'x|system', 'a|hostlast', 'i|ip', 'w|fullnames'],
   (call, options) => {
-    const { host } = call.shell.machine as HostMachine;
+    const { host } = machineOf(call);
     const { journal = [], facts, bootedAt } = host;
     const entry = (user: string, where: string, from: string, since: number, rest: string) => ({
       user,

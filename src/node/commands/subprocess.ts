@@ -1,14 +1,13 @@
 // Runs the external programs that a host command spawns, in a subshell of the calling shell and on the host's files.
 import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
 import { type CommandCall, findProgram, type ShellProgram } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
 
 function makeDirectories(
   { shell }: CommandCall,
   directories: NonNullable<ProgramWait['directories']>,
 ): { path: string; names: string[] }[] {
   const { files } = shell.machine;
-  const mark = (shell.machine as HostMachine).now() % 1e9;
+  const mark = shell.machine.now() % 1e9;
   return directories.map(({ prefix, files: texts }) => {
     const path = `/tmp/${prefix}${mark}`;
     if (!files.stat(path)) files.makeDirectory(path);

@@ -90,7 +90,7 @@ export function parseSystemdTimestamp(text: string, now: Instant): Instant | und
   if (word !== undefined) return word;
   const relative = /^(?:-\s*(.+)|(.+?)\s+ago)$/.exec(text.trim());
   if (relative) {
-    const span = parseTimespan((relative[1] ?? relative[2]) as string);
+    const span = parseTimespan(relative.slice(1).join(''));
     return span === undefined ? undefined : now - span;
   }
   const [, date, time] = /^(?:(\d{4}-\d\d-\d\d)[ T]?)?(\d\d:\d\d(?::\d\d)?)?(?:Z| UTC)?$/.exec(text.trim()) ?? [];

@@ -2,7 +2,7 @@
 import { getOwn } from '#lib/json.ts';
 import { type CommandCall, dateText, type ToolOptions, defineSyncTool } from '#linux/shell/index.ts';
 import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { type HostMachine, machineOf } from './commandEnvironment.ts';
 import { formatSystemdTimestamp, parseSystemdTimestamp } from './systemdTime.ts';
 
 const zones = '/usr/share/zoneinfo/';
@@ -71,7 +71,7 @@ const setVerbs: Readonly<Record<string, (call: CommandCall, machine: HostMachine
 export const timedatectl = defineSyncTool(
   ['no-pager', 'no-ask-password', 'adjust-system-clock', 'a|all', 'p|property=', 'value'],
   (call, options) => {
-    const machine = call.shell.machine as HostMachine;
+    const machine = machineOf(call);
     const [verb = 'status', word] = options.words;
     const change = getOwn(setVerbs, verb);
     if (change) {

@@ -1,7 +1,7 @@
 // traceroute: prints the hops on the route to an address.
 import { seededInt } from '#lib/sim/index.ts';
 import { findBestRoute, networkEnvironmentOf, defineTool } from '#linux/shell/index.ts';
-import type { HostMachine } from './commandEnvironment.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 /** The initial TTL of a packet. Each hop decrements it by one. */
 const ttl = 64;
@@ -22,7 +22,7 @@ export const traceroute = defineTool(
       );
       return 2;
     }
-    const machine = call.shell.machine as HostMachine;
+    const machine = machineOf(call);
     const maxHops = Number(options.value('m') ?? 30);
     const queries = Number(options.value('q') ?? 3);
     const echo = network.ping(address);

@@ -63,10 +63,10 @@ const withLast = (frames: readonly Frame[], change: Partial<Frame>): Frame[] => 
 ];
 
 export class Conversation {
-  private readonly effects = {
-    chunks: [] as ContainerOutputChunk[],
-    changes: [] as FileChange[],
-    signals: [] as SentSignal[],
+  private readonly effects: { chunks: ContainerOutputChunk[]; changes: FileChange[]; signals: SentSignal[] } = {
+    chunks: [],
+    changes: [],
+    signals: [],
   };
   private now: Instant;
 

@@ -1,4 +1,5 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
+import { textBefore } from '#lib/strings.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
@@ -75,7 +76,7 @@ const denied = (name: string): string =>
 
 /** The host that serves the registry of a fully qualified image name. */
 export function registryHostOf(name: string): string {
-  const host = name.split('/')[0] as string;
+  const host = textBefore(name, '/');
   return host === 'docker.io' ? 'registry-1.docker.io' : host;
 }
 
@@ -113,8 +114,8 @@ const publicHosts = [
 function findRepository(repository: string): ImageCatalogEntry | undefined {
   const [host = '', project, ...path] = repository.split('/');
   if (host in privateRegistries) return project ? getCatalog().get(`docker.io/library/${path.join('/')}`) : undefined;
-  const [mirror, original] = mirrors.find(([pattern]) => pattern.test(repository)) ?? [];
-  return getCatalog().get(repository) ?? (mirror && getCatalog().get(repository.replace(mirror, original as string)));
+  const mirror = mirrors.find(([pattern]) => pattern.test(repository));
+  return getCatalog().get(repository) ?? (mirror && getCatalog().get(repository.replace(mirror[0], mirror[1])));
 }
 
 const known = new Map<string, Image>();
@@ -141,7 +142,7 @@ export function getPullAuthError(
   { repository, name }: RegistryImage,
   logins: readonly RegistryCredentials[],
 ): string | undefined {
-  const host = repository.split('/')[0] as string;
+  const host = textBefore(repository, '/');
   const passwordOf = privateRegistries[host];
   if (!passwordOf) return undefined;
   const own = logins.filter(({ server }) => credentialsApplyTo(server, repository));
@@ -169,7 +170,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
   const { repository, tag, name } = reference;
   const known = findRepository(repository)?.repository;
   if (!known) {
-    const host = repository.split('/')[0] as string;
+    const host = textBefore(repository, '/');
     return {
       name,
       error:

@@ -36,13 +36,14 @@ function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
   const answers: unknown[] = [];
   const order: number[] = [];
   for (const answer of inputs) {
-    const last = order.length - 1;
-    if (answer === null && (order[last] ?? 0) < 0) order[last] = (order[last] as number) - 1;
+    const last = order.at(-1);
+    if (answer === null && last !== undefined && last < 0) order[order.length - 1] = last - 1;
     else if (answer === null) order.push(-1);
     else {
       const text = JSON.stringify(answer);
-      if (!places.has(text)) places.set(text, answers.push(answer) - 1);
-      order.push(places.get(text) as number);
+      const index = places.get(text) ?? answers.push(answer) - 1;
+      places.set(text, index);
+      order.push(index);
     }
   }
   return order.length > 0 ? { answers, order } : undefined;

@@ -1,4 +1,5 @@
 // Combines a container's start parameters with the files and programs of its image, and resolves the command to run.
+import { textAfterLast } from '#lib/strings.ts';
 import { getOwn } from '#lib/json.ts';
 import { hasTool, type Image, type ProgramFactory } from './images/image.ts';
 import { getImageFiles } from './images/rootfs.ts';
@@ -69,7 +70,7 @@ const isEntrypointScript = ({ entrypoint: [script = ''] = [] }: ImageContents, n
 /** Whether a name or path resolves to a built-in program of the image, a shell, a utility or a script file. */
 function hasProgram(image: ImageContents, name: string, file: (path: string) => string | undefined): boolean {
   if (findImageProgram(image, name) || findImageCommand(image, name) || isEntrypointScript(image, name)) return true;
-  const base = name.split('/').pop() as string;
+  const base = textAfterLast(name, '/');
   const isPath = name.includes('/');
   if (isPath ? file(name) !== undefined : file(`/usr/bin/${base}`) !== undefined) return true;
   if (image.system === 'scratch' || (isPath && !/^\/(usr\/)?(local\/)?s?bin\//.test(name))) return false;

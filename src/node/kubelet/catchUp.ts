@@ -42,7 +42,7 @@ function findLaggingRuns(sync: PodSyncContext): LaggingRun[] {
     if (!run || run.startedAt === 0) return [];
     const isLast = run.exit !== undefined && run.exit.at <= now;
     const until = isLast ? (run.exit?.at ?? now) : now;
-    const { readAt, read } = (run.past ?? {}) as Partial<ProgramReplayState>;
+    const { readAt, read }: Partial<ProgramReplayState> = run.past ?? {};
     const isUpToDate =
       run.past?.until === until && run.log !== undefined && !run.asked && (readAt === undefined || read !== undefined);
     return isUpToDate ? [] : [{ sync, container, run, until, isLast }];

@@ -51,9 +51,9 @@ function writeCertificate(host: HostState, certificate: string, key: string, now
 /** Writes the issued certificate and its key, and a kubeconfig that references them if none exists yet. */
 function installIssuedCertificate(host: HostState, issued: string, key: string, now: number): void {
   writeCertificate(host, Buffer.from(issued, 'base64').toString(), key, now);
-  const [kubeconfig, bootstrap] = ['kubeconfig', 'bootstrap-kubeconfig'].map(
-    (flag) => kubeletFlagsOf(host).get(flag) ?? '',
-  ) as [string, string];
+  const flags = kubeletFlagsOf(host);
+  const kubeconfig = flags.get('kubeconfig') ?? '';
+  const bootstrap = flags.get('bootstrap-kubeconfig') ?? '';
   if (readFile(host, kubeconfig)?.trim()) return;
   const { server, authority = '' } = currentIn(readFile(host, bootstrap) ?? '', (file) => readFile(host, file));
   const text = formatKubeconfig({

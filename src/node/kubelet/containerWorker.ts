@@ -35,7 +35,7 @@ const exitDetectionMs = 1_000;
 const configRetryMs = 12_000;
 
 export function advanceContainer(sync: PodSyncContext, container: Container): void {
-  const slot = getOwn(sync.record.containers, container.name) as ContainerSlot | undefined;
+  const slot = getOwn(sync.record.containers, container.name);
   if (!slot) {
     tryStartContainer(sync, container, newSlot(sync, container));
     return;

@@ -54,10 +54,9 @@ const formatDownwardMap = (map: Record<string, string> = {}): string =>
 
 /** A Pod field, formatted as in the downward API. */
 export function resolveFieldRef({ pod, spec, record, host }: PodSyncContext, path: string): string {
-  if (path === 'metadata.labels' || path === 'metadata.annotations')
-    return formatDownwardMap(pod.metadata[path.slice(9) as 'labels']);
-  const bracket = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path);
-  if (bracket) return getOwn(pod.metadata[bracket[1] as 'labels'], bracket[2] as string) ?? '';
+  const [, field, key] = /^metadata\.(labels|annotations)(?:\['(.*)'\])?$/.exec(path) ?? [];
+  if (field === 'labels' || field === 'annotations')
+    return key === undefined ? formatDownwardMap(pod.metadata[field]) : (getOwn(pod.metadata[field], key) ?? '');
   const fields: Record<string, string | undefined> = {
     'metadata.name': pod.metadata.name,
     'metadata.namespace': pod.metadata.namespace,

@@ -68,12 +68,12 @@ function runningContainer(
   sync: PodSyncContext | undefined,
   name: string,
   notFound: string,
-): { container: Container; slot: ContainerSlot; run: ContainerRun } {
+): { sync: PodSyncContext; container: Container; slot: ContainerSlot; run: ContainerRun } {
   const slot = getOwn(sync?.record.containers, name);
   const container = sync && allContainers(sync.spec).find((c) => c.name === name);
   if (!sync || !container || !slot?.run || !isRunning(slot, sync.now))
     throw createApiError(500, 'InternalError', `unable to upgrade connection: ${notFound}`);
-  return { container, slot, run: slot.run };
+  return { sync, container, slot, run: slot.run };
 }
 
 /** A streaming command is replayed at each poll. What it ran on the node up to `replayedUntil` must not run again. */
@@ -87,19 +87,23 @@ const hostRunnerOf = (
 
 /** Runs a command and returns when and how it exits. Its file changes persist. */
 export function execIn(
-  sync: PodSyncContext | undefined,
+  podSync: PodSyncContext | undefined,
   name: string,
   { command, input, terminal, byLines = false, session, since }: ExecRequest,
 ): KubeletExecResult {
-  const { container, slot, run } = runningContainer(sync, name, `container not found (${JSON.stringify(name)})`);
-  const { now, record, host } = sync as PodSyncContext;
-  catchUpPod(sync as PodSyncContext);
-  const program = predictProgram(sync as PodSyncContext, container, run);
-  const kernel = getKernelInfo(host, now, createUsageLookup(sync as PodSyncContext));
-  const start = buildProgramStart(sync as PodSyncContext, container, run);
+  const { sync, container, slot, run } = runningContainer(
+    podSync,
+    name,
+    `container not found (${JSON.stringify(name)})`,
+  );
+  const { now, record, host } = sync;
+  catchUpPod(sync);
+  const program = predictProgram(sync, container, run);
+  const kernel = getKernelInfo(host, now, createUsageLookup(sync));
+  const start = buildProgramStart(sync, container, run);
   const network =
     start.network && since?.until !== undefined ? { network: replayNetwork(start.network, since.until) } : {};
-  const runOnHost = hostRunnerOf(sync as PodSyncContext, since?.until);
+  const runOnHost = hostRunnerOf(sync, since?.until);
   const result = execInContainer({ ...start, ...network, kernel, runOnHost }, program, {
     argv: command,
     at: since?.at ?? now,
@@ -118,17 +122,17 @@ export function execIn(
   const isNew = ({ at }: { at: number }): boolean => since === undefined || at > since.shown;
   const changes = result.changes.filter(isNew);
   const output = result.chunks.filter(isNew);
-  persistFileChanges(sync as PodSyncContext, container, run, changes);
+  persistFileChanges(sync, container, run, changes);
   const reloadSignal = program?.reloads
     ? result.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
     : undefined;
-  if (reloadSignal) reloadProgram(sync as PodSyncContext, container, run, reloadSignal.at);
-  if (changes.length > 0) expireExitPredictions(sync as PodSyncContext);
-  if (changes.length || reloadSignal) resumeProbes(sync as PodSyncContext);
+  if (reloadSignal) reloadProgram(sync, container, run, reloadSignal.at);
+  if (changes.length > 0) expireExitPredictions(sync);
+  if (changes.length || reloadSignal) resumeProbes(sync);
   for (const { pid, signal, isOutside, at } of result.signals) {
     const other = isOutside && processesOf(host, now).find((each) => each.pid === pid);
-    if (other) signalCompanion(sync as PodSyncContext, other, signal, at);
-    else if (pid === 1) signalMainProcess(sync as PodSyncContext, container, slot, signal);
+    if (other) signalCompanion(sync, other, signal, at);
+    else if (pid === 1) signalMainProcess(sync, container, slot, signal);
   }
   return buildExecResult(result, output, now, since);
 }
@@ -192,8 +196,8 @@ function signalCompanion(sync: PodSyncContext, process: HostProcess, signal: str
 
 /** Makes a server reload its files as they are at time `at`. It may replace its worker processes. */
 function reloadProgram(sync: PodSyncContext, container: Container, run: ContainerRun, at: number): void {
-  const { read: _, ...past } = (run.past ?? { until: run.startedAt - 1 }) as ProgramReplayState;
-  updateTask(run, { past: { ...past, readAt: at } as ProgramReplayState });
+  const { read: _, ...past }: ProgramReplayState = run.past ?? { until: run.startedAt - 1 };
+  updateTask(run, { past: { ...past, readAt: at } });
   catchUpPod(sync);
   const program = predictProgram(sync, container, run);
   const { children } = program && run.pid !== undefined ? processFactsOf(program, run.pid, false) : {};
@@ -216,14 +220,17 @@ export function attachToContainer(
   name: string,
   { input, terminal, session }: Omit<ExecRequest, 'command'>,
 ): ContainerAttachResult {
-  const { container, run } = runningContainer(
+  const {
+    sync: at,
+    container,
+    run,
+  } = runningContainer(
     sync,
     name,
     sync
       ? `container ${name} not found in pod ${sync.pod.metadata.name}_${sync.pod.metadata.namespace}`
       : 'pod does not exist',
   );
-  const at = sync as PodSyncContext;
   catchUpPod(at);
   const program = predictProgram(at, container, run);
   if (!program?.waits) return { follow: true };

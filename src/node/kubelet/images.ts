@@ -64,8 +64,8 @@ export function ensureImage(sync: PodSyncContext, container: Container, slot: Co
   delete slot.pull;
   const fetched = resolveImageFromHost(sync.host, container.image!, context);
   if ('error' in fetched) return reportPullFailure(sync, container, slot, fetched.error);
-  if ('error' in image || refusal)
-    return reportPullFailure(sync, container, slot, 'error' in image ? image.error : (refusal as string));
+  if ('error' in image) return reportPullFailure(sync, container, slot, image.error);
+  if (refusal) return reportPullFailure(sync, container, slot, refusal);
   if (!hasImage(sync, image.name)) storeImage(sync, image);
   slot.pulled = true;
   delete slot.pullBackoff;

@@ -51,7 +51,11 @@ export function resolvConf({ spec, pod, host }: PodSyncContext): string {
     ...(own.searches ?? []),
   ];
   const servers: string[] = [
-    ...(inCluster ? known : fromHost ? [...outside.matchAll(/^nameserver\s+(\S+)/gm)].map((m) => m[1] as string) : []),
+    ...(inCluster
+      ? known
+      : fromHost
+        ? [...outside.matchAll(/^nameserver\s+(\S+)/gm)].flatMap((match) => match.slice(1))
+        : []),
     ...(own.nameservers ?? []),
   ];
   const options: string[] = (own.options ?? []).map(({ name, value }) =>

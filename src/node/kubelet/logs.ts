@@ -43,10 +43,11 @@ function select(
   query: (name: string) => string | undefined,
   now: Instant,
 ): ContainerLogLine[] {
+  const sinceTime = query('sinceTime');
   const since = query('sinceSeconds')
     ? now - Number(query('sinceSeconds')) * 1000
-    : query('sinceTime')
-      ? Date.parse(query('sinceTime') as string)
+    : sinceTime
+      ? Date.parse(sinceTime)
       : undefined;
   const recent = since === undefined ? lines : lines.filter((line) => line.at >= since);
   const tail = query('tailLines');

@@ -52,7 +52,7 @@ function readyOf(host: HostState, now: Instant): Condition {
       type: 'Ready',
       status: 'False',
       reason: 'KubeletNotReady',
-      message: problems.length > 1 ? `[${problems.join(', ')}]` : (problems[0] as string),
+      message: problems.length > 1 ? `[${problems.join(', ')}]` : problems.join(''),
     };
   return { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' };
 }

@@ -14,7 +14,7 @@ const decode = (text: string): string => Buffer.from(text, 'base64').toString('u
 
 function loginOf(server: string, { username, password, auth }: Json): RegistryCredentials {
   const [user, ...rest] = auth ? decode(auth).split(':') : [username ?? '', password ?? ''];
-  return { server, user: user as string, password: rest.join(':') };
+  return { server, user, password: rest.join(':') };
 }
 
 /** A Secret of any other type yields no credentials, regardless of its contents. */

@@ -88,10 +88,8 @@ export function containerUserOf(
 const bare = (name: string): string => name.toUpperCase().replace(/^CAP_/, '');
 
 function capabilitiesOf({ securityContext: { privileged, capabilities: asked = {} } = {} }: Container): bigint {
-  const [add, drop] = [asked.add ?? [], asked.drop ?? []].map((names: string[]) => names.map(bare)) as [
-    string[],
-    string[],
-  ];
+  const add = (asked.add ?? []).map(bare);
+  const drop = (asked.drop ?? []).map(bare);
   const given =
     privileged || add.includes('ALL')
       ? capabilityNames

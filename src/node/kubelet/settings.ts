@@ -1,5 +1,6 @@
 // The settings that a kubelet read at startup: its flags, which take precedence, and its configuration file. The file
 // is not reread while it runs.
+import { textBefore } from '#lib/strings.ts';
 import type { Json } from '#lib/json.ts';
 import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
@@ -62,6 +63,6 @@ export function parsePairs(value: Json, separator: string): Record<string, strin
     value
       .split(',')
       .filter(Boolean)
-      .map((pair) => [pair.split(separator)[0] as string, pair.slice(pair.indexOf(separator) + 1)]),
+      .map((pair) => [textBefore(pair, separator), pair.slice(pair.indexOf(separator) + 1)]),
   );
 }

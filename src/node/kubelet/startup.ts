@@ -1,5 +1,6 @@
 // Kubelet startup checks: the command line, the configuration, the files that they reference, and the runtime. If one
 // fails, the kubelet exits immediately.
+import { textBefore } from '#lib/strings.ts';
 import { readHostKubeconfig } from './kubeconfig.ts';
 import { parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
@@ -79,7 +80,7 @@ const allowedReservedLabels =
 
 /** Rejects the reserved Kubernetes labels that a node may not set on itself, such as its role. */
 function validateNodeLabels(text = ''): string | undefined {
-  const keys = text.split(',').map((pair) => pair.split('=')[0] as string);
+  const keys = text.split(',').map((pair) => textBefore(pair, '='));
   const isOurs = (key: string): boolean => /(^|\.)(kubernetes|k8s)\.io\//.test(key);
   const refused = keys
     .filter(

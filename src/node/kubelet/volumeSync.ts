@@ -1,6 +1,5 @@
 // Refreshes ConfigMap and Secret volumes from their sources at the Pod's next sync, and no earlier.
 import { deepEqual } from '#lib/json.ts';
-import type { ProgramReplayState } from '../containers/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { podSyncFingerprint } from './staleVolumes.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
@@ -13,7 +12,7 @@ export function syncVolumes(sync: PodSyncContext): void {
   // Up to now, the Pod's programs have read the old contents.
   catchUpPod(sync);
   for (const { run } of Object.values(record.containers))
-    if (run?.past) updateTask(run, { past: { ...run.past, renewedAt: sync.now } as ProgramReplayState });
+    if (run?.past) updateTask(run, { past: { ...run.past, renewedAt: sync.now } });
   const gone = Object.entries(record.outdated.objects).filter(([source]) => {
     const [resource, name] = source.split('/') as [string, string];
     return !ifReachable(() => context.client.find(resource, name, pod.metadata.namespace));

@@ -7,7 +7,6 @@ import { containerInfo, toContainer, toContainerStatus } from './containers.ts';
 import type {
   CriContainerConfig,
   ContainerFilter,
-  CriContainerState,
   ImageService,
   CriLabels,
   PodSandboxConfig,
@@ -275,7 +274,7 @@ class Containerd implements RuntimeService {
       (stored) =>
         (!one || stored.run.id === one) &&
         (!pod || stored.sandbox.id === pod) &&
-        (!state || stored.state === (state as CriContainerState)) &&
+        (!state || stored.state === state) &&
         matches(containerLabels(stored), labelSelector),
     );
   }

@@ -1,5 +1,6 @@
 // Kernel-provided files: /dev and the commonly inspected parts of /proc and /sys. Per-process directories are in
 // processFiles.ts.
+import { textBefore } from '#lib/strings.ts';
 import { parseKibibytes, getMemoryStats, swapAreaKiB } from '../memory.ts';
 import type { HostFile, HostState } from '../state.ts';
 import { deviceFile, directoryEntry, symlinkFile, type BaseFileSource, textFile } from './tree.ts';
@@ -135,6 +136,6 @@ export function listSysctlDirectory({ kernel }: HostState, path: string): string
   const name = sysctlNameForPath(`${path}/`);
   if (name === undefined) return [];
   return Object.keys(kernel?.parameters ?? {}).flatMap((each) =>
-    each.startsWith(name) ? [each.slice(name.length).split('.')[0] as string] : [],
+    each.startsWith(name) ? [textBefore(each.slice(name.length), '.')] : [],
   );
 }

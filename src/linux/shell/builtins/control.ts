@@ -17,8 +17,8 @@ const number = (text: string | undefined, otherwise: number): number | undefined
   text === undefined ? otherwise : /^-?\d+$/.test(text) ? Number(text) & 255 : undefined;
 
 export const exit = syncCommand((call) => {
-  if (call.args.length > 1 && /^-?\d+$/.test(call.args[0] as string))
-    return reportBuiltinError(call, 'too many arguments');
+  const [given = '', ...extra] = call.args;
+  if (extra.length > 0 && /^-?\d+$/.test(given)) return reportBuiltinError(call, 'too many arguments');
   const status = number(call.args[0], call.shell.status);
   if (status === undefined)
     throw new ShellExit(reportBuiltinError(call, `${call.args[0]}: numeric argument required`, 2));

@@ -1,4 +1,5 @@
 // Builtins for variables and aliases: export, declare, local, readonly, unset and alias.
+import { textBefore } from '#lib/strings.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { CommandCall } from '../machine.ts';
 import type { Shell } from '../types.ts';
@@ -29,7 +30,7 @@ export const formatVariableValue = (value: ShellValue): string =>
 function declareEach(call: CommandCall, names: readonly string[], run: (name: string) => void, before = true): number {
   let status = 0;
   for (const word of names) {
-    const name = isName(word.split('=')[0] as string) ? (word.split('=')[0] as string) : word;
+    const name = isName(textBefore(word, '=')) ? textBefore(word, '=') : word;
     if (!isName(name)) {
       status = reportBuiltinError(call, `\`${name}': not a valid identifier`);
       continue;

@@ -84,7 +84,7 @@ export const pushd = syncCommand((call) => {
     at === undefined
       ? [word as string, ...all]
       : word === undefined
-        ? [all[1] as string, all[0] as string, ...all.slice(2)]
+        ? [...all.slice(0, 2).reverse(), ...all.slice(2)]
         : [...all.slice(at), ...all.slice(0, at)];
   const status = changeDirectory(call, turned[0] as string);
   if (status !== 0) return status;

@@ -32,12 +32,13 @@ export function parseShortOptions(
 ): { flags: Map<string, string>; rest: string[]; unknown?: string } {
   const flags = new Map<string, string>();
   let i = 0;
-  for (; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (arg === '--') return { flags, rest: args.slice(i + 1) };
     if (!/^-./.test(arg)) break;
     for (let at = 1; at < arg.length; at += 1) {
-      const letter = arg[at] as string;
+      const letter = arg.charAt(at);
       if (valued.includes(letter)) {
         flags.set(letter, arg.slice(at + 1) || (args[++i] ?? ''));
         break;

@@ -126,18 +126,20 @@ export const wait: ShellCommand = function* (call) {
     else if (isFirst) jobs.push(found);
     else {
       yield until(() => isDone(found));
-      if (interrupted()) return interrupted() as number;
+      const signalStatus = interrupted();
+      if (signalStatus) return signalStatus;
       status = reapJob(call, found);
       if (name !== undefined) shell.variables.set(name, String(found.pid));
     }
   }
   if (jobs.length === 0) return status;
   yield until(() => (isFirst ? jobs.some(isDone) : jobs.every(isDone)));
-  if (interrupted()) return interrupted() as number;
+  const signalStatus = interrupted();
+  if (signalStatus) return signalStatus;
   const done = isFirst ? jobs.filter(isDone).slice(0, 1) : jobs;
-  const statuses = done.map((job) => reapJob(call, job));
+  const [firstStatus = 0] = done.map((job) => reapJob(call, job));
   if (isFirst && name !== undefined) shell.variables.set(name, String(done[0]?.pid));
-  return isFirst ? (statuses[0] as number) : 0;
+  return isFirst ? firstStatus : 0;
 };
 
 /** Parses kill's signal (a name or number) and its targets. Returns an exit status on error. */
@@ -145,8 +147,9 @@ function parseKillArgs(call: CommandCall): { signal: string; targets: string[] }
   const { args } = call;
   let signal: string | undefined = 'TERM';
   const targets: string[] = [];
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     const given =
       arg === '-s' || arg === '-n'
         ? args[++i]

@@ -71,10 +71,8 @@ export const ulimit = syncCommand((call) => {
     return 0;
   }
   const requested = limits.filter(({ letter }) => flags.has(letter));
-  if (rest.length > 0)
-    return /^(?:\d+|unlimited|hard|soft)$/.test(rest[0] as string)
-      ? 0
-      : reportBuiltinError(call, `${rest[0]}: invalid number`);
+  if (rest[0] !== undefined)
+    return /^(?:\d+|unlimited|hard|soft)$/.test(rest[0]) ? 0 : reportBuiltinError(call, `${rest[0]}: invalid number`);
   for (const limit of requested.length > 0 ? requested : limits.filter(({ letter }) => letter === 'f'))
     call.out.push(`${limitValue(limit)}\n`);
   return 0;

@@ -20,8 +20,9 @@ function printVariables({ shell, out }: CommandCall): number {
 export const set = syncCommand((call) => {
   const { args, shell, out } = call;
   if (args.length === 0) return printVariables(call);
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (arg === '-') {
       for (const name of ['xtrace', 'verbose']) setShellOption(shell, name, false);
       if (i + 1 < args.length) shell.args = args.slice(i + 1);

@@ -9,8 +9,8 @@ export const echo: ShellCommand = function* ({ name, args, out, shell }) {
   // The echo of dash always expands escapes, and its only option is a leading -n.
   const isDash = shell.options.has('dash') && name === 'echo';
   let [newline, backslashes, i] = [true, isDash || shell.options.has('xpg_echo'), 0];
-  for (; isDash ? i === 0 && args[0] === '-n' : /^-[neE]+$/.test(args[i] ?? ''); i += 1) {
-    for (const letter of (args[i] as string).slice(1)) {
+  for (let arg = args[0]; arg && (isDash ? i === 0 && arg === '-n' : /^-[neE]+$/.test(arg)); arg = args[++i]) {
+    for (const letter of arg.slice(1)) {
       if (letter === 'n') newline = false;
       else backslashes = letter === 'e';
     }

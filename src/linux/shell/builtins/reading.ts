@@ -17,26 +17,26 @@ function splitLine(line: string, separator: string, count: number): string[] {
   const white = [...separator].filter((char) => /\s/.test(char)).join('');
   const strip = (text: string): string => {
     let [from, to] = [0, text.length];
-    while (from < to && white.includes(text[from] as string)) from += 1;
-    while (to > from && white.includes(text[to - 1] as string)) to -= 1;
+    while (from < to && white.includes(text.charAt(from))) from += 1;
+    while (to > from && white.includes(text.charAt(to - 1))) to -= 1;
     return text.slice(from, to);
   };
   let rest = strip(line);
   const out: string[] = [];
   while (out.length < count - 1 && rest !== '') {
     let end = 0;
-    while (end < rest.length && !separator.includes(rest[end] as string)) end += 1;
+    while (end < rest.length && !separator.includes(rest.charAt(end))) end += 1;
     out.push(rest.slice(0, end));
-    while (end < rest.length && white.includes(rest[end] as string)) end += 1;
-    if (end < rest.length && separator.includes(rest[end] as string) && !white.includes(rest[end] as string)) end += 1;
-    while (end < rest.length && white.includes(rest[end] as string)) end += 1;
+    while (end < rest.length && white.includes(rest.charAt(end))) end += 1;
+    if (end < rest.length && separator.includes(rest.charAt(end)) && !white.includes(rest.charAt(end))) end += 1;
+    while (end < rest.length && white.includes(rest.charAt(end))) end += 1;
     rest = rest.slice(end);
   }
   // A single trailing separator only terminates the last field and is dropped.
   if (out.length < count)
     out.push(
       rest.length > 0 &&
-        separator.includes(rest.at(-1) as string) &&
+        separator.includes(rest.slice(-1)) &&
         [...rest].filter((char) => separator.includes(char)).length === 1
         ? rest.slice(0, -1)
         : rest,
@@ -52,7 +52,8 @@ export const read: ShellCommand = function* (call) {
   if (wrong !== undefined) return reportBuiltinError(call, `\`${wrong}': not a valid identifier`);
   const source = sourceOf(call, flags.get('u'));
   if (!source) return reportBuiltinError(call, `${flags.get('u')}: invalid file descriptor: Bad file descriptor`);
-  if (flags.has('p') && source.terminal) shell.standard.err.push(flags.get('p') as string);
+  const prompt = flags.get('p');
+  if (prompt !== undefined && source.terminal) shell.standard.err.push(prompt);
   const count = flags.get('n') ?? flags.get('N');
   source.isSilent = flags.has('s');
   let typed =

@@ -1,4 +1,5 @@
 // Parses Python expressions. The statement parser builds on it.
+import { getOwn } from '#lib/json.ts';
 import { unescapeFStringText, PythonSyntaxError, type PythonToken, tokenizePython } from './lexer.ts';
 import type { PyComprehensionClause, PyEntry, PyExpression, PyFormatField, PyParameter } from './ast.ts';
 
@@ -88,7 +89,7 @@ export class ExpressionParser {
     const items: PyExpression[] = [];
     do items.push(this.take('*') ? { t: 'starred', value: this.postfix() } : this.postfix());
     while (this.take(','));
-    return items.length > 1 ? { t: 'tuple', items } : (items[0] as PyExpression);
+    return items.length === 1 && items[0] ? items[0] : { t: 'tuple', items };
   }
 
   protected tuple(): PyExpression {
@@ -224,9 +225,8 @@ export class ExpressionParser {
     if (token.type === 'string') return this.strings(token);
     if (token.type === 'name') {
       const words: Readonly<Record<string, boolean | null>> = { True: true, False: false, None: null };
-      return Object.hasOwn(words, token.text)
-        ? { t: 'constant', value: words[token.text] as boolean | null }
-        : { t: 'name', name: token.text };
+      const value = getOwn(words, token.text);
+      return value === undefined ? { t: 'name', name: token.text } : { t: 'constant', value };
     }
     if (token.type === 'op' && token.text === '...') return none;
     if (token.type === 'op' && isBracket(token.text)) {
@@ -241,7 +241,7 @@ export class ExpressionParser {
   /** Adjacent string literals are concatenated. */
   private strings(first: StringToken): PyExpression {
     const all = [first];
-    while (this.token.type === 'string') all.push(this.tokens[this.at++] as StringToken);
+    for (; this.token.type === 'string'; this.at++) all.push(this.token);
     if (all.some(({ isFormat }) => isFormat))
       return {
         t: 'format',

@@ -178,10 +178,10 @@ class Parser extends ExpressionParser {
       return { t: 'augmented', line, target: first, operator: token.text.slice(0, -1), value: this.tuple() };
     }
     if (this.take(':') && this.expression() && !this.is('=')) return { t: 'pass', line };
-    const all = [first];
-    while (this.take('=')) all.push(this.tuple());
-    const value = all.pop() as PyExpression;
-    return all.length > 0 ? { t: 'assign', line, targets: all, value } : { t: 'expression', line, value };
+    const targets: PyExpression[] = [];
+    let value = first;
+    for (; this.take('='); value = this.tuple()) targets.push(value);
+    return targets.length > 0 ? { t: 'assign', line, targets, value } : { t: 'expression', line, value };
   }
 }
 

@@ -53,10 +53,12 @@ function firstSetOf(tree: RegexNode, next: readonly CodePointRange[]): readonly 
 
 /** The fixed string that the tree matches, or undefined if it is not a literal. */
 function literal(tree: RegexNode): string | undefined {
-  if (tree.type === 'set')
-    return !tree.negated && tree.ranges.length === 1 && tree.ranges[0]?.[0] === tree.ranges[0]?.[1]
-      ? String.fromCodePoint(tree.ranges[0]?.[0] as number)
+  if (tree.type === 'set') {
+    const [range] = tree.ranges;
+    return range && !tree.negated && tree.ranges.length === 1 && range[0] === range[1]
+      ? String.fromCodePoint(range[0])
       : undefined;
+  }
   if (tree.type !== 'sequence') return undefined;
   const texts = tree.parts.map(literal);
   return texts.includes(undefined) ? undefined : texts.join('');
@@ -64,8 +66,8 @@ function literal(tree: RegexNode): string | undefined {
 
 function isUnambiguous(options: readonly RegexNode[], next: readonly CodePointRange[]): boolean {
   const texts = options.map(literal);
-  if (!texts.includes(undefined))
-    return texts.every((text, i) => texts.every((other, j) => i === j || !other?.startsWith(text as string)));
+  if (texts.every((text) => text !== undefined))
+    return texts.every((text, i) => texts.every((other, j) => i === j || !other.startsWith(text)));
   const begins = options.map((option) => firstSetOf(option, next));
   return begins.every((one, i) => begins.every((other, j) => i >= j || !overlap(one, other)));
 }

@@ -5,6 +5,7 @@ import {
   BracketExpressionError,
   wordRanges,
   posixClassRanges,
+  codePointOf,
 } from './sets.ts';
 
 export type RegexNode =
@@ -45,7 +46,7 @@ const maxRepeatCount = 32_767;
 const controls: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07' };
 const edges = new Set(['`', "'", '<', '>', 'b', 'B']);
 const any: RegexNode = { type: 'set', ranges: [], negated: true };
-const space = posixClassRanges.space as readonly CodePointRange[];
+const space = posixClassRanges.space;
 const shorthands: Readonly<Record<string, RegexNode>> = {
   w: { type: 'set', ranges: wordRanges, negated: false },
   W: { type: 'set', ranges: wordRanges, negated: true },
@@ -54,7 +55,7 @@ const shorthands: Readonly<Record<string, RegexNode>> = {
 };
 
 export const literalNode = (char: string): RegexNode => {
-  const point = char.codePointAt(0) as number;
+  const point = codePointOf(char);
   return { type: 'set', ranges: [[point, point]], negated: false };
 };
 
@@ -87,9 +88,9 @@ class PosixRegexParser {
   }
 
   private choice(): RegexNode {
-    const options = [this.sequence()];
+    const options: [RegexNode, ...RegexNode[]] = [this.sequence()];
     while (this.accept('|')) options.push(this.sequence());
-    return options.length === 1 ? (options[0] as RegexNode) : { type: 'choice', options };
+    return options.length === 1 ? options[0] : { type: 'choice', options };
   }
 
   private sequence(): RegexNode {
@@ -107,7 +108,7 @@ class PosixRegexParser {
       const part = this.atom(isFirst);
       if (part) parts.push(this.repeated(part));
     }
-    return parts.length === 1 ? (parts[0] as RegexNode) : { type: 'sequence', parts };
+    return parts.length === 1 && parts[0] ? parts[0] : { type: 'sequence', parts };
   }
 
   private atom(isFirst: boolean): RegexNode | undefined {

@@ -2,13 +2,12 @@
 // lookaround.
 import { getOwn } from '#lib/json.ts';
 import { literalNode, PatternError, type RegexNode } from './grammar.ts';
-import { posixClassRanges, type CodePointRange, wordRanges } from './sets.ts';
+import { posixClassRanges, type CodePointRange, wordRanges, codePointOf } from './sets.ts';
 
-const point = (char: string): number => char.codePointAt(0) as number;
 const set = (ranges: readonly CodePointRange[], negated = false): RegexNode => ({ type: 'set', ranges, negated });
 const edge = (of: Extract<RegexNode, { type: 'edge' }>['of']): RegexNode => ({ type: 'edge', of });
-const digits = posixClassRanges.digit as readonly CodePointRange[];
-const space = posixClassRanges.space as readonly CodePointRange[];
+const digits = posixClassRanges.digit;
+const space = posixClassRanges.space;
 const shorthands: Readonly<Record<string, Extract<RegexNode, { type: 'set' }>>> = {
   d: { type: 'set', ranges: digits, negated: false },
   w: { type: 'set', ranges: wordRanges, negated: false },
@@ -79,9 +78,9 @@ export class PerlRegexParser {
   }
 
   private choice(): RegexNode {
-    const options = [this.sequence()];
+    const options: [RegexNode, ...RegexNode[]] = [this.sequence()];
     while (this.accept('|')) options.push(this.sequence());
-    return options.length === 1 ? (options[0] as RegexNode) : { type: 'choice', options };
+    return options.length === 1 ? options[0] : { type: 'choice', options };
   }
 
   private sequence(): RegexNode {
@@ -95,11 +94,11 @@ export class PerlRegexParser {
       const atom = this.atom();
       if (atom) parts.push(this.repeated(atom));
     }
-    return parts.length === 1 ? (parts[0] as RegexNode) : { type: 'sequence', parts };
+    return parts.length === 1 && parts[0] ? parts[0] : { type: 'sequence', parts };
   }
 
   private atom(): RegexNode | undefined {
-    const char = String.fromCodePoint(point(this.text.slice(this.at)));
+    const char = String.fromCodePoint(codePointOf(this.text.slice(this.at)));
     if (char === '(') return this.group();
     this.at += char.length;
     if (char === '[') return this.set();
@@ -141,7 +140,7 @@ export class PerlRegexParser {
 
   private coded(): string | undefined {
     const hex = this.take(/x\{([0-9a-fA-F]+)\}|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{4})/y);
-    return hex ? String.fromCodePoint(Number.parseInt((hex[1] ?? hex[2] ?? hex[3]) as string, 16)) : undefined;
+    return hex ? String.fromCodePoint(Number.parseInt(hex.slice(1).join(''), 16)) : undefined;
   }
 
   private escaped(): RegexNode {
@@ -186,15 +185,15 @@ export class PerlRegexParser {
    * Reads one member of a character class. A shorthand class is added to `ranges` directly, and undefined is returned.
    */
   private member(ranges: CodePointRange[]): number | undefined {
-    const char = String.fromCodePoint(point(this.text.slice(this.at)));
+    const char = String.fromCodePoint(codePointOf(this.text.slice(this.at)));
     this.at += char.length;
-    if (char !== '\\') return point(char);
+    if (char !== '\\') return codePointOf(char);
     const coded = this.coded();
-    if (coded !== undefined) return point(coded);
+    if (coded !== undefined) return codePointOf(coded);
     const next = this.text[this.at] ?? '\\';
     this.at += 1;
     const known = shorthands[next.toLowerCase()];
-    if (!known) return point(next === 'b' ? '\b' : (controls[next] ?? next));
+    if (!known) return codePointOf(next === 'b' ? '\b' : (controls[next] ?? next));
     ranges.push(...(next === next.toLowerCase() ? known.ranges : complementRanges(known.ranges)));
     return undefined;
   }

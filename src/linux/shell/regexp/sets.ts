@@ -4,8 +4,8 @@ import { getOwn } from '#lib/json.ts';
 /** An inclusive range of code points. */
 export type CodePointRange = readonly [number, number];
 
-const point = (char: string): number => char.codePointAt(0) as number;
-const span = (from: string, to: string): CodePointRange => [point(from), point(to)];
+export const codePointOf = (char: string): number => char.codePointAt(0) as number;
+const span = (from: string, to: string): CodePointRange => [codePointOf(from), codePointOf(to)];
 /** An approximation of the non-ASCII characters that a UTF-8 locale classifies as letters. */
 const nonAsciiLetters: readonly CodePointRange[] = [
   [0xc0, 0xd6],
@@ -18,7 +18,7 @@ const upper = span('A', 'Z');
 const lower = span('a', 'z');
 const digit = span('0', '9');
 
-export const posixClassRanges: Readonly<Record<string, readonly CodePointRange[]>> = {
+export const posixClassRanges = {
   alpha: [upper, lower, ...nonAsciiLetters],
   digit: [digit],
   alnum: [digit, upper, lower, ...nonAsciiLetters],
@@ -40,17 +40,14 @@ export const posixClassRanges: Readonly<Record<string, readonly CodePointRange[]
     [127, 127],
   ],
   xdigit: [digit, span('A', 'F'), span('a', 'f')],
-};
+} satisfies Record<string, readonly CodePointRange[]>;
 
-export const wordRanges: readonly CodePointRange[] = [
-  ...(posixClassRanges.alnum as readonly CodePointRange[]),
-  span('_', '_'),
-];
+export const wordRanges: readonly CodePointRange[] = [...posixClassRanges.alnum, span('_', '_')];
 
 export const isInRanges = (ranges: readonly CodePointRange[], char: number): boolean =>
   ranges.some(([from, to]) => char >= from && char <= to);
 export const isWordCharacter = (char: string | undefined): boolean =>
-  char !== undefined && isInRanges(wordRanges, point(char));
+  char !== undefined && isInRanges(wordRanges, codePointOf(char));
 
 export class BracketExpressionError extends Error {}
 
@@ -72,12 +69,13 @@ export function parseBracketExpression(
     );
   const one = (): number => {
     const special = /^\[([.=])([^\]]+)\1\]/.exec(text.slice(at, at + 16));
-    if (special) {
+    if (special?.[2]) {
       at += special[0].length;
-      return point(special[2] as string);
+      return codePointOf(special[2]);
     }
     const next = escapes && text[at] === '\\' ? text[at + 1] : undefined;
-    const escaped = next === undefined ? undefined : (controls[next] ?? (escapes === 'all' ? point(next) : undefined));
+    const escaped =
+      next === undefined ? undefined : (controls[next] ?? (escapes === 'all' ? codePointOf(next) : undefined));
     const char = text.codePointAt(at);
     if (char === undefined) throw unclosed();
     at += escaped === undefined ? (char > 0xffff ? 2 : 1) : 2;
@@ -86,8 +84,8 @@ export function parseBracketExpression(
   for (let first = true; first || text[at] !== ']'; first = false) {
     if (at >= text.length) throw unclosed();
     const name = /^\[:(\w*):\]/.exec(text.slice(at, at + 16));
-    if (name) {
-      const found = getOwn(posixClassRanges, name[1] as string);
+    if (name?.[1] !== undefined) {
+      const found = getOwn<readonly CodePointRange[]>(posixClassRanges, name[1]);
       if (!found) throw new BracketExpressionError('Invalid character class name');
       ranges.push(...found);
       at += name[0].length;

@@ -53,7 +53,7 @@ class Calculator {
         if (statement.slice(from).trim() === '') break;
         throw new BcError('syntax error');
       }
-      this.tokens.push(found[1] as string);
+      this.tokens.push(found[0].trimStart());
     }
     const assigns = /^[a-z]\w*$/.test(this.tokens[0] ?? '') && /^[-+*/%^]?=$/.test(this.tokens[1] ?? '');
     const value = this.assignment();
@@ -75,7 +75,7 @@ class Calculator {
     this.at += 2;
     const right = this.assignment();
     const value =
-      sign === '=' ? right : this.apply(sign[0] as string, this.variables.get(name) ?? { value: 0n, scale: 0 }, right);
+      sign === '=' ? right : this.apply(sign.charAt(0), this.variables.get(name) ?? { value: 0n, scale: 0 }, right);
     if (name === 'scale') this.scale = Number(rescale(value, 0));
     else this.variables.set(name, value);
     return value;

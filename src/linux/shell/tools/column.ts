@@ -34,7 +34,7 @@ function formatJsonTable(rows: readonly string[][], names: readonly string[], ti
 
 function formatTable(rows: readonly string[][], names: readonly string[], options: ToolOptions): string {
   const isNamed = (list: readonly string[], i: number): boolean =>
-    list.includes(String(i + 1)) || (names[i] !== undefined && list.includes(names[i] as string));
+    list.includes(String(i + 1)) || (names[i] !== undefined && list.includes(names[i]));
   const [right, hidden] = [splitList(options.value('R')), splitList(options.value('H'))];
   const count = Math.max(...rows.map(({ length }) => length));
   const visibleColumns = Array.from({ length: count }, (_, i) => i).filter((i) => !isNamed(hidden, i));

@@ -1,4 +1,5 @@
 // Commands that operate on parts of lines: cut, tr, rev.
+import { getOwn } from '#lib/json.ts';
 import { write } from '../streams.ts';
 import { expandEscapes } from '../escapes.ts';
 import { printToolError, type ToolOptions } from './options.ts';
@@ -110,19 +111,21 @@ const classes: Readonly<Record<string, string>> = {
 function expandSet(text: string, wanted = 0): string[] {
   const parts = text.match(/\[:\w+:\]|\[=.=\]|\[[^\\]\*\d*\]|\\(?:[0-7]{1,3}|.)|[\s\S]/gu) ?? [];
   const out: string[] = [];
-  for (let i = 0; i < parts.length; i += 1) {
-    const part = parts[i] as string;
+  for (let i = 0; ; i += 1) {
+    const part = parts[i];
+    if (part === undefined) break;
     const name = /^\[:(\w+):\]$/.exec(part)?.[1];
     const [, repeated, count = ''] = /^\[(.)\*(\d*)\]$/su.exec(part) ?? [];
     const single =
       /^\[=(.)=\]$/su.exec(part)?.[1] ??
       (part.startsWith('\\') && part.length > 1
-        ? (expandEscapes(part, /^[0-7]{1,3}/).text.replace(/^\\(.)$/, '$1') as string)
+        ? expandEscapes(part, /^[0-7]{1,3}/).text.replace(/^\\(.)$/, '$1')
         : part);
     const to = parts[i + 2];
     if (name !== undefined) {
-      if (!Object.hasOwn(classes, name)) throw new SetError(`invalid character class ‘${name}’`);
-      out.push(...(classes[name] as string));
+      const members = getOwn(classes, name);
+      if (members === undefined) throw new SetError(`invalid character class ‘${name}’`);
+      out.push(...members);
     } else if (repeated !== undefined)
       out.push(...Array.from({ length: Number(count) || Math.max(0, wanted - out.length) }, () => repeated));
     else if (parts[i + 1] === '-' && to !== undefined) {
@@ -178,8 +181,11 @@ export const tr = defineTool(
     const members = new Map(from.map((char, i) => [char, i]));
     const isIn = (char: string): boolean => members.has(char) !== options.has('c');
     const translated = (char: string): string => {
-      if (options.has('d') || to.length === 0 || !isIn(char)) return char;
-      return options.has('c') ? (to.at(-1) as string) : (to[members.get(char) as number] ?? to.at(-1) ?? char);
+      const last = to.at(-1);
+      if (options.has('d') || last === undefined || !isIn(char)) return char;
+      // With -c, only characters outside the set get here.
+      const index = members.get(char);
+      return index === undefined ? last : (to[index] ?? last);
     };
     const squeezed = new Set(second === undefined ? [] : to);
     const isSqueezed = (char: string): boolean =>

@@ -29,15 +29,16 @@ export const env: ShellCommand = defineTool(
   function* (call, options) {
     const words = [...options.values('S').flatMap((text) => splitXargsInput(text).words), ...options.words];
     const set: Record<string, string> = {};
-    while (/^[A-Za-z_]\w*=/.test(words[0] ?? '')) {
-      const word = words.shift() as string;
+    for (let [word] = words; word && /^[A-Za-z_]\w*=/.test(word); [word] = words) {
+      words.shift();
       set[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
     }
+    const directory = options.value('C');
     const settings = {
       env: set,
       isBare: options.has('i'),
       without: options.values('u'),
-      ...(options.has('C') ? { cwd: call.shell.resolve(options.value('C') as string) } : {}),
+      ...(directory === undefined ? {} : { cwd: call.shell.resolve(directory) }),
     };
     if (words.length > 0) return yield* runChildProgram(call, words, settings);
     const all = { ...(options.has('i') ? {} : call.env), ...set };
@@ -62,8 +63,9 @@ const units: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, 
 
 /** Parses a duration such as `0.5` or `2m` into milliseconds. */
 function parseDuration(text: string): number | undefined {
-  const found = /^(\d*\.?\d+)([smhd]?)$/.exec(text);
-  return found ? Number(found[1]) * (units[found[2] as string] as number) : undefined;
+  const [, count, suffix = ''] = /^(\d*\.?\d+)([smhd]?)$/.exec(text) ?? [];
+  const unit = units[suffix];
+  return count && unit ? Number(count) * unit : undefined;
 }
 
 /** The spellings of an infinite duration. */

@@ -21,7 +21,7 @@ function resolveTargets(call: CommandCall, options: ToolOptions): { from: string
   if (
     (sources.length > 1 || given !== undefined || last.endsWith('/')) &&
     !into &&
-    !(sources.length === 1 && last.endsWith('/') && isDirectory(call, sources[0] as string))
+    !(sources.length === 1 && last.endsWith('/') && sources.every((source) => isDirectory(call, source)))
   ) {
     printToolError(
       call,

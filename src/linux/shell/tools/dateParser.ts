@@ -2,9 +2,9 @@
 // monday`.
 import { getOwn } from '#lib/json.ts';
 import { dayNames, monthNames } from '#lib/formats/calendar.ts';
-import { fromDateParts, toDateParts } from './dates.ts';
+import { type DateParts, fromDateParts, toDateParts } from './dates.ts';
 
-const units: Readonly<Record<string, readonly [number, number]>> = {
+const units: Readonly<Record<string, readonly [index: 0 | 1 | 2 | 3 | 4 | 5, factor: number]>> = {
   // The index of the date component that the unit adds to, and the multiplier.
   year: [0, 1],
   month: [1, 1],
@@ -74,7 +74,7 @@ class DateStringParser {
   private clock: [number, number, number] | undefined;
   private offset: number | undefined;
   private weekday: { day: number; weeks: number } | undefined;
-  private readonly added = [0, 0, 0, 0, 0, 0];
+  private readonly added: DateParts = [0, 0, 0, 0, 0, 0];
   private isRelative = false;
 
   constructor(
@@ -119,14 +119,14 @@ class DateStringParser {
     const monthFirst = this.take(/^(\d\d?)\/(\d\d?)(?:\/(\d{2,4}))?(?!\d)/);
     if (monthFirst) return this.setDate(this.yearOf(monthFirst[3]), Number(monthFirst[1]), Number(monthFirst[2]));
     const dayFirst = this.take(/^(\d\d?)[ -]([a-z]{3,9})\.?(?:[ -](\d{4})(?!:))?(?![\w:])/);
-    if (dayFirst) {
-      const month = indexIn(monthNames, dayFirst[2] as string);
+    if (dayFirst?.[2]) {
+      const month = indexIn(monthNames, dayFirst[2]);
       if (month >= 0) return this.setDate(this.yearOf(dayFirst[3]), month + 1, Number(dayFirst[1]));
       this.rest = `${dayFirst[0]} ${this.rest}`;
       return false;
     }
     const named = /^([a-z]{3,9})\.?\s+(\d\d?)(?![\d:])/.exec(this.rest);
-    const month = named ? indexIn(monthNames, named[1] as string) : -1;
+    const month = named?.[1] ? indexIn(monthNames, named[1]) : -1;
     if (!named || month < 0) return false;
     this.take(/^[a-z]+\.?\s+\d+/);
     // `Dec 23 12:43:04 2027`: the year comes after the time.
@@ -135,7 +135,7 @@ class DateStringParser {
   }
 
   private yearOf(text: string | undefined): number {
-    if (text === undefined) return toDateParts(this.now, this.zone)[0] as number;
+    if (text === undefined) return toDateParts(this.now, this.zone)[0];
     return text.length > 2 ? Number(text) : Number(text) + (Number(text) < 69 ? 2000 : 1900);
   }
 
@@ -192,7 +192,7 @@ class DateStringParser {
   private add(word: string, amount: number): boolean {
     const unit = getOwn(units, word) ?? getOwn(units, word.replace(/s$/, ''));
     if (!unit) return false;
-    (this.added[unit[0]] as number) += amount * unit[1];
+    this.added[unit[0]] += amount * unit[1];
     this.isRelative = true;
     return true;
   }
@@ -211,8 +211,9 @@ class DateStringParser {
       this.weekday = { day, weeks: 0 };
       return true;
     }
-    if (Object.hasOwn(zones, word)) {
-      this.offset = zones[word] as number;
+    const offset = getOwn(zones, word);
+    if (offset !== undefined) {
+      this.offset = offset;
       const shift = this.take(/^([-+]\d\d?)(?::?(\d\d))?(?!\s*[a-z\d])/);
       if (shift) this.offset += Number(shift[1]) * 60;
       return true;
@@ -223,11 +224,10 @@ class DateStringParser {
   private instant(): number {
     const shifted = this.offset === undefined ? this.now : this.now + this.offset * 60_000;
     const parts = toDateParts(shifted, this.offset === undefined ? this.zone : '');
-    const [year, month, day] = this.date ?? (parts.slice(0, 3) as [number, number, number]);
+    const [year, month, day] = this.date ?? parts;
     const keepsClock = this.isRelative && !this.date && !this.weekday;
-    const [hour, minute, second] =
-      this.clock ?? (keepsClock ? (parts.slice(3) as [number, number, number]) : [0, 0, 0]);
-    const added = this.added as [number, number, number, number, number, number];
+    const [hour, minute, second] = this.clock ?? (keepsClock ? [parts[3], parts[4], parts[5]] : [0, 0, 0]);
+    const { added } = this;
     let days = day + added[2];
     if (this.weekday) {
       const today = new Date(Date.UTC(year, month - 1, days)).getUTCDay();

@@ -106,7 +106,8 @@ export function dateText(format: string, instant: number, zone = ''): string {
     text.replace(
       /%([-_0^#]*)(\d*)(:{0,3})([a-zA-Z%])/g,
       (all, flags: string, width: string, colons: string, letter: string) => {
-        if (compositeFormats[letter] !== undefined) return once(compositeFormats[letter] as string);
+        const composite = compositeFormats[letter];
+        if (composite !== undefined) return once(composite);
         if (letter === 'z' && colons !== '') return formatOffset(local.offset, ':');
         const value = fields[letter]?.(local);
         if (value === undefined) return all;
@@ -140,7 +141,9 @@ export function fromDateParts(
   return asUtc - toZonedTime(guess, zone).offset * minute;
 }
 
-export const toDateParts = (instant: number, zone = ''): number[] => {
+export type DateParts = [year: number, month: number, day: number, hour: number, minute: number, second: number];
+
+export const toDateParts = (instant: number, zone = ''): DateParts => {
   const { date } = toZonedTime(instant, zone);
   return [
     date.getUTCFullYear(),

@@ -25,15 +25,14 @@ const maxBufferBytes = 256 * 1024 * 1024;
 
 /** Parses a size such as `512`, `1M` or `2x512`. */
 export const parseDdSize = (text: string): number | undefined => {
-  const factors = text.split('x').map((part) => /^(\d+)([a-zA-Z]*)$/.exec(part));
-  const values = factors.map((found) =>
-    found && units[found[2] as string] !== undefined
-      ? Number(found[1]) * (units[found[2] as string] as number)
-      : undefined,
-  );
-  return values.includes(undefined)
-    ? undefined
-    : values.reduce<number>((product, value) => product * (value as number), 1);
+  let product = 1;
+  for (const factor of text.split('x')) {
+    const [, count, suffix = ''] = /^(\d+)([a-zA-Z]*)$/.exec(factor) ?? [];
+    const unit = units[suffix];
+    if (count === undefined || unit === undefined) return undefined;
+    product *= Number(count) * unit;
+  }
+  return product;
 };
 
 const names = new Set(['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'status', 'iflag', 'oflag']);
@@ -89,9 +88,10 @@ export const dd: ShellCommand = function* (call) {
     given.set(name, value);
   }
   const number = (name: string, otherwise: number): number => parseDdSize(given.get(name) ?? '') ?? otherwise;
-  const wrong = ['bs', 'count', 'skip', 'seek'].find(
-    (name) => given.has(name) && parseDdSize(given.get(name) as string) === undefined,
-  );
+  const wrong = ['bs', 'count', 'skip', 'seek'].find((name) => {
+    const value = given.get(name);
+    return value !== undefined && parseDdSize(value) === undefined;
+  });
   if (wrong) return printToolError(call, `invalid number: ‘${given.get(wrong)}’`);
   const size = number('bs', number('ibs', 512));
   const limit = given.has('count') ? size * number('count', 0) : Number.POSITIVE_INFINITY;

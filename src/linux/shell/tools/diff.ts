@@ -162,10 +162,8 @@ function* compareDirectories(
 ): ShellProgram<number> {
   const { files } = call.shell.machine;
   const isDirectory = (path: string): boolean => files.stat(call.shell.resolve(path))?.directory === true;
-  const [a, b] = [left, right].map((path) => new Set(files.names(call.shell.resolve(path)) ?? [])) as [
-    Set<string>,
-    Set<string>,
-  ];
+  const namesIn = (path: string): Set<string> => new Set(files.names(call.shell.resolve(path)));
+  const [a, b] = [namesIn(left), namesIn(right)];
   let status = 0;
   for (const name of [...new Set([...a, ...b])].sort()) {
     const inner = [`${left.replace(/\/$/, '')}/${name}`, `${right.replace(/\/$/, '')}/${name}`] as const;
@@ -255,11 +253,11 @@ export const cmp = defineTool(
   function* (call, options) {
     const { words } = options;
     if (words.length === 0) return reportMissingOperand(call);
-    const all = yield* readInputFiles(call, words.length === 1 ? [words[0] as string, '-'] : words.slice(0, 2));
-    if (all.length < 2) return 2;
+    const all = yield* readInputFiles(call, [...words, '-'].slice(0, 2));
     const [a, b] = all.map(({ text }) =>
       toBytes(text).subarray(0, options.has('n') ? Number(options.value('n')) : undefined),
-    ) as [Uint8Array, Uint8Array];
+    );
+    if (!a || !b) return 2;
     const length = Math.min(a.length, b.length);
     const places: number[] = [];
     for (let at = 0; at < length && (options.has('l') || places.length === 0); at += 1)

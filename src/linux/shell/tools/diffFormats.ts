@@ -36,8 +36,9 @@ export function formatNormalDiff(a: Lines, b: Lines, changes: readonly DiffChang
 function hunksOf(changes: readonly DiffChange[], contextLines: number): DiffChange[][] {
   const out: DiffChange[][] = [];
   for (const change of changes) {
-    const last = out.at(-1)?.at(-1);
-    if (last && change.left - (last.left + last.gone) <= 2 * contextLines) (out.at(-1) as DiffChange[]).push(change);
+    const group = out.at(-1);
+    const last = group?.at(-1);
+    if (group && last && change.left - (last.left + last.gone) <= 2 * contextLines) group.push(change);
     else out.push([change]);
   }
   return out;

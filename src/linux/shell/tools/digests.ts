@@ -74,14 +74,15 @@ function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: st
         `${list === '-' ? "'standard input'" : list}: no properly formatted checksum lines found`,
       );
     for (const line of lines) {
-      if (!line) {
+      const [, first, second] = line ?? [];
+      if (first === undefined || second === undefined) {
         malformed += 1;
         continue;
       }
-      const [digest, name] = /^[0-9a-fA-F]{32,}$/.test(line[1] as string) ? [line[1], line[2]] : [line[2], line[1]];
-      if (options.has('ignore-missing') && !call.shell.machine.files.stat(call.shell.resolve(name as string))) continue;
-      const [file] = yield* readInputFiles(call, [name as string]);
-      const isRight = file !== undefined && hexOf(algorithm, file.text) === digest?.toLowerCase();
+      const [digest, name] = /^[0-9a-fA-F]{32,}$/.test(first) ? [first, second] : [second, first];
+      if (options.has('ignore-missing') && !call.shell.machine.files.stat(call.shell.resolve(name))) continue;
+      const [file] = yield* readInputFiles(call, [name]);
+      const isRight = file !== undefined && hexOf(algorithm, file.text) === digest.toLowerCase();
       if (!file) unreadable += 1;
       else if (!isRight) wrong += 1;
       if (!options.has('status') && !(options.has('quiet') && isRight))

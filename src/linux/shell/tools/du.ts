@@ -91,8 +91,8 @@ const units: Readonly<Record<string, number>> = {
 
 /** Parses a size such as `1M` or `-4K`. Returns undefined if it is invalid. */
 function parseSize(text: string): number | undefined {
-  const found = /^(-?\d*)([KMG]?B?)$/i.exec(text);
-  return found && text !== '' ? Number(found[1] || 1) * (units[(found[2] as string).toUpperCase()] ?? 1) : undefined;
+  const [size, count, suffix = ''] = /^(-?\d*)([KMG]?B?)$/i.exec(text) ?? [];
+  return size ? Number(count || 1) * (units[suffix.toUpperCase()] ?? 1) : undefined;
 }
 
 function validateOptions(call: CommandCall, options: ToolOptions): number | undefined {
@@ -104,22 +104,26 @@ function validateOptions(call: CommandCall, options: ToolOptions): number | unde
   for (const [name, long] of [
     ['t', 'threshold'],
     ['B', 'block-size'],
-  ] as const)
-    if (options.has(name) && parseSize(options.value(name) as string) === undefined)
-      return printToolError(call, `invalid --${long} argument \`${options.value(name)}'`);
+  ] as const) {
+    const value = options.value(name);
+    if (value !== undefined && parseSize(value) === undefined)
+      return printToolError(call, `invalid --${long} argument \`${value}'`);
+  }
   return undefined;
 }
 
 export const du = defineSyncTool(optionSpecs, (call, options) => {
   const wrong = validateOptions(call, options);
   if (wrong !== undefined) return wrong;
-  const unit = options.has('B')
-    ? (parseSize(options.value('B') as string) as number)
-    : options.has('m')
-      ? 1_048_576
-      : options.has('b')
-        ? 1
-        : 1024;
+  const blockSize = options.value('B');
+  const unit =
+    blockSize !== undefined
+      ? (parseSize(blockSize) as number)
+      : options.has('m')
+        ? 1_048_576
+        : options.has('b')
+          ? 1
+          : 1024;
   const amount = (bytes: number): string =>
     options.has('h') ? formatHumanSize(bytes) : String(Math.ceil(bytes / unit));
   const deepest = options.has('s') ? 0 : Number(options.value('d') ?? Number.POSITIVE_INFINITY);

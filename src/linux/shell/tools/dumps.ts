@@ -9,8 +9,9 @@ const printableChar = (byte: number): string => (byte >= 32 && byte < 127 ? Stri
 
 const units: Readonly<Record<string, number>> = { '': 1, b: 512, k: 1024, K: 1024, m: 1_048_576, M: 1_048_576 };
 const parseSize = (text: string | undefined): number | undefined => {
-  const found = /^(0x[0-9a-fA-F]+|\d+)([bkKmM]?)$/.exec(text ?? '');
-  return found ? Number(found[1]) * (units[found[2] as string] as number) : undefined;
+  const [, count, suffix = ''] = /^(0x[0-9a-fA-F]+|\d+)([bkKmM]?)$/.exec(text ?? '') ?? [];
+  const unit = units[suffix];
+  return count && unit ? Number(count) * unit : undefined;
 };
 
 /** Formats rows of `width` bytes. Unless `all` is set, `*` replaces rows that repeat the previous one. */
@@ -72,7 +73,7 @@ export const hexdump = defineTool(
     const row = (at: number, part: Uint8Array): string => {
       const offset = hex(at + from, isCanonical ? 8 : 7);
       if (isCanonical) {
-        const cells = Array.from({ length: 16 }, (_, i) => (i < part.length ? hex(part[i] as number) : '  '));
+        const cells = Array.from({ length: 16 }, (_, i) => (part[i] === undefined ? '  ' : hex(part[i])));
         return `${offset}  ${cells.slice(0, 8).join(' ')}  ${cells.slice(8).join(' ')}  |${[...part].map(printableChar).join('')}|`;
       }
       if (options.has('b') || options.has('c'))
@@ -128,10 +129,10 @@ interface Format {
 /** Parses an od type string such as `x1`, `c`, `d2` or `a`. */
 function parseOdFormat(text: string): Format | undefined {
   const found = /^([acdouxf])([1248CSIL]?)(z?)$/.exec(text);
-  if (!found) return undefined;
-  const kind = found[1] as string;
+  const [, kind, length = ''] = found ?? [];
+  if (!kind) return undefined;
   if (kind === 'c' || kind === 'a') return { size: 1, width: 4, show: character };
-  const size = { C: 1, S: 2, I: 4, L: 8 }[found[2] as string] ?? Number(found[2] || 4);
+  const size = { C: 1, S: 2, I: 4, L: 8 }[length] ?? Number(length || 4);
   const widths: Readonly<Record<string, readonly number[]>> = {
     x: [0, 3, 5, 0, 9, 0, 0, 0, 17],
     o: [0, 4, 7, 0, 12, 0, 0, 0, 23],
@@ -174,8 +175,8 @@ export const od = defineTool(
       name === 't' ? (value.match(/[acdouxf][1248CSIL]?z?/g) ?? [value]) : (letters[name] ?? []),
     );
     const formats = (given.length > 0 ? given : ['o2']).map(parseOdFormat);
-    const wrong = formats.indexOf(undefined);
-    if (wrong >= 0) return printToolError(call, `invalid type string ‘${given[wrong]}’`);
+    if (!formats.every((format) => format !== undefined))
+      return printToolError(call, `invalid type string ‘${given[formats.indexOf(undefined)]}’`);
     const all = yield* readInputFiles(call, options.words);
     const bytes = selectBytes(all, options, 'j', 'N');
     const from = parseSize(options.value('j')) ?? 0;
@@ -190,9 +191,9 @@ export const od = defineTool(
             : at.toString(8).padStart(7, '0');
     const width = Number(options.value('w') || (options.has('w') ? 32 : 16));
     // Columns per byte, so that formats of different sizes line up.
-    const least = Math.max(...(formats as Format[]).map(({ size, width: cell }) => cell / size));
+    const least = Math.max(...formats.map(({ size, width: cell }) => cell / size));
     const row = (at: number, part: Uint8Array): string =>
-      (formats as Format[])
+      formats
         .map(({ size, width: cell, show }, line) => {
           const cells = Array.from({ length: Math.ceil(part.length / size) }, (_, i) => {
             const value = [...part.subarray(i * size, (i + 1) * size)].reduceRight((sum, byte) => sum * 256 + byte, 0);

@@ -6,7 +6,7 @@ import { defineTool } from './tool.ts';
 
 export const envsubst: ShellCommand = defineTool(['v|variables', 'version', 'h|help'], function* (call, options) {
   const names = (text: string): string[] =>
-    [...text.matchAll(/\$(?:\{(\w+)\}|([A-Za-z_]\w*))/g)].map(([, braced, bare]) => (braced ?? bare) as string);
+    [...text.matchAll(/\$(?:\{(\w+)\}|([A-Za-z_]\w*))/g)].map((match) => match.slice(1).join(''));
   const [format] = options.words;
   if (options.has('v')) {
     yield* write(
@@ -21,8 +21,8 @@ export const envsubst: ShellCommand = defineTool(['v|variables', 'version', 'h|h
   const text = yield* readAll(call.input);
   const replaced = text.replace(
     /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g,
-    (whole, braced: string | undefined, bare: string | undefined) => {
-      const name = (braced ?? bare) as string;
+    (whole, braced: string | undefined, bare: string) => {
+      const name = braced ?? bare;
       return wanted && !wanted.has(name) ? whole : (getOwn(call.env, name) ?? '');
     },
   );

@@ -35,8 +35,8 @@ class Expr {
     const operators = this.levels[depth];
     if (!operators) return this.primary();
     let left = this.level(depth + 1);
-    while (operators.includes(this.words[this.at] ?? '')) {
-      const operator = this.words[this.at++] as string;
+    for (let operator = this.words[this.at]; operator && operators.includes(operator); operator = this.words[this.at]) {
+      this.at += 1;
       left = this.apply(operator, left, this.level(depth + 1));
     }
     return left;

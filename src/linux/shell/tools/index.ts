@@ -91,7 +91,7 @@ const builtinPrograms = Object.fromEntries(
   ['[', 'echo', 'false', 'kill', 'printf', 'pwd', 'test', 'true'].map((name) => [name, builtins[name] as ShellCommand]),
 );
 
-export const tools: Readonly<Record<string, ShellCommand>> = {
+const toolsByName = {
   ...builtinPrograms,
   arch,
   arp,
@@ -235,4 +235,6 @@ export const tools: Readonly<Record<string, ShellCommand>> = {
   zegrep: zgrep,
   zfgrep: zgrep,
   zgrep,
-};
+} satisfies Record<string, ShellCommand>;
+
+export const tools: Readonly<Record<string, ShellCommand> & typeof toolsByName> = toolsByName;

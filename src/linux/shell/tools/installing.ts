@@ -89,7 +89,8 @@ export const numfmt = defineTool(
       const found = /^\s*(-?\d+(?:\.\d+)?)([KMGTP]?)(i?)B?\s*$/i.exec(text);
       if (!found) return printToolError(call, `invalid number: ‘${text}’`, 2);
       const from = found[3] || options.value('from') !== 'si' ? 1024 : 1000;
-      const value = Number(found[1]) * from ** letters.indexOf((found[2] as string).toUpperCase());
+      const [, count, suffix = ''] = found;
+      const value = Number(count) * from ** letters.indexOf(suffix.toUpperCase());
       const to = options.value('to');
       const size = baseOf(to);
       const step =

@@ -67,17 +67,12 @@ class Side {
 }
 
 /** Splits the lines of both files into fields. */
-function createSides(files: readonly (readonly string[])[], options: ToolOptions): [Side, Side] {
+function createSides(files: readonly [string[], string[]], options: ToolOptions): [Side, Side] {
   const mark = options.value('t');
   const fields = (line: string): string[] => (mark === undefined ? line.trim().split(/[ \t]+/) : line.split(mark));
-  return files.map(
-    (lines, i) =>
-      new Side(
-        lines.map(fields),
-        Number(options.value(String(i + 1)) ?? options.value('j') ?? 1) - 1,
-        options.has('i'),
-      ),
-  ) as [Side, Side];
+  const createSide = (lines: string[], i: number): Side =>
+    new Side(lines.map(fields), Number(options.value(String(i + 1)) ?? options.value('j') ?? 1) - 1, options.has('i'));
+  return [createSide(files[0], 0), createSide(files[1], 1)];
 }
 
 /** Returns the function that formats an output line from a pair of rows, either of which may be missing. */

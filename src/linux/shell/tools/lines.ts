@@ -22,7 +22,7 @@ const delimitMethods = {
 } as const;
 
 interface Group {
-  lines: string[];
+  lines: [string, ...string[]];
 }
 
 function joinGroups(groups: readonly Group[], method: string): string {
@@ -63,16 +63,17 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
     ['f', 'fields to skip'],
     ['s', 'bytes to skip'],
     ['w', 'bytes to compare'],
-  ] as const)
-    if (options.has(name) && !/^\d+$/.test(options.value(name) as string))
-      return printToolError(call, `${options.value(name)}: invalid number of ${what}`);
+  ] as const) {
+    const value = options.value(name);
+    if (value !== undefined && !/^\d+$/.test(value)) return printToolError(call, `${value}: invalid number of ${what}`);
+  }
   const listed = options.has('group')
     ? 'group'
     : options.has('D') || options.has('all-repeated')
       ? 'all-repeated'
       : undefined;
   const method = listed && (options.value(listed) || delimitMethods[listed][0]);
-  if (listed && !(delimitMethods[listed] as readonly string[]).includes(method as string))
+  if (listed && !delimitMethods[listed].some((each) => each === method))
     return reportUsageError(call, `invalid argument ‘${method}’ for ‘--${listed}’`);
   if (listed === 'group' && ['c', 'd', 'u', 'D'].some((name) => options.has(name)))
     return reportUsageError(call, '--group is mutually exclusive with -c/-d/-D/-u');
@@ -89,7 +90,7 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
   const groups: Group[] = [];
   for (const line of splitIntoLines(first.text, end)) {
     const last = groups.at(-1);
-    if (last && key(last.lines[0] as string) === key(line)) last.lines.push(line);
+    if (last && key(last.lines[0]) === key(line)) last.lines.push(line);
     else groups.push({ lines: [line] });
   }
   const shown = groups.filter(
@@ -123,17 +124,20 @@ export const seq = defineTool(
         call,
         `format ‘${format}’ has ${format.replaceAll('%%', '').includes('%') ? `unknown %${/%[^%a-zA-Z]*([a-zA-Z])/.exec(format)?.[1] ?? ''} directive` : 'no % directive'}`,
       );
-    const [from, step, to] =
-      words.length === 1 ? ['1', '1', words[0]] : words.length === 2 ? [words[0], '1', words[1]] : words;
+    const [from = '1', step = '1', to] =
+      words.length === 1
+        ? [undefined, undefined, words[0]]
+        : words.length === 2
+          ? [words[0], undefined, words[1]]
+          : words;
     const [first, by, last] = [Number(from), Number(step), Number(to)];
     if (by === 0) return reportUsageError(call, `invalid Zero increment value: ‘${step}’`);
-    const digits = Math.max(decimals(from as string), decimals(step as string));
+    const digits = Math.max(decimals(from), decimals(step));
     const width = options.has('w') ? Math.max(first.toFixed(digits).length, last.toFixed(digits).length) : 0;
     const separator = options.value('s') ?? '\n';
     const printer = new BufferedWriter(call.out);
-    const shape = options.has('f')
-      ? (number: number): string => formatAwkPrintf(options.value('f') as string, [number], '%g')
-      : undefined;
+    const shape =
+      format === undefined ? undefined : (number: number): string => formatAwkPrintf(format, [number], '%g');
     for (let i = 0; by > 0 ? first + i * by <= last + 1e-9 : first + i * by >= last - 1e-9; i += 1) {
       const text =
         shape?.(first + i * by) ?? (digits === 0 ? String(first + i * by) : (first + i * by).toFixed(digits));

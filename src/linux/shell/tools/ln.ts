@@ -7,7 +7,7 @@ import { tryFileOperation, reportUsageError, defineSyncTool } from './tool.ts';
 
 /** Returns the relative path from a directory to a path. */
 export function relativePathFrom(directory: string, path: string): string {
-  const [from, to] = [directory, path].map((one) => one.split('/').filter(Boolean)) as [string[], string[]];
+  const [from, to] = [directory.split('/').filter(Boolean), path.split('/').filter(Boolean)];
   let shared = 0;
   while (shared < from.length && from[shared] === to[shared]) shared += 1;
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.';
@@ -33,8 +33,7 @@ export const ln = defineSyncTool(optionSpecs, (call, options) => {
   const { shell } = call;
   const { files } = shell.machine;
   if (words.length === 0) return reportUsageError(call, 'missing file operand');
-  const given = options.value('t') ?? (words.length > 1 ? words.at(-1) : '.');
-  const last = given as string;
+  const last = options.value('t') ?? words.slice(1).at(-1) ?? '.';
   const targets = options.has('t') || words.length === 1 ? words : words.slice(0, -1);
   const isLink = options.has('n') && files.stat(shell.resolve(last), false)?.link !== undefined;
   const into = !options.has('T') && !isLink && files.stat(shell.resolve(last))?.directory === true;

@@ -84,7 +84,7 @@ function formatInColumns(names: readonly string[], width: number, isAcross = fal
     return Array.from(
       { length: rows },
       (_, row) =>
-        `${columns.map((column, i) => (column[row] === undefined ? '' : i === columns.length - 1 || columns[i + 1]?.[row] === undefined ? column[row] : (column[row] as string).padEnd(widths[i] as number))).join('')}\n`,
+        `${columns.map((column, i) => (column[row] === undefined ? '' : i === columns.length - 1 || columns[i + 1]?.[row] === undefined ? column[row] : column[row].padEnd(widths[i] as number))).join('')}\n`,
     ).join('');
   }
   return '';

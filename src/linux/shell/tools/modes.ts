@@ -5,10 +5,11 @@ const shifts: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 
 /** Applies one symbolic clause to a mode. The umask `mask` applies only if the clause names none of u, g, o and a. */
 function applyClause(before: number, clause: RegExpExecArray, directory: boolean, mask: number): number {
-  const isUnqualified = clause[1] === '';
-  const classes = isUnqualified || clause[1]?.includes('a') ? 'ugo' : (clause[1] as string);
+  const [, users = '', actions = ''] = clause;
+  const isUnqualified = users === '';
+  const classes = isUnqualified || users.includes('a') ? 'ugo' : users;
   let mode = before;
-  for (const [, sign, permissions = ''] of (clause[2] as string).matchAll(/([-+=])([rwxXst]*|[ugo])/g)) {
+  for (const [, sign, permissions = ''] of actions.matchAll(/([-+=])([rwxXst]*|[ugo])/g)) {
     const copied = shifts[permissions];
     const bits =
       copied === undefined

@@ -1,4 +1,5 @@
 // Parses command options like GNU getopt: combined short options, long options, values and interleaved operands.
+import { textBefore } from '#lib/strings.ts';
 import type { CommandCall } from '../machine.ts';
 
 export interface ToolOptions {
@@ -25,7 +26,7 @@ export function compileOptionSpecs(specs: readonly string[]): ToolOptionTable {
   const known = new Map<string, { name: string; value: string }>();
   for (const one of specs) {
     const [names = '', value = ''] = [one.replace(/=\??$/, ''), /=\??$/.exec(one)?.[0] ?? ''];
-    for (const name of names.split('|')) known.set(name, { name: names.split('|')[0] as string, value });
+    for (const name of names.split('|')) known.set(name, { name: textBefore(names, '|'), value });
   }
   return known;
 }
@@ -34,8 +35,9 @@ export function compileOptionSpecs(specs: readonly string[]): ToolOptionTable {
 export function parseToolOptions(args: readonly string[], known: ToolOptionTable, inOrder = false): ToolOptions {
   const found: [string, string][] = [];
   const words: string[] = [];
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (arg === '--' || (inOrder && !/^-./.test(arg))) {
       words.push(...args.slice(arg === '--' ? i + 1 : i));
       break;
@@ -54,9 +56,9 @@ export function parseToolOptions(args: readonly string[], known: ToolOptionTable
       if (!fitting) throw new OptionError(`unrecognized option '${arg}'`);
       if (fitting.value === '' && value !== undefined)
         throw new OptionError(`option '--${long}' doesn't allow an argument`);
-      if (fitting.value === '=' && value === undefined && i + 1 >= args.length)
-        throw new OptionError(`option '--${long}' requires an argument`);
-      found.push([fitting.name, value ?? (fitting.value === '=' ? (args[++i] as string) : '')]);
+      const argument = value ?? (fitting.value === '=' ? args[++i] : '');
+      if (argument === undefined) throw new OptionError(`option '--${long}' requires an argument`);
+      found.push([fitting.name, argument]);
     } else if (/^-./.test(arg) && !(known.has('NEGATIVE') && /^-[.\d]/.test(arg)))
       i = parseShortOptions(args, i, known, found);
     else words.push(arg);
@@ -78,10 +80,11 @@ function parseShortOptions(
 ): number {
   const arg = args[i] as string;
   for (let at = 1; at < arg.length; at += 1) {
-    const option = known.get(arg[at] as string);
+    const option = known.get(arg.charAt(at));
     // A numeric option, as in `head -5`.
-    if (!option && /^\d+$/.test(arg.slice(at)) && known.has('NUMBER')) {
-      found.push([known.get('NUMBER')?.name as string, arg.slice(at)]);
+    const numeric = option ? undefined : known.get('NUMBER');
+    if (numeric && /^\d+$/.test(arg.slice(at))) {
+      found.push([numeric.name, arg.slice(at)]);
       return i;
     }
     if (!option) throw new OptionError(`invalid option -- '${arg[at]}'`);
@@ -94,8 +97,9 @@ function parseShortOptions(
       found.push([option.name, '']);
       continue;
     }
-    if (rest === '' && i + 1 >= args.length) throw new OptionError(`option requires an argument -- '${arg[at]}'`);
-    found.push([option.name, rest === '' ? (args[i + 1] as string) : rest]);
+    const argument = rest || args[i + 1];
+    if (argument === undefined) throw new OptionError(`option requires an argument -- '${arg[at]}'`);
+    found.push([option.name, argument]);
     return rest === '' ? i + 1 : i;
   }
   return i;

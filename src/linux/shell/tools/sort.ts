@@ -35,7 +35,7 @@ const weight = (char: string | undefined): number =>
 export const compareVersionStrings: Compare = (a, b) => {
   let [i, j] = [0, 0];
   while (i < a.length || j < b.length) {
-    while ((i < a.length && !/\d/.test(a[i] as string)) || (j < b.length && !/\d/.test(b[j] as string))) {
+    while ((i < a.length && !/\d/.test(a.charAt(i))) || (j < b.length && !/\d/.test(b.charAt(j)))) {
       const order = weight(a[i]) - weight(b[j]);
       if (order !== 0) return order;
       i += 1;
@@ -161,7 +161,9 @@ export const sort = defineTool(
             ? `options '-${orders.join('')}' are incompatible`
             : undefined);
     if (wrong !== undefined) return printToolError(call, `${wrong}`, 2);
-    const ordered = (keys as Key[]).map((key) => ({ key, compare: createComparator(key.flags) }));
+    const ordered = keys
+      .filter((key) => typeof key !== 'string')
+      .map((key) => ({ key, compare: createComparator(key.flags) }));
     const whole = createComparator(flags);
     const byKeys: Compare = (a, b) => {
       for (const { key, compare } of ordered) {
@@ -186,7 +188,10 @@ export const sort = defineTool(
       end === '\n' ? splitIntoLines(text) : text.split(end).filter((line) => line !== ''),
     );
     if (options.has('c') || options.has('C')) {
-      const at = lines.findIndex((line, i) => i > 0 && compare(lines[i - 1] as string, line) > 0);
+      const at = lines.findIndex((line, i) => {
+        const previous = lines[i - 1];
+        return previous !== undefined && compare(previous, line) > 0;
+      });
       return at < 0
         ? 0
         : options.has('C')
@@ -197,7 +202,10 @@ export const sort = defineTool(
     if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.nextRandom()));
     else lines.sort(compare);
     const shown = options.has('u')
-      ? lines.filter((line, i) => i === 0 || byKeys(lines[i - 1] as string, line) !== 0)
+      ? lines.filter((line, i) => {
+          const previous = lines[i - 1];
+          return previous === undefined || byKeys(previous, line) !== 0;
+        })
       : lines;
     const text = shown.map((line) => line + end).join('');
     const target = options.value('o');

@@ -1,4 +1,5 @@
 // Commands that report on the host and the user: hostname, whoami, id, groups, uname, date, which, whereis, tty, clear.
+import { textBefore } from '#lib/strings.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseHostsFile } from '../../host/index.ts';
 import { credentialsOf, accountNameOf } from '../accounts.ts';
@@ -26,7 +27,7 @@ export const hostname = defineSyncTool(
         names.includes(own),
       )?.names[0] ?? own;
     if (options.has('d')) return printOutputLine(call, whole.split('.').slice(1).join('.'));
-    return printOutputLine(call, options.has('f') ? whole : options.has('s') ? (own.split('.')[0] as string) : own);
+    return printOutputLine(call, options.has('f') ? whole : options.has('s') ? textBefore(own, '.') : own);
   },
 );
 
@@ -139,18 +140,15 @@ export const date = defineSyncTool(
     const reference = options.value('r');
     const like = reference === undefined ? undefined : shell.machine.files.stat(shell.resolve(reference));
     if (reference !== undefined && !like) return printToolError(call, `${reference}: No such file or directory`);
-    if (options.has('s')) return setDate(call, options.value('s') as string, now, zone);
-    const lines = options.has('f')
-      ? shell
-          .readFile(options.value('f') as string)
-          .replace(/\n$/, '')
-          .split('\n')
-      : [given];
+    const [newDate, file] = [options.value('s'), options.value('f')];
+    if (newDate !== undefined) return setDate(call, newDate, now, zone);
+    const lines = file !== undefined ? shell.readFile(file).replace(/\n$/, '').split('\n') : [given];
     const own = options.words.find((word) => word.startsWith('+'))?.slice(1);
     const other = options.words.find((word) => !word.startsWith('+'));
     const extra = options.words[1];
     if (extra !== undefined) return reportExtraOperand(call, extra);
-    if (options.has('I') && !/^(?:h|m|s|d|n)?/.exec(options.value('I') as string)?.[0] && options.value('I') !== '')
+    const precision = options.value('I');
+    if (precision && !/^[hmsdn]/.test(precision))
       return reportUsageError(
         call,
         `invalid argument ‘${options.value('I')}’ for ‘--iso-8601’\nValid arguments are:\n  - ‘hours’\n  - ‘minutes’\n  - ‘date’\n  - ‘seconds’\n  - ‘ns’`,

@@ -82,14 +82,9 @@ export const comm = defineTool(
     // Each unsorted file is reported once, at its first out-of-order line.
     const disordered = new Set<number>();
     const check = (lines: readonly string[], at: number, file: number): void => {
-      if (
-        options.has('nocheck-order') ||
-        disordered.has(file) ||
-        at === 0 ||
-        at >= lines.length ||
-        (lines[at - 1] as string) <= (lines[at] as string)
-      )
-        return;
+      if (options.has('nocheck-order') || disordered.has(file)) return;
+      const [previous, line] = [lines[at - 1], lines[at]];
+      if (previous === undefined || line === undefined || previous <= line) return;
       disordered.add(file);
       printToolError(call, `file ${file} is not in sorted order`);
     };
@@ -126,9 +121,9 @@ export const nl = defineTool(
     const mark = options.value('s') ?? '\t';
     const format = options.value('n') ?? 'rn';
     if (!/^(?:[atn]$|p)/.test(style)) return reportUsageError(call, `invalid body numbering style: ‘${style}’`);
-    const [first, step, width] = [options.value('v') ?? '1', options.value('i') ?? '1', options.value('w') ?? '6'].map(
-      Number,
-    ) as [number, number, number];
+    const first = Number(options.value('v') ?? 1);
+    const step = Number(options.value('i') ?? 1);
+    const width = Number(options.value('w') ?? 6);
     if (!Number.isInteger(first)) return printToolError(call, `invalid starting line number: ‘${options.value('v')}’`);
     if (!Number.isInteger(step)) return printToolError(call, `invalid line number increment: ‘${options.value('i')}’`);
     if (!(width > 0))
@@ -296,8 +291,8 @@ export const shuf = defineTool(
     const chosen = options.has('r')
       ? Array.from({ length: count }, () => lines[call.shell.nextRandom() % lines.length] as string)
       : mixed.slice(0, count);
-    if (options.has('o'))
-      call.shell.machine.files.write(call.shell.resolve(options.value('o') as string), joinLines(chosen));
+    const output = options.value('o');
+    if (output !== undefined) call.shell.machine.files.write(call.shell.resolve(output), joinLines(chosen));
     else yield* write(call.out, joinLines(chosen));
     return 0;
   },

@@ -33,9 +33,9 @@ function* countStream(source: InputSource, wanted: readonly string[]): ShellProg
 export const wc: ShellCommand = defineTool(
   ['l|lines', 'w|words', 'c|bytes', 'm|chars', 'L|max-line-length', 'files0-from='],
   function* (call, options) {
-    const chosen = ['l', 'w', 'm', 'c', 'L'].filter((name) => options.has(name));
-    const wanted = chosen.length > 0 ? chosen : ['l', 'w', 'c'];
-    const all: { name: string; counts: Record<string, number> }[] = [];
+    const chosen = (['l', 'w', 'm', 'c', 'L'] as const).filter((name) => options.has(name));
+    const wanted: (keyof Counts)[] = chosen.length > 0 ? chosen : ['l', 'w', 'c'];
+    const all: { name: string; counts: Counts }[] = [];
     let status = 0;
     for (const name of options.words.length > 0 ? options.words : ['-']) {
       let source: InputSource | undefined = name === '-' ? call.input : undefined;
@@ -51,13 +51,13 @@ export const wc: ShellCommand = defineTool(
       // A directory is listed with zero counts.
       else if (isDirectory(call, name)) all.push({ name, counts: { l: 0, w: 0, c: 0, m: 0, L: 0 } });
     }
-    const total: Record<string, number> = {};
-    for (const { counts } of all) for (const key of wanted) total[key] = (total[key] ?? 0) + (counts[key] as number);
+    const total: Counts = { l: 0, w: 0, c: 0, m: 0, L: 0 };
+    for (const { counts } of all) for (const key of wanted) total[key] += counts[key];
     const rows = [...all, ...(options.words.length > 1 ? [{ name: 'total', counts: total }] : [])];
     const hasDirectory = options.words.some((name) => isDirectory(call, name));
     // The column width is the number of digits in the total byte count, or 7 if the size is not known in advance.
     const single = wanted.length === 1 && rows.length === 1;
-    const bytes = all.reduce((sum, { counts }) => sum + (counts.c as number), 0);
+    const bytes = all.reduce((sum, { counts }) => sum + counts.c, 0);
     const width = single
       ? 1
       : call.shell.machine.tools === 'busybox'

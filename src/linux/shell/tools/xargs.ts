@@ -56,7 +56,8 @@ function buildCommands(options: ToolOptions, text: string): { lines: string[][];
       ]),
     };
   const { words, open }: SplitResult = isSplit ? { words: lines } : splitXargsInput(text);
-  const end = options.has('E') ? words.indexOf(options.value('E') as string) : -1;
+  const endMarker = options.value('E');
+  const end = endMarker === undefined ? -1 : words.indexOf(endMarker);
   const wanted = end < 0 ? words : words.slice(0, end);
   if (wanted.length === 0) return { lines: options.has('r') || open ? [] : [[...command]], open };
   return {
@@ -107,7 +108,8 @@ export const xargs = defineTool(
         call,
         'warning: options --max-args and --replace/-I/-i are mutually exclusive, ignoring previous --max-args value',
       );
-    const text = options.has('a') ? call.shell.readFile(options.value('a') as string) : yield* readAll(call.input);
+    const file = options.value('a');
+    const text = file === undefined ? yield* readAll(call.input) : call.shell.readFile(file);
     const { lines, open } = buildCommands(options, text);
     const status = yield* runCommands(call, options, lines);
     return open

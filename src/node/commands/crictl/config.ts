@@ -25,9 +25,11 @@ function parseOptionValue(name: string, text: string): Value {
   const kind = typeof getOwn(defaults, name);
   if (kind === 'number' && !/^[-+]?\d+$/.test(text))
     throw new UrfaveCommandError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
-  if (kind === 'boolean' && getOwn(goBooleans, text) === undefined)
+  if (kind !== 'boolean') return kind === 'number' ? Number(text) : text;
+  const value = getOwn(goBooleans, text);
+  if (value === undefined)
     throw new UrfaveCommandError(`strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`);
-  return kind === 'number' ? Number(text) : kind === 'boolean' ? (getOwn(goBooleans, text) as boolean) : text;
+  return value;
 }
 
 /** Reads the configuration file. One unknown or invalid option rejects the whole file. */

@@ -1,8 +1,8 @@
 // Selects crictl's runtime endpoint: from flags, environment variables, the configuration file, or else the first
 // default endpoint that responds.
 import { type ImageService, type RuntimeService, formatUnknownServiceError } from '../../runtime/index.ts';
-import { dialRuntimeSocket, machineOf } from '../containerdClient.ts';
-import type { HostContainerRuntime } from '../commandEnvironment.ts';
+import { dialRuntimeSocket } from '../containerdClient.ts';
+import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { readConfig } from './config.ts';

@@ -1,4 +1,5 @@
 // crictl ps and inspect.
+import { machineOf } from '../commandEnvironment.ts';
 import {
   type CriContainer,
   type CriContainerState,
@@ -9,7 +10,6 @@ import {
   type RuntimeService,
   type CriVerboseStatus,
 } from '../../runtime/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
 import { getImageService, getRuntimeService } from './connect.ts';

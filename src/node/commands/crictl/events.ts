@@ -1,7 +1,7 @@
 // crictl events: streams container state changes until interrupted.
+import { machineOf } from '../commandEnvironment.ts';
 import type { CriContainer, CriContainerState, RuntimeService } from '../../runtime/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { printMessage, printTemplate } from './print.ts';

@@ -1,7 +1,7 @@
 // crictl images, inspecti, pull, rmi and imagefsinfo.
+import { machineOf } from '../commandEnvironment.ts';
 import type { AuthConfig, FilesystemUsage, CriImage, ImageService } from '../../runtime/index.ts';
 import { readLine, type ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { humanSize } from '../goUnits.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
@@ -104,11 +104,7 @@ const decodeBase64 = (text: string): string => Buffer.from(text, 'base64').toStr
 
 /** Reads registry credentials from the flags, and prompts for the password with --username. */
 export function* readRegistryCredentials({ call, flags }: UrfaveContext): ShellProgram<AuthConfig | undefined> {
-  const [creds, auth, username] = ['creds', 'auth', 'username'].map((name) => flags.string(name)) as [
-    string,
-    string,
-    string,
-  ];
+  const [creds, auth, username] = [flags.string('creds'), flags.string('auth'), flags.string('username')];
   if (username) {
     call.out.push('Enter Password:');
     const password = call.input.terminal

@@ -1,6 +1,7 @@
 // crictl: a client that calls a host's container runtime over CRI, as the kubelet does.
+import { machineOf } from '../commandEnvironment.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { machineOf, withRpcErrorHandling } from '../containerdClient.ts';
+import { withRpcErrorHandling } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveApp, type UrfaveAppSpec, runUrfaveApp } from '../urfave/index.ts';
 import { completion, info, runtimeConfig, update, updateRuntimeConfig, version } from './runtimeInfo.ts';

@@ -1,9 +1,9 @@
 // crictl logs: reads the log file that the runtime reports for a container. Lines have the format `TIME stdout F text`.
+import { machineOf } from '../commandEnvironment.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { CriContainerStatus } from '../../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { FileError, type ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
@@ -116,8 +116,8 @@ export function* followContainerOutput(context: UrfaveContext, id: string): Shel
 export const logs: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   requireId(context);
-  if (args.length > 1) return context.showHelp();
-  const id = args[0] as string;
+  const [id] = args;
+  if (id === undefined || args.length > 1) return context.showHelp();
   const runtime = getRuntimeService(context);
   if (flags.bool('reopen')) {
     withErrorContext('reopen container logs', () =>

@@ -1,6 +1,6 @@
 // crictl metricdescs and metricsp: container resource usage as cAdvisor metrics.
+import { machineOf } from '../commandEnvironment.ts';
 import type { ContainerStats } from '../../runtime/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';

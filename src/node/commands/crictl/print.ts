@@ -1,4 +1,5 @@
 // Formats runtime responses for crictl as tables, JSON, YAML or Go templates.
+import { machineOf } from '../commandEnvironment.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
@@ -7,7 +8,6 @@ import type { Json } from '#lib/json.ts';
 import { TabWriter } from '#lib/go/tabwriter.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
 import { type CriVerboseInfo, nanosecondsToInstant, type CriLabels, type Nanoseconds } from '../../runtime/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { humanDuration } from '../goUnits.ts';
 import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 

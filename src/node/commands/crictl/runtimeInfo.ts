@@ -61,11 +61,11 @@ export const updateRuntimeConfig: UrfaveAction = (context) => {
   writeLogrusLine(context.call, 'info', 'Runtime config successfully updated');
 };
 
-const commands = [
+const commands: { name: string; aliases?: string[]; usage: string }[] = [
   ...spec.commands,
   { name: 'help', aliases: ['h'], usage: 'Shows a list of commands or help for one command' },
-] as { name: string; aliases?: string[]; usage: string }[];
-const options = [...spec.flags.map(([, text = '']) => text.split(/[ ,\t]/)[0] as string), '--help', '--version'];
+];
+const options = [...spec.flags.map(([, text = '']) => text.replace(/[ ,\t].*/s, '')), '--help', '--version'];
 
 const bash = (): string => `_crictl()
 {

@@ -1,7 +1,7 @@
 // crictl stats and statsp. CPU usage is sampled over one second, unless --seconds specifies more.
+import { machineOf } from '../commandEnvironment.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { humanSize } from '../goUnits.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';

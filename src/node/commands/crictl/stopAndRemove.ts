@@ -1,7 +1,7 @@
 // crictl stop, rm, stopp and rmp.
+import { machineOf } from '../commandEnvironment.ts';
 import type { CriContainerStatus, RuntimeService } from '../../runtime/index.ts';
 import { type CommandCall, FileError } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';

@@ -94,7 +94,7 @@ export const exec: UrfaveAction = function* (context) {
     ? withErrorContext('listing containers', () => selectContainers(context, streams.runtime, images, labels)).map(
         ({ id }) => id,
       )
-    : [args[0] as string];
+    : args.slice(0, 1);
   if (ids.length === 0) {
     writeLogrusLine(call, 'error', 'No containers found per filter flags');
     return context.showHelp();
@@ -112,9 +112,9 @@ export const exec: UrfaveAction = function* (context) {
 export const attach: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   requireId(context);
-  if (args.length !== 1) return context.showHelp();
+  const [id] = args;
+  if (id === undefined || args.length > 1) return context.showHelp();
   const streams = connectStreamingRuntime(context);
-  const id = args[0] as string;
   const target = withErrorContext('attaching running container failed', () =>
     callRuntime(call, 'Attach container from runtime service failed', { containerID: id }, () =>
       streams.runtime.attach(id),

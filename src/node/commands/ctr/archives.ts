@@ -1,10 +1,10 @@
 // ctr images export and import: image archives for hosts without registry access. A simulated archive holds only image
 // names and sizes, not layers.
+import { machineOf } from '../commandEnvironment.ts';
 import { packTar, TarError, unpackTar } from '#lib/formats/tar.ts';
 import { addImage, imagesIn } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
 import { FileError, readAll, type ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { connect, namespaceOf } from './connect.ts';
 import { digestOf, findReference, formatImageProgress } from './images.ts';

@@ -1,11 +1,6 @@
 // Connects ctr to containerd and looks up the containers in a namespace.
-import {
-  dialRuntimeSocket,
-  type ContainerdContainer,
-  listContainerdContainers,
-  machineOf,
-} from '../containerdClient.ts';
-import type { HostContainerRuntime } from '../commandEnvironment.ts';
+import { dialRuntimeSocket, type ContainerdContainer, listContainerdContainers } from '../containerdClient.ts';
+import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 

@@ -1,11 +1,11 @@
 // ctr containers and ctr tasks: containerd's containers, and those of them that are running.
+import { machineOf } from '../commandEnvironment.ts';
 import { toJson } from '#lib/yaml/yaml.ts';
 import { criLabelKeys, pausePidOf, containerPidOf, buildRuntimeSpec } from '../../runtime/index.ts';
 import {
   stopContainerOrSandbox,
   execInRuntimeContainer,
   type ContainerdContainer,
-  machineOf,
   removeContainerOrSandbox,
   containerStartTimeOf,
 } from '../containerdClient.ts';

@@ -1,9 +1,10 @@
 // ctr images. Each name of an image is a separate reference.
+import { machineOf } from '../commandEnvironment.ts';
+import { textBefore } from '#lib/strings.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { imageId, imagesIn, isPinned, criNamespace, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { matchesRegexp } from '../crictl/print.ts';
 import { binarySize } from '../goUnits.ts';
 import { writeLogrusLine } from '../logrus.ts';
@@ -152,7 +153,7 @@ export function formatImageProgress(image: HostImage, name: string, status: stri
 function checkReference(name: string): void {
   if (!/:[^/]+$|@/.test(name))
     throw new UrfaveCommandError(`failed to resolve reference ${JSON.stringify(name)}: object required`);
-  const host = name.split('/')[0] as string;
+  const host = textBefore(name, '/');
   if (!name.includes('/'))
     throw new UrfaveCommandError(
       `failed to resolve reference ${JSON.stringify(name)}: failed to do request: parse "https://${host}/v2/": invalid port after host`,

@@ -1,7 +1,8 @@
 // ctr: containerd's native client. Kubernetes containers are in the namespace k8s.io.
+import { machineOf } from '../commandEnvironment.ts';
 import { seededUuid } from '#lib/sim/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { withRpcErrorHandling, machineOf } from '../containerdClient.ts';
+import { withRpcErrorHandling } from '../containerdClient.ts';
 import {
   type UrfaveAction,
   type UrfaveApp,

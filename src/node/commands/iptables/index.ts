@@ -1,5 +1,6 @@
 // iptables and iptables-save: print a node's rules. kube-proxy manages the Service rules; the user can modify the
 // filter table.
+import { textBefore } from '#lib/strings.ts';
 import { proxyModeOn } from '../network/proxyMode.ts';
 import { getOwn } from '#lib/json.ts';
 import { type PacketCounter, emptyFilter, type HostState, podNetworkOf } from '#linux/host/index.ts';
@@ -11,7 +12,7 @@ import {
   defineSyncTool,
 } from '#linux/shell/index.ts';
 import type { ServiceProxyRule } from '#kubernetes/network/index.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { applyFilterChange, parseFilterChange, clear, iptablesVersion } from './modifyRules.ts';
 import { toDisplayRule } from './userRules.ts';
 import { buildFilterTable, buildNatTable, type IptablesRule, type IptablesTable } from './rules.ts';
@@ -35,7 +36,7 @@ const compareEndpoints = (a: Endpoint, b: Endpoint): number =>
   Number(place(a) > place(b)) - Number(place(a) < place(b));
 
 function tablesOf({ shell }: CommandCall): Readonly<Record<string, IptablesTable>> {
-  const machine = shell.machine as HostMachine;
+  const machine = machineOf({ shell });
   const { host, environment } = machine;
   // The counters include what the Pods have sent until now.
   if (host.kernel?.filter) environment.gather();
@@ -155,7 +156,7 @@ function formatListedRule(
     ...match.map(([, text]) => text),
     ...(detail === undefined ? [] : [detail]),
   ];
-  const head = `${(target.split(' ')[0] as string).padEnd(9)} `;
+  const head = `${textBefore(target, ' ').padEnd(9)} `;
   const [from, to] = [place(source), place(destination)];
   if (!options.has('v'))
     return `${head} ${shown.padEnd(4)} --  ${from.padEnd(19)}  ${to.padEnd(19)} ${more.map((text) => ` ${text}`).join('')}`;

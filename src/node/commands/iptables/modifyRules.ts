@@ -3,7 +3,7 @@
 import { getOwn } from '#lib/json.ts';
 import { emptyFilter, type FilterRule, type PacketFilter } from '#linux/host/index.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { parseFilterRule, RuleError } from './userRules.ts';
 import type { IptablesTable } from './rules.ts';
 
@@ -169,7 +169,7 @@ export function applyFilterChange(
   table: IptablesTable,
   { verb, words }: { verb: string; words: readonly string[] },
 ): number {
-  const { host, environment } = call.shell.machine as HostMachine;
+  const { host, environment } = machineOf(call);
   const { kernel } = host;
   if (!kernel) return 1;
   environment.gather();
@@ -204,7 +204,7 @@ export function clear(
   table: IptablesTable,
   { verb, words: [chain] }: { verb: string; words: readonly string[] },
 ): number {
-  const { host, environment } = call.shell.machine as HostMachine;
+  const { host, environment } = machineOf(call);
   if (chain !== undefined && ![...table.builtIn, ...table.chains].includes(chain)) {
     call.err.push('iptables: No chain/target/match by that name.\n');
     return 1;

@@ -1,4 +1,5 @@
 // kubeadm certs: checks the expiration of control plane certificates and renews them.
+import { machineOf } from '../commandEnvironment.ts';
 import { shortMonthNames } from '#lib/formats/calendar.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
@@ -19,7 +20,6 @@ import { kubeadmCertificates, type CertificateAndKey } from './phases/certificat
 import { type ClusterConfiguration, clusterConfiguration, type InitConfiguration } from './phases/configuration.ts';
 import { kubeconfigs, kubeconfigServerUrlOf } from './phases/kubeconfigs.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { createKubeadmClient, loadKubeconfig, parseCurrentContext } from './client.ts';
 import { fetchInitConfigurationQuietly, fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import { wrapErrors } from './wrapErrors.ts';

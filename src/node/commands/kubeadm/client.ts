@@ -1,4 +1,5 @@
 // Builds kubeadm's API client from a kubeconfig. Errors are worded like those of Go's HTTP client.
+import { machineOf } from '../commandEnvironment.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { credentialFromKubeconfig, currentIn, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
@@ -7,7 +8,6 @@ import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { adminConfPath, pathExists, filesOf, tryReadHostFile } from './host.ts';
 
@@ -81,6 +81,6 @@ export function loadKubeconfig(call: CommandCall, path: string): ResolvedKubecon
 export function resolveKubeconfigPath(call: CommandCall, given: string): string {
   if (given) return given;
   const listed = (call.env.KUBECONFIG ?? '').split(':').filter(Boolean);
-  const candidates = [...(listed.length > 0 ? listed : [`${call.env.HOME ?? ''}/.kube/config`]), adminConfPath];
-  return candidates.find((path) => pathExists(call, path)) ?? (candidates[0] as string);
+  const [first = `${call.env.HOME ?? ''}/.kube/config`, ...others] = listed;
+  return [first, ...others, adminConfPath].find((path) => pathExists(call, path)) ?? first;
 }

@@ -1,4 +1,5 @@
 // kubeadm config: prints defaults for, validates and migrates the configuration files of init, join and other commands.
+import { machineOf } from '../commandEnvironment.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -13,7 +14,6 @@ import {
 import { joinConfiguration, resetConfiguration, upgradeConfiguration } from './phases/commandConfigurations.ts';
 import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { parseConfigDocuments } from './documents.ts';
 import { filesOf, getKubeadmRelease } from './host.ts';
 import { initConfigFromDocuments, joinConfigFromDocuments } from './loadConfig.ts';

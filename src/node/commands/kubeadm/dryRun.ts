@@ -138,9 +138,7 @@ export class DryRunClient implements Client {
   listWithMeta<R extends string>(resource: ResourceName<R>, options?: ListOptions): KubeList<ObjectOf<R>> {
     this.logAction('LIST', resource);
     const found = this.attempt('LIST', () => this.real.listWithMeta<R>(resource, options));
-    return found
-      ? this.attach(found)
-      : ({ items: [] as ObjectOf<R>[], metadata: {} } as unknown as KubeList<ObjectOf<R>>);
+    return found ? this.attach(found) : ({ items: [], metadata: {} } as unknown as KubeList<ObjectOf<R>>);
   }
 
   list<R extends string>(resource: ResourceName<R>, options?: ListOptions): ObjectOf<R>[] {

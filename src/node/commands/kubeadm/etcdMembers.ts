@@ -1,4 +1,5 @@
 // kubeadm's etcd membership client: adds a member when a control plane node joins and removes it on reset.
+import { machineOf } from '../commandEnvironment.ts';
 import type { Json } from '#lib/json.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import type { Client } from '#kubernetes/client/index.ts';
@@ -7,7 +8,6 @@ import type { KubeadmApiEndpoint } from './phases/configuration.ts';
 import { peerURL } from './phases/manifests.ts';
 import type { EtcdMemberInfo, MembersResponse, EtcdReply, EtcdStatusResponse } from '#lib/wire/etcd.ts';
 import { type CommandCall, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { loadPkiCertificate } from './pki.ts';
 import { retryUntilTimeout, pollUntil } from './polling.ts';
 

@@ -1,5 +1,6 @@
 // Reads kubeadm's configuration from the cluster's kubeadm-config ConfigMap. Mirrors
 // cmd/kubeadm/app/util/config/cluster.go.
+import { machineOf } from '../commandEnvironment.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
@@ -19,7 +20,6 @@ import {
 } from './phases/configuration.ts';
 import { staticPodManifestDirectory } from './phases/manifests.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { parseCurrentContext } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { parseConfigDocuments, kubeadmScheme } from './documents.ts';

@@ -1,10 +1,10 @@
 // kubeadm's access to its host: files with Go-style errors, log output, seeded random values and the installed version.
+import { machineOf } from '../commandEnvironment.ts';
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { createKubectlEnvironment } from '../../containers/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { type RandomKey, seededBytes, seededInt } from '#lib/sim/index.ts';
 import { type CommandCall, parseResolvConf } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
 import type { Release } from '#releases/index.ts';
 

@@ -1,11 +1,11 @@
 // kubeadm: bootstraps and maintains clusters.
+import { machineOf } from '../commandEnvironment.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
 import { formatCobraHelp } from '#clients/cobra/help.ts';
 import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '#clients/cobra/index.ts';
 import { nextPid } from '#linux/host/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { createCommandDescriber, describeFlags, type KubeadmFacts } from './help.ts';
 import { actions as certs } from './certs.ts';
 import commands from './commands.json' with { type: 'json' };

@@ -1,5 +1,6 @@
 // The kubeadm init phases that need the API server: waiting for the control plane, then creating the objects that nodes
 // and users rely on.
+import { machineOf } from '../commandEnvironment.ts';
 import { createCipheriv } from 'node:crypto';
 import type { Json } from '#lib/json.ts';
 import { controllerReference } from '#kubernetes/apimachinery/object.ts';
@@ -18,7 +19,6 @@ import type { Client } from '#kubernetes/client/index.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import { findCommandLine } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { type KubeadmAddOn, addOns, printAddOn, applyAddOn } from './addons.ts';
 import { loadKubeconfig, parseCurrentContext } from './client.ts';
 import { printDryRunFiles } from './dryRun.ts';

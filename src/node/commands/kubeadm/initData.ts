@@ -1,4 +1,5 @@
 // State shared by the phases of kubeadm init: the configuration, the flags and the lazily created API client.
+import { machineOf } from '../commandEnvironment.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
@@ -12,7 +13,6 @@ import { localApiServerUrl } from './phases/configuration.ts';
 import { adminBinding } from './phases/objects.ts';
 import { findCommandLine, type HostState, readFile } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { DryRunClient } from './dryRun.ts';

@@ -1,4 +1,5 @@
 // The kubeadm init phases that write files: certificates, kubeconfigs and control plane manifests.
+import { machineOf } from '../commandEnvironment.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
@@ -22,7 +23,6 @@ import {
   serializeStaticPod,
 } from './phases/manifests.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { printDryRunFile } from './dryRun.ts';
 import {

@@ -111,10 +111,7 @@ function* downloadCertificates(data: JoinData, { cluster }: InitConfiguration): 
     );
   }
   const texts = Object.fromEntries(
-    Object.entries((secret.data ?? {}) as Record<string, string>).map(([name, text]) => [
-      name,
-      text && decryptAesGcm(text, key),
-    ]),
+    Object.entries(secret.data ?? {}).map(([name, text]) => [name, text && decryptAesGcm(text, key)]),
   );
   printLines(call, `[download-certs] Saving the certificates to the folder: ${goQuote(cluster.certificatesDir)}`);
   for (const name of sharedCertificateFiles) {

@@ -1,4 +1,5 @@
 // Controls the kubelet's systemd service, writes its configuration files, and removes files for kubeadm.
+import { machineOf } from '../commandEnvironment.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { CobraError } from '#clients/cobra/index.ts';
@@ -6,7 +7,6 @@ import { kubeletConfiguration } from './phases/componentConfigs.ts';
 import type { InitConfiguration, NodeRegistration } from './phases/configuration.ts';
 import { isActive, startUnit, stopUnit } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { seededRandomInt, filesOf, printLines, writeFileWithParents } from './host.ts';
 import { pollUntil } from './polling.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';

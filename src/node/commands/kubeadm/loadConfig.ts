@@ -1,4 +1,5 @@
 // Loads a kubeadm command's configuration from its file or flags, and fills in defaults from the host.
+import { machineOf } from '../commandEnvironment.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
@@ -27,7 +28,6 @@ import {
   validateJoinConfiguration,
 } from './phases/validation.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { warnAboutNonRecommendedValues } from './fetchConfig.ts';
 import { type KubeadmConfigDocuments, parseConfigDocuments, readConfig } from './documents.ts';
 import { seededRandomInt, logKlogWarning, getKubeadmRelease } from './host.ts';

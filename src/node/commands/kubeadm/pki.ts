@@ -1,4 +1,5 @@
 // Reads, issues and writes the certificates and keys on a host's disk.
+import { machineOf } from '../commandEnvironment.ts';
 import { createPrivateKey } from 'node:crypto';
 import { errorMessage } from '#lib/errors.ts';
 import { rsaKeyPairAt, keyCount } from '#lib/pki/rsaKeys.ts';
@@ -16,7 +17,6 @@ import {
 } from './phases/certificates.ts';
 import type { ClusterConfiguration } from './phases/configuration.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import {
   seededRandomBytes,

@@ -1,5 +1,6 @@
 // kubeadm's preflight checks. A failed check is an error, or a warning if the user ignores it. Mirrors
 // cmd/kubeadm/app/preflight/checks.go.
+import { machineOf } from '../commandEnvironment.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import { isOlder, offsetMinorVersion, parseKubeadmVersion, formatKubeadmVersion } from './phases/versions.ts';
 import type { ClusterConfiguration, InitConfiguration, NodeRegistration } from './phases/configuration.ts';
@@ -8,7 +9,6 @@ import { listRequiredImages } from './phases/images.ts';
 import type { JoinConfiguration } from './phases/commandConfigurations.ts';
 import { unitFileState } from '#linux/host/index.ts';
 import { type CommandCall, type ShellProgram, networkEnvironmentOf, systemOf } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import {
   pathExists,
   kubernetesDir,
@@ -248,9 +248,9 @@ export function* runPreflightChecks(
   ignored: ReadonlySet<string>,
 ): ShellProgram<void> {
   const errors: string[] = [];
-  for (const { name, check: lookaround } of checks) {
-    const looked = lookaround(call);
-    const found = Symbol.iterator in looked ? yield* looked as ShellProgram<PreflightResult> : looked;
+  for (const { name, check } of checks) {
+    const result = check(call);
+    const found = Symbol.iterator in result ? yield* result : result;
     const isIgnored = ignored.has('all') || ignored.has(name.toLowerCase());
     for (const text of [...(found.warnings ?? []), ...(isIgnored ? (found.errors ?? []) : [])])
       call.err.push(`\t[WARNING ${name}]: ${text}\n`);

@@ -1,4 +1,5 @@
 // kubeadm reset: reverts the changes that init and join made to a host.
+import { machineOf } from '../commandEnvironment.ts';
 import { connectToEtcdCluster, removeMember } from './etcdMembers.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
@@ -10,7 +11,6 @@ import { type ResetConfiguration, resetConfiguration } from './phases/commandCon
 import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
 import { CriError } from '../../runtime/index.ts';
 import { type CommandCall, readLine, type ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
 import { fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import { parseConfigDocuments, readConfig } from './documents.ts';

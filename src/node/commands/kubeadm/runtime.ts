@@ -3,10 +3,9 @@ import type { Json } from '#lib/json.ts';
 import { CobraError } from '#clients/cobra/index.ts';
 import { type ImageService, CriError } from '../../runtime/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { connect } from '../crictl/connect.ts';
 import { callRuntime } from '../crictl/errors.ts';
-import type { HostContainerRuntime } from '../commandEnvironment.ts';
+import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { UrfaveCommandError as RuntimeFailure } from '../urfave/index.ts';
 
 export function connectCriRuntime(call: CommandCall, socket: string): HostContainerRuntime {

@@ -1,4 +1,5 @@
 // kubeadm token: manages bootstrap tokens, which are stored as Secrets and let hosts join the cluster.
+import { machineOf } from '../commandEnvironment.ts';
 import { createHash, createPublicKey } from 'node:crypto';
 import { formatGoDuration, shortHumanDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
@@ -13,7 +14,6 @@ import type { BootstrapToken } from './phases/configuration.ts';
 import { buildBootstrapTokenSecret, tokenSecretName } from './phases/objects.ts';
 import { isToken, isTokenID, tokenIDPattern, tokenPattern } from './phases/validation.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { createKubeadmClient, loadKubeconfig, parseCurrentContext, resolveKubeconfigPath } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import { printLines, tryReadHostFile, getInstalledVersion } from './host.ts';

@@ -76,7 +76,8 @@ function* showPage(call: CommandCall, page: string): ShellProgram<boolean> {
 }
 
 export const man: ShellCommand = defineTool(['a', 'f', 'k', 'P=', 's='], function* (call, { words }) {
-  const pages = words.length > 1 && /^\d$/.test(words[0] as string) ? words.slice(1) : words;
+  const [section = '', ...rest] = words;
+  const pages = rest.length > 0 && /^\d$/.test(section) ? rest : words;
   if (pages.length === 0) {
     call.err.push("What manual page do you want?\nFor example, try 'man man'.\n");
     return 1;

@@ -1,11 +1,11 @@
 // nerdctl ps, inspect, exec, logs, stop, kill and rm.
+import { machineOf } from '../commandEnvironment.ts';
 import { TabWriter } from '#lib/go/tabwriter.ts';
 import { parseContainerLog, readFile } from '#linux/host/index.ts';
 import {
   stopContainerOrSandbox,
   execInRuntimeContainer,
   type ContainerdContainer,
-  machineOf,
   removeContainerOrSandbox,
   containerStartTimeOf,
 } from '../containerdClient.ts';

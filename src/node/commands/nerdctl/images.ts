@@ -1,7 +1,7 @@
 // nerdctl images, pull, rmi and tag. Short names are expanded as in Docker.
+import { machineOf } from '../commandEnvironment.ts';
 import { findImage, normalizeImageReference, imageId, imagesIn, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { binarySize, humanDuration, humanSize } from '../goUnits.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 import { formatNerdctlTable } from './containers.ts';

@@ -1,9 +1,10 @@
 // nerdctl: a Docker-compatible CLI for containerd. Kubernetes containers are in the namespace k8s.io.
+import { machineOf } from '../commandEnvironment.ts';
 import { getOwn } from '#lib/json.ts';
 import { CriError } from '../../runtime/index.ts';
 import type { CommandCall, ShellCommand, ShellProgram } from '#linux/shell/index.ts';
 import { compileOptionSpecs, OptionError, type ToolOptions, parseToolOptions } from '#linux/shell/tools/options.ts';
-import { dialRuntimeSocket, machineOf, containerdSocketPath } from '../containerdClient.ts';
+import { dialRuntimeSocket, containerdSocketPath } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
 import { exec, inspect, kill, logs, ps, rm, stop, formatNerdctlTable } from './containers.ts';

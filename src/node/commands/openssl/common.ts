@@ -33,14 +33,16 @@ export function parseOpensslOptions({ args }: CommandCall, valued: string, flags
   const [withWord, without] = [valued, flags].map((names) => new Set(names.split(' ')));
   const found: [string, string][] = [];
   const words: string[] = [];
-  for (let i = 1; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (let i = 1; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     const name = arg.replace(/^--?/, '');
     if (!arg.startsWith('-') || arg === '-') words.push(arg);
     else if (withWord?.has(name)) {
-      if (args[i + 1] === undefined)
+      const value = args[++i];
+      if (value === undefined)
         throw new OpensslError(`${args[0]}: Option -${name} needs a value\n${args[0]}: Use -help for summary.`);
-      found.push([name, args[++i] as string]);
+      found.push([name, value]);
     } else if (without?.has(name)) found.push([name, '']);
     else
       throw new OpensslError(
@@ -84,8 +86,8 @@ const labels: Readonly<Record<string, string>> = {
 
 /** Converts DER input to PEM. DER is recognized by a leading SEQUENCE with a two-byte length. */
 function asPem(text: string, what: string): string {
-  const label = Object.keys(labels).findLast((one) => what.includes(one));
-  return text.startsWith('0\udc82') && label ? pem(labels[label] as string, Buffer.from(toBytes(text))) : text;
+  const [, label] = Object.entries(labels).findLast(([name]) => what.includes(name)) ?? [];
+  return text.startsWith('0\udc82') && label ? pem(label, Buffer.from(toBytes(text))) : text;
 }
 
 /** Converts PEM to the format selected by -outform. */

@@ -226,9 +226,10 @@ function* signRequest(call: CommandCall, options: OpensslOptions): ShellProgram<
   call.err.push(`Certificate request self-signature ok\nsubject=${formatOpensslName(read.subject)}\n`);
   const authority = options.value('CA');
   const own = options.value('signkey') ?? options.value('key');
-  if (authority === undefined && own === undefined)
+  const keyPath = authority === undefined ? own : (options.value('CAkey') ?? authority);
+  if (keyPath === undefined)
     throw new OpensslError('We need a private key to sign with, use -key or -CAkey or -CA with private key');
-  const keyPath = (authority === undefined ? own : options.value('CAkey')) ?? (authority as string);
+
   const signer =
     authority === undefined
       ? undefined

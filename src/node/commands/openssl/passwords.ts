@@ -32,8 +32,7 @@ const hash = (algorithm: string, ...parts: readonly Uint8Array[]): Buffer =>
   parts.reduce((sum, part) => sum.update(part), createHash(algorithm)).digest();
 
 /** Repeats a digest to the given length. */
-const repeatToLength = (digest: Uint8Array, length: number): Buffer =>
-  Buffer.from(Array.from({ length }, (_, i) => digest[i % digest.length] as number));
+const repeatToLength = (digest: Uint8Array, length: number): Buffer => Buffer.alloc(length, digest);
 
 /** SHA-crypt: `$5$` uses SHA-256 and `$6$` uses SHA-512. */
 function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
@@ -48,7 +47,7 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
     password.length,
   );
   const s = repeatToLength(
-    hash(algorithm, ...Array.from({ length: 16 + (digest[0] as number) }, () => salted)),
+    hash(algorithm, ...Array.from({ length: 16 + digest.readUInt8(0) }, () => salted)),
     salted.length,
   );
   for (let i = 0; i < 5000; i += 1)
@@ -64,14 +63,13 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
   // Each group takes one byte from each third of the digest, in rotating order.
   for (let i = 0, places = [0, third, 2 * third]; i < third; i += 1) {
     out += encodeCryptBase64(
-      places.map((place) => digest[place] as number),
+      places.map((place) => digest.readUInt8(place)),
       4,
     );
-    places = (kind === '5' ? [places[2], places[0], places[1]] : [places[1], places[2], places[0]]).map(
-      (place) => (place as number) + 1,
-    );
+    const turn = kind === '5' ? 2 : 1;
+    places = [...places.slice(turn), ...places.slice(0, turn)].map((place) => place + 1);
   }
-  return `$${kind}$${salt}$${out}${kind === '5' ? encodeCryptBase64([digest[31] as number, digest[30] as number], 3) : encodeCryptBase64([digest[63] as number], 2)}`;
+  return `$${kind}$${salt}$${out}${kind === '5' ? encodeCryptBase64([digest.readUInt8(31), digest.readUInt8(30)], 3) : encodeCryptBase64([digest.readUInt8(63)], 2)}`;
 }
 
 /** Reads a password, with a confirmation prompt on a terminal. */

@@ -129,8 +129,7 @@ export function formatOpensslDate(text: string): string {
   return `${shortMonthNames[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${date.toISOString().slice(11, 19)} ${date.getUTCFullYear()} GMT`;
 }
 
-export const modulusOf = (key: KeyObject): Buffer =>
-  Buffer.from((key.export({ format: 'jwk' }) as { n?: string }).n ?? '', 'base64url');
+export const modulusOf = (key: KeyObject): Buffer => Buffer.from(key.export({ format: 'jwk' }).n ?? '', 'base64url');
 
 function keyLines(publicKey: string, indent: string): string[] {
   const key = createPublicKey(publicKey);

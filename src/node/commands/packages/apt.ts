@@ -1,8 +1,7 @@
 // apt: the interactive front end to apt-get and apt-cache, plus `apt list`.
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { aptCache } from './aptCache.ts';
 import { aptGet } from './aptGet.ts';
 import {

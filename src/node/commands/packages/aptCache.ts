@@ -2,8 +2,7 @@
 import { explainMissingPackage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { getAllInstalledPackages, findInstallCandidate, isKnownPackage } from './installed.ts';
 import { packageDescriptions, listAvailableVersions } from './repositories.ts';
 

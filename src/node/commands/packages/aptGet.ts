@@ -2,8 +2,7 @@
 import { explainMissingPackage } from '#lib/unsimulated/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand, ShellProgram } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { readDebArchive } from './archive.ts';
 import { essential, dependenciesOf } from './debian.ts';
 import {
@@ -277,9 +276,9 @@ const verbs: Readonly<
     readLists(call);
     printStep(call, 'Calculating upgrade');
     const machine = machineOf(call);
-    const [kept, free] = [true, false].map((isHeld) =>
-      listUpgradablePackages(machine).filter((name) => (getPackageTable(machine)[name]?.held === true) === isHeld),
-    ) as [string[], string[]];
+    const upgradable = listUpgradablePackages(machine);
+    const kept = upgradable.filter((name) => getPackageTable(machine)[name]?.held);
+    const free = upgradable.filter((name) => !kept.includes(name));
     yield* applyChanges(
       call,
       free.map((name) => ({ name, offer: listAvailableVersions(machine, name)[0] as AvailablePackageVersion })),

@@ -1,6 +1,6 @@
 // apt-mark: holds packages at their installed version.
+import { machineOf } from '../commandEnvironment.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { setPackageHold, isKnownPackage, getPackageTable } from './installed.ts';
 
 export const aptMark: ShellCommand = function* (call) {

@@ -1,7 +1,7 @@
 // dpkg and dpkg-query: list, inspect and install packages.
+import { machineOf } from '../commandEnvironment.ts';
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from '../containerdClient.ts';
 import { readDebArchive } from './archive.ts';
 import { packagesProviding } from './debian.ts';
 import { getAllInstalledPackages, matchesPackagePattern, getPackageTable } from './installed.ts';

@@ -11,7 +11,7 @@ const simulated: Readonly<Record<string, ShellCommand>> = {
   cfssl,
   'cfssl-certinfo': cfsslCertinfo,
   cfssljson,
-  colordiff: (call) => (tools.diff as ShellCommand)(deriveCall(call, { name: 'diff' })),
+  colordiff: (call) => tools.diff(deriveCall(call, { name: 'diff' })),
   docker,
   easyrsa,
   mongosh: (call) => mongosh(call),

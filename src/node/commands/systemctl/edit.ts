@@ -1,5 +1,6 @@
 // systemctl edit: opens a unit's drop-in override (or, with --full, the unit file) in the user's editor, then reloads
 // the daemon.
+import { textBefore } from '#lib/strings.ts';
 import {
   dropInsOf,
   unitFileNameOf,
@@ -33,7 +34,7 @@ function buildEditTemplate({ host }: SystemctlContext, path: string, originals: 
 /** Returns the text between the two marker lines, or the whole text if the markers were removed. */
 function extractEditedText(text: string): string {
   const [, from = text] = text.split(`${startMarker}\n`);
-  return (from.split(endMarker)[0] as string).trim();
+  return textBefore(from, endMarker).trim();
 }
 
 function* editOne(context: SystemctlContext, unit: string) {

@@ -3,7 +3,7 @@ import { getOwn } from '#lib/json.ts';
 import { unitNames } from '#linux/host/index.ts';
 import type { CommandCall, ShellCommand, ShellProgram } from '#linux/shell/index.ts';
 import { outputFormats } from '../journalFormats.ts';
-import type { HostMachine } from '../commandEnvironment.ts';
+import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { rebootHost } from '../power.ts';
 import type { SystemctlContext, SystemctlVerb } from './context.ts';
 import { mutatingVerbs } from './changes.ts';
@@ -94,23 +94,25 @@ function parseArgs(args: readonly string[]): { words: string[]; options: Map<str
       name,
       ['property', 'type', 'state'].includes(name) && options.has(name) ? `${options.get(name)},${value}` : value,
     );
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i += 1) {
+    const arg = args[i];
+    if (arg === undefined) break;
     const [, long, value] = /^--([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
     const letters = /^-([A-Za-z].*)$/.exec(arg)?.[1];
     if (long !== undefined) {
       if (!knownOptions.has(long)) return { words, options, unknown: `unrecognized option '${arg}'` };
-      if (optionsWithValue.has(long) && value === undefined && i + 1 >= args.length)
-        return { words, options, unknown: `option '--${long}' requires an argument` };
-      set(long, value ?? (optionsWithValue.has(long) ? (args[++i] as string) : ''));
+      const argument = value ?? (optionsWithValue.has(long) ? args[++i] : '');
+      if (argument === undefined) return { words, options, unknown: `option '--${long}' requires an argument` };
+      set(long, argument);
     } else if (letters !== undefined) {
       for (let at = 0; at < letters.length; at += 1) {
-        const name = shortOptions[letters[at] as string];
+        const name = shortOptions[letters.charAt(at)];
         if (name === undefined) return { words, options, unknown: `invalid option -- '${letters[at]}'` };
         if (optionsWithValue.has(name)) {
-          if (at + 1 === letters.length && i + 1 >= args.length)
+          const argument = letters.slice(at + 1) || args[++i];
+          if (argument === undefined)
             return { words, options, unknown: `option requires an argument -- '${letters[at]}'` };
-          set(name, letters.slice(at + 1) || (args[++i] as string));
+          set(name, argument);
           break;
         }
         options.set(name, '');
@@ -170,7 +172,7 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     call.err.push('Too few arguments.\n');
     return 1;
   }
-  const machine = call.shell.machine as HostMachine;
+  const machine = machineOf(call);
   if (options.has('failed')) options.set('state', 'failed');
   const context: SystemctlContext = {
     call,

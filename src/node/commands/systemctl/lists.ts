@@ -150,13 +150,9 @@ const listUnitFiles: SystemctlVerb = function* (context) {
   const wanted = options.get('state')?.split(',');
   const rows = [...unitNames(host), ...swapUnits(context).map(({ name }) => name)]
     .filter((name) => matchesPatterns(name, context.units) && hasType(context, name))
-    .map((name) => [name, unitFileState(host, name) ?? 'generated'])
-    .filter(([, state]) => !wanted || wanted.includes(state as string))
-    .map(([name, state]) => [
-      name as string,
-      state as string,
-      state === 'static' || state === 'generated' ? '-' : 'enabled',
-    ]);
+    .map((name) => [name, unitFileState(host, name) ?? 'generated'] as const)
+    .filter(([, state]) => !wanted || wanted.includes(state))
+    .map(([name, state]) => [name, state, state === 'static' || state === 'generated' ? '-' : 'enabled']);
   const lines = alignColumns([['UNIT FILE', 'STATE', 'PRESET'], ...rows]);
   yield* printPaged(
     context,

@@ -43,7 +43,7 @@ export const helpCommand: UrfaveCommandSpec = {
 };
 
 const namesOf = ([, text = '']: UrfaveFlag): string[] =>
-  [...text.replace(/\t[\s\S]*$/, '').matchAll(/(?:^|[ ,])--?([\w-]+)/g)].map(([, name]) => name as string);
+  [...text.replace(/\t[\s\S]*$/, '').matchAll(/(?:^|[ ,])--?([\w-]+)/g)].flatMap((match) => match.slice(1));
 /** The environment variable that supplies the value when the flag is not given. */
 const variableOf = ([, text = '']: UrfaveFlag): string | undefined => /\[\$(\w+)\]$/.exec(text)?.[1];
 
@@ -136,8 +136,7 @@ const splitShortOptions = (word: string, values: UrfaveFlagValues): string[] | u
 /** Parses the leading flags into `values` and returns the remaining arguments. */
 export function readFlags(words: readonly string[], values: UrfaveFlagValues, hasShortOptions: boolean): string[] {
   const rest = [...words];
-  while (rest.length > 0) {
-    const word = rest[0] as string;
+  for (let [word] = rest; word !== undefined; [word] = rest) {
     if (word === '-' || !word.startsWith('-')) return rest;
     rest.shift();
     if (word === '--') return rest;

@@ -16,9 +16,9 @@ const heading = (name: string, { usage }: UrfaveCommandSpec): string =>
 const indentContinuation = (text: string, by: number): string => text.replace(/\n(?=[^\n])/g, `\n${' '.repeat(by)}`);
 
 function commandList(commands: readonly UrfaveCommandSpec[]): string {
-  const names = commands.map(({ name, aliases = [] }) => [name, ...aliases].join(', '));
-  const width = Math.max(...names.map((name) => name.length)) + 2;
-  return `\n\nCOMMANDS:${commands.map(({ usage = '' }, i) => `\n   ${(names[i] as string).padEnd(width)}${usage}`).join('')}`;
+  const rows = commands.map(({ name, aliases = [], usage = '' }) => ({ names: [name, ...aliases].join(', '), usage }));
+  const width = Math.max(...rows.map(({ names }) => names.length)) + 2;
+  return `\n\nCOMMANDS:${rows.map(({ names, usage }) => `\n   ${names.padEnd(width)}${usage}`).join('')}`;
 }
 
 const flagList = (title: string, flags: readonly UrfaveFlag[]): string =>

@@ -27,10 +27,8 @@ export function generateSelfSignedCerts({
   cert: string;
   key: string;
 } {
-  const [authority, leaf] = ['ca', 'own'].map((name) => rsaKeyPairAt(seededInt(keyCount, name, ...key))) as [
-    KeyPair,
-    KeyPair,
-  ];
+  const keyPairOf = (name: string): KeyPair => rsaKeyPairAt(seededInt(keyCount, name, ...key));
+  const [authority, leaf] = [keyPairOf('ca'), keyPairOf('own')];
   const common = { issuer, notBefore: at, notAfter: at + validityMs, signKey: authority.privateKey };
   const ca = issueCertificate({
     ...common,

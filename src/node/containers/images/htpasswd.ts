@@ -19,7 +19,7 @@ export function md5Crypt(password: Buffer, magic: string, salt: string): string 
     if (round % 7) parts.push(password);
     hash = md5(...parts, round & 1 ? hash : password);
   }
-  const byte = (i: number): number => hash[i] as number;
+  const byte = (i: number): number => hash.readUInt8(i);
   const groups = [
     ...[0, 1, 2, 3].map((i) => (byte(i) << 16) | (byte(i + 6) << 8) | byte(i + 12)),
     (byte(4) << 16) | (byte(10) << 8) | byte(5),

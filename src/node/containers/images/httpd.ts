@@ -1,4 +1,5 @@
 // The Apache httpd image. Its ports, content and logging are read from httpd.conf.
+import { textBefore } from '#lib/strings.ts';
 import { getListenError } from '../requirements.ts';
 import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
@@ -114,7 +115,7 @@ function found(
   at: number,
   request: ContainerRequest,
 ): ContainerResponse {
-  const path = request.path.split('?')[0] as string;
+  const path = textBefore(request.path, '?');
   const [, to] = settings('Redirect').find(([from = '']) => path.startsWith(from)) ?? [];
   if (to) return { status: 302, body: '', headers: { Location: to } };
   const passed = proxyRequest(start, settings, at, request);

@@ -40,8 +40,8 @@ const plainPath = /^\/[\w./-]*$/;
 function validateIngress({ metadata, spec }: Json, { taken }: IngressControllerState): string | undefined {
   const key = `${metadata.namespace}/${metadata.name}`;
   if (metadata.annotations?.['nginx.ingress.kubernetes.io/canary'] === 'true') return undefined;
-  for (const { host = '_', http } of (spec.rules ?? []) as Json[]) {
-    for (const { path = '/', pathType } of (http?.paths ?? []) as Json[]) {
+  for (const { host = '_', http } of spec.rules ?? []) {
+    for (const { path = '/', pathType } of http?.paths ?? []) {
       if (pathType !== 'ImplementationSpecific' && !plainPath.test(path))
         return `ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`;
       const owner = taken[`${host || '_'} ${path}`];

@@ -91,10 +91,8 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
       `${formatDateTimeMs(world.clock)} [FATAL][1] cni-installer/ install.go 423: No CNI_NETWORK_CONFIG is set`,
     );
   for (const name of ['calico', 'calico-ipam', 'bandwidth', 'tuning']) files.write(`${binaries}/${name}`, 'ELF\n');
-  const [token, authority] = ['token', 'ca.crt'].map((name) => world.textOf(`${account}/${name}`) ?? '') as [
-    string,
-    string,
-  ];
+  const token = world.textOf(`${account}/token`) ?? '';
+  const authority = world.textOf(`${account}/ca.crt`) ?? '';
   const inserted: Readonly<Record<string, string>> = {
     KUBERNETES_NODE_NAME: env.KUBERNETES_NODE_NAME ?? '',
     CNI_MTU: env.CNI_MTU ?? '0',

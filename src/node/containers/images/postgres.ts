@@ -1,5 +1,6 @@
 // The PostgreSQL images. Databases are stored in the data directory, so they outlive the container if it is on a
 // volume.
+import { textBefore } from '#lib/strings.ts';
 import type { FileChange, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
 import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
@@ -121,7 +122,7 @@ export const postgres: Image = {
   commands: { psql: psql(versionOf), pg_isready: pgIsReady },
   repls: { psql: createPsqlRepl(versionOf) },
   env: (image) => ({
-    PG_MAJOR: versionOf(image).split('.')[0] as string,
+    PG_MAJOR: textBefore(versionOf(image), '.'),
     PG_VERSION: `${versionOf(image)}-1.pgdg13+3`,
     PGDATA: '/var/lib/postgresql/data',
   }),

@@ -1,4 +1,5 @@
 // Helpers to define an image with a single server that starts, listens, logs a few lines and keeps running.
+import { textBefore } from '#lib/strings.ts';
 import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import type { Image, ProgramFactory } from './image.ts';
@@ -70,7 +71,7 @@ export const createServerProgram =
       ...(answer
         ? {
             respond: (port, path, at, request) =>
-              toResponse(answer({ start, port, path: path.split('?')[0] as string, at, request })),
+              toResponse(answer({ start, port, path: textBefore(path, '?'), at, request })),
           }
         : {}),
     });

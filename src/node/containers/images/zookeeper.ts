@@ -204,7 +204,7 @@ function* zkCli(call: CommandCall): ShellProgram<number> {
   const [verb = '', path = '/', data = ''] = words;
   const lines = call.shell.readFile(configuration);
   const port = Number(/^clientPort=(\d+)/m.exec(lines)?.[1]);
-  const all = [...lines.matchAll(/^server\.\d+=([^:]+)/gm)].map(([, host]) => host as string);
+  const all = [...lines.matchAll(/^server\.\d+=([^:]+)/gm)].flatMap((match) => match.slice(1));
   const hosts = all.length > 0 ? all : ['localhost'];
   const reachableMembers: { host: string; store: Store }[] = [];
   for (const host of hosts) {

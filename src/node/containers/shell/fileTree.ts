@@ -1,4 +1,5 @@
 // Path lookups in a container: merges the image, the mounts, /proc and the writes of all programs into one tree.
+import { textBefore } from '#lib/strings.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ProcFilesystem, processFileAt, listProcDirectory } from '#linux/host/index.ts';
 import { byteLength, compareFileContents, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
@@ -257,7 +258,7 @@ export class ContainerFileTree {
         if (other.length <= prefix.length || !other.startsWith(prefix)) continue;
         const change = this.changed(other);
         if (change ? change.text !== undefined : existsByDefault)
-          names.add(other.slice(prefix.length).split('/', 1)[0] as string);
+          names.add(textBefore(other.slice(prefix.length), '/'));
       }
     };
     add(standardDirectoryPaths, true);

@@ -1,4 +1,5 @@
 // A container's file system as one program sees it: the image, the mounts, writes by others, and the program's writes.
+import { textBefore } from '#lib/strings.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
   byteLength,
@@ -21,7 +22,7 @@ export function listDirectoryAt(start: ContainerStartContext, directory: string,
   let exists = first !== undefined;
   for (const { path, text, at: since } of start.changes?.() ?? []) {
     if (since > at || !path.startsWith(prefix)) continue;
-    const name = path.slice(prefix.length).split('/', 1)[0] as string;
+    const name = textBefore(path.slice(prefix.length), '/');
     exists = true;
     if (text !== undefined) names.add(name);
     else if (path === prefix + name) names.delete(name);

@@ -68,9 +68,7 @@ export const createContainerNetworkEnvironment = (world: ContainerWorld): Networ
     if (!isNear && !world.network()?.respondsToPing(address, world.clock, echo)) return { outcome: 'silence' };
     return { outcome: 'answer', ttl: isNear ? 64 : 62 };
   },
-  ...(world.start.wire
-    ? { capture: () => startCapture(world, world.start.wire as NonNullable<ContainerWorld['start']['wire']>) }
-    : {}),
+  ...(world.start.wire ? { capture: startCapture.bind(undefined, world, world.start.wire) } : {}),
   /** A connecting client receives the data read from stdin. Without a client, the command keeps listening. */
   *listen(call, port) {
     const served = { port, since: world.clock, text: '' };

@@ -56,7 +56,10 @@ export function saveShellSession({
 }: Shell): Pick<Frame, 'cwd' | 'vars' | 'exported' | 'status'> {
   const names = variables.names();
   const vars = Object.fromEntries(
-    names.flatMap((name) => (variables.get(name) === undefined ? [] : [[name, variables.get(name) as string]])),
+    names.flatMap((name) => {
+      const value = variables.get(name);
+      return value === undefined ? [] : [[name, value]];
+    }),
   );
   return { cwd, vars, exported: names.filter((name) => variables.find(name)?.exported), status };
 }

@@ -82,7 +82,7 @@ export const interactiveShell: ShellCommand = (call) => {
   const { session } = worldOf(call);
   if (session?.isInteractive) return session.open(call);
   const { input } = call;
-  return (tools.bash as ShellCommand)(
+  return tools.bash(
     deriveCall(call, {
       input: {
         terminal: false,

@@ -81,8 +81,8 @@ export class AwkInput {
     const names = this.awk.list('ARGV');
     for (; this.operand < toAwkNumber(this.awk.cell('ARGC').value); this.operand += 1) {
       const name = this.awk.toText(names.get(String(this.operand)));
-      const assignment = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(name);
-      if (assignment) this.awk.set(assignment[1] as string, fromInput(assignment[2] as string));
+      const [, variable, value = ''] = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(name) ?? [];
+      if (variable) this.awk.set(variable, fromInput(value));
       else if (name !== '') {
         this.operand += 1;
         this.begin(name, name === '-' ? new AwkRecordReader(this.awk.call.input) : this.named(name));

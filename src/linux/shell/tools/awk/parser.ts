@@ -40,8 +40,9 @@ class AwkParser extends AwkExpressionParser {
   }
 
   private rule(): AwkRule {
-    if (this.next.text === 'BEGIN' || this.next.text === 'END') {
-      const when = this.advance().text as 'BEGIN';
+    const when = this.next.text;
+    if (when === 'BEGIN' || when === 'END') {
+      this.advance();
       return { when, body: this.block() };
     }
     const from = this.isNext('{') ? undefined : this.expression();
@@ -109,9 +110,8 @@ class AwkParser extends AwkExpressionParser {
 
   private print(formatted: boolean): AwkStatement {
     const args = this.printed();
-    const how = this.next.text;
-    const redirect: AwkRedirect | undefined =
-      this.accept('>') || this.accept('>>') || this.accept('|') ? { how: how as '>', to: this.target() } : undefined;
+    const how = (['>', '>>', '|'] as const).find((operator) => this.accept(operator));
+    const redirect: AwkRedirect | undefined = how && { how, to: this.target() };
     return { type: 'print', args, formatted, redirect };
   }
 

@@ -173,8 +173,7 @@ export const find: ShellCommand = function* (call) {
   let follows = false;
   for (; /^-[HLP]$|^-O\d$/.test(call.args[i] ?? ''); i += 1) follows = call.args[i] === '-L';
   const roots: string[] = [];
-  for (; i < call.args.length && !/^(?:-.|[!(),]$)/.test(call.args[i] as string); i += 1)
-    roots.push(call.args[i] as string);
+  for (let arg = call.args[i]; arg !== undefined && !/^(?:-.|[!(),]$)/.test(arg); arg = call.args[++i]) roots.push(arg);
   try {
     const search = new Search(call, parseFindExpression(call.args.slice(i), call), follows);
     for (const root of roots.length > 0 ? roots : ['.']) yield* search.from(root);

@@ -1,4 +1,5 @@
 // The `grep` command. Input is streamed, so matches are printed as lines arrive.
+import { textAfterLast } from '#lib/strings.ts';
 import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
 import { compileGlob } from '../../patterns.ts';
 import { isPatternError, type CompiledRegex, compilePosixRegex, compilePerlRegex } from '../../regexp/index.ts';
@@ -37,7 +38,7 @@ function* walkFiles(call: CommandCall, options: ToolOptions, word: string, depth
   const info = files.stat(path, depth === 0 || options.has('R'));
   if (info?.link !== undefined && depth > 0) return;
   if (!info?.directory) {
-    const base = word.split('/').at(-1) as string;
+    const base = textAfterLast(word, '/');
     const fits = (globs: readonly string[]): boolean => globs.some((glob) => compileGlob(glob).test(base));
     if ((!options.has('include') || fits(options.values('include'))) && !fits(options.values('exclude'))) yield word;
     return;
@@ -136,7 +137,7 @@ function createSearch(
   const isRecursive = options.has('r') || options.has('R');
   const isFile = (name: string): boolean =>
     name !== '' && call.shell.machine.files.stat(call.shell.resolve(name))?.directory === false;
-  const several = names.length > 1 || (isRecursive && !isFile(names[0] as string));
+  const several = names.length > 1 || (isRecursive && !names.every(isFile));
   const both = Number(options.value('C') ?? 0);
   const color = options.has('color') ? options.value('color') || 'auto' : 'never';
   return {
@@ -158,9 +159,10 @@ export const grep: ShellCommand = defineTool(
       call.out.push('grep (GNU grep) 3.8\n');
       return 0;
     }
-    const wrong = ['A', 'B', 'C', 'm'].find(
-      (name) => options.has(name) && !(name === 'm' ? /^-?\d+$/ : /^\d+$/).test(options.value(name) as string),
-    );
+    const wrong = ['A', 'B', 'C', 'm'].find((name) => {
+      const value = options.value(name);
+      return value !== undefined && !(name === 'm' ? /^-?\d+$/ : /^\d+$/).test(value);
+    });
     if (wrong)
       return printToolError(
         call,

@@ -45,7 +45,7 @@ function* matchPattern(
   }
   const parts =
     pattern.type === 'list'
-      ? pattern.items.map((of, i) => ({ key: { type: 'literal', value: i } as JqNode, of, variable: undefined }))
+      ? pattern.items.map((of, i) => ({ key: { type: 'literal', value: i } as const, of, variable: undefined }))
       : pattern.members;
   yield* matchPatternParts(jq, parts, 0, new Map(), value, item, scope);
 }

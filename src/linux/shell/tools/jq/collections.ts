@@ -4,7 +4,7 @@ import { iterateItem } from './items.ts';
 import { formatJqJson } from './json.ts';
 import { describeJqValue, type JqNativeFunction, defineStringFunction, defineValueFunction } from './native.ts';
 import { applyJqOperator } from './operators.ts';
-import { getIn, type JqPathKey } from './paths.ts';
+import { getIn, findSubarrayIndexes } from './paths.ts';
 import { compare, isArray, isNumber, isObject, JqError, numberOf, sortedKeys, typeOf, type JqValue } from './values.ts';
 
 const requireArray = (value: JqValue, what: string): readonly JqValue[] => {
@@ -33,7 +33,10 @@ function has(value: JqValue, key: JqValue): boolean {
 
 function contains(a: JqValue, b: JqValue): boolean {
   if (isObject(a) && isObject(b))
-    return [...b].every(([key, value]) => a.has(key) && contains(a.get(key) as JqValue, value));
+    return [...b].every(([key, value]) => {
+      const member = a.get(key);
+      return member !== undefined && contains(member, value);
+    });
   if (isArray(a) && isArray(b))
     return b.every((one) => a.some((other) => typeOf(other) === typeOf(one) && contains(other, one)));
   if (typeof a === 'string' && typeof b === 'string') return a.includes(b);
@@ -57,8 +60,8 @@ const sortByKeys = (
   what = 'cannot be sorted, as it is not an array',
 ): { one: JqValue; key: JqValue }[] => byKeys(value, keysOf, what).sort((a, b) => compare(a.key, b.key));
 
-function groupByKeys(value: JqValue, keysOf: JqValue): JqValue {
-  const groups: { key: JqValue; all: JqValue[] }[] = [];
+function groupByKeys(value: JqValue, keysOf: JqValue): [JqValue, ...JqValue[]][] {
+  const groups: { key: JqValue; all: [JqValue, ...JqValue[]] }[] = [];
   for (const { one, key } of sortByKeys(value, keysOf, 'cannot be grouped, as it is not an array')) {
     const last = groups.at(-1);
     if (last && compare(last.key, key) === 0) last.all.push(one);
@@ -81,7 +84,7 @@ function extreme(value: JqValue, keysOf: JqValue, side: 1 | -1): JqValue {
   );
 }
 
-function indices(value: JqValue, part: JqValue): JqValue {
+function indices(value: JqValue, part: JqValue): number[] | null {
   if (value === null) return null;
   if (typeof value === 'string' && typeof part === 'string') {
     const out: number[] = [];
@@ -90,7 +93,9 @@ function indices(value: JqValue, part: JqValue): JqValue {
     return out;
   }
   const list = requireArray(value, 'cannot be searched');
-  return isArray(part) ? getIn(list, part) : list.flatMap((one, i) => (compare(one, part) === 0 ? [i] : []));
+  return isArray(part)
+    ? findSubarrayIndexes(list, part)
+    : list.flatMap((one, i) => (compare(one, part) === 0 ? [i] : []));
 }
 
 /** Returns the values of an array or object. */
@@ -115,46 +120,42 @@ export const collectionFunctions: Readonly<Record<string, JqNativeFunction>> = {
   'utf8bytelength/0': defineStringFunction('only strings have UTF-8 byte length', (text) => Buffer.byteLength(text)),
   'keys/0': defineValueFunction((value) => keys(value, true)),
   'keys_unsorted/0': defineValueFunction((value) => keys(value, false)),
-  'has/1': defineValueFunction((value, [key]) => has(value, key as JqPathKey)),
-  'contains/1': defineValueFunction((value, [other]) => contains(value, other as JqValue)),
+  'has/1': defineValueFunction((value, key) => has(value, key)),
+  'contains/1': defineValueFunction((value, other) => contains(value, other)),
   'add/0': defineValueFunction((value) =>
-    valuesOf(value).reduce((sum, one) => applyJqOperator('+', sum, one), null as JqValue),
+    valuesOf(value).reduce<JqValue>((sum, one) => applyJqOperator('+', sum, one), null),
   ),
   'sort/0': defineValueFunction((value) => sortByKeys(value, value).map(({ one }) => one)),
-  'unique/0': defineValueFunction((value) =>
-    (groupByKeys(value, value) as readonly JqValue[]).map((group) => (group as readonly JqValue[])[0] as JqValue),
-  ),
-  '_sort_by/1': defineValueFunction((value, [by]) => sortByKeys(value, by as JqValue).map(({ one }) => one)),
-  '_group_by/1': defineValueFunction((value, [by]) => groupByKeys(value, by as JqValue)),
-  '_min_by/1': defineValueFunction((value, [by]) => extreme(value, by as JqValue, -1)),
-  '_max_by/1': defineValueFunction((value, [by]) => extreme(value, by as JqValue, 1)),
+  'unique/0': defineValueFunction((value) => groupByKeys(value, value).map(([first]) => first)),
+  '_sort_by/1': defineValueFunction((value, by) => sortByKeys(value, by).map(({ one }) => one)),
+  '_group_by/1': defineValueFunction((value, by) => groupByKeys(value, by)),
+  '_min_by/1': defineValueFunction((value, by) => extreme(value, by, -1)),
+  '_max_by/1': defineValueFunction((value, by) => extreme(value, by, 1)),
   'min/0': defineValueFunction((value) => extreme(value, value, -1)),
   'max/0': defineValueFunction((value) => extreme(value, value, 1)),
   'reverse/0': defineValueFunction((value) =>
     Array.from({ length: length(value) }, (_, i) => getIn(value, length(value) - 1 - i)),
   ),
   'flatten/0': defineValueFunction((value) => flat(value, 1e9)),
-  'flatten/1': defineValueFunction((value, [depth]) => {
-    if (numberOf(depth as number) < 0) throw new JqError('flatten depth must not be negative');
-    return flat(value, numberOf(depth as number));
+  'flatten/1': defineValueFunction((value, depth) => {
+    const levels = numberOf(depth as number);
+    if (levels < 0) throw new JqError('flatten depth must not be negative');
+    return flat(value, levels);
   }),
-  'join/1': defineValueFunction((value, [separator]) => join(value, separator as JqValue)),
-  'indices/1': defineValueFunction((value, [part]) => indices(value, part as JqValue)),
-  'index/1': defineValueFunction(
-    (value, [part]) => (indices(value, part as JqValue) as readonly JqValue[] | null)?.[0] ?? null,
-  ),
-  'rindex/1': defineValueFunction(
-    (value, [part]) => (indices(value, part as JqValue) as readonly JqValue[] | null)?.at(-1) ?? null,
-  ),
+  'join/1': defineValueFunction((value, separator) => join(value, separator)),
+  'indices/1': defineValueFunction((value, part) => indices(value, part)),
+  'index/1': defineValueFunction((value, part) => indices(value, part)?.[0] ?? null),
+  'rindex/1': defineValueFunction((value, part) => indices(value, part)?.at(-1) ?? null),
   'transpose/0': defineValueFunction((value) => {
     const rows = valuesOf(value).map(valuesOf);
     return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, i) =>
       rows.map((row) => row[i] ?? null),
     );
   }),
-  'bsearch/1': defineValueFunction((value, [wanted]) => {
+  'bsearch/1': defineValueFunction((value, wanted) => {
     const list = requireArray(value, 'cannot be searched from');
-    const at = list.findIndex((one) => compare(one, wanted as JqValue) >= 0);
-    return at >= 0 && compare(list[at] as JqValue, wanted as JqValue) === 0 ? at : -1 - (at < 0 ? list.length : at);
+    const at = list.findIndex((one) => compare(one, wanted) >= 0);
+    const found = list[at];
+    return found !== undefined && compare(found, wanted) === 0 ? at : -1 - (at < 0 ? list.length : at);
   }),
 };

@@ -24,7 +24,7 @@ function toEpochSeconds(value: JqValue, what: string): number {
   if (isNumber(value)) return numberOf(value);
   if (!isArray(value) || value.length < 6 || !value.every(isNumber))
     throw new JqError(`${what} requires parsed datetime inputs`);
-  const [year, month, day, hour, minute, second] = value.map((part) => numberOf(part as number)) as [
+  const [year, month, day, hour, minute, second] = value.map((part) => numberOf(part)) as [
     number,
     number,
     number,
@@ -86,7 +86,7 @@ function parse(text: JqValue, format: string): JqValue {
 }
 
 const strftimeBuiltin = (name: string): JqNativeFunction =>
-  defineValueFunction((value, [format]) => {
+  defineValueFunction((value, format) => {
     const seconds = toEpochSeconds(value, name);
     if (typeof format !== 'string') throw new JqError(`${name} requires a string format`);
     return dateText(format, seconds * 1000);
@@ -107,5 +107,5 @@ export const dateFunctions: Readonly<Record<string, JqNativeFunction>> = {
   }),
   'strftime/1': strftimeBuiltin('strftime/1'),
   'strflocaltime/1': strftimeBuiltin('strflocaltime/1'),
-  'strptime/1': defineValueFunction((value, [format]) => parse(value, format as string)),
+  'strptime/1': defineValueFunction((value, format) => parse(value, format as string)),
 };

@@ -10,7 +10,7 @@ export interface JqHost {
   input(): JqValue | undefined;
   debug(text: string): void;
   now(): number;
-  environment: JqValue;
+  environment: ReadonlyMap<string, string>;
   line: number;
   fileName: JqValue;
 }

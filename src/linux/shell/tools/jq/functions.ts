@@ -5,7 +5,14 @@ import { toJqString } from './formats.ts';
 import { traverseItems } from './items.ts';
 import { formatJqJson, parseJqJson } from './json.ts';
 import { matchFunctions } from './matches.ts';
-import { describeJqValue, JqHalt, type JqNativeFunction, defineStringFunction, defineValueFunction } from './native.ts';
+import {
+  describeJqValue,
+  JqHalt,
+  type JqNativeFunction,
+  defineHostFunction,
+  defineStringFunction,
+  defineValueFunction,
+} from './native.ts';
 import { splitJqString } from './operators.ts';
 import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
 import type { JqClosure } from './scope.ts';
@@ -42,41 +49,40 @@ const requireStrings = (value: JqValue, other: JqValue, what: string): readonly 
 /** Implements `while` and `until`, which repeat as long as the condition equals `continues`. */
 const loop =
   (continues: boolean): JqNativeFunction =>
-  (jq, item, [condition, update]) =>
+  (jq, item, condition, update) =>
     traverseItems(item, (one) => {
-      const [first = false] = jq.values((condition as JqClosure).node, one, (condition as JqClosure).scope);
+      const [first = false] = jq.values(condition.node, one, condition.scope);
       const isHeld = isTrue(first);
       return {
         isShown: isHeld,
-        next: isHeld === continues ? jq.run((update as JqClosure).node, one, (update as JqClosure).scope) : undefined,
+        next: isHeld === continues ? jq.run(update.node, one, update.scope) : undefined,
       };
     });
 
 const structure: Readonly<Record<string, JqNativeFunction>> = {
   'while/2': loop(true),
   'until/2': loop(false),
-  'recurse/1': (jq, item, [arg]) =>
+  'recurse/1': (jq, item, arg) =>
     traverseItems(item, (one) => ({
       isShown: true,
-      next: jq.run((arg as JqClosure).node, one, (arg as JqClosure).scope),
+      next: jq.run(arg.node, one, arg.scope),
     })),
-  *'repeat/1'(jq, item, [arg]) {
-    for (;;) yield* jq.run((arg as JqClosure).node, item, (arg as JqClosure).scope);
+  *'repeat/1'(jq, item, arg) {
+    for (;;) yield* jq.run(arg.node, item, arg.scope);
   },
   'empty/0': function* () {},
   'error/0': defineValueFunction((value) => {
     throw new JqError(value);
   }),
-  'error/1': defineValueFunction((_, [value]) => {
-    throw new JqError(value as JqValue);
+  'error/1': defineValueFunction((_, value) => {
+    throw new JqError(value);
   }),
   'not/0': defineValueFunction((value) => value === null || value === false),
-  *'path/1'(jq, item, [arg]) {
-    for (const path of jq.paths(arg as JqClosure, item.value))
-      yield { value: path as readonly JqValue[], path: undefined };
+  *'path/1'(jq, item, arg) {
+    for (const path of jq.paths(arg, item.value)) yield { value: path as readonly JqValue[], path: undefined };
   },
-  *'getpath/1'(jq, item, [arg]) {
-    for (const path of jq.values((arg as JqClosure).node, item, (arg as JqClosure).scope)) {
+  *'getpath/1'(jq, item, arg) {
+    for (const path of jq.values(arg.node, item, arg.scope)) {
       const keysOf = path as JqPath;
       if (!isArray(path)) throw new JqError('Path must be specified as an array');
       let value: JqValue = null;
@@ -88,20 +94,17 @@ const structure: Readonly<Record<string, JqNativeFunction>> = {
       yield { value, path: item.path && [...item.path, ...keysOf] };
     }
   },
-  'setpath/2': defineValueFunction((value, [path, next]) => {
-    if (!isArray(path as JqValue)) throw new JqError('Path must be specified as an array');
-    return setIn(value, path as JqPath, next as JqValue);
+  'setpath/2': defineValueFunction((value, path, next) => {
+    if (!isArray(path)) throw new JqError('Path must be specified as an array');
+    return setIn(value, path as JqPath, next);
   }),
-  'delpaths/1': defineValueFunction((value, [paths]) => {
-    if (!isArray(paths as JqValue)) throw new JqError('Paths must be specified as an array');
+  'delpaths/1': defineValueFunction((value, paths) => {
+    if (!isArray(paths)) throw new JqError('Paths must be specified as an array');
     return deletePaths(value, paths as readonly JqPath[]);
   }),
-  *'range/3'(jq, item, args) {
-    const [froms, tos, steps] = args.map(({ node, scope }) => [...jq.values(node, item, scope)]) as [
-      JqValue[],
-      JqValue[],
-      JqValue[],
-    ];
+  *'range/3'(jq, item, start, stop, increment) {
+    const outputsOf = ({ node, scope }: JqClosure): JqValue[] => [...jq.values(node, item, scope)];
+    const [froms, tos, steps] = [outputsOf(start), outputsOf(stop), outputsOf(increment)];
     for (const from of froms)
       for (const to of tos)
         for (const by of steps) {
@@ -113,7 +116,7 @@ const structure: Readonly<Record<string, JqNativeFunction>> = {
           }
         }
   },
-  'input/0': defineValueFunction((_value, _args, { host }) => {
+  'input/0': defineHostFunction((host) => {
     const next = host.input();
     if (next === undefined) throw new JqError('break');
     return next;
@@ -132,12 +135,12 @@ const structure: Readonly<Record<string, JqNativeFunction>> = {
   'halt/0': defineValueFunction(() => {
     throw new JqHalt(0);
   }),
-  'halt_error/1': defineValueFunction((value, [status]) => {
-    if (!isNumber(status as JqValue)) throw new JqError('halt_error/1: number required');
-    throw new JqHalt(numberOf(status as number), value);
+  'halt_error/1': defineValueFunction((value, status) => {
+    if (!isNumber(status)) throw new JqError('halt_error/1: number required');
+    throw new JqHalt(numberOf(status), value);
   }),
-  'input_line_number/0': defineValueFunction((_value, _args, { host }) => host.line),
-  'input_filename/0': defineValueFunction((_value, _args, { host }) => host.fileName),
+  'input_line_number/0': defineHostFunction((host) => host.line),
+  'input_filename/0': defineHostFunction((host) => host.fileName),
   'builtins/0': defineValueFunction(() => Object.keys(jqNativeFunctions).filter((name) => !name.startsWith('_'))),
 };
 
@@ -158,28 +161,28 @@ const scalars: Readonly<Record<string, JqNativeFunction>> = {
   'trim/0': defineStringFunction('trim', (text) => text.trim()),
   'ltrim/0': defineStringFunction('trim', (text) => text.trimStart()),
   'rtrim/0': defineStringFunction('trim', (text) => text.trimEnd()),
-  'startswith/1': defineValueFunction((value, [part]) => {
-    const [text, begin] = requireStrings(value, part as JqValue, 'startswith()');
+  'startswith/1': defineValueFunction((value, part) => {
+    const [text, begin] = requireStrings(value, part, 'startswith()');
     return text.startsWith(begin);
   }),
-  'endswith/1': defineValueFunction((value, [part]) => {
-    const [text, end] = requireStrings(value, part as JqValue, 'endswith()');
+  'endswith/1': defineValueFunction((value, part) => {
+    const [text, end] = requireStrings(value, part, 'endswith()');
     return text.endsWith(end);
   }),
-  'ltrimstr/1': defineValueFunction((value, [part]) => {
-    const [text, begin] = requireStrings(value, part as JqValue, 'startswith()');
+  'ltrimstr/1': defineValueFunction((value, part) => {
+    const [text, begin] = requireStrings(value, part, 'startswith()');
     return text.startsWith(begin) ? text.slice(begin.length) : text;
   }),
-  'rtrimstr/1': defineValueFunction((value, [part]) => {
-    const [text, end] = requireStrings(value, part as JqValue, 'endswith()');
+  'rtrimstr/1': defineValueFunction((value, part) => {
+    const [text, end] = requireStrings(value, part, 'endswith()');
     return text.endsWith(end) ? text.slice(0, text.length - end.length) : text;
   }),
-  'split/1': defineValueFunction((value, [separator]) => {
+  'split/1': defineValueFunction((value, separator) => {
     if (typeof value !== 'string' || typeof separator !== 'string')
       throw new JqError('split input and separator must be strings');
     return splitJqString(value, separator);
   }),
-  'now/0': defineValueFunction((_value, _args, { host }) => host.now()),
+  'now/0': defineHostFunction((host) => host.now()),
   'infinite/0': defineValueFunction(() => Number.POSITIVE_INFINITY),
   'nan/0': defineValueFunction(() => Number.NaN),
   'isinfinite/0': defineValueFunction(
@@ -189,9 +192,9 @@ const scalars: Readonly<Record<string, JqNativeFunction>> = {
   'isnormal/0': defineValueFunction(
     (value) => isNumber(value) && Number.isFinite(numberOf(value)) && numberOf(value) !== 0,
   ),
-  'pow/2': defineValueFunction((_, [base, power]) => numberOf(base as number) ** numberOf(power as number)),
-  'fmin/2': defineValueFunction((_, [a, b]) => Math.min(numberOf(a as number), numberOf(b as number))),
-  'fmax/2': defineValueFunction((_, [a, b]) => Math.max(numberOf(a as number), numberOf(b as number))),
+  'pow/2': defineValueFunction((_, base, power) => numberOf(base as number) ** numberOf(power as number)),
+  'fmin/2': defineValueFunction((_, a, b) => Math.min(numberOf(a as number), numberOf(b as number))),
+  'fmax/2': defineValueFunction((_, a, b) => Math.max(numberOf(a as number), numberOf(b as number))),
 };
 
 const mathematics = {

@@ -1,4 +1,5 @@
 // The `jq` command.
+import { textBefore } from '#lib/strings.ts';
 import { KilledBySignal } from '../../flow.ts';
 import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
 import { yieldToScheduler, BufferedWriter, readAll } from '../../streams.ts';
@@ -30,7 +31,7 @@ function formatCompileError(text: string, problem: JqSyntaxError): string {
   if (problem.at < 0) return `jq: error: ${problem.message}\njq: 1 compile error\n`;
   const line = text.slice(0, problem.at).split('\n').length;
   const begin = text.lastIndexOf('\n', problem.at - 1) + 1;
-  const shown = text.slice(begin).split('\n', 1)[0] as string;
+  const shown = textBefore(text.slice(begin), '\n');
   const marks =
     ' '.repeat(problem.at - begin) + '^'.repeat(Math.max(1, Math.min(problem.end, begin + shown.length) - problem.at));
   return `jq: error: ${problem.message} at <top-level>, line ${line}, column ${problem.at - begin + 1}:\n    ${shown}\n    ${marks}\njq: 1 compile error\n`;

@@ -313,11 +313,7 @@ export class JqInterpreter implements JqEvaluator {
     }
     const native = this.functions[key];
     if (!native) throw new JqError(`${key} is not defined`);
-    yield* native(
-      this,
-      item,
-      args.map((node) => ({ node, scope })),
-    );
+    yield* native(this, item, ...args.map((node) => ({ node, scope })));
   }
 
   private *apply(

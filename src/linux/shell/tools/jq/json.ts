@@ -1,4 +1,5 @@
 // Parses and prints JSON as jq does: value streams, errors with line and column, colors and indentation.
+import { textAfterLast } from '#lib/strings.ts';
 import {
   isArray,
   isNumber,
@@ -35,8 +36,10 @@ export class JqJsonReader {
 
   /** Throws an error with jq's position format: the line number, and the characters read since the last newline. */
   private fail(problem: string, at = this.at): never {
-    const lines = this.text.slice(0, at).split('\n');
-    throw new JqJsonError(`${problem} at line ${lines.length}, column ${(lines.at(-1) as string).length}`);
+    const consumed = this.text.slice(0, at);
+    throw new JqJsonError(
+      `${problem} at line ${consumed.split('\n').length}, column ${textAfterLast(consumed, '\n').length}`,
+    );
   }
 
   private unfinished(what = 'JSON term'): never {

@@ -26,6 +26,7 @@ const keywords = new Set(
 const blank = /(?:\s|#[^\n]*)*/y;
 const number = /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y;
 const name = /[A-Za-z_]\w*(?:::[A-Za-z_]\w*)*/y;
+const variableName = new RegExp(`\\$${name.source}`, 'y');
 const field = /\.[A-Za-z_]\w*/y;
 const operator = /\?\/\/=?|\/\/=|\|=|\+=|-=|\*=|\/=|%=|==|!=|<=|>=|\/\/|\.\.|[-.[\]{}()|,:;=<>+*/%?$]/y;
 const escapes: Readonly<Record<string, string>> = {
@@ -87,14 +88,10 @@ export class JqLexer {
       ...(parts ? { parts } : {}),
     });
     if (this.text[at] === '"') return createToken('string', '', this.string());
-    if (this.text[at] === '$' && /[A-Za-z_]/.test(this.text[at + 1] ?? '')) {
-      this.at += 1;
-      return createToken('variable', this.take(name) as string);
-    }
-    if (/@\w/.test(this.text.slice(at, at + 2))) {
-      this.at += 1;
-      return createToken('format', this.take(/\w+/y) as string);
-    }
+    const variable = this.take(variableName);
+    if (variable) return createToken('variable', variable.slice(1));
+    const format = this.take(/@\w+/y);
+    if (format) return createToken('format', format.slice(1));
     const numeral = this.take(number);
     if (numeral !== undefined) return createToken('number', numeral);
     const member = this.take(field);
@@ -103,7 +100,7 @@ export class JqLexer {
     if (word !== undefined) return createToken(keywords.has(word) ? 'keyword' : 'name', word);
     const sign = this.take(operator);
     if (sign === undefined) this.at += 1;
-    return createToken('operator', sign ?? (this.text[at] as string));
+    return createToken('operator', sign ?? this.text.charAt(at));
   }
 
   private string(): (string | JqToken[])[] {
@@ -131,7 +128,7 @@ export class JqLexer {
       else if (next === 'u') {
         add(String.fromCharCode(Number.parseInt(this.text.slice(this.at, this.at + 4), 16)));
         this.at += 4;
-      } else if (escapes[next] !== undefined) add(escapes[next] as string);
+      } else if (escapes[next] !== undefined) add(escapes[next]);
       else
         throw new JqSyntaxError(
           'syntax error, unexpected INVALID_CHARACTER, expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END',

@@ -71,10 +71,10 @@ function* matches(text: JqValue, source: JqValue, flags: JqValue): Generator<JqV
 }
 
 const withPattern = (run: (text: JqValue, source: JqValue, flags: JqValue) => Iterable<JqValue>): JqNativeFunction =>
-  function* (jq: JqEvaluator, item, [source, flags]): JqOutputs {
+  function* (jq: JqEvaluator, item, source, flags): JqOutputs {
     const values = ({ node, scope }: JqClosure): Iterable<JqValue> => jq.values(node, item, scope);
-    for (const flag of values(flags as JqClosure))
-      for (const one of values(source as JqClosure))
+    for (const flag of values(flags))
+      for (const one of values(source))
         for (const value of run(item.value, one, flag)) yield { value, path: undefined };
   };
 

@@ -5,7 +5,7 @@ import type { JqClosure } from './scope.ts';
 import { JqError, typeOf, type JqValue } from './values.ts';
 import type { JqEvaluator } from './evaluator.ts';
 
-export type JqNativeFunction = (jq: JqEvaluator, item: JqItem, args: readonly JqClosure[]) => JqOutputs;
+export type JqNativeFunction = (jq: JqEvaluator, item: JqItem, ...args: JqClosure[]) => JqOutputs;
 
 /** Thrown by `halt` and `halt_error` to stop the program. */
 export class JqHalt extends Error {
@@ -20,16 +20,20 @@ export class JqHalt extends Error {
 export const describeJqValue = (value: JqValue): string => `${typeOf(value)} (${formatTruncatedJson(value)})`;
 
 /** Defines a builtin over plain values, with one output for each combination of its arguments' outputs. */
-export const defineValueFunction = (
-  run: (value: JqValue, args: readonly JqValue[], jq: JqEvaluator) => JqValue,
-): JqNativeFunction =>
-  function* (jq, item, args) {
+export const defineValueFunction = (run: (value: JqValue, ...args: JqValue[]) => JqValue): JqNativeFunction =>
+  function* (jq, item, ...args) {
     function* each(i: number, values: readonly JqValue[]): JqOutputs {
       const arg = args[i];
-      if (!arg) yield { value: run(item.value, values, jq), path: undefined };
+      if (!arg) yield { value: run(item.value, ...values), path: undefined };
       else for (const value of jq.values(arg.node, item, arg.scope)) yield* each(i + 1, [...values, value]);
     }
     yield* each(0, []);
+  };
+
+/** Defines a builtin without arguments that reads its one output from the host. */
+export const defineHostFunction = (read: (host: JqEvaluator['host']) => JqValue): JqNativeFunction =>
+  function* ({ host }) {
+    yield { value: read(host), path: undefined };
   };
 
 /** Defines a builtin whose input must be a string. `name` is the builtin's name, or the text of the error. */

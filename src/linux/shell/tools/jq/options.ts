@@ -71,8 +71,9 @@ class JqOptionParser {
 
   read(): JqOptions | string {
     const { args } = this.call;
-    for (let i = 0; i < args.length; i += 1) {
-      const arg = args[i] as string;
+    for (let i = 0; ; i += 1) {
+      const arg = args[i];
+      if (arg === undefined) break;
       if (arg === '--') {
         for (const word of args.slice(i + 1)) this.word(word);
         break;

@@ -34,6 +34,13 @@ class Parser {
     return this.tokens[this.at] as JqToken;
   }
 
+  /** Consumes the next token. */
+  private advance(): JqToken {
+    const token = this.next;
+    this.at += 1;
+    return token;
+  }
+
   private isAt(kind: JqToken['kind']): boolean {
     return this.next.kind === kind;
   }
@@ -118,7 +125,7 @@ class Parser {
 
   private word(): string {
     if (this.next.kind !== 'name' && this.next.kind !== 'keyword') this.fail('IDENT');
-    return (this.tokens[this.at++] as JqToken).text;
+    return this.advance().text;
   }
 
   private comma(): JqNode {
@@ -132,7 +139,7 @@ class Parser {
     if (!level) return this.signed();
     let left = this.level(depth + 1);
     while (this.isNext(...level.operators)) {
-      const operator = (this.tokens[this.at++] as JqToken).text;
+      const operator = this.advance().text;
       const right = level.side === 'right' ? this.level(depth) : this.level(depth + 1);
       left = createBinaryNode(operator, left, right);
       if (level.side === 'none' && this.isNext(...level.operators)) this.fail();
@@ -152,7 +159,7 @@ class Parser {
     let node = this.term();
     for (;;) {
       if (this.next.kind === 'field')
-        node = { type: 'index', of: node, by: { type: 'literal', value: (this.tokens[this.at++] as JqToken).text } };
+        node = { type: 'index', of: node, by: { type: 'literal', value: this.advance().text } };
       else if (this.isNext('.') && this.tokens[this.at + 1]?.kind === 'string') {
         this.at += 1;
         node = { type: 'index', of: node, by: this.string(undefined) };
@@ -184,8 +191,8 @@ class Parser {
   }
 
   private string(format: string | undefined): JqNode {
-    const { parts = [] } = this.tokens[this.at++] as JqToken;
-    if (parts.length === 1) return { type: 'literal', value: parts[0] as string };
+    const { parts = [] } = this.advance();
+    if (parts.length === 1 && typeof parts[0] === 'string') return { type: 'literal', value: parts[0] };
     return {
       type: 'text',
       format,
@@ -209,7 +216,7 @@ class Parser {
       case 'name':
         if (Object.hasOwn(constants, text)) return { type: 'literal', value: constants[text] as JqValue };
         return text === 'break' && this.isAt('variable')
-          ? { type: 'break', name: (this.tokens[this.at++] as JqToken).text }
+          ? { type: 'break', name: this.advance().text }
           : { type: 'call', name: text, args: this.args(), at };
       case 'keyword':
       case 'operator': {
@@ -261,7 +268,7 @@ class Parser {
         return this.loop(text);
       case 'label': {
         if (!this.isAt('variable')) this.fail('BINDING');
-        const name = (this.tokens[this.at++] as JqToken).text;
+        const name = this.advance().text;
         this.expect('|');
         return { type: 'label', name, body: this.pipe() };
       }
@@ -300,7 +307,7 @@ class Parser {
   }
 
   private pattern(): JqBindingPattern {
-    if (this.isAt('variable')) return { type: 'name', name: (this.tokens[this.at++] as JqToken).text };
+    if (this.isAt('variable')) return { type: 'name', name: this.advance().text };
     if (this.accept('[')) {
       const items = [this.pattern()];
       while (this.accept(',')) items.push(this.pattern());

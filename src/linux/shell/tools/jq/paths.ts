@@ -29,11 +29,9 @@ const indexError = (value: JqValue, key: JqValue): JqError =>
   );
 
 /** Returns the indexes at which `part` occurs in `list`. */
-function findSubarrayIndexes(list: readonly JqValue[], part: readonly JqValue[]): number[] {
+export function findSubarrayIndexes(list: readonly JqValue[], part: readonly JqValue[]): number[] {
   if (part.length === 0) return [];
-  return list.flatMap((_, i) =>
-    i + part.length <= list.length && part.every((one, j) => compare(list[i + j] as JqValue, one) === 0) ? [i] : [],
-  );
+  return list.flatMap((_, i) => (compare(list.slice(i, i + part.length), part) === 0 ? [i] : []));
 }
 
 export function getIn(value: JqValue, ...path: JqPath): JqValue {

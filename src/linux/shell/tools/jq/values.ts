@@ -99,8 +99,11 @@ export function compare(a: JqValue, b: JqValue): number {
     return numberOf(a) < numberOf(b) || Number.isNaN(numberOf(a)) ? -1 : numberOf(a) === numberOf(b) ? 0 : 1;
   if (typeof a === 'string' && typeof b === 'string') return compareStrings(a, b);
   if (isArray(a) && isArray(b)) {
-    for (let i = 0; i < a.length && i < b.length; i += 1) {
-      const one = compare(a[i] as JqValue, b[i] as JqValue);
+    for (let i = 0; ; i += 1) {
+      const left = a[i];
+      const right = b[i];
+      if (left === undefined || right === undefined) break;
+      const one = compare(left, right);
       if (one !== 0) return one;
     }
     return a.length - b.length;

@@ -121,8 +121,8 @@ const createIpCommand = (shape: readonly string[], usage: string, formatLine: (l
       isAbbreviation(one === 'addr' ? 'address' : one, object),
     );
     const isRoute = isAbbreviation('route', object);
-    if (isRoute && isAbbreviation('get', action) && isIPv4Literal(more[0] ?? ''))
-      return print(formatRouteGet(network, more[0] as string, systemOf(call).credentials.uid));
+    if (isRoute && isAbbreviation('get', action) && more[0] && isIPv4Literal(more[0]))
+      return print(formatRouteGet(network, more[0], systemOf(call).credentials.uid));
     if (!isShowAction || (!objectType && !isRoute)) {
       call.err.push(usage);
       return 255;

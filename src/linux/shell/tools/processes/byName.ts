@@ -49,9 +49,9 @@ const killAll = (signal: string): typeof pidof =>
       'y=',
     ],
     (call, options) => {
-      const given = options.has('s') ? signalName(options.value('s') as string) : signal;
-      if (given === undefined)
-        return printToolError(call, `${options.value('s')}: unknown signal; killall -l lists signals.`);
+      const option = options.value('s');
+      const given = option === undefined ? signal : signalName(option);
+      if (given === undefined) return printToolError(call, `${option}: unknown signal; killall -l lists signals.`);
       if (options.words.length === 0) {
         call.err.push(usage);
         return 1;

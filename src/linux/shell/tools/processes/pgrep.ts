@@ -111,8 +111,9 @@ const createPkill = (signal: string): ReturnType<typeof defineSyncTool> =>
   defineSyncTool(
     optionSpecs,
     (call, options) => {
-      const named = options.has('signal') ? signalName(options.value('signal') as string) : signal;
-      if (named === undefined) return printToolError(call, `unknown signal "${options.value('signal')}"`, 2);
+      const option = options.value('signal');
+      const named = option === undefined ? signal : signalName(option);
+      if (named === undefined) return printToolError(call, `unknown signal "${option}"`, 2);
       const rows = findProcesses(call, options);
       if (typeof rows === 'number') return rows;
       let reached = 0;

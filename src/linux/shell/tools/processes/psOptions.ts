@@ -140,14 +140,14 @@ export function parsePsOptions(args: readonly string[]): PsOptions {
   };
   const letters = (word: string, dash: string, known: typeof flags): void => {
     for (let at = 0; at < word.length; at += 1) {
-      const letter = word[at] as string;
+      const letter = word.charAt(at);
       const after = word.slice(at + 1);
       if (letter === 'o' || (letter === 'O' && dash))
         options.columns.push(...parseColumnSpecs(valueAfter(after, 'format specification', `${dash}${letter}`)));
       else if (letter === 'k' && !dash)
         options.sort.push(...splitList(valueAfter(after, 'long sort specification', "'k'")));
       else if (listsOf[letter] && (dash || 'pUt'.includes(letter))) {
-        const by = listsOf[letter] as PsSelector['by'];
+        const by = listsOf[letter];
         options.chosen.push({
           by,
           list: splitList(valueAfter(after, `list of ${nameOfList[by]}`, `${dash}${letter}`)),

@@ -1,4 +1,5 @@
 // The sed interpreter: the pattern space, the hold space and the output at the end of each cycle.
+import { textBefore } from '#lib/strings.ts';
 import type { CompiledRegex } from '../../regexp/index.ts';
 import { yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
@@ -84,8 +85,9 @@ export class SedInterpreter {
 
   private *cycle(): ShellProgram<ControlFlow> {
     const { script } = this;
-    for (let i = 0; i < script.length; ) {
-      const one = script[i] as SedInstruction;
+    for (let i = 0; ; ) {
+      const one = script[i];
+      if (one === undefined) break;
       if ((yield* this.isChosen(one)) === one.isNegated) {
         i = one.name === '{' ? one.target : i + 1;
         continue;
@@ -194,7 +196,7 @@ export class SedInterpreter {
         yield* world.print(this.space);
         break;
       case 'P':
-        yield* world.print(this.space.split('\n', 1)[0] as string);
+        yield* world.print(textBefore(this.space, '\n'));
         break;
       case 'n':
       case 'N':
@@ -299,10 +301,15 @@ function formatUnambiguously(text: string, width: number): string {
       controlEscapes[char] ??
       (/^[ -~]$/.test(char) ? char : [...encoder.encode(char)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`)),
   );
-  const lines: string[] = [''];
+  const lines: string[] = [];
+  let line = '';
   for (const piece of pieces) {
-    if (width > 1 && (lines.at(-1) as string).length + piece.length > width - 1) lines.push('');
-    lines[lines.length - 1] += piece;
+    if (width > 1 && line.length + piece.length > width - 1) {
+      lines.push(line);
+      line = '';
+    }
+    line += piece;
   }
+  lines.push(line);
   return `${lines.join('\\\n')}$`;
 }

@@ -188,7 +188,7 @@ class SedScriptParser {
   private until(delimiter: string, isPattern: boolean): string | undefined {
     let out = '';
     for (; this.at < this.text.length; this.at += 1) {
-      const char = this.text[this.at] as string;
+      const char = this.text.charAt(this.at);
       if (char === delimiter) {
         this.at += 1;
         return out;
@@ -290,7 +290,7 @@ class SedScriptParser {
       this.skip(/[^\S\n]*/y);
     let out = '';
     for (; this.at < this.text.length && this.text[this.at] !== '\n'; this.at += 1) {
-      const char = this.text[this.at] as string;
+      const char = this.text.charAt(this.at);
       if (char !== '\\') {
         out += char;
         continue;

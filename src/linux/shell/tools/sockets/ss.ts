@@ -125,10 +125,8 @@ function rowOf(
 }
 
 function printSummary(call: CommandCall, all: readonly SocketEntry[]): number {
-  const [tcp, udp] = ['tcp', 'udp'].map((protocol) => all.filter((socket) => socket.protocol === protocol)) as [
-    SocketEntry[],
-    SocketEntry[],
-  ];
+  const tcp = all.filter(({ protocol }) => protocol === 'tcp');
+  const udp = all.filter(({ protocol }) => protocol === 'udp');
   const row = (name: string, sockets: readonly SocketEntry[]): string => {
     const six = sockets.filter(({ isIPv6 }) => isIPv6).length;
     return `${name.padEnd(10)}${String(sockets.length).padEnd(10)}${String(sockets.length - six).padEnd(10)}${String(six).padEnd(8)}  \n`;

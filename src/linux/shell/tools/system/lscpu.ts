@@ -11,7 +11,12 @@ const formatCacheSize = (kib: number): string =>
 
 export const lscpu = defineSyncTool(['J|json', 'B|bytes'], (call, options) => {
   const processors = call.shell.readFile('/proc/cpuinfo').trim().split('\n\n');
-  const known = new Map((processors[0] ?? '').split('\n').map((line) => line.split(/\s*: ?/, 2) as [string, string]));
+  const known = new Map(
+    (processors[0] ?? '').split('\n').map((line) => {
+      const [name, value] = line.split(/\s*: ?/, 2);
+      return [name, value];
+    }),
+  );
   const of = (name: string): string => known.get(name) ?? '';
   const [count, cores] = [processors.length, Number(of('cpu cores') || 1)];
   const isVirtual = of('flags').split(' ').includes('hypervisor');

@@ -220,9 +220,8 @@ export const findmnt: ShellCommand = defineSyncTool(
     const unknown = names.find((name) => getOwn(cells, name) === undefined);
     if (unknown !== undefined) return printToolError(call, `unknown column: ${unknown}`);
     const mounts = systemOf(call).mounts();
-    const within = options.has('T')
-      ? mountAt(mounts, call.shell.resolve(options.value('T') as string)).path
-      : undefined;
+    const target = options.value('T');
+    const within = target === undefined ? undefined : mountAt(mounts, call.shell.resolve(target)).path;
     const found = mounts.filter((one) => matchesMount(one, words, options, within));
     const isList =
       options.has('l') ||

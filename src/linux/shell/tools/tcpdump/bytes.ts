@@ -41,7 +41,7 @@ export const readMacAddress = (bytes: Buffer, at: number): string =>
 /** The Internet checksum: the ones' complement of the sum of all 16-bit words. */
 export function internetChecksum(...parts: readonly Buffer[]): number {
   const bytes = Buffer.concat(parts);
-  let sum = bytes.length % 2 === 1 ? (bytes[bytes.length - 1] as number) << 8 : 0;
+  let sum = bytes.length % 2 === 1 ? bytes.readUInt8(bytes.length - 1) << 8 : 0;
   for (let i = 0; i + 1 < bytes.length; i += 2) sum += bytes.readUInt16BE(i);
   while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);
   return ~sum & 0xffff;

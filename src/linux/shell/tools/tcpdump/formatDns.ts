@@ -48,7 +48,7 @@ class DnsReader {
     let end: number | undefined;
     for (;;) {
       this.need(at + 1);
-      const length = this.data[at] as number;
+      const length = this.data.readUInt8(at);
       if (length === 0) break;
       if (length >= 0xc0) {
         end ??= at + 2;

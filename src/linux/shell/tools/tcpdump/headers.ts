@@ -30,8 +30,8 @@ const linkHeaders: Readonly<Record<PcapLinkType, { length: number; type: number 
 
 export function parseIpHeader(bytes: Buffer, at: number): IpHeader | undefined {
   if (bytes.length < at + 20) return undefined;
-  const protocol = bytes[at + 9] as number;
-  const transport = at + ((bytes[at] as number) & 15) * 4;
+  const protocol = bytes.readUInt8(at + 9);
+  const transport = at + (bytes.readUInt8(at) & 15) * 4;
   const hasPorts =
     (protocol === ipProtocolNumbers.tcp || protocol === ipProtocolNumbers.udp) && bytes.length >= transport + 4;
   return {

@@ -46,7 +46,7 @@ const namedFlags = [
 function formatTcpOptions(options: Buffer): string {
   const out: string[] = [];
   for (let at = 0; at < options.length; ) {
-    const kind = options[at] as number;
+    const kind = options.readUInt8(at);
     if (kind === 0) return [...out, 'eol'].join(',');
     if (kind === 1) out.push('nop');
     else if (kind === 2) out.push(`mss ${options.readUInt16BE(at + 2)}`);
@@ -83,11 +83,9 @@ function readChecksums({ bytes, ip }: IpPacket): { declaredLength: number; right
   const copy = Buffer.from(bytes.subarray(ip.transport, ip.end));
   const declaredLength = bytes.readUInt16BE(packet);
   copy.writeUInt16BE(0, packet - ip.transport);
-  const before = [12, 16].map((from) => bytes.subarray(ip.transport - 20 + from, ip.transport - 16 + from)) as [
-    Buffer,
-    Buffer,
-  ];
-  return { declaredLength, right: internetChecksum(pseudoHeader(...before, ip.protocol, copy.length), copy) };
+  const source = bytes.subarray(ip.transport - 8, ip.transport - 4);
+  const target = bytes.subarray(ip.transport - 4, ip.transport);
+  return { declaredLength, right: internetChecksum(pseudoHeader(source, target, ip.protocol, copy.length), copy) };
 }
 
 function formatTcp(packet: IpPacket, printOptions: PacketPrintOptions): string {
@@ -148,7 +146,7 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   if (!ip.ports?.includes(tunnelPort)) return `${sum}UDP, length ${length}`;
   if (data.length < 8) return `${sum} [|otv]`;
   const network = data.readUIntBE(4, 3);
-  return `${sum}OTV, flags [${(data[0] as number) & 8 ? 'I' : '.'}] (0x${data.toString('hex', 0, 1)}), overlay ${data.readUIntBE(1, 3)}, instance ${network}\n${formatEthernetFrame(data.subarray(8), printOptions)}`;
+  return `${sum}OTV, flags [${data.readUInt8(0) & 8 ? 'I' : '.'}] (0x${data.toString('hex', 0, 1)}), overlay ${data.readUIntBE(1, 3)}, instance ${network}\n${formatEthernetFrame(data.subarray(8), printOptions)}`;
 }
 
 function formatIcmp({ bytes, ip }: IpPacket, printOptions: PacketPrintOptions): string {
@@ -175,11 +173,11 @@ function formatIpPacket(bytes: Buffer, printOptions: PacketPrintOptions): string
   const ip = parseIpHeader(bytes, 0);
   if (!ip) return `${name}[|ip]`;
   const fragment = bytes.readUInt16BE(6);
-  const about = `(tos 0x${(bytes[1] as number).toString(16)}, ttl ${bytes[8]}, id ${bytes.readUInt16BE(4)}, offset ${(fragment & 0x1fff) * 8}, flags [${fragment & 0x4000 ? 'DF' : 'none'}], proto ${protocolNames[ip.protocol] ?? 'unknown'} (${ip.protocol}), length ${bytes.readUInt16BE(2)})\n    `;
+  const about = `(tos 0x${bytes.readUInt8(1).toString(16)}, ttl ${bytes[8]}, id ${bytes.readUInt16BE(4)}, offset ${(fragment & 0x1fff) * 8}, flags [${fragment & 0x4000 ? 'DF' : 'none'}], proto ${protocolNames[ip.protocol] ?? 'unknown'} (${ip.protocol}), length ${bytes.readUInt16BE(2)})\n    `;
   const head = `${name}${printOptions.verbose > 0 ? about : ''}`;
   const [source, target] = [ip.source, ip.target].map(
     (address, i) =>
-      `${printOptions.hostName(address)}${ip.ports ? `.${printOptions.portName(ip.ports[i] as number)}` : ''}`,
+      `${printOptions.hostName(address)}${ip.ports?.[i] === undefined ? '' : `.${printOptions.portName(ip.ports[i])}`}`,
   );
   const packet = { bytes, ip };
   if (bytes.length < ip.transport + (minHeaderLengths[ip.protocol] ?? 0))
@@ -217,7 +215,7 @@ export function formatCookedFrame(
 ): string {
   if (bytes.length < 20) return ' [|sll2]';
   const index = bytes.readUInt32BE(4);
-  const direction = directions[bytes[10] as number] ?? '?';
+  const direction = directions[bytes.readUInt8(10)] ?? '?';
   const type = bytes.readUInt16BE(0);
   const link = printOptions.showsLink
     ? `ifindex ${index} ${readMacAddress(bytes, 12)} ${printOptions.isQuick ? '' : `ethertype ${formatEtherType(type)}, `}length ${bytes.length}: `

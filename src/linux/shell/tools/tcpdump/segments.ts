@@ -137,13 +137,13 @@ class TcpSegmentBuilder extends SegmentBuilder {
   }
 
   private close(): void {
-    const [first, other]: Side[] = isClosedByServer(this.heard.talk) ? ['back', 'there'] : ['there', 'back'];
+    const [first, other]: [Side, Side] = isClosedByServer(this.heard.talk) ? ['back', 'there'] : ['there', 'back'];
     this.clock += responseDelayMicros;
-    this.sendSegment(first as Side, tcpFlags.fin | tcpFlags.ack);
+    this.sendSegment(first, tcpFlags.fin | tcpFlags.ack);
     this.advanceByTransit();
-    this.sendSegment(other as Side, tcpFlags.fin | tcpFlags.ack);
+    this.sendSegment(other, tcpFlags.fin | tcpFlags.ack);
     this.advanceByTransit();
-    this.sendSegment(first as Side, tcpFlags.ack);
+    this.sendSegment(first, tcpFlags.ack);
   }
 
   /** Retransmits the SYN until the client times out. */

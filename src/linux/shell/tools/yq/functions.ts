@@ -100,8 +100,7 @@ function replaceMatches(text: string, pattern: string, by: string): string {
 }
 
 /** `sub("a", "b")` replaces all matches. jq's grammar parses the two strings as a single argument. */
-const substitute: JqNativeFunction = function* (jq, item, [arg]) {
-  if (!arg) return;
+const substitute: JqNativeFunction = function* (jq, item, arg) {
   const [pattern = '', by = ''] = [...jq.values(arg.node, item, arg.scope)].map(String);
   if (typeof item.value !== 'string')
     throw new JqError(
@@ -119,11 +118,11 @@ function parseYamlValue(text: string): JqValue {
 
 /** In `env(NAME)`, the argument is a literal name, not an expression. */
 const fromEnvironment = (reads: (text: string) => JqValue): JqNativeFunction =>
-  function* (jq, _, [arg]) {
-    const name = arg?.node.type === 'call' ? arg.node.name : '';
-    const found = (jq.host.environment as ReadonlyMap<string, JqValue>).get(name);
+  function* (jq, _, arg) {
+    const name = arg.node.type === 'call' ? arg.node.name : '';
+    const found = jq.host.environment.get(name);
     if (found === undefined) throw new JqError(`Value for env variable '${name}' not provided in env()`);
-    yield { value: reads(found as string), path: undefined };
+    yield { value: reads(found), path: undefined };
   };
 
 export const createYqFunctions = (
@@ -137,7 +136,7 @@ export const createYqFunctions = (
   'keys/0': jqNativeFunctions['keys_unsorted/0'] as JqNativeFunction,
   'tag/0': defineValueFunction(tagOf),
   'sub/1': substitute,
-  '_has/1': defineValueFunction((value, [key]) =>
+  '_has/1': defineValueFunction((value, key) =>
     isObject(value) ? value.has(String(key)) : isArray(value) && Number(key) < value.length,
   ),
   'kind/0': defineValueFunction((value) => (isArray(value) ? 'seq' : isObject(value) ? 'map' : 'scalar')),
@@ -149,16 +148,16 @@ export const createYqFunctions = (
     if (typeof value !== 'string') throw new JqError(`${describeJqValue(value)} only strings can be parsed`);
     return parseYamlValue(value);
   }),
-  'load/1': defineValueFunction((_, [path]) => parseYamlValue(load(path as string))),
-  'load_str/1': defineValueFunction((_, [path]) => load(path as string)),
-  'envsubst/0': defineValueFunction((value, _args, { host }) => {
-    const names = host.environment as ReadonlyMap<string, JqValue>;
-    return String(value).replace(
+  'load/1': defineValueFunction((_, path) => parseYamlValue(load(path as string))),
+  'load_str/1': defineValueFunction((_, path) => load(path as string)),
+  'envsubst/0': function* ({ host }, { value }) {
+    const text = String(value).replace(
       /\$\{(\w+)(?::?-([^}]*))?\}|\$(\w+)/g,
       (_whole, braced: string, otherwise: string | undefined, bare: string) =>
-        (names.get(braced ?? bare) as string | undefined) ?? otherwise ?? '',
+        host.environment.get(braced ?? bare) ?? otherwise ?? '',
     );
-  }),
+    yield { value: text, path: undefined };
+  },
   'unique/0': defineValueFunction((value) =>
     isArray(value) ? value.filter((one, i) => value.findIndex((other) => compare(one, other) === 0) === i) : value,
   ),

@@ -143,8 +143,8 @@ class YqEvaluator {
     if (format === 'json') return formatJqJson(value, { indent: ' '.repeat(indent), colors: options.has('C') });
     if (format === 'props') return properties(value).join('\n');
     if (format === 'csv' || format === 'tsv')
-      return (isArray(value) && isArray(value[0] as JqValue) ? value : [value])
-        .map((row) => applyJqFormat(format, row as JqValue))
+      return (isArray(value) && value[0] !== undefined && isArray(value[0]) ? value : [value])
+        .map((row) => applyJqFormat(format, row))
         .join('\n');
     return formatYaml(value, indent, options.has('P'), document?.contents);
   }
@@ -216,7 +216,7 @@ function parseInputs(text: string, file: string, fileIndex: number, format: stri
     return [
       { source: { file, fileIndex, documentIndex: 0 }, value: parseJqJson(text), document: undefined, isJson: true },
     ];
-  const documents = parseAllDocuments(text) as Document[];
+  const documents: Document[] = parseAllDocuments(text);
   const error = documents.flatMap(({ errors }) => errors)[0];
   if (error)
     throw new YqError(`bad file '${file}': yaml: ${findYamlError(text) ?? error.message.split(/ at line|\n/, 1)[0]}`);
@@ -326,7 +326,7 @@ function lexerError(program: string, at: number): YqError {
 function rejectUnsupportedKeywords(program: string): void {
   const bare = program.replace(/"(?:\\.|[^"\\])*"/g, (text) => '"'.repeat(text.length));
   const found = unsupportedKeywords.exec(bare);
-  if (found) throw lexerError(program, found.index + found[0].length - (found[1] as string).length);
+  if (found?.[1]) throw lexerError(program, found.index + found[0].length - found[1].length);
 }
 
 /** yq accepts `=` as a separator after short options too, as in `-o=json`. */

@@ -1,4 +1,5 @@
 // The certificates that kubeadm creates, with their subjects, signing CAs and validity periods.
+import { textBefore } from '#lib/strings.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { parseIpAddress, parseIpPrefix, formatIpAddress } from '#lib/formats/ip.ts';
 import { isDNS1123Subdomain, isWildcardDNS1123Subdomain } from '#kubernetes/apimachinery/names.ts';
@@ -88,7 +89,7 @@ const etcdMemberSpec = (
  * 10.
  */
 export function getIndexedIp(ranges: string, number: number): string {
-  const range = parseIpPrefix(ranges.split(',')[0] as string);
+  const range = parseIpPrefix(textBefore(ranges, ','));
   return range ? formatIpAddress({ family: range.family, bits: range.bits + BigInt(number) }) : '';
 }
 

@@ -108,9 +108,9 @@ function validateBootstrapToken(
 /** Parses and validates a comma-separated list of CIDRs, each of which must have at least `least` addresses. */
 function validateCidrs(list: string, least: number, at: string): { errors: FieldError[]; found: IpPrefix[] } {
   const found = list.split(',').map((each) => parseIpPrefix(each.trim()));
-  if (found.some((each) => each === undefined))
+  if (!found.every((each) => each !== undefined))
     return { errors: [invalidValue(at, list, "couldn't parse subnet")], found: [] };
-  const prefixes = (found as IpPrefix[]).map(networkOf);
+  const prefixes = found.map(networkOf);
   const isPair = prefixes.length < 2 || (prefixes.length === 2 && prefixes[0]?.family !== prefixes[1]?.family);
   const sizeOf = ({ family, length }: IpPrefix): number => 2 ** Math.min((family === 4 ? 32 : 128) - length, 62);
   const small = prefixes.filter((each) => sizeOf(each) < least);
@@ -225,7 +225,7 @@ function validateClusterConfiguration(cluster: ClusterConfiguration, { tools }: 
         invalidValue('featureGates', gates, `${name} is not a valid feature name.`),
       ),
     ),
-    ...errorIf(Boolean(controlPlaneEndpoint) && !parseHostPort(controlPlaneEndpoint as string), () =>
+    ...errorIf(!!controlPlaneEndpoint && !parseHostPort(controlPlaneEndpoint), () =>
       invalidValue('controlPlaneEndpoint', controlPlaneEndpoint, 'endpoint is not valid'),
     ),
     ...validateImageRepository(imageRepository, 'imageRepository'),

@@ -32,7 +32,8 @@ export const keyPair =
   (flags, read) => {
     const [certificate, key] = [flags.get(certificateFlag), flags.get(keyFlag)];
     if (certificate && key) loadKeyPair(certificate, key, read, purpose);
-    else if (certificate || key) readRequired(read, (certificate || key) as string);
+    else if (certificate) readRequired(read, certificate);
+    else if (key) readRequired(read, key);
   };
 
 export const servingCertificate: FileCheck = keyPair('tls-cert-file', 'tls-private-key-file', 'serving-cert');

@@ -8,7 +8,7 @@ import { anyVersionTags, type Image, releaseTags, resolveImageVersion } from '..
 import { type CoreDnsConfig, loadCoreDnsConfig, handleDnsRequest } from './configuration.ts';
 import { createCorefileEnvironment } from './corefile.ts';
 import { serviceCatalogOf } from './plugin.ts';
-import { type Corefile, formatConfigHashLine, type CorefileReload, detectCorefileReload } from './reloading.ts';
+import { type Corefile, formatConfigHashLine, detectCorefileReload } from './reloading.ts';
 import { releases } from '#releases/index.ts';
 
 /** The first log line, printed before the Corefile is read. */
@@ -109,11 +109,13 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
     converse: (port, instant, request) =>
       request.method === 'dns' ? handleDnsRequest(at(instant), start, port, instant, request) : { status: 0, body: '' },
   });
-  const later: ProgramLogLine[] = (reload?.says ?? []).map((text, i) => ({
-    at: (reload as CorefileReload).at + i,
-    text,
-    stream: 'stdout',
-  }));
+  const later: ProgramLogLine[] = !reload
+    ? []
+    : reload.says.map((text, i) => ({
+        at: reload.at + i,
+        text,
+        stream: 'stdout',
+      }));
   return {
     ...program,
     logs(until) {

@@ -30,6 +30,7 @@ export function createInClusterClient(
 ): Client | undefined {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env;
   const token = world.textOf('/var/run/secrets/kubernetes.io/serviceaccount/token');
-  const transport = host && token ? connectFromContainer(world, `https://${host}:${port}`) : undefined;
-  return transport && new ApiClient(transport, { kind: 'token', token: token as string }, userAgent);
+  if (!host || !token) return undefined;
+  const transport = connectFromContainer(world, `https://${host}:${port}`);
+  return transport && new ApiClient(transport, { kind: 'token', token }, userAgent);
 }

@@ -1,4 +1,5 @@
 // Builds nginx's runtime configuration at startup: its virtual servers and upstreams.
+import { textBefore } from '#lib/strings.ts';
 import { compileGlob } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { validateDirective } from './directives.ts';
@@ -70,7 +71,7 @@ function checkLocations(block: readonly NginxDirective[]): void {
   const seen = new Set<string>();
   for (const location of block.filter(({ name }) => name === 'location')) {
     const { args } = location;
-    if (args.length === 2 && !/^(=|\^~|~\*?)$/.test(args[0] as string))
+    if (args.length === 2 && !['=', '^~', '~', '~*'].some((modifier) => modifier === args[0]))
       throw new NginxConfigurationError(`invalid location modifier "${args[0]}"`, location);
     const key = args.join(' ').replace(/^\^~ /, '');
     if (seen.has(key) && !key.startsWith('~'))
@@ -83,7 +84,7 @@ function checkLocations(block: readonly NginxDirective[]): void {
 const parseUpstream = (upstream: NginxDirective): readonly string[] => {
   const servers = (upstream.block ?? [])
     .filter(({ name, args }) => name === 'server' && !args.includes('down'))
-    .map(({ args }) => args[0] as string);
+    .flatMap(({ args }) => args.slice(0, 1));
   if (servers.length === 0) throw new NginxConfigurationError('no servers are inside upstream', upstream);
   return servers;
 };
@@ -149,7 +150,7 @@ export const getListenPorts = ({ servers }: NginxConfiguration): number[] => [
 export function findBackendHosts({ http, upstreams }: NginxConfiguration): { host: string; named: NginxDirective }[] {
   const found: { host: string; named: NginxDirective }[] = [];
   const add = (address: string, named: NginxDirective): void => {
-    const host = address.split(':')[0] as string;
+    const host = textBefore(address, ':');
     if (host && !/^[\d.]+$/.test(host) && !host.startsWith('unix')) found.push({ host, named });
   };
   const walk = (block: readonly NginxDirective[], within: string): void => {

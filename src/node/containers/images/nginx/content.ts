@@ -221,7 +221,7 @@ function filterUpstreamHeaders(
     'date',
     'content-length',
     'connection',
-    ...getSettingList(exchange, 'proxy_hide_header').map((each) => (each.args[0] as string).toLowerCase()),
+    ...getSettingList(exchange, 'proxy_hide_header').map(({ args }) => args[0]?.toLowerCase()),
   ];
   return Object.fromEntries(Object.entries(headers).filter(([name]) => !hidden.includes(name.toLowerCase())));
 }
@@ -230,7 +230,7 @@ function filterUpstreamHeaders(
 export function isClientAllowed(exchange: NginxRequestContext): boolean {
   const fits = (rule: string): boolean => rule === 'all' || inNetwork(exchange.request.client, rule);
   const level = exchange.levels.find((each) => each.some(({ name }) => name === 'allow' || name === 'deny')) ?? [];
-  const rule = level.find(({ name, args }) => (name === 'allow' || name === 'deny') && fits(args[0] as string));
+  const rule = level.find(({ name, args }) => (name === 'allow' || name === 'deny') && args.some(fits));
   if (rule?.name !== 'deny') return true;
   exchange.errors.push('access forbidden by rule');
   return false;

@@ -62,9 +62,8 @@ function matchesArity(words: string, count: number): boolean {
 /** Returns the regular expressions in a directive's arguments. */
 function patternsIn({ name, args }: NginxDirective): string[] {
   if (name === 'server_name') return args.filter((each) => each.startsWith('~')).map((each) => each.slice(1));
-  return name === 'rewrite' || (name === 'location' && args[0]?.startsWith('~') && args.length === 2)
-    ? [args[name === 'rewrite' ? 0 : 1] as string]
-    : [];
+  if (name === 'rewrite') return args.slice(0, 1);
+  return name === 'location' && args[0]?.startsWith('~') && args.length === 2 ? args.slice(1) : [];
 }
 
 function checkPatterns(directive: NginxDirective): void {
@@ -97,7 +96,7 @@ export function validateDirective(directive: NginxDirective, within: string, has
     throw new NginxConfigurationError(`directive "${name}" is not terminated by ";"`, directive);
   if (!matchesArity(found.words, args.length))
     throw new NginxConfigurationError(`invalid number of arguments in "${name}" directive`, directive);
-  if (found.words === 'f' && !/^(on|off)$/.test(args[0] as string))
+  if (found.words === 'f' && args[0] !== 'on' && args[0] !== 'off')
     throw new NginxConfigurationError(
       `invalid value "${args[0]}" in "${name}" directive, it must be "on" or "off"`,
       directive,

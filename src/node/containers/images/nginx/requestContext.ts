@@ -154,9 +154,9 @@ export function findUnknownVariable({ http }: NginxConfiguration): string | unde
     for (const { name, args, block: inner } of block) {
       if (name === 'set') defined.add((args[0] as string).slice(1));
       if (name === 'map' || name === 'geo' || name === 'split_clients') defined.add((args.at(-1) as string).slice(1));
-      for (const [, group] of args.join(' ').matchAll(/\(\?P?<(\w+)>/g)) defined.add(group as string);
-      for (const [, braced, bare] of expandedTextOf(name, args).matchAll(/\$(?:\{(\w+)\}|([a-zA-Z_]\w*))/g))
-        used.add((braced ?? bare) as string);
+      for (const [group] of args.join(' ').matchAll(/(?<=\(\?P?<)\w+(?=>)/g)) defined.add(group);
+      for (const [, ...names] of expandedTextOf(name, args).matchAll(/\$(?:\{(\w+)\}|([a-zA-Z_]\w*))/g))
+        used.add(names.join(''));
       if (inner && !/^(map|geo|types|split_clients)$/.test(name)) walk(inner);
     }
   };

@@ -31,9 +31,9 @@ function readWord(text: string, from: number): { text: string; end: number } | u
   const quote = text[from] === '"' || text[from] === "'" ? text[from] : undefined;
   let word = '';
   for (let i = quote ? from + 1 : from; i < text.length; i++) {
-    const char = text[i] as string;
+    const char = text.charAt(i);
     if (char === '\\' && i + 1 < text.length) {
-      const next = text[++i] as string;
+      const next = text.charAt(++i);
       word += escapes[next] ?? `\\${next}`;
     } else if (quote ? char === quote : /[\s;{]/.test(char) && !(char === '{' && text[i - 1] === '$'))
       return { text: word, end: quote ? i + 1 : i };
@@ -45,7 +45,7 @@ function readWord(text: string, from: number): { text: string; end: number } | u
 function* tokenize(text: string, file: string): Generator<Token> {
   let line = 1;
   for (let i = 0; i < text.length; ) {
-    const char = text[i] as string;
+    const char = text.charAt(i);
     if (char === '\n') line++;
     if (/\s/.test(char)) i++;
     else if (char === '#') i = text.indexOf('\n', i) === -1 ? text.length : text.indexOf('\n', i);

@@ -138,8 +138,7 @@ function sendToUpstream(
   if (endpoints.length === 0) return page(503);
   const first = seededInt(endpoints.length, ...start.key, 'endpoint', at, start.served ?? 0);
   let status = 502;
-  for (const [i] of endpoints.entries()) {
-    const endpoint = endpoints[(first + i) % endpoints.length] as string;
+  for (const endpoint of [...endpoints.slice(first), ...endpoints.slice(0, first)]) {
     const [host = '', port] = endpoint.split(':');
     const ip = resolveContainerHostname(start, host, at);
     if (ip === undefined) {

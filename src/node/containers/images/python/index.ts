@@ -74,7 +74,7 @@ const python: ShellCommand = (call) => {
 
 const pip: ShellCommand = function* (call) {
   const [what, ...words] = call.args;
-  const wanted = words.filter((word) => !word.startsWith('-')).map((word) => word.split(/[=<>~!]/)[0] as string);
+  const wanted = words.filter((word) => !word.startsWith('-')).map((word) => word.replace(/[=<>~!].*/s, ''));
   if (what !== 'install' || wanted.length === 0) {
     call.out.push(`pip 25.2 from ${sitePackagesDir}/pip (python 3.13)\n`);
     return 0;

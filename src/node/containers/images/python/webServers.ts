@@ -1,4 +1,5 @@
 // Web servers written in Python, using http.server or Flask (if pip has installed it).
+import { textBefore } from '#lib/strings.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
 import type { ContainerResponse, ContainerRequest } from '../../program.ts';
 import { headerOf, createServingProgram } from '../../serving.ts';
@@ -165,7 +166,7 @@ function dispatchToView(
   at: number,
   setCurrentRequest: (request: ContainerRequest) => void,
 ): ContainerResponse {
-  const path = request.path.split('?')[0] as string;
+  const path = textBefore(request.path, '?');
   const logged = (answer: ContainerResponse): ContainerResponse => ({
     ...answer,
     headers: { Server: 'Werkzeug/3.1.3 Python/3.13.9', 'Content-Type': 'text/html; charset=utf-8', ...answer.headers },
@@ -209,7 +210,7 @@ export function flaskModule(process: PythonProcess): PyModule {
     const args = new PyDict([...new URLSearchParams(path.split('?')[1] ?? '')]);
     for (const [name, value] of Object.entries({
       method,
-      path: path.split('?')[0] as string,
+      path: textBefore(path, '?'),
       args,
       headers: new PyDict(Object.entries(headers)),
       remote_addr: client,
@@ -225,7 +226,8 @@ export function flaskModule(process: PythonProcess): PyModule {
     const routes: Route[] = [];
     const route = nativeFunction('route', ([rule = '/'], named) =>
       nativeFunction('decorate', ([view = null]) => {
-        const methods = named.has('methods') ? itemsOf(named.get('methods') as PyValue).map(str) : ['GET', 'HEAD'];
+        const listed = named.get('methods');
+        const methods = listed === undefined ? ['GET', 'HEAD'] : itemsOf(listed).map(str);
         if (view instanceof PyFunction) routes.push({ pattern: compileRouteRule(str(rule)), methods, view });
         return view;
       }),

@@ -35,8 +35,9 @@ function parseOptions({
     isStrict: false,
     words: [],
   };
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i++) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (options.words.length > 0 || !arg.startsWith('-')) options.words.push(arg);
     else if (arg === '-h') options.host = args[++i] ?? '';
     else if (arg === '-p') options.port = Number(args[++i]);

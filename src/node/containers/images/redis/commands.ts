@@ -69,8 +69,9 @@ function set(context: RedisCommandContext, [key = '', text = '', ...options]: re
   const before = getString(context, key);
   const entry: RedisEntry = { value: { text } };
   let returnsOldValue = false;
-  for (let i = 0; i < options.length; i++) {
-    const option = (options[i] as string).toUpperCase();
+  for (let i = 0; ; i++) {
+    const option = options[i]?.toUpperCase();
+    if (option === undefined) break;
     const exists = store.has(key);
     if ((option === 'NX' && exists) || (option === 'XX' && !exists)) return null;
     if (option === 'EX' || option === 'PX') {

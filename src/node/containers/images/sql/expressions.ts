@@ -182,7 +182,8 @@ function readTerm({ sort, text }: { sort: string; text: string }, reader: SqlTok
   if (sort === 'string') return constant(text, text);
   if (sort === 'number') return constant(Number(text), text);
   if (sort === 'sign') throw reader.wrong();
-  if (Object.hasOwn(constants, text)) return constant(constants[text] as SqlValue, text);
+  const literal = getOwn(constants, text);
+  if (literal !== undefined) return constant(literal, text);
   if (text === 'current_user' || text === 'session_user') return { name: text, of: (_, { user }) => user };
   if (text === 'current_timestamp')
     return { name: text, of: (_, session) => scalarFunctions.now?.([], session) ?? null };
@@ -192,7 +193,8 @@ function readTerm({ sort, text }: { sort: string; text: string }, reader: SqlTok
   return {
     name,
     of: (row) => {
-      if (Object.hasOwn(row, name)) return row[name] as SqlValue;
+      const value = getOwn(row, name);
+      if (value !== undefined) return value;
       throw new SqlError(
         `column "${name}" does not exist`,
         [1054, '42S22', `Unknown column '${name}' in 'field list'`],

@@ -45,8 +45,9 @@ export function* exhaustMemory(call: CommandCall): ShellProgram<number> {
 /** Returns the positional arguments, skipping flags and the values of the flags that take one. */
 export function operandsOf(args: readonly string[], flagsWithValue: readonly string[]): string[] {
   const out: string[] = [];
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i] as string;
+  for (let i = 0; ; i++) {
+    const arg = args[i];
+    if (arg === undefined) break;
     if (flagsWithValue.includes(arg)) i++;
     else if (!arg.startsWith('-') || arg === '-') out.push(arg);
   }

@@ -11,7 +11,7 @@ const wrapChecksumTool = (name: string): ShellCommand =>
   };
 
 const tail: ShellCommand = function* (call) {
-  return call.args.includes('/dev/zero') ? yield* exhaustMemory(call) : yield* (tools.tail as ShellCommand)(call);
+  return call.args.includes('/dev/zero') ? yield* exhaustMemory(call) : yield* tools.tail(call);
 };
 
 export const endlessInputTools: Readonly<Record<string, ShellCommand>> = {

@@ -1,4 +1,5 @@
 // BusyBox httpd: serves static files from a directory.
+import { textBefore } from '#lib/strings.ts';
 import { type ShellCommand, compileOptionSpecs, parseToolOptions, defineTool } from '#linux/shell/index.ts';
 import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createServingProgram } from '../../serving.ts';
@@ -17,7 +18,7 @@ function run(start: ContainerStartContext): ContainerProgram {
   const program = createServingProgram(start, {
     ports: [port],
     respond(_, path, at) {
-      const name = path.split('?')[0] as string;
+      const name = textBefore(path, '?');
       const body = readFileAt(start, `${directory}${name}${name.endsWith('/') ? 'index.html' : ''}`, at);
       return body === undefined ? { status: 404, body: notFoundPage } : { status: 200, body };
     },

@@ -12,8 +12,8 @@ import { withFamilyErrors } from './errorMessages.ts';
 const busybox: ShellCommand = function* (call) {
   const [name, ...args] = call.args;
   const command = name === undefined ? undefined : worldOf(call).program(name);
-  return command
-    ? yield* command(deriveCall(call, { name: name as string, args }))
+  return name !== undefined && command
+    ? yield* command(deriveCall(call, { name, args }))
     : failWithMessage(
         call,
         name === undefined ? 'BusyBox v1.37.0 multi-call binary.' : `${name}: applet not found`,
@@ -28,19 +28,19 @@ const containerTools: Readonly<Record<string, ShellCommand>> = {
   ...tools,
   ...packageTools,
   ...endlessInputTools,
-  ash: tools.sh as ShellCommand,
+  ash: tools.sh,
   busybox,
   chroot,
   crond: () => blockForever(),
-  dash: tools.sh as ShellCommand,
+  dash: tools.sh,
   dd,
   httpd,
-  less: tools.cat as ShellCommand,
-  more: tools.cat as ShellCommand,
+  less: tools.cat,
+  more: tools.cat,
   stress,
   'stress-ng': stress,
   su: noop,
-  time: tools.nohup as ShellCommand,
+  time: tools.nohup,
 };
 
 export const isTool = (name: string): boolean => Object.hasOwn(containerTools, name);

@@ -4,7 +4,7 @@ import { parseDdSize } from '#linux/shell/tools/dd.ts';
 import { burnCpu, blockForever, sleepFor, printLines, exhaustMemory, worldOf } from './common.ts';
 
 const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86400 };
-const parseSeconds = (text: string): number => Number.parseFloat(text) * (secondsPerUnit[text.at(-1) as string] ?? 1);
+const parseSeconds = (text: string): number => Number.parseFloat(text) * (secondsPerUnit[text.slice(-1)] ?? 1);
 const bytesPerUnit: Readonly<Record<string, number>> = { b: 1, k: 1024, m: 1_048_576, g: 1_073_741_824 };
 
 /** Holds memory and keeps cores busy as the flags specify, like the polinux/stress image. */

@@ -1,4 +1,5 @@
 // Arithmetic on packet bytes in pcap filters: `tcp[tcpflags] & (tcp-syn|tcp-ack) == tcp-syn`.
+import { getOwn } from '#lib/json.ts';
 import { ipProtocolNumbers } from '../frames.ts';
 import type { PacketLayers } from '../headers.ts';
 import { FilterError, isNumberToken } from './tokenizer.ts';
@@ -32,7 +33,7 @@ const operations: readonly Readonly<Record<string, Operation>>[] = [
 ];
 
 export const startsPacketExpression = (words: readonly string[], at: number): boolean =>
-  (layers.includes(words[at] as string) && words[at + 1] === '[') ||
+  (layers.some((layer) => layer === words[at]) && words[at + 1] === '[') ||
   words[at] === 'len' ||
   ((isNumberToken(words[at]) || Object.hasOwn(namedConstants, words[at] ?? '')) &&
     /^([&|+*/%^<>=-]|<<|>>|[<>!=]=)$/.test(words[at + 1] ?? ''));
@@ -42,8 +43,10 @@ export function parsePacketExpression(words: string[], level = 0): PacketExpress
   const known = operations[level];
   if (!known) return parseOperand(words);
   let sum = parsePacketExpression(words, level + 1);
-  while (Object.hasOwn(known, words[0] ?? '')) {
-    const operation = known[words.shift() as string] as Operation;
+  for (;;) {
+    const operation = getOwn(known, words[0] ?? '');
+    if (!operation) break;
+    words.shift();
     const [left, right] = [sum, parsePacketExpression(words, level + 1)];
     sum = (...packet) => {
       const [a, b] = [left(...packet), right(...packet)];

@@ -194,10 +194,8 @@ class Parser {
 
   private ports(kind: string, text: string): (port: number) => boolean {
     const [first = '', last = first] = kind === 'port' ? [text] : text.split('-');
-    const [low, high] = [first, last].map((each) => (isNumberToken(each) ? Number(each) : this.names.port(each))) as [
-      number,
-      number,
-    ];
+    const portOf = (name: string): number => (isNumberToken(name) ? Number(name) : this.names.port(name));
+    const [low, high] = [portOf(first), portOf(last)];
     if (Number.isNaN(low) || Number.isNaN(high)) throw new FilterError(`unknown port '${text}'`);
     if (high > 65_535) throw new FilterError(`illegal port number ${high} > 65535`);
     return (port) => port >= low && port <= high;

@@ -263,7 +263,8 @@ function* transferAll(call: CommandCall, options: ToolOptions, addresses: readon
     status = info.failure?.code ?? 0;
     if (status !== 0 && options.has('fail-early')) break;
   }
-  if (options.has('c')) save(call, options, options.value('c') as string, cookies.fileText);
+  const cookieJar = options.value('c');
+  if (cookieJar !== undefined) save(call, options, cookieJar, cookies.fileText);
   return status;
 }
 

@@ -112,7 +112,8 @@ function headersOf(
   if (login !== undefined) headers.Authorization = `Basic ${Buffer.from(login).toString('base64')}`;
   if (options.has('oauth2-bearer')) headers.Authorization = `Bearer ${options.value('oauth2-bearer')}`;
   if (options.has('r')) headers.Range = `bytes=${options.value('r')}`;
-  if (options.has('e')) headers.Referer = options.value('e') as string;
+  const referer = options.value('e');
+  if (referer !== undefined) headers.Referer = referer;
   if (options.has('compressed')) headers['Accept-Encoding'] = 'deflate, gzip, br, zstd';
   if (body?.type) headers['Content-Type'] = body.type;
   const lines = options
@@ -208,8 +209,8 @@ export function* buildRequest(
   const body = yield* bodyOf(call, options, data);
   const query = data !== undefined && options.has('G') ? [data] : [];
   for (const field of options.values('url-query')) query.push(yield* encodedField(call, field));
-  const path =
-    given.path + (options.has('T') && given.path.endsWith('/') ? baseName(options.value('T') as string) : '');
+  const uploaded = options.value('T');
+  const path = given.path + (uploaded !== undefined && given.path.endsWith('/') ? baseName(uploaded) : '');
   const url = {
     ...given,
     path: query.length > 0 ? `${path}${path.includes('?') ? '&' : '?'}${query.join('&')}` : path,

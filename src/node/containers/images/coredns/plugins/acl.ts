@@ -25,8 +25,8 @@ function parsePolicy(reader: CorefileTokenReader): Policy {
   if (!actions.test(action))
     throw reader.error(`unexpected token ${JSON.stringify(action)}; expect 'allow', 'block', 'filter' or 'drop'`);
   const policy: Policy = { action: action.toLowerCase() as Action };
-  for (const rest = reader.rest(); rest.length > 0; ) {
-    const section = rest.shift() as string;
+  const rest = reader.rest();
+  for (let section = rest.shift(); section !== undefined; section = rest.shift()) {
     if (!isSection(section)) throw reader.error(`unexpected token ${JSON.stringify(section)}; expect 'type | net'`);
     const end = rest.findIndex(isSection);
     const tokens = rest.splice(0, end < 0 ? rest.length : end);
@@ -57,9 +57,10 @@ const responseWithReason = (status: DnsMessage['status'], reason: string): DnsMe
 export const acl: CoreDnsPluginSetup = (reader, site) => {
   const rules: { zones: readonly string[]; policies: Policy[] }[] = [];
   while (reader.next()) {
-    const rule = { zones: zonesFrom(reader.rest(), site), policies: [] as Policy[] };
-    while (reader.nextProperty()) rule.policies.push(parsePolicy(reader));
-    rules.push(rule);
+    const zones = zonesFrom(reader.rest(), site);
+    const policies: Policy[] = [];
+    while (reader.nextProperty()) policies.push(parsePolicy(reader));
+    rules.push({ zones, policies });
   }
   return {
     answer(request, next) {

@@ -34,8 +34,8 @@ function parseZoneFile(text: string, zone: string): ResourceRecord[] {
     if (line.startsWith('$')) return [];
     if (!/^\s/.test(line)) owner = absolute(words.shift() ?? '');
     let own = ttl;
-    while (/^(\d+[smhdw]?)+$|^IN$/i.test(words[0] ?? '')) {
-      const word = words.shift() as string;
+    for (let [word] = words; word && /^(\d+[smhdw]?)+$|^IN$/i.test(word); [word] = words) {
+      words.shift();
       if (!/^IN$/i.test(word)) own = parseTtl(word);
     }
     const type = (words.shift() ?? '').toUpperCase();
@@ -93,12 +93,13 @@ export const file: CoreDnsPluginSetup = (words, site) => {
     const text = site.file(path);
     if (text === undefined)
       site.warn(`plugin/file: Failed to open "open ${path}: no such file or directory": trying again in 1m0s`);
-    for (const name of text === undefined ? [] : names) {
-      const records = parseZoneFile(text as string, name);
-      const authority = records.find(({ type }) => type === 'SOA');
-      if (!authority) throw new Error(`file ${JSON.stringify(path)} has no SOA record for origin ${name}`);
-      zones.push({ name, records, authority });
-    }
+    else
+      for (const name of names) {
+        const records = parseZoneFile(text, name);
+        const authority = records.find(({ type }) => type === 'SOA');
+        if (!authority) throw new Error(`file ${JSON.stringify(path)} has no SOA record for origin ${name}`);
+        zones.push({ name, records, authority });
+      }
     while (words.nextProperty()) {
       const property = words.word;
       if (property === 'fallthrough') fallthroughZones.push(...parseFallthroughZones(words));

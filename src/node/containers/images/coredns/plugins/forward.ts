@@ -53,11 +53,12 @@ function parseOption(
   const property = reader.word;
   const args = reader.rest();
   if (property === 'except' && args.length > 0) return { except: zonesFrom(args, site) };
-  if (property === 'policy' && args.length > 0) {
-    if (!/^(random|round_robin|sequential)$/.test(args[0] as string)) throw reader.error(`unknown policy '${args[0]}'`);
-    return { policy: args[0] as string };
+  const [value] = args;
+  if (property === 'policy' && value !== undefined) {
+    if (!/^(random|round_robin|sequential)$/.test(value)) throw reader.error(`unknown policy '${value}'`);
+    return { policy: value };
   }
-  if (/^(expire|max_age|read_timeout)$/.test(property) && args.length > 0) parseGoDuration(args[0] as string);
+  if (/^(expire|max_age|read_timeout)$/.test(property) && value !== undefined) parseGoDuration(value);
   else if (!Object.hasOwn(properties, property) && !/^(except|policy|expire|max_age|read_timeout)$/.test(property))
     throw reader.error(`unknown property '${property}'`);
   else if (!getOwn(properties, property)?.test(args.join(' ')))
@@ -101,7 +102,12 @@ export const forward: CoreDnsPluginSetup = (reader, site) => {
     const from = toFqdn(reader.word);
     const to = reader.rest();
     if (to.length === 0) throw reader.argumentError();
-    const one = { from, servers: [] as readonly Server[], except: [] as readonly string[], policy: 'random' };
+    const one: { from: string; servers: readonly Server[]; except: readonly string[]; policy: string } = {
+      from,
+      servers: [],
+      except: [],
+      policy: 'random',
+    };
     while (reader.nextProperty()) Object.assign(one, parseOption(reader, site));
     one.servers = to.flatMap((each) => parseUpstreams(each, site));
     if (one.servers.length > maxUpstreams)

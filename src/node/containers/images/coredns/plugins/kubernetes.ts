@@ -39,9 +39,9 @@ function argumentsOf(reader: CorefileTokenReader, maxCount = Number.POSITIVE_INF
 const properties: Readonly<Record<string, (reader: CorefileTokenReader, options: Options) => void>> = {
   pods(reader, options) {
     const [mode = ''] = argumentsOf(reader, 1);
-    if (!/^(disabled|insecure|verified)$/.test(mode))
+    if (mode !== 'disabled' && mode !== 'insecure' && mode !== 'verified')
       throw new Error(`wrong value for pods: ${mode},  must be one of: disabled, verified, insecure`);
-    options.pods = mode as Options['pods'];
+    options.pods = mode;
   },
   namespaces: (reader, options) => Object.assign(options, { namespaces: argumentsOf(reader) }),
   fallthrough: (reader, options) => Object.assign(options, { fallthroughZones: parseFallthroughZones(reader) }),

@@ -50,8 +50,8 @@ const rewriteRecordValue =
   (record) => {
     const { type, data } = record;
     if (!/^(CNAME|NS|PTR|SRV|MX|DNAME)$/.test(type)) return record;
-    const words = data.split(' ');
-    return { ...record, data: [...words.slice(0, -1), edit(words.at(-1) as string)].join(' ') };
+    const target = data.lastIndexOf(' ') + 1;
+    return { ...record, data: data.slice(0, target) + edit(data.slice(target)) };
   };
 
 const replaceSuffix =
@@ -107,7 +107,7 @@ const nameRewriters: Readonly<Record<string, (from: string, to: string) => (name
 function nameRule(args: readonly string[], continues: boolean): Rule {
   if (args.length < 2) throw new Error('too few arguments for a name rule');
   const [matchType = '', from = '', to = '', ...more] =
-    args.length === 2 ? ['exact', ...args] : [(args[0] as string).toLowerCase(), ...args.slice(1)];
+    args.length === 2 ? ['exact', ...args] : [args[0]?.toLowerCase(), ...args.slice(1)];
   const { isAuto, back } = answerRules(matchType, more);
   const isPattern = matchType === 'regex';
   const rewritten = getOwn(nameRewriters, matchType)?.(isPattern ? from : toFqdn(from), isPattern ? to : toFqdn(to));
