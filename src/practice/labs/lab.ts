@@ -24,6 +24,9 @@ export const domainWeights: Readonly<Record<ExamDomain, number>> = {
   storage: 10,
 };
 
+/** From the largest to the smallest share. */
+export const examDomains = Object.keys(domainWeights) as ExamDomain[];
+
 export type PlaceholderValue = string | number;
 
 /** The values of one attempt, by placeholder name. */
@@ -90,6 +93,8 @@ export interface Lab extends VersionedContent {
   /** The host on which the user starts, as root. By default, the user is `candidate` on the base host. */
   login?: string;
   hostFiles?: readonly LabHostFile[];
+  /** Set for a `Tutorial`. */
+  kind?: 'tutorial';
   /** If set, `task`, `hints`, `checks` and the solutions are empty until `labAtPage` selects a step. */
   steps?: readonly LabStep[];
   intro?: LabPage;

@@ -20,6 +20,13 @@ export interface JsonSchema {
   minimum?: number;
   maximum?: number;
   pattern?: string;
+  /** Only in the schema for editors. */
+  allOf?: readonly object[];
+  /** The current name of a deprecated key; see aliases.ts. */
+  aliasOf?: string;
+  /** For editors. */
+  deprecated?: true;
+  deprecationMessage?: string;
 }
 
 /** One check of a lab, as written in lab.yaml. */

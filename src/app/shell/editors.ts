@@ -1,0 +1,73 @@
+// The editors of one terminal: decides whether a request from a simulated host may open one, and tracks those that are
+// suspended.
+import type { ShellEditorResult, ShellEditorWait } from '#linux/shell/index.ts';
+import { chooseEditor, type ProcessEnvironment } from '../editor/userEditor.ts';
+import type { SharedLease } from '../cluster/sharedLease.ts';
+import type { CommandLineContext } from './waits.ts';
+import { editorFamily, parseEditorArguments } from '../editor/arguments.ts';
+import { editInApp } from '../editor/builtIn.ts';
+import { RunningEditor } from '../editor/index.ts';
+import { type EditorRequest, programName } from '../editor/launch.ts';
+
+const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
+
+export class EditorManager {
+  private readonly open = new Map<ShellEditorWait, RunningEditor>();
+
+  constructor(
+    private readonly lease: SharedLease,
+    private readonly env: ProcessEnvironment,
+  ) {}
+
+  /** The caller holds the lease. `showOutput` prints what the command line has written so far. */
+  async edit(wait: ShellEditorWait, line: CommandLineContext, showOutput: () => void): Promise<ShellEditorResult> {
+    if (!line.isInteractive) return refuse('an editor can be opened only from an interactive terminal');
+    const suspended = this.open.get(wait);
+    if (suspended) return this.run(wait, suspended, line, showOutput);
+    const choice = chooseEditor(wait.command, this.env);
+    if (!choice) return refuse(`${wait.command}: command not found`, 127);
+    const { command, requested } = choice;
+    const family = editorFamily(requested);
+    const parsed = parseEditorArguments(family, [...choice.args, ...wait.args]);
+    if (parsed.unsafe !== undefined)
+      return refuse(
+        `cka-lab does not support the option "${parsed.unsafe}", because the editor runs on your own computer`,
+      );
+    if (command === undefined) return editInApp(wait, parsed.files, this.lease, line.window);
+    // The same option can mean something else in a substitute of another family. Only a line number means the same
+    // everywhere.
+    const options =
+      editorFamily(programName(command)) === family
+        ? parsed.options
+        : parsed.options.filter((option) => /^\+\d+$/.test(option));
+    const request: EditorRequest = { command, requested, options, files: parsed.files };
+    return this.run(wait, new RunningEditor(request, wait, this.lease, this.env), line, showOutput);
+  }
+
+  private async run(
+    wait: ShellEditorWait,
+    editing: RunningEditor,
+    line: CommandLineContext,
+    showOutput: () => void,
+  ): Promise<ShellEditorResult> {
+    this.open.set(wait, editing);
+    this.lease.suspend();
+    showOutput();
+    const { status, complaints: warnings, isSuspended } = await editing.run(line.window);
+    // Printed directly: if the cluster cannot be saved, the command line is aborted and its output is discarded.
+    for (const warning of warnings) line.window.write(`${wait.command}: ${warning}\n`);
+    if (isSuspended) {
+      line.isSuspended = true;
+      line.control.abort();
+    } else this.open.delete(wait);
+    this.lease.resume();
+    return { status, complaints: [] };
+  }
+
+  /** Syncs and kills every editor. Returns the messages that have not been shown. */
+  close(): string[] {
+    const messages = [...this.open.values()].flatMap((editing) => editing.close());
+    this.open.clear();
+    return messages;
+  }
+}
