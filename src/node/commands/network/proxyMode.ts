@@ -1,3 +1,4 @@
+// The mode of a host's kube-proxy, which determines the kernel tables that hold the Service rules.
 import type { HostMachine } from '../commandEnvironment.ts';
 
 /** The mode in the configuration that kube-proxy read when it started. */
