@@ -143,6 +143,19 @@ const optionSpec = [
 const flagsOf = (options: ToolOptions): string =>
   ['n', 'g', 'h', 'V', 'M', 'r', 'f', 'b', 'd'].filter((flag) => options.has(flag)).join('');
 
+/** Returns the index of the first line that sorts before its predecessor, or -1. */
+const findUnsortedLine = (lines: readonly string[], compare: Compare): number =>
+  lines.findIndex((line, i) => {
+    const previous = lines[i - 1];
+    return previous !== undefined && compare(previous, line) > 0;
+  });
+
+const withoutRepeats = (lines: readonly string[], compare: Compare): string[] =>
+  lines.filter((line, i) => {
+    const previous = lines[i - 1];
+    return previous === undefined || compare(previous, line) !== 0;
+  });
+
 export const sort = defineTool(
   optionSpec,
   function* (call, options) {
@@ -188,10 +201,7 @@ export const sort = defineTool(
       end === '\n' ? splitIntoLines(text) : text.split(end).filter((line) => line !== ''),
     );
     if (options.has('c') || options.has('C')) {
-      const at = lines.findIndex((line, i) => {
-        const previous = lines[i - 1];
-        return previous !== undefined && compare(previous, line) > 0;
-      });
+      const at = findUnsortedLine(lines, compare);
       return at < 0
         ? 0
         : options.has('C')
@@ -201,12 +211,7 @@ export const sort = defineTool(
     const mixed = options.has('R') || options.value('sort') === 'random';
     if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.nextRandom()));
     else lines.sort(compare);
-    const shown = options.has('u')
-      ? lines.filter((line, i) => {
-          const previous = lines[i - 1];
-          return previous === undefined || byKeys(previous, line) !== 0;
-        })
-      : lines;
+    const shown = options.has('u') ? withoutRepeats(lines, byKeys) : lines;
     const text = shown.map((line) => line + end).join('');
     const target = options.value('o');
     if (target === undefined) yield* write(call.out, text);

@@ -14,6 +14,8 @@ import {
 
 const isAddress = (text: string): boolean => /^\d+(\.\d+){3}$|^[\da-f:]*:[\da-f:.]+$/i.test(text);
 
+const parseEntries = (text: string) => parseHostsFile(text).filter(({ address }) => isAddress(address));
+
 export const hosts: CoreDnsPluginSetup = (reader, site) => {
   reader.next();
   const args = reader.rest();
@@ -41,13 +43,12 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
   }
   if (reader.next()) throw new Error('this plugin can only be used once per Server Block');
 
-  const lines = (text: string) => parseHostsFile(text).filter(({ address }) => isAddress(address));
-  const inlineEntries = lines(inline.join('\n'));
+  const inlineEntries = parseEntries(inline.join('\n'));
   return {
     answer(request, next) {
       const { name, type, start } = request;
       // Read the file on every query, since the real plugin reloads it every few seconds.
-      const all = [...lines(start.file(path) ?? ''), ...inlineEntries];
+      const all = [...parseEntries(start.file(path) ?? ''), ...inlineEntries];
       const record = (data: string): ResourceRecord => ({ name, ttl, type, data });
       const found = (answers: readonly ResourceRecord[]) => ({
         status: 'NOERROR' as const,
@@ -69,9 +70,8 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
       if (addresses.length > 0)
         return found(addresses.filter((address) => typeOfAddress(address) === type).map(record));
       // The plugin has no SOA record for an NXDOMAIN response, so it returns SERVFAIL.
-      return fallthroughZones.some((each) => isWithinZone(name, each))
-        ? next(request)
-        : { status: 'SERVFAIL', answers: [] };
+      const fallsThrough = fallthroughZones.some((each) => isWithinZone(name, each));
+      return fallsThrough ? next(request) : { status: 'SERVFAIL', answers: [] };
     },
   };
 };
