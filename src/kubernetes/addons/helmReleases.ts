@@ -5,10 +5,11 @@ import { elfHeader } from '#lib/formats/elf.ts';
 import { packTar } from '#lib/formats/tar.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import type { Project } from './project.ts';
 
-/** The last release of each major version. That of Helm 4 is the simulated one. */
-const latest = { 3: 'v3.20.0', 4: 'v4.2.3' } as const;
+/** The last release of each major version. That of Helm 4 is the one that the current release simulates. */
+const latest = { 3: 'v3.20.0', 4: currentRelease.tools.helm.build.Version };
 
 const installer = (major: keyof typeof latest): string => `#!/usr/bin/env bash
 # Installs Helm ${major}. Options: --version VERSION, --no-sudo
