@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatPlan, planJson } from '#app/cli/text/planText.ts';
 import { formatReadiness } from '#app/cli/text/readinessText.ts';
-import { readTutorials } from '#app/content/labs.ts';
 import type { StudyGoal } from '#practice/labs/index.ts';
 import { isPending } from '#practice/study/index.ts';
 import { Student } from './student.ts';
+import { fixedCatalog } from './catalog.ts';
 
 const style = { theme: plainTheme, width: 80 };
 
@@ -78,7 +78,7 @@ describe("today's list", () => {
   it('leads a beginner through every tutorial in order', () => {
     const items = studentWith({ experience: 'new' }).study(10).days.flat();
     expect(items.filter(({ kind }) => kind === 'tutorial').map(({ id }) => id)).toEqual(
-      readTutorials().map(({ id }) => id),
+      fixedCatalog.tutorials.map(({ id }) => id),
     );
   });
 

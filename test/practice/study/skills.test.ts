@@ -54,7 +54,7 @@ it('an incident trains the skills of its faults', () => {
   student.attempt('incident-1-dns-1');
   const tested = student.progress.readiness().skills.filter((skill) => skill.tested);
   const { incident } = requireLabById(student.store, 'incident-1-dns-1');
-  const fault = readIncidentCatalog().faults.find(({ id }) => id === incident?.faults[0]?.id);
+  const fault = student.store.incidents().faults.find(({ id }) => id === incident?.faults[0]?.id);
   expect(new Set(idsOf(tested))).toEqual(new Set(fault?.skills));
 });
 

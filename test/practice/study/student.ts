@@ -1,13 +1,4 @@
-// A simulated student who follows the plan with the real content. Results are recorded directly, without a cluster.
-import {
-  readDrills,
-  readExams,
-  readIncidentCatalog,
-  readLabs,
-  readPages,
-  readSkills,
-  readTutorials,
-} from '#app/content/labs.ts';
+// A simulated student who follows the plan over a catalog. Results are recorded directly, without a cluster.
 import { fnv32 } from '#lib/sim/index.ts';
 import {
   ensureLabRecord,
@@ -20,8 +11,9 @@ import {
 } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/labs/index.ts';
 import { requireLabById } from '#practice/session/labs/selection.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { isPending, type PlanItem } from '#practice/study/index.ts';
+import { fixedCatalog, type StudyCatalog } from './catalog.ts';
 
 export const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -41,20 +33,20 @@ function refuseCluster(): never {
 export class Student {
   /** A Monday. */
   now = Date.parse('2026-03-02T09:00:00Z');
-  readonly store = createMemorySessionStore(readLabs(), refuseCluster, () => this.now, {
-    drills: readDrills(),
-    exams: readExams(),
-    incidents: readIncidentCatalog(),
-    pages: readPages(),
-    skills: readSkills(),
-    tutorials: readTutorials(),
-  });
-  readonly session = new Session(this.store);
-  readonly progress = this.session.progress;
+  readonly store: MemorySessionStore;
+  readonly session: Session;
+  readonly progress: Session['progress'];
   /** The items that the student did, by day. */
   readonly days: PlanItem[][] = [];
 
-  constructor(private readonly traits: Traits = {}) {}
+  constructor(
+    private readonly traits: Traits = {},
+    private readonly catalog: StudyCatalog = fixedCatalog,
+  ) {
+    this.store = createMemorySessionStore(catalog.labs, refuseCluster, () => this.now, catalog);
+    this.session = new Session(this.store);
+    this.progress = this.session.progress;
+  }
 
   /** Moves the clock to the morning of a later day. */
   sleep(days = 1): void {
@@ -100,8 +92,8 @@ export class Student {
   }
 
   drill(name: string): void {
-    const ids = readTutorials().find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
-    for (const { id, par } of readDrills().filter((drill) => ids.includes(drill.id) || drill.group === name)) {
+    const ids = this.catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
+    for (const { id, par } of this.catalog.drills.filter((drill) => ids.includes(drill.id) || drill.group === name)) {
       const run = {
         drill: id,
         at: this.now,
@@ -116,7 +108,7 @@ export class Student {
 
   /** A random exam is taken as the first mock exam. `points` overrides the scores by lab. */
   takeExam(exam: string, points: Readonly<Record<string, number>> = {}): void {
-    const plan = readExams().find(({ id }) => id === exam) ?? readExams()[0];
+    const plan = this.catalog.exams.find(({ id }) => id === exam) ?? this.catalog.exams[0];
     const [startedAt, duration] = [this.now, 120 * minute];
     const tasks = (plan?.tasks ?? []).map(({ n, lab: id, weight, minutes }): TaskRecord => {
       const lab = this.store.findLab(id) as Lab;

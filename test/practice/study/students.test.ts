@@ -1,8 +1,9 @@
-// Simulated students follow the plan for 30 days, with the real labs and an injected clock.
+// Simulated students follow the plan for 30 days, with an injected clock. Exact results use the fixed catalog.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import { minute, Student, type Traits } from './student.ts';
+import { readBuiltInCatalog, type StudyCatalog } from './catalog.ts';
 
 const sumMinutes = (items: readonly PlanItem[]): number => items.reduce((sum, { minutes }) => sum + minutes, 0);
 
@@ -14,8 +15,8 @@ function shareOf({ days }: Student, domain: ExamDomain): number {
 
 const expectedScore = ({ progress }: Student): number => progress.readiness().expected as number;
 
-function studyForAMonth(traits: Traits): Student {
-  const student = new Student(traits);
+function studyForAMonth(traits: Traits, catalog?: StudyCatalog): Student {
+  const student = new Student(traits, catalog);
   student.progress.setGoal({ experience: 'some' });
   return student.study(30);
 }
@@ -23,17 +24,20 @@ function studyForAMonth(traits: Traits): Student {
 let flawless: Student;
 let slow: Student;
 let weak: Student;
+let withBuiltInContent: Student;
 
 beforeAll(() => {
   flawless = studyForAMonth({});
   slow = studyForAMonth({ pace: 1.8 });
   weak = studyForAMonth({ weakDomain: 'services-networking', seed: 7 });
+  withBuiltInContent = studyForAMonth({}, readBuiltInCatalog());
 });
 
 describe.each([
   ['flawless', () => flawless],
   ['slow', () => slow],
   ['weak in one domain', () => weak],
+  ['taught from the built-in content', () => withBuiltInContent],
 ])('a student who is %s', (_, getStudent) => {
   it('meets all five domains within the first 20 labs', () => {
     const labs = getStudent().days.flatMap((items) => items.filter(({ kind }) => kind === 'lab'));
@@ -64,6 +68,10 @@ it('a flawless student spends time in proportion to the weights, tests every ski
   for (const [domain, weight] of Object.entries(domainWeights))
     expect(Math.abs(shareOf(flawless, domain as ExamDomain) - weight), domain).toBeLessThan(4);
   expect(flawless.progress.readiness()).toMatchObject({ verdict: 'ready', untested: [], reached: 100 });
+});
+
+it('a month with the built-in content makes a flawless student ready', () => {
+  expect(withBuiltInContent.progress.readiness()).toMatchObject({ verdict: 'ready', reached: 100 });
 });
 
 it('the weak domain gets more time, and has the skills with the most to gain', () => {

@@ -1,0 +1,613 @@
+# The fixed catalog of the plan and readiness tests (see catalog.ts). Do not update it when content is added or changed.
+skills:
+  - {id: inspect-resources, title: Inspect objects and events}
+  - {id: pod-failures, title: Troubleshoot failing Pods}
+  - {id: kubelet, title: Troubleshoot the kubelet}
+  - {id: node-health, title: Troubleshoot hosts and runtimes}
+  - {id: apiserver, title: Troubleshoot the API server}
+  - {id: etcd, title: Troubleshoot etcd}
+  - {id: scheduler-controllers, title: Troubleshoot the scheduler and controllers}
+  - {id: certificates, title: Cluster certificates}
+  - {id: resource-usage, title: Monitor resource usage}
+  - {id: output-formats, title: "JSONPath, columns and sorting"}
+  - {id: container-logs, title: Read container logs}
+  - {id: crictl, title: Inspect containers with crictl}
+  - {id: service-failures, title: Troubleshoot Services}
+  - {id: dns-failures, title: Troubleshoot DNS}
+  - {id: node-networking, title: Troubleshoot kube-proxy and the CNI}
+  - {id: rbac, title: Roles and bindings}
+  - {id: service-accounts, title: ServiceAccounts}
+  - {id: kubeconfig, title: Users and kubeconfig files}
+  - {id: host-preparation, title: Prepare hosts for kubeadm}
+  - {id: kubeadm, title: Create and join clusters with kubeadm}
+  - {id: static-pods, title: Static Pods and control plane flags}
+  - {id: cluster-upgrade, title: Upgrade a cluster}
+  - {id: node-maintenance, title: Cordon and drain nodes}
+  - {id: etcd-backup, title: Back up and restore etcd}
+  - {id: high-availability, title: Highly available control planes}
+  - {id: helm, title: Helm}
+  - {id: kustomize, title: Kustomize}
+  - {id: extension-interfaces, title: "CNI, CSI and CRI"}
+  - {id: crds, title: CRDs and operators}
+  - {id: api-discovery, title: Explore the API with kubectl explain}
+  - {id: pod-connectivity, title: Pod-to-Pod connectivity}
+  - {id: network-policies, title: NetworkPolicies for ingress}
+  - {id: egress-policies, title: NetworkPolicies for egress}
+  - {id: services, title: ClusterIP Services}
+  - {id: external-services, title: NodePort and LoadBalancer Services}
+  - {id: endpoints, title: Endpoints and headless Services}
+  - {id: gateways, title: Gateways}
+  - {id: http-routes, title: HTTPRoutes}
+  - {id: ingress, title: Ingress}
+  - {id: coredns, title: Configure CoreDNS}
+  - {id: service-dns, title: DNS for Services and Pods}
+  - {id: deployments, title: Create and scale Deployments}
+  - {id: rollouts, title: Rolling updates and rollbacks}
+  - {id: configmaps, title: ConfigMaps}
+  - {id: secrets, title: Secrets}
+  - {id: autoscaling, title: Pod autoscaling}
+  - {id: pods, title: Pods and sidecar containers}
+  - {id: manifests, title: Write and edit manifests}
+  - {id: probes, title: Container probes}
+  - {id: jobs, title: Jobs and CronJobs}
+  - {id: daemonsets-statefulsets, title: DaemonSets and StatefulSets}
+  - {id: resources, title: "Requests, limits and quotas"}
+  - {id: pod-placement, title: "Affinity, spread and priority"}
+  - {id: taints, title: Taints and tolerations}
+  - {id: pod-security, title: Pod security and admission}
+  - {id: storage-classes, title: StorageClasses and provisioning}
+  - {id: volumes, title: Volume types and mounts}
+  - {id: access-modes, title: Access modes}
+  - {id: reclaim-policies, title: Reclaim policies}
+  - {id: persistent-volumes, title: PersistentVolumes and PVCs}
+labs:
+  - {id: ca-api-from-pod, title: Call the Kubernetes API from a Pod, difficulty: 2, minutes: 8, skills: [service-accounts, rbac]}
+  - {id: ca-apiserver-setting-persistent, title: Change the NodePort range persistently, difficulty: 2, minutes: 8, skills: [static-pods, kubeadm]}
+  - {id: ca-cert-manager-subject, title: Look up a cert-manager field and request a certificate, difficulty: 2, minutes: 7, skills: [api-discovery, crds]}
+  - {id: ca-cluster-facts, title: Collect information about a cluster, difficulty: 1, minutes: 6, skills: [kubeadm, inspect-resources, static-pods]}
+  - {id: ca-cni-policy-capable, title: Install a CNI plugin that enforces policies, difficulty: 3, minutes: 9, skills: [extension-interfaces, network-policies]}
+  - {id: ca-component-startup, title: Determine how cluster components are started, difficulty: 1, minutes: 6, skills: [static-pods, inspect-resources]}
+  - {id: ca-containerd-cgroup-packages, title: Configure containerd and install kubeadm, difficulty: 2, minutes: 8, skills: [host-preparation]}
+  - {id: ca-crd-author, title: Create a CustomResourceDefinition, difficulty: 3, minutes: 9, skills: [crds, manifests]}
+  - {id: ca-crd-list-explain, title: List CRDs and document a custom field, difficulty: 1, minutes: 4, skills: [api-discovery, crds]}
+  - {id: ca-crd-removed-version, title: Convert a custom resource to a served API version, difficulty: 2, minutes: 7, skills: [crds, api-discovery]}
+  - {id: ca-cri-shim-package, title: Install cri-dockerd and set kernel parameters, difficulty: 2, minutes: 7, skills: [host-preparation, extension-interfaces]}
+  - {id: ca-csi-driver-install, title: Install a CSI driver and create a StorageClass, difficulty: 2, minutes: 8, skills: [extension-interfaces, storage-classes]}
+  - {id: ca-csr-new-admin, title: Issue a client certificate for a new user, difficulty: 3, minutes: 10, skills: [kubeconfig, rbac, certificates]}
+  - {id: ca-drain-with-budget, title: Drain a node with a PodDisruptionBudget, difficulty: 2, minutes: 7, skills: [node-maintenance]}
+  - {id: ca-encrypt-secrets, title: Encrypt Secrets at rest, difficulty: 3, minutes: 12, skills: [static-pods, secrets]}
+  - {id: ca-etcd-member-replace, title: Replace a failed etcd member, difficulty: 3, minutes: 10, skills: [high-availability, etcd]}
+  - {id: ca-etcd-snapshot-restore, title: Restore etcd from a snapshot, difficulty: 3, minutes: 10, skills: [etcd-backup, static-pods]}
+  - {id: ca-etcd-snapshot-save, title: Back up etcd to a snapshot, difficulty: 2, minutes: 5, skills: [etcd-backup]}
+  - {id: ca-extension-inventory, title: "Identify the CRI, CNI and CSI implementations", difficulty: 1, minutes: 5, skills: [extension-interfaces]}
+  - {id: ca-flannel-install, title: Install Flannel on a new cluster, difficulty: 2, minutes: 9, skills: [extension-interfaces, host-preparation]}
+  - {id: ca-ha-join-control-plane, title: Join a third control plane node, difficulty: 3, minutes: 10, skills: [high-availability, kubeadm]}
+  - {id: ca-helm-find-remove, title: Find and uninstall a Helm release, difficulty: 1, minutes: 4, skills: [helm]}
+  - {id: ca-helm-operator-resource, title: Install an operator with Helm and use its CRD, difficulty: 2, minutes: 8, skills: [crds, helm, api-discovery]}
+  - {id: ca-helm-render-copy, title: Render a copy of a Helm release, difficulty: 2, minutes: 7, skills: [helm]}
+  - {id: ca-helm-template-no-crds, title: Render and install a Helm chart without CRDs, difficulty: 2, minutes: 7, skills: [helm]}
+  - {id: ca-helm-upgrade-rollback, title: Roll back and upgrade a Helm release, difficulty: 2, minutes: 7, skills: [helm]}
+  - {id: ca-kubeadm-init, title: Create a cluster with kubeadm, difficulty: 3, minutes: 10, skills: [kubeadm]}
+  - {id: ca-kubeadm-join-token, title: Join a worker node with a new token, difficulty: 2, minutes: 6, skills: [kubeadm]}
+  - {id: ca-kubeconfig-inspect, title: Extract information from a kubeconfig file, difficulty: 1, minutes: 6, skills: [kubeconfig, output-formats]}
+  - {id: ca-kustomize-component-swap, title: Add an autoscaler to a Kustomize base, difficulty: 2, minutes: 7, skills: [kustomize, autoscaling]}
+  - {id: ca-kustomize-overlay, title: Create a Kustomize overlay for production, difficulty: 2, minutes: 7, skills: [kustomize]}
+  - {id: ca-namespaced-resources, title: List namespaced resource types and count objects, difficulty: 1, minutes: 5, skills: [api-discovery, output-formats]}
+  - {id: ca-node-prep-kernel, title: Prepare a host's kernel for kubeadm, difficulty: 2, minutes: 7, skills: [host-preparation]}
+  - {id: ca-operator-install, title: Install an operator and fix its permissions, difficulty: 3, minutes: 10, skills: [crds, rbac]}
+  - {id: ca-rbac-controller-forbidden, title: Give a controller access to the API, difficulty: 2, minutes: 7, skills: [service-accounts, rbac]}
+  - {id: ca-rbac-custom-resources, title: Grant permissions on custom resources, difficulty: 2, minutes: 6, skills: [rbac, crds, api-discovery]}
+  - {id: ca-rbac-node-viewers, title: Grant read access to cluster-scoped resources, difficulty: 1, minutes: 4, skills: [rbac]}
+  - {id: ca-rbac-revoke-secrets, title: Revoke a ServiceAccount's access to Secrets, difficulty: 2, minutes: 8, skills: [rbac, service-accounts]}
+  - {id: ca-rbac-sa-deployer, title: Create a ServiceAccount for a CI/CD pipeline, difficulty: 1, minutes: 4, skills: [service-accounts, rbac]}
+  - {id: ca-rbac-subresources, title: "Grant scale, logs and exec permissions", difficulty: 2, minutes: 6, skills: [rbac]}
+  - {id: ca-static-pod-worker, title: Create and expose a static Pod, difficulty: 1, minutes: 5, skills: [static-pods, external-services]}
+  - {id: ca-upgrade-control-plane, title: Upgrade the control plane node with kubeadm, difficulty: 3, minutes: 12, skills: [cluster-upgrade, node-maintenance]}
+  - {id: ca-upgrade-worker, title: Upgrade a worker node with kubeadm, difficulty: 2, minutes: 8, skills: [cluster-upgrade, node-maintenance]}
+  - {id: sn-clusterip-endpoints-file, title: Create a ClusterIP Service and list endpoints, difficulty: 1, minutes: 4, skills: [services, endpoints]}
+  - {id: sn-coredns-forward-zone, title: Forward a DNS zone with CoreDNS, difficulty: 2, minutes: 6, skills: [coredns]}
+  - {id: sn-coredns-rewrite-alias, title: Resolve Services under a second DNS domain, difficulty: 2, minutes: 6, skills: [coredns, service-dns]}
+  - {id: sn-dns-name-forms, title: Find the DNS names of Services and Pods, difficulty: 2, minutes: 8, skills: [service-dns, endpoints]}
+  - {id: sn-gateway-basic, title: Create a Gateway and an HTTPRoute, difficulty: 2, minutes: 7, skills: [gateways, http-routes]}
+  - {id: sn-gateway-cross-namespace, title: Route across namespaces with a shared Gateway, difficulty: 3, minutes: 8, skills: [gateways, http-routes]}
+  - {id: sn-headless-statefulset, title: Give StatefulSet Pods stable DNS names, difficulty: 2, minutes: 7, skills: [endpoints, service-dns, daemonsets-statefulsets]}
+  - {id: sn-httproute-canary, title: Split traffic for a canary with an HTTPRoute, difficulty: 2, minutes: 7, skills: [http-routes]}
+  - {id: sn-httproute-filters, title: "Redirect, rewrite and mirror requests", difficulty: 3, minutes: 10, skills: [http-routes, gateways]}
+  - {id: sn-ingress-hosts-to-routes, title: Move a two-host Ingress to an existing Gateway, difficulty: 2, minutes: 9, skills: [http-routes, gateways, ingress]}
+  - {id: sn-ingress-paths, title: Create an Ingress with two paths, difficulty: 1, minutes: 5, skills: [ingress]}
+  - {id: sn-ingress-repair, title: Two Ingress hosts return 404 and 503, difficulty: 2, minutes: 7, skills: [ingress, service-failures]}
+  - {id: sn-ingress-tls, title: Enable TLS on an Ingress, difficulty: 2, minutes: 6, skills: [ingress, secrets]}
+  - {id: sn-ingress-to-gateway, title: Migrate an HTTPS Ingress to Gateway API, difficulty: 3, minutes: 10, skills: [gateways, http-routes, ingress]}
+  - {id: sn-loadbalancer-source, title: Preserve the client IP behind a LoadBalancer, difficulty: 2, minutes: 6, skills: [external-services]}
+  - {id: sn-multiport-affinity, title: Multi-port Service with session affinity, difficulty: 2, minutes: 6, skills: [services]}
+  - {id: sn-netpol-add-not-edit, title: Allow traffic with additional NetworkPolicies, difficulty: 2, minutes: 7, skills: [network-policies]}
+  - {id: sn-netpol-choose-file, title: Choose the least permissive NetworkPolicy, difficulty: 2, minutes: 6, skills: [network-policies]}
+  - {id: sn-netpol-cross-namespace, title: Allow ingress from Pods in other namespaces, difficulty: 2, minutes: 7, skills: [network-policies]}
+  - {id: sn-netpol-default-deny, title: Deny all traffic in a namespace except DNS, difficulty: 2, minutes: 6, skills: [egress-policies, network-policies]}
+  - {id: sn-netpol-egress-cidr, title: Restrict egress to a CIDR range, difficulty: 3, minutes: 7, skills: [egress-policies]}
+  - {id: sn-netpol-replace-open, title: Replace an overly permissive NetworkPolicy, difficulty: 2, minutes: 7, skills: [network-policies]}
+  - {id: sn-netpol-single-port, title: Allow ingress from one client on one port, difficulty: 1, minutes: 4, skills: [network-policies]}
+  - {id: sn-nodeport-handover, title: Move a node port to a new Service, difficulty: 2, minutes: 6, skills: [external-services, services]}
+  - {id: sn-nodeport-named-port, title: Expose a named port with a NodePort Service, difficulty: 1, minutes: 5, skills: [external-services, services]}
+  - {id: sn-pod-address-map, title: List Pod IP addresses and test connectivity, difficulty: 1, minutes: 5, skills: [pod-connectivity, output-formats]}
+  - {id: sn-pod-dns-config, title: Configure DNS settings for Pods, difficulty: 2, minutes: 7, skills: [service-dns]}
+  - {id: sn-pod-port-conflict, title: Second container in a Pod keeps crashing, difficulty: 2, minutes: 6, skills: [pod-connectivity, pod-failures]}
+  - {id: sn-selectorless-endpointslice, title: Create a Service for external endpoints, difficulty: 3, minutes: 7, skills: [endpoints, services]}
+  - {id: sn-service-cidr-change, title: Change the Service IP range, difficulty: 3, minutes: 12, skills: [services, static-pods]}
+  - {id: st-access-mode-multi-node, title: Share a volume between Pods on two nodes, difficulty: 2, minutes: 7, skills: [access-modes, persistent-volumes]}
+  - {id: st-claim-pending-mismatch, title: PersistentVolumeClaim is stuck in Pending, difficulty: 2, minutes: 6, skills: [persistent-volumes, access-modes]}
+  - {id: st-class-retain-existing, title: Change the reclaim policy of a StorageClass in use, difficulty: 2, minutes: 6, skills: [storage-classes, reclaim-policies]}
+  - {id: st-default-class, title: Change the default StorageClass, difficulty: 1, minutes: 4, skills: [storage-classes]}
+  - {id: st-dynamic-retain, title: Provision a volume with the Retain policy, difficulty: 2, minutes: 6, skills: [storage-classes, reclaim-policies]}
+  - {id: st-expand-claim, title: Expand a PersistentVolumeClaim, difficulty: 2, minutes: 5, skills: [storage-classes, persistent-volumes]}
+  - {id: st-rebind-released, title: Reuse a Released PersistentVolume, difficulty: 3, minutes: 9, skills: [persistent-volumes, reclaim-policies]}
+  - {id: st-reclaim-before-delete, title: Move a PersistentVolume to another namespace, difficulty: 2, minutes: 6, skills: [reclaim-policies, persistent-volumes]}
+  - {id: st-select-volume, title: Bind a PVC to a specific PersistentVolume, difficulty: 2, minutes: 5, skills: [persistent-volumes]}
+  - {id: st-shared-ephemeral, title: Use emptyDir and projected volumes, difficulty: 1, minutes: 6, skills: [volumes, manifests]}
+  - {id: st-statefulset-claims, title: Give each StatefulSet Pod its own volume, difficulty: 2, minutes: 7, skills: [persistent-volumes, daemonsets-statefulsets]}
+  - {id: st-statefulset-rebind, title: Restore a StatefulSet's retained volumes, difficulty: 2, minutes: 7, skills: [persistent-volumes, reclaim-policies, daemonsets-statefulsets]}
+  - {id: st-static-pv-pod, title: "Create a PersistentVolume, a PVC and a Pod", difficulty: 1, minutes: 5, skills: [persistent-volumes, volumes, access-modes]}
+  - {id: st-wffc-local-volume, title: Use a local PersistentVolume, difficulty: 2, minutes: 7, skills: [storage-classes, volumes, persistent-volumes]}
+  - {id: ts-apiserver-audit-policy, title: API server is down after enabling audit logging, difficulty: 2, minutes: 8, skills: [apiserver, static-pods, crictl]}
+  - {id: ts-apiserver-bad-plugin, title: API server is down after a security review, difficulty: 2, minutes: 7, skills: [apiserver, static-pods]}
+  - {id: ts-apiserver-etcd-endpoint, title: API server is down after an etcd migration, difficulty: 3, minutes: 10, skills: [apiserver, etcd]}
+  - {id: ts-apiserver-manifest-yaml, title: API server is down after a manifest edit, difficulty: 2, minutes: 8, skills: [apiserver, static-pods]}
+  - {id: ts-apiserver-probe-loop, title: API server keeps restarting, difficulty: 3, minutes: 9, skills: [apiserver, probes]}
+  - {id: ts-cni-config-missing, title: Node is NotReady after a cleanup, difficulty: 3, minutes: 9, skills: [node-networking, extension-interfaces]}
+  - {id: ts-containerd-masked, title: Node is NotReady after OS patching, difficulty: 2, minutes: 7, skills: [node-health, kubelet]}
+  - {id: ts-control-plane-certs-expired, title: kubectl fails with an x509 error, difficulty: 3, minutes: 10, skills: [certificates, kubeconfig]}
+  - {id: ts-coredns-corefile, title: DNS fails after a record was added, difficulty: 2, minutes: 7, skills: [dns-failures, coredns]}
+  - {id: ts-crashloop-previous-logs, title: Pods are in CrashLoopBackOff, difficulty: 2, minutes: 6, skills: [pod-failures, container-logs]}
+  - {id: ts-crictl-forensics, title: Inspect a container with crictl, difficulty: 2, minutes: 6, skills: [crictl, container-logs]}
+  - {id: ts-cross-node-traffic, title: Half of the requests to a Service time out, difficulty: 3, minutes: 10, skills: [node-networking, pod-connectivity]}
+  - {id: ts-debug-no-shell, title: Inspect a container that has no shell, difficulty: 2, minutes: 6, skills: [inspect-resources, pod-failures]}
+  - {id: ts-egress-policy-dns, title: Requests fail despite an egress allow rule, difficulty: 2, minutes: 7, skills: [dns-failures, egress-policies]}
+  - {id: ts-error-lines-to-file, title: Extract error lines from a container log, difficulty: 1, minutes: 4, skills: [container-logs]}
+  - {id: ts-etcd-cert-path, title: etcd does not start, difficulty: 3, minutes: 9, skills: [etcd, crictl, certificates]}
+  - {id: ts-etcd-wrong-datadir, title: All nodes and workloads have disappeared, difficulty: 3, minutes: 10, skills: [etcd, static-pods]}
+  - {id: ts-kcm-kubeconfig, title: Deployment does not scale up, difficulty: 2, minutes: 7, skills: [scheduler-controllers, static-pods]}
+  - {id: ts-kube-dns-no-endpoints, title: DNS fails although CoreDNS is running, difficulty: 2, minutes: 6, skills: [dns-failures, service-failures]}
+  - {id: ts-kube-proxy-config, title: New Services are unreachable, difficulty: 2, minutes: 8, skills: [node-networking, service-failures]}
+  - {id: ts-kubelet-cert-expired, title: Node is NotReady after a long shutdown, difficulty: 3, minutes: 10, skills: [certificates, kubelet]}
+  - {id: ts-kubelet-cert-inspect, title: Inspect the kubelet's certificates, difficulty: 2, minutes: 6, skills: [certificates, kubelet]}
+  - {id: ts-kubelet-client-ca, title: Node is NotReady after kubelet hardening, difficulty: 2, minutes: 6, skills: [kubelet]}
+  - {id: ts-kubelet-config-type, title: Node is NotReady after a Pod limit change, difficulty: 2, minutes: 6, skills: [kubelet]}
+  - {id: ts-kubelet-logs-refused, title: kubectl logs fails for the Pods of one node, difficulty: 2, minutes: 7, skills: [kubelet, container-logs]}
+  - {id: ts-kubelet-removed-flag, title: Node is NotReady after a kubelet upgrade, difficulty: 2, minutes: 7, skills: [kubelet]}
+  - {id: ts-kubelet-stopped, title: Node is NotReady after maintenance, difficulty: 1, minutes: 5, skills: [kubelet]}
+  - {id: ts-kubelet-wrong-endpoint, title: Node is NotReady although the kubelet is running, difficulty: 2, minutes: 6, skills: [kubelet, kubeconfig]}
+  - {id: ts-metrics-server-repair, title: kubectl top fails, difficulty: 2, minutes: 8, skills: [resource-usage, pod-failures]}
+  - {id: ts-namespace-triage, title: Report on four failing Deployments, difficulty: 2, minutes: 7, skills: [pod-failures, inspect-resources, secrets]}
+  - {id: ts-no-api-after-reboot, title: kubectl cannot connect after a reboot, difficulty: 2, minutes: 8, skills: [kubelet, apiserver]}
+  - {id: ts-node-disk-pressure, title: Pods are evicted from a node, difficulty: 2, minutes: 7, skills: [node-health, resource-usage]}
+  - {id: ts-node-swap-after-reboot, title: Node is NotReady after a reboot, difficulty: 2, minutes: 6, skills: [node-health, kubelet]}
+  - {id: ts-oomkilled-limit, title: Containers are repeatedly killed, difficulty: 2, minutes: 6, skills: [pod-failures, resources, resource-usage]}
+  - {id: ts-pending-maintenance-leftovers, title: Pods stay Pending after node maintenance, difficulty: 1, minutes: 5, skills: [inspect-resources, node-maintenance, taints]}
+  - {id: ts-pod-restart-events, title: Compare the Events of a Pod deletion and a restart, difficulty: 2, minutes: 8, skills: [inspect-resources, crictl]}
+  - {id: ts-readiness-no-endpoints, title: Pods are Running but never Ready, difficulty: 2, minutes: 6, skills: [service-failures, probes]}
+  - {id: ts-report-scripts, title: Write kubectl commands to script files, difficulty: 1, minutes: 5, skills: [output-formats, inspect-resources]}
+  - {id: ts-rollout-no-room, title: New Pod stays Pending during a rollout, difficulty: 2, minutes: 8, skills: [resource-usage, resources, rollouts]}
+  - {id: ts-scheduler-image, title: Pods stay Pending without any events, difficulty: 1, minutes: 5, skills: [scheduler-controllers, static-pods]}
+  - {id: ts-service-named-port, title: Service has endpoints but refuses connections, difficulty: 2, minutes: 6, skills: [service-failures, services]}
+  - {id: ts-service-selector, title: Service is unreachable after a release, difficulty: 1, minutes: 4, skills: [service-failures, services]}
+  - {id: ts-static-pod-worker, title: Static Pod does not start on a worker node, difficulty: 2, minutes: 6, skills: [kubelet, static-pods, pod-failures]}
+  - {id: ts-stuck-terminating, title: Namespace and PVC are stuck in Terminating, difficulty: 2, minutes: 7, skills: [inspect-resources, persistent-volumes, crds]}
+  - {id: ts-three-tier-chain, title: Three-tier application returns errors, difficulty: 3, minutes: 12, skills: [service-failures, pod-failures]}
+  - {id: ts-tls-older-clients, title: Older clients fail the TLS handshake, difficulty: 2, minutes: 6, skills: [service-failures, configmaps]}
+  - {id: ts-top-pod-to-file, title: Find the Pod with the highest CPU usage, difficulty: 1, minutes: 3, skills: [resource-usage]}
+  - {id: ts-warning-events-report, title: Report Warning events in chronological order, difficulty: 2, minutes: 6, skills: [output-formats, inspect-resources]}
+  - {id: ts-webhook-blocks-requests, title: API server rejects all changes to workloads, difficulty: 2, minutes: 6, skills: [apiserver, pod-security, inspect-resources]}
+  - {id: wl-affinity-rules, title: Configure Pod affinity and weighted node affinity, difficulty: 2, minutes: 8, skills: [pod-placement]}
+  - {id: wl-config-env-and-files, title: Configure a Deployment with a ConfigMap and Secret, difficulty: 1, minutes: 7, skills: [configmaps, secrets]}
+  - {id: wl-cronjob-controls, title: Create a CronJob with a deadline and retry limit, difficulty: 1, minutes: 5, skills: [jobs]}
+  - {id: wl-cronjob-sidecar-priority, title: Give a CronJob a sidecar and a priority, difficulty: 2, minutes: 8, skills: [pods, pod-placement, jobs]}
+  - {id: wl-daemonset-everywhere, title: Run a DaemonSet on every node, difficulty: 1, minutes: 5, skills: [daemonsets-statefulsets, taints]}
+  - {id: wl-dedicated-node, title: Dedicate a node to one workload, difficulty: 2, minutes: 6, skills: [taints, pod-placement]}
+  - {id: wl-hpa-behavior, title: Configure the scale-down behavior of an HPA, difficulty: 2, minutes: 6, skills: [autoscaling]}
+  - {id: wl-hpa-one-container, title: Autoscale on the CPU usage of one container, difficulty: 2, minutes: 6, skills: [autoscaling]}
+  - {id: wl-hpa-unknown, title: Fix an HPA that shows unknown targets, difficulty: 2, minutes: 6, skills: [autoscaling, resources]}
+  - {id: wl-image-pull-secret, title: Pull images from a private registry, difficulty: 2, minutes: 5, skills: [secrets, pod-failures]}
+  - {id: wl-log-stream-container, title: Add a container that streams a log file, difficulty: 2, minutes: 7, skills: [pods, volumes, container-logs]}
+  - {id: wl-manual-scheduling, title: Schedule a Pod without the scheduler, difficulty: 2, minutes: 9, skills: [pod-placement, static-pods, scheduler-controllers]}
+  - {id: wl-native-sidecar, title: Add a logging sidecar container, difficulty: 2, minutes: 7, skills: [pods, volumes, manifests]}
+  - {id: wl-one-pod-per-node, title: Run at most one Pod per node, difficulty: 2, minutes: 6, skills: [pod-placement, deployments]}
+  - {id: wl-pod-security-namespace, title: Enforce the restricted Pod Security Standard, difficulty: 2, minutes: 7, skills: [pod-security]}
+  - {id: wl-pod-to-deployment, title: Convert a Pod to a Deployment and replace a Pod, difficulty: 2, minutes: 8, skills: [manifests, deployments, pods]}
+  - {id: wl-priority-preempt, title: Schedule a Pod with a new PriorityClass, difficulty: 2, minutes: 6, skills: [pod-placement]}
+  - {id: wl-probes-three-kinds, title: "Configure startup, liveness and readiness probes", difficulty: 2, minutes: 7, skills: [probes, manifests]}
+  - {id: wl-qos-eviction-order, title: Identify the Pods that are evicted first, difficulty: 2, minutes: 7, skills: [resources, output-formats]}
+  - {id: wl-quota-and-defaults, title: Set default resources with a LimitRange, difficulty: 2, minutes: 7, skills: [resources]}
+  - {id: wl-readiness-dependency, title: Make readiness depend on another Service, difficulty: 2, minutes: 6, skills: [probes, services]}
+  - {id: wl-requests-share-node, title: Size resource requests to fit on one node, difficulty: 2, minutes: 8, skills: [resources]}
+  - {id: wl-resize-in-place, title: Resize a running Pod, difficulty: 2, minutes: 4, skills: [resources, pods]}
+  - {id: wl-rollout-strategy, title: Roll out an update without losing capacity, difficulty: 2, minutes: 6, skills: [rollouts, deployments]}
+  - {id: wl-rollout-stuck, title: Complete a stalled rollout, difficulty: 2, minutes: 6, skills: [rollouts, pod-failures]}
+  - {id: wl-rollout-undo-revision, title: Roll back a Deployment to a specific revision, difficulty: 1, minutes: 4, skills: [rollouts, deployments]}
+  - {id: wl-scale-pod-owner, title: Find and scale the owners of Pods, difficulty: 1, minutes: 5, skills: [daemonsets-statefulsets, deployments, inspect-resources]}
+  - {id: wl-security-context, title: Configure a container's security context, difficulty: 2, minutes: 6, skills: [pod-security, volumes]}
+  - {id: wl-spread-and-separate, title: Spread Pods across zones and nodes, difficulty: 2, minutes: 7, skills: [pod-placement]}
+  - {id: wl-tls-config-immutable, title: Update an immutable ConfigMap, difficulty: 3, minutes: 8, skills: [configmaps, rollouts]}
+  - {id: wl-vpa-policy, title: Configure a VerticalPodAutoscaler, difficulty: 2, minutes: 7, skills: [autoscaling, resources, api-discovery]}
+drills:
+  - {id: dr-run-pod, par: 21, skills: [pods]}
+  - {id: dr-run-pod-command, par: 27, skills: [pods]}
+  - {id: dr-run-pod-env-port, par: 26, skills: [pods]}
+  - {id: dr-run-expose, par: 20, skills: [pods, services]}
+  - {id: dr-dryrun-yaml, par: 27, skills: [manifests]}
+  - {id: dr-temp-pod-curl, par: 35, skills: [pod-connectivity, service-dns]}
+  - {id: dr-exec-file, par: 24, skills: [pods]}
+  - {id: dr-force-replace, par: 45, skills: [manifests]}
+  - {id: dr-delete-fast, par: 12, skills: [pods]}
+  - {id: dr-dryrun-variable, par: 31, skills: [manifests]}
+  - {id: dr-logs-grep, par: 19, skills: [container-logs]}
+  - {id: dr-cp-from-pod, par: 19, skills: [pods]}
+  - {id: dr-create-deploy, par: 23, skills: [deployments]}
+  - {id: dr-scale, par: 16, skills: [deployments]}
+  - {id: dr-scale-statefulset, par: 16, skills: [daemonsets-statefulsets]}
+  - {id: dr-set-image, par: 18, skills: [rollouts, deployments]}
+  - {id: dr-set-env-from-cm, par: 18, skills: [configmaps, deployments]}
+  - {id: dr-set-resources, par: 34, skills: [resources, deployments]}
+  - {id: dr-set-serviceaccount, par: 19, skills: [service-accounts]}
+  - {id: dr-set-env, par: 17, skills: [deployments]}
+  - {id: dr-rollout-restart, par: 15, skills: [rollouts]}
+  - {id: dr-rollout-undo, par: 16, skills: [rollouts]}
+  - {id: dr-rollout-cause, par: 35, skills: [rollouts]}
+  - {id: dr-rollout-pause, par: 13, skills: [rollouts]}
+  - {id: dr-autoscale, par: 20, skills: [autoscaling]}
+  - {id: dr-rollout-resume, par: 16, skills: [rollouts]}
+  - {id: dr-rollout-strategy, par: 32, skills: [rollouts]}
+  - {id: dr-expose-clusterip, par: 25, skills: [services]}
+  - {id: dr-expose-nodeport, par: 41, skills: [external-services]}
+  - {id: dr-svc-type-change, par: 21, skills: [external-services]}
+  - {id: dr-headless, par: 22, skills: [endpoints]}
+  - {id: dr-externalname, par: 27, skills: [service-dns, services]}
+  - {id: dr-ingress, par: 27, skills: [ingress]}
+  - {id: dr-endpoints-count, par: 29, skills: [endpoints]}
+  - {id: dr-set-selector, par: 16, skills: [service-failures, services]}
+  - {id: dr-ingress-tls, par: 24, skills: [ingress]}
+  - {id: dr-cm-literal, par: 22, skills: [configmaps]}
+  - {id: dr-cm-file-key, par: 20, skills: [configmaps]}
+  - {id: dr-secret-generic, par: 27, skills: [secrets]}
+  - {id: dr-secret-tls, par: 21, skills: [secrets]}
+  - {id: dr-secret-decode, par: 26, skills: [secrets]}
+  - {id: dr-immutable-cm, par: 16, skills: [configmaps]}
+  - {id: dr-cm-env-file, par: 18, skills: [configmaps]}
+  - {id: dr-secret-update, par: 22, skills: [secrets]}
+  - {id: dr-role, par: 28, skills: [rbac]}
+  - {id: dr-rolebinding-sa, par: 26, skills: [rbac, service-accounts]}
+  - {id: dr-clusterrolebinding-group, par: 23, skills: [rbac]}
+  - {id: dr-can-i, par: 32, skills: [rbac, service-accounts]}
+  - {id: dr-sa-token, par: 24, skills: [service-accounts]}
+  - {id: dr-clusterrole, par: 21, skills: [rbac]}
+  - {id: dr-rolebinding-clusterrole, par: 23, skills: [rbac]}
+  - {id: dr-label-node, par: 15, skills: [pod-placement]}
+  - {id: dr-taint-node, par: 19, skills: [taints]}
+  - {id: dr-untaint-node, par: 11, skills: [taints]}
+  - {id: dr-cordon-drain, par: 21, skills: [node-maintenance]}
+  - {id: dr-uncordon, par: 9, skills: [node-maintenance]}
+  - {id: dr-manual-schedule, par: 34, skills: [pod-placement]}
+  - {id: dr-priorityclass, par: 16, skills: [pod-placement]}
+  - {id: dr-quota, par: 29, skills: [resources]}
+  - {id: dr-pdb, par: 23, skills: [node-maintenance]}
+  - {id: dr-node-selector, par: 31, skills: [pod-placement]}
+  - {id: dr-job, par: 44, skills: [jobs]}
+  - {id: dr-cronjob, par: 24, skills: [jobs]}
+  - {id: dr-job-from-cronjob, par: 14, skills: [jobs]}
+  - {id: dr-cronjob-suspend, par: 16, skills: [jobs]}
+  - {id: dr-job-parallel, par: 35, skills: [jobs]}
+  - {id: dr-pv-reclaim, par: 26, skills: [reclaim-policies]}
+  - {id: dr-storageclass-default, par: 22, skills: [storage-classes]}
+  - {id: dr-pvc-bind, par: 40, skills: [persistent-volumes]}
+  - {id: dr-pvc-expand, par: 26, skills: [persistent-volumes]}
+  - {id: dr-pv-release, par: 18, skills: [persistent-volumes, reclaim-policies]}
+  - {id: dr-edit-indent, par: 25, skills: [manifests]}
+  - {id: dr-edit-shift-block, par: 25, skills: [manifests]}
+  - {id: dr-edit-tabs, par: 21, skills: [manifests]}
+  - {id: dr-edit-quote-number, par: 25, skills: [manifests]}
+  - {id: dr-edit-emptydir, par: 50, skills: [volumes, manifests]}
+  - {id: dr-edit-configmap-volume, par: 55, skills: [configmaps, volumes, manifests]}
+  - {id: dr-edit-readiness-probe, par: 45, skills: [probes, manifests]}
+  - {id: dr-edit-liveness-probe, par: 45, skills: [probes, manifests]}
+  - {id: dr-edit-resources, par: 45, skills: [resources, manifests]}
+  - {id: dr-edit-toleration, par: 45, skills: [taints, manifests]}
+  - {id: dr-edit-second-container, par: 35, skills: [pods, manifests]}
+  - {id: dr-edit-sidecar, par: 30, skills: [pods, manifests]}
+  - {id: dr-edit-run-as-user, par: 30, skills: [pod-security, manifests]}
+  - {id: dr-edit-secret-env, par: 50, skills: [secrets, manifests]}
+  - {id: dr-edit-selector, par: 30, skills: [manifests, deployments]}
+  - {id: dr-edit-api-version, par: 25, skills: [manifests]}
+  - {id: dr-edit-daemonset, par: 30, skills: [daemonsets-statefulsets, manifests]}
+  - {id: dr-edit-network-policy, par: 35, skills: [network-policies, manifests]}
+  - {id: dr-sort-by-age, par: 28, skills: [output-formats]}
+  - {id: dr-sort-restarts, par: 34, skills: [output-formats]}
+  - {id: dr-jsonpath-images, par: 38, skills: [output-formats]}
+  - {id: dr-node-internal-ips, par: 33, skills: [output-formats]}
+  - {id: dr-custom-columns, par: 33, skills: [output-formats]}
+  - {id: dr-label-selector, par: 20, skills: [inspect-resources]}
+  - {id: dr-field-selector, par: 27, skills: [inspect-resources]}
+  - {id: dr-events-warn, par: 19, skills: [inspect-resources]}
+  - {id: dr-explain-field, par: 27, skills: [api-discovery]}
+  - {id: dr-api-resources, par: 27, skills: [api-discovery]}
+  - {id: dr-top-sort, par: 33, skills: [resource-usage]}
+  - {id: dr-logs-previous, par: 22, skills: [container-logs, pod-failures]}
+  - {id: dr-jsonpath-pod-ip, par: 22, skills: [output-formats]}
+  - {id: dr-jsonpath-node-port, par: 25, skills: [output-formats]}
+  - {id: dr-jsonpath-containers, par: 27, skills: [output-formats]}
+  - {id: dr-jsonpath-filter, par: 31, skills: [output-formats]}
+  - {id: dr-jsonpath-condition, par: 35, skills: [output-formats]}
+  - {id: dr-jsonpath-dotted-key, par: 31, skills: [output-formats]}
+  - {id: dr-jsonpath-range, par: 38, skills: [output-formats]}
+  - {id: dr-jsonpath-select-items, par: 33, skills: [output-formats]}
+  - {id: dr-jsonpath-node-info, par: 21, skills: [output-formats]}
+  - {id: dr-jsonpath-taints, par: 26, skills: [output-formats]}
+  - {id: dr-jsonpath-last-item, par: 35, skills: [output-formats]}
+  - {id: dr-jsonpath-kubeconfig, par: 37, skills: [output-formats, kubeconfig]}
+  - {id: dr-explain-pod-spec, par: 30, skills: [api-discovery]}
+  - {id: dr-explain-probe, par: 30, skills: [api-discovery]}
+  - {id: dr-explain-deployment, par: 30, skills: [api-discovery]}
+  - {id: dr-explain-cronjob, par: 30, skills: [api-discovery]}
+  - {id: dr-explain-recursive, par: 23, skills: [api-discovery]}
+  - {id: dr-explain-api-version, par: 24, skills: [api-discovery]}
+  - {id: dr-explain-values, par: 27, skills: [api-discovery]}
+  - {id: dr-explain-and-set, par: 45, skills: [api-discovery, services]}
+  - {id: dr-crictl-id, par: 23, skills: [crictl]}
+  - {id: dr-crictl-stop, par: 25, skills: [crictl]}
+  - {id: dr-crictl-image, par: 15, skills: [crictl]}
+  - {id: dr-crictl-ended, par: 24, skills: [crictl]}
+  - {id: dr-journal-lines, par: 22, skills: [kubelet]}
+  - {id: dr-ss-port, par: 27, skills: [node-health]}
+  - {id: dr-unit-enable, par: 17, skills: [node-health]}
+  - {id: dr-ps-flag, par: 38, skills: [apiserver, static-pods]}
+  - {id: dr-log-path, par: 25, skills: [container-logs]}
+  - {id: dr-etcd-save, par: 43, skills: [etcd-backup]}
+  - {id: dr-etcd-keys, par: 33, skills: [etcd-backup]}
+  - {id: dr-etcd-member, par: 45, skills: [high-availability, etcd]}
+  - {id: dr-join-command, par: 29, skills: [kubeadm]}
+  - {id: dr-token-delete, par: 19, skills: [kubeadm]}
+  - {id: dr-certs-renew, par: 21, skills: [certificates]}
+  - {id: dr-cert-end, par: 36, skills: [certificates]}
+  - {id: dr-apt-newest, par: 35, skills: [cluster-upgrade, host-preparation]}
+  - {id: dr-apt-hold, par: 18, skills: [cluster-upgrade, host-preparation]}
+  - {id: dr-upgrade-plan, par: 26, skills: [cluster-upgrade]}
+  - {id: dr-crictl-sandbox, par: 25, skills: [crictl]}
+  - {id: dr-helm-install, par: 28, skills: [helm]}
+  - {id: dr-helm-upgrade, par: 32, skills: [helm]}
+  - {id: dr-helm-rollback, par: 12, skills: [helm]}
+  - {id: dr-helm-uninstall, par: 18, skills: [helm]}
+  - {id: dr-helm-values, par: 20, skills: [helm]}
+  - {id: dr-helm-repo-add, par: 30, skills: [helm]}
+  - {id: dr-helm-template, par: 27, skills: [helm]}
+  - {id: dr-gateway-address, par: 26, skills: [gateways, output-formats]}
+  - {id: dr-route-weights, par: 55, skills: [http-routes]}
+  - {id: dr-route-not-accepted, par: 43, skills: [http-routes, gateways]}
+  - {id: dr-ingress-default-class, par: 25, skills: [ingress]}
+  - {id: dr-context-namespace, par: 18, skills: [kubeconfig]}
+  - {id: dr-context-list, par: 29, skills: [kubeconfig]}
+  - {id: dr-approve-csr, par: 19, skills: [kubeconfig]}
+  - {id: dr-node-debug, par: 27, skills: [output-formats]}
+  - {id: dr-patch-json, par: 26, skills: [manifests]}
+  - {id: dr-resize-pod, par: 39, skills: [resources]}
+  - {id: dr-context-use, par: 16, skills: [kubeconfig]}
+pages:
+  - {id: kubectl, title: kubectl quick reference, skills: [inspect-resources, pods, api-discovery]}
+  - {id: output, title: "Output: JSONPath, columns, sorting", skills: [output-formats]}
+  - {id: changing, title: "Update objects: apply, edit, patch", skills: [manifests]}
+  - {id: certificate-signing, title: Client certificates for users, skills: [kubeconfig]}
+  - {id: certificates, title: Cluster certificates, skills: [certificates]}
+  - {id: custom-resources, title: Custom resources and CRDs, skills: [crds, api-discovery]}
+  - {id: etcd-backup, title: "etcd: backup and restore", skills: [etcd-backup, etcd]}
+  - {id: extension-interfaces, title: "Extension interfaces: CRI, CNI, CSI", skills: [extension-interfaces]}
+  - {id: helm, title: Helm, skills: [helm]}
+  - {id: high-availability, title: Highly available control plane, skills: [high-availability]}
+  - {id: kubeadm-join, title: "kubeadm: add and remove nodes", skills: [kubeadm]}
+  - {id: control-plane-settings, title: "kubeadm: control plane flags", skills: [static-pods, kubeadm]}
+  - {id: kubeadm-init, title: "kubeadm: create a cluster", skills: [kubeadm]}
+  - {id: kubeadm-upgrade, title: "kubeadm: upgrade a cluster", skills: [cluster-upgrade]}
+  - {id: kustomize, title: Kustomize, skills: [kustomize]}
+  - {id: node-maintenance, title: "Node maintenance: cordon and drain", skills: [node-maintenance]}
+  - {id: operators, title: Operators, skills: [crds]}
+  - {id: pod-networks, title: Pod network add-ons, skills: [extension-interfaces, node-networking]}
+  - {id: prepare-machines, title: Prepare hosts for kubeadm, skills: [host-preparation]}
+  - {id: rbac, title: "RBAC: Roles and bindings", skills: [rbac]}
+  - {id: service-accounts, title: ServiceAccounts and tokens, skills: [service-accounts]}
+  - {id: configmaps, title: ConfigMaps, skills: [configmaps]}
+  - {id: probes, title: Container probes, skills: [probes]}
+  - {id: daemonsets, title: DaemonSets, skills: [daemonsets-statefulsets]}
+  - {id: deployments, title: "Deployments: rollout and rollback", skills: [deployments, rollouts]}
+  - {id: autoscaling, title: Horizontal Pod autoscaling, skills: [autoscaling]}
+  - {id: sidecars, title: Init containers and sidecars, skills: [pods]}
+  - {id: jobs, title: Jobs and CronJobs, skills: [jobs]}
+  - {id: node-affinity, title: Node selectors and node affinity, skills: [pod-placement]}
+  - {id: priority, title: Pod priority and preemption, skills: [pod-placement]}
+  - {id: pod-security, title: Pod Security admission, skills: [pod-security]}
+  - {id: resources, title: Resource requests and limits, skills: [resources]}
+  - {id: quotas, title: ResourceQuotas and LimitRanges, skills: [resources]}
+  - {id: secrets, title: Secrets, skills: [secrets]}
+  - {id: statefulsets, title: StatefulSets, skills: [daemonsets-statefulsets]}
+  - {id: taints, title: Taints and tolerations, skills: [taints]}
+  - {id: topology-spread, title: Topology spread and anti-affinity, skills: [pod-placement]}
+  - {id: coredns, title: CoreDNS configuration, skills: [coredns, dns-failures]}
+  - {id: dns, title: DNS for Services and Pods, skills: [service-dns, dns-failures]}
+  - {id: gateway-api, title: Gateway API, skills: [gateways, http-routes]}
+  - {id: ingress, title: Ingress, skills: [ingress]}
+  - {id: network-policies, title: Network policies, skills: [network-policies, egress-policies]}
+  - {id: pod-connectivity, title: Pod-to-Pod connectivity, skills: [pod-connectivity, node-networking]}
+  - {id: services, title: Services, skills: [services, external-services, endpoints]}
+  - {id: access-modes, title: Access modes and reclaim policies, skills: [access-modes, reclaim-policies]}
+  - {id: persistent-volumes, title: PersistentVolumes and claims, skills: [persistent-volumes]}
+  - {id: storage-classes, title: StorageClasses, skills: [storage-classes]}
+  - {id: volumes, title: Volumes and volume types, skills: [volumes]}
+  - {id: logs, title: Container logs, skills: [container-logs]}
+  - {id: crictl, title: "crictl: inspect containers on a node", skills: [crictl]}
+  - {id: kubelet, title: Kubelet configuration, skills: [kubelet]}
+  - {id: usage, title: Resource usage and events, skills: [resource-usage, inspect-resources]}
+  - {id: static-pods, title: Static Pods, skills: [static-pods]}
+  - {id: nodes, title: Troubleshoot a NotReady node, skills: [node-health, kubelet]}
+  - {id: pods, title: Troubleshoot Pods, skills: [pod-failures, inspect-resources]}
+  - {id: service-faults, title: Troubleshoot Services, skills: [service-failures, dns-failures, node-networking]}
+  - {id: control-plane, title: Troubleshoot the control plane, skills: [apiserver, etcd, scheduler-controllers]}
+tutorials:
+  - {id: first, title: How Kubernetes works, minutes: 10, skills: [deployments, node-maintenance], drills: [dr-create-deploy, dr-scale, dr-cordon-drain, dr-uncordon, dr-expose-clusterip]}
+  - {id: inspect, title: Inspect a cluster, minutes: 10, skills: [inspect-resources, container-logs, output-formats], drills: [dr-label-selector, dr-logs-grep, dr-jsonpath-pod-ip, dr-custom-columns, dr-sort-by-age]}
+  - {id: pods, title: Pods and manifests, minutes: 12, skills: [pods, manifests, api-discovery], drills: [dr-run-pod, dr-run-pod-env-port, dr-dryrun-yaml, dr-exec-file, dr-explain-pod-spec, dr-force-replace]}
+  - {id: deployments, title: Deployments, minutes: 10, skills: [deployments, rollouts], drills: [dr-create-deploy, dr-scale, dr-set-image, dr-rollout-undo, dr-rollout-restart]}
+  - {id: services, title: Services and DNS, minutes: 12, skills: [services, endpoints, service-dns, external-services], drills: [dr-expose-clusterip, dr-expose-nodeport, dr-svc-type-change, dr-endpoints-count, dr-temp-pod-curl]}
+  - {id: configuration, title: ConfigMaps and Secrets, minutes: 12, skills: [configmaps, secrets], drills: [dr-cm-literal, dr-cm-file-key, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm]}
+  - {id: scheduling, title: Scheduling, minutes: 12, skills: [pod-placement, resources, taints], drills: [dr-label-node, dr-node-selector, dr-set-resources, dr-taint-node, dr-untaint-node, dr-edit-toleration]}
+  - {id: storage, title: Persistent storage, minutes: 12, skills: [persistent-volumes, storage-classes, volumes, reclaim-policies], drills: [dr-pvc-bind, dr-pv-reclaim, dr-storageclass-default, dr-edit-emptydir]}
+  - {id: rbac, title: Access control with RBAC, minutes: 10, skills: [rbac, service-accounts], drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole, dr-rolebinding-clusterrole]}
+  - {id: node, title: Inside a node, minutes: 12, skills: [kubelet, crictl, static-pods], drills: [dr-crictl-id, dr-journal-lines, dr-unit-enable, dr-ps-flag, dr-log-path]}
+  - {id: troubleshooting, title: A method for troubleshooting, minutes: 15, skills: [pod-failures, service-failures, container-logs, inspect-resources], drills: [dr-events-warn, dr-logs-previous, dr-set-image, dr-set-env, dr-set-selector]}
+exams:
+  - {id: mock-a, title: "Mock exam A: migration, packaging, networking"}
+  - {id: mock-b, title: "Mock exam B: cluster lifecycle and platform"}
+  - {id: mock-c, title: "Mock exam C: in-depth troubleshooting"}
+  - {id: mock-d, title: "Mock exam D: harder than the real exam"}
+  - {id: mock-e, title: "Mock exam E: final rehearsal"}
+applications:
+  - {id: shop}
+  - {id: tracker}
+  - {id: wiki}
+faults:
+  - {id: apiserver-certificate-missing}
+  - {id: apiserver-etcd-ca}
+  - {id: kubelet-certificate-authority}
+  - {id: kubelet-certificate-missing}
+  - {id: kubelet-client-ca}
+  - {id: kubelet-client-certificate}
+  - {id: kubelet-serving-certificate}
+  - {id: metrics-server-tls}
+  - {id: apiserver-admission-plugin}
+  - {id: apiserver-etcd-port}
+  - {id: apiserver-flag}
+  - {id: apiserver-yaml}
+  - {id: controller-disabled}
+  - {id: controller-manager-missing}
+  - {id: endpointslice-controller-disabled}
+  - {id: etcd-database}
+  - {id: etcd-image}
+  - {id: etcd-key-path}
+  - {id: kubelet-api-binding}
+  - {id: metrics-apiservice}
+  - {id: metrics-server-port}
+  - {id: metrics-server-stopped}
+  - {id: metrics-service}
+  - {id: node-authorizer}
+  - {id: scheduler-binding}
+  - {id: scheduler-command}
+  - {id: scheduler-kubeconfig}
+  - {id: static-pod-path}
+  - {id: cluster-zone}
+  - {id: coredns-binding}
+  - {id: coredns-stopped}
+  - {id: corefile-syntax}
+  - {id: dns-policy}
+  - {id: forward-loop}
+  - {id: kube-dns-port}
+  - {id: kube-dns-selector}
+  - {id: kubelet-cluster-dns}
+  - {id: service-name}
+  - {id: bridge-module}
+  - {id: disk-full}
+  - {id: eviction-threshold}
+  - {id: ip-forward}
+  - {id: kubelet-binary}
+  - {id: kubelet-config-type}
+  - {id: kubelet-flag}
+  - {id: kubelet-port-blocked}
+  - {id: kubelet-server-port}
+  - {id: kubelet-stopped}
+  - {id: max-pods}
+  - {id: node-resolver}
+  - {id: overlay-blocked}
+  - {id: swap-enabled}
+  - {id: egress-dns}
+  - {id: ingress-denied}
+  - {id: limit-range}
+  - {id: namespace-label}
+  - {id: pod-security}
+  - {id: policy-peer}
+  - {id: policy-port}
+  - {id: quota-exhausted}
+  - {id: quota-requires-limits}
+  - {id: webhook-backend}
+  - {id: binding-subject}
+  - {id: role-api-group}
+  - {id: role-verb}
+  - {id: service-account-missing}
+  - {id: token-not-mounted}
+  - {id: cni-config-missing}
+  - {id: cni-plugin-missing}
+  - {id: containerd-config}
+  - {id: containerd-masked}
+  - {id: containerd-stopped}
+  - {id: cri-disabled}
+  - {id: pod-cidr}
+  - {id: runtime-endpoint}
+  - {id: sandbox-image}
+  - {id: anti-affinity}
+  - {id: disruption-budget}
+  - {id: host-port}
+  - {id: node-cordoned}
+  - {id: node-selector}
+  - {id: node-taint}
+  - {id: overlapping-budgets}
+  - {id: requests-too-large}
+  - {id: scheduler-name}
+  - {id: scheduling-gate}
+  - {id: external-traffic-local}
+  - {id: ingress-backend}
+  - {id: ingress-class}
+  - {id: ingress-host}
+  - {id: kube-proxy-config}
+  - {id: kube-proxy-selector}
+  - {id: listener-hostname}
+  - {id: node-port-changed}
+  - {id: reference-grant}
+  - {id: route-parent}
+  - {id: service-missing}
+  - {id: service-port-name}
+  - {id: service-port}
+  - {id: service-protocol}
+  - {id: service-selector}
+  - {id: service-target-port}
+  - {id: claim-access-mode}
+  - {id: claim-class}
+  - {id: claim-name}
+  - {id: claim-size}
+  - {id: configmap-volume}
+  - {id: default-class}
+  - {id: mount-path}
+  - {id: provisioner-binding}
+  - {id: provisioner-config}
+  - {id: provisioner-name}
+  - {id: provisioner-stopped}
+  - {id: volume-node}
+  - {id: volume-released}
+  - {id: config-syntax}
+  - {id: container-command}
+  - {id: cronjob-suspended}
+  - {id: database-password}
+  - {id: deployment-paused}
+  - {id: env-missing}
+  - {id: image-pull-never}
+  - {id: image-tag}
+  - {id: init-wait}
+  - {id: job-deadline}
+  - {id: job-sidecar}
+  - {id: memory-limit}
+  - {id: port-conflict}
+  - {id: read-only-root}
+  - {id: readiness-path}
+  - {id: readiness-port}
+  - {id: run-as-root}
+  - {id: scaled-to-zero}
+  - {id: secret-key}
+  - {id: stale-secret}
+distractions:
+  - {id: failed-job}
+  - {id: old-deployment}
+  - {id: pending-pod}
+  - {id: unused-claim}
+  - {id: unused-policy}
+  - {id: unused-service}
