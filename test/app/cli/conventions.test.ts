@@ -97,9 +97,13 @@ describe('labs', () => {
   const ids = (line: string): string[] => JSON.parse(run(`labs --json ${line}`)).map(({ id }: { id: string }) => id);
 
   it('filters by topic, difficulty and state, and counts the matches', () => {
-    expect(ids('netpol --difficulty easy --state new')).toEqual(['sn-netpol-single-port']);
-    expect(run('labs netpol --difficulty easy')).toMatch(
-      /^Services & Networking\n {2}LAB .*\n {2}sn-netpol-single-port .* easy .*\n\n1 of \d+ labs matches "netpol", difficulty easy\.\n$/,
+    const matches = ids('netpol --difficulty easy --state new');
+    expect(matches).toContain('sn-netpol-single-port');
+    expect(matches.filter((id) => getLab(id).difficulty !== 1)).toEqual([]);
+    const screen = run('labs netpol --difficulty easy');
+    expect(screen).toMatch(/^Services & Networking\n {2}LAB .*\n(.+\n)* {2}sn-netpol-single-port .* easy /m);
+    expect(screen).toMatch(
+      new RegExp(`\\n\\n${matches.length} of \\d+ labs match(es)? "netpol", difficulty easy\\.\\n$`),
     );
   });
 

@@ -38,7 +38,8 @@ const kill = (line: string, after: number): Promise<void> =>
 const current = (): string | undefined => /^ *(\d+) +\d+% +\S+ +\S+ +open/m.exec(type('cka-lab exam status'))?.[1];
 
 describe('an exam', () => {
-  it('can be listed and started, and rejects lab-only commands', () => {
+  it('runs from start to report, survives being killed, and is recorded in the progress', async () => {
+    // Can be listed and started, and rejects lab-only commands.
     expect(type('cka-lab exam list')).toMatch(
       /^EXAM +TITLE +MIN +TASKS +ATTEMPTS +BEST\nmock-a +Mock exam A: migration, packaging, networking +120 +17/,
     );
@@ -60,9 +61,8 @@ describe('an exam', () => {
     expect(type('cka-lab exam pause')).toBe(
       '2> cka-lab: Only an exam that was started with --practice can be paused.\n=> 1\n',
     );
-  });
 
-  it('has a cluster for each task', () => {
+    // Has a cluster for each task.
     expect(type('cka-lab exam task 3')).toMatch(/^Task 3 of 17, 8%\n(2:00|1:59):\d\d left\n\n.*\n`ssh cka\d{4}`/);
     expect(type('kubectl get namespace mine')).toContain('NotFound');
     type('kubectl create namespace one');
@@ -71,18 +71,16 @@ describe('an exam', () => {
     expect(type('cka-lab exam flag 4')).toBe('Task 4 is flagged.\n');
     expect(type('cka-lab exam answer 3')).toBe('Task 3 is marked as done.\n');
     expect(type('kubectl get namespace one')).toContain('NotFound');
-  });
 
-  it('opens a task that has not been prepared when the user connects to its host', () => {
+    // Opens a task that has not been prepared when the user connects to its host.
     const [, host] = /^ 6 +\d+% +(\S+)/m.exec(type('cka-lab exam status')) ?? [];
     expect(type(`cka-lab ssh ${host} kubectl get nodes -o name`)).toBe(
       `node/${host}\nnode/${host}-node01\nnode/${host}-node02\n`,
     );
     expect(current()).toBe('6');
     type('cka-lab exam task 4');
-  });
 
-  it('keeps its state after being killed at any point', async () => {
+    // Keeps its state after being killed at any point.
     const seen = new Set<string | undefined>();
     for (let i = 0; i < 12; i += 1) {
       await kill(`cka-lab exam task ${(i % 2) + 3}`, 60 + i * 30);
@@ -94,15 +92,13 @@ describe('an exam', () => {
     }
     expect([...seen].every((n) => n === '3' || n === '4')).toBe(true);
     expect(type('cka-lab exam status')).toMatch(/^ 4 .* (open )?flag /m);
-  });
 
-  it('keeps its state after being killed between the last two steps of a task switch', () => {
+    // Keeps its state after being killed between the last two steps of a task switch.
     const own = current() === '3' ? 'one' : 'two';
     writeFileSync(join(home, 'aside', 'entering'), '');
     expect(type(`kubectl get namespace ${own} -o name`)).toBe(`namespace/${own}\n`);
-  });
 
-  it('ends with a report and restores the sandbox cluster', () => {
+    // Ends with a report and restores the sandbox cluster.
     const screen = type('cka-lab exam finish');
     expect(screen).toMatch(
       /^Mock exam A: migration, packaging, networking\n\d+(\.\d)? of 100 points: not passed \(66 to pass\), time \d:\d\d of 2:00:00\n\nDOMAIN/,
@@ -121,6 +117,35 @@ describe('an exam', () => {
       '',
     ]);
     expect(type('cka-lab report 2')).toBe('2> cka-lab: Report 2 not found. There is 1 report.\n=> 1\n');
+
+    // Shows, exports and imports progress, and suggests the next lab.
+    const [{ id, title }] = JSON.parse(type('cka-lab report --json')).next;
+    expect(type('cka-lab next').split('\n').slice(0, 3)).toEqual([
+      `${id}  ${title}`,
+      expect.stringMatching(/^You lost [\d.]+ of \d+ points on this task in your last exam\.$/),
+      `Run \`cka-lab start ${id}\` to start it.`,
+    ]);
+    expect(type('cka-lab progress')).toMatch(
+      /Exams:\n {2}Mock exam A: migration, packaging, networking: \d+(\.\d)? of 100, not passed\n/,
+    );
+    expect(JSON.parse(type('cka-lab progress --json')).exams).toHaveLength(1);
+    expect(type('cka-lab progress export p.json')).toBe('Exported your progress to p.json.\n');
+    expect(type('cka-lab progress import p.json')).toBe(
+      'Imported 0 lab attempts, 0 drills, and 0 exams from p.json.\n',
+    );
+    for (const encoding of ['utf8', 'utf16le'] as const) {
+      writeFileSync(join(home, 'bom.json'), `\ufeff${readFileSync(join(home, 'p.json'), 'utf8')}`, encoding);
+      expect(type('cka-lab progress import bom.json')).toBe(
+        'Imported 0 lab attempts, 0 drills, and 0 exams from bom.json.\n',
+      );
+    }
+    writeFileSync(join(home, 'q.json'), readFileSync(join(home, 'p.json'), 'utf8').replace('"seed": 1', '"seed": 2'));
+    expect(type('cka-lab progress import q.json')).toBe(
+      '2> cka-lab: Cannot import q.json: the file is corrupted (checksum mismatch).\n=> 1\n',
+    );
+    expect(type('cka-lab progress import none.json')).toBe(
+      '2> cka-lab: Cannot read none.json: no such file or directory\n=> 1\n',
+    );
   });
 });
 
@@ -159,34 +184,6 @@ These come first in the next round. To retry now, run \`cka-lab drill missed\`.
 `);
   expect(type('cka-lab drills no such words')).toBe('2> cka-lab: No drill matches "no such words".\n=> 1\n');
   expect(type('cka-lab drills')).toMatch(/dr-uncordon .* missed\n/);
-});
-
-it('shows, exports and imports progress, and suggests the next lab', () => {
-  const [{ id, title }] = JSON.parse(type('cka-lab report --json')).next;
-  expect(type('cka-lab next').split('\n').slice(0, 3)).toEqual([
-    `${id}  ${title}`,
-    expect.stringMatching(/^You lost [\d.]+ of \d+ points on this task in your last exam\.$/),
-    `Run \`cka-lab start ${id}\` to start it.`,
-  ]);
-  expect(type('cka-lab progress')).toMatch(
-    /Exams:\n {2}Mock exam A: migration, packaging, networking: \d+(\.\d)? of 100, not passed\n/,
-  );
-  expect(JSON.parse(type('cka-lab progress --json')).exams).toHaveLength(1);
-  expect(type('cka-lab progress export p.json')).toBe('Exported your progress to p.json.\n');
-  expect(type('cka-lab progress import p.json')).toBe('Imported 0 lab attempts, 0 drills, and 0 exams from p.json.\n');
-  for (const encoding of ['utf8', 'utf16le'] as const) {
-    writeFileSync(join(home, 'bom.json'), `\ufeff${readFileSync(join(home, 'p.json'), 'utf8')}`, encoding);
-    expect(type('cka-lab progress import bom.json')).toBe(
-      'Imported 0 lab attempts, 0 drills, and 0 exams from bom.json.\n',
-    );
-  }
-  writeFileSync(join(home, 'q.json'), readFileSync(join(home, 'p.json'), 'utf8').replace('"seed": 1', '"seed": 2'));
-  expect(type('cka-lab progress import q.json')).toBe(
-    '2> cka-lab: Cannot import q.json: the file is corrupted (checksum mismatch).\n=> 1\n',
-  );
-  expect(type('cka-lab progress import none.json')).toBe(
-    '2> cka-lab: Cannot read none.json: no such file or directory\n=> 1\n',
-  );
 });
 
 it('a custom lab can be created, broken, fixed and verified', () => {

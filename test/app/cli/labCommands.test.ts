@@ -1,9 +1,9 @@
 // End-to-end tests of cka-lab commands. Each runs the built program in a separate process and compares the full output.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { beforeAll, afterAll, describe, expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { docsLinkLines } from '#app/ui/text/task.ts';
 import { node, shippedPackageDir } from '../../shipped/package.ts';
@@ -41,7 +41,8 @@ function type(line: string, options: { input?: string; env?: Record<string, stri
 }
 
 describe('a lab from start to finish', () => {
-  it('starts in the sandbox cluster with no lab in progress', () => {
+  it('is started, solved in steps, reset and stopped', () => {
+    // Starts in the sandbox cluster with no lab in progress.
     expect(type('cka-lab check')).toBe(
       '2> cka-lab: No lab is in progress. Run `cka-lab labs` to list the labs, and `cka-lab start LAB` to start one.\n=> 1\n',
     );
@@ -58,9 +59,8 @@ describe('a lab from start to finish', () => {
     expect(type('kubectl config set-context --current --namespace=mine')).toBe(
       'Context "kubernetes-admin@kubernetes" modified.\n',
     );
-  });
 
-  it('start shows the task', () => {
+    // Start shows the task.
     expect(type('cka-lab start ca-rbac-sa-deployer')).toBe(`${lab.title}
 Cluster Architecture, Installation & Configuration · 4 minutes · namespace shipyard
 
@@ -70,9 +70,8 @@ Working directory: ~/work/ca-rbac-sa-deployer
 Run \`cka-lab shell\` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
-  });
 
-  it('a partial solution earns partial points', () => {
+    // A partial solution earns partial points.
     expect(type('kubectl get namespace mine')).toBe(
       '2> Error from server (NotFound): namespaces "mine" not found\n=> 1\n',
     );
@@ -98,42 +97,20 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),
     );
-  });
 
-  it('shows a hint and awards full points for the complete solution', () => {
+    // Shows a hint and awards full points for the complete solution.
     expect(type('cka-lab hint')).toBe(`Hint 1 of ${lab.hints.length}\n${renderPlainMarkdown(lab.hints[0] ?? '')}\n`);
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
     expect(type('cka-lab check')).toBe(solvedScreen(lab));
-  });
 
-  it('solution includes the explanation', () => {
+    // Solution includes the explanation.
     expect(type('cka-lab solution')).toBe(
       `${lab.solution.trimEnd()}\n\n${renderPlainMarkdown(lab.explanation)}\n\nRelated documentation:\n  cka-lab docs rbac  ${pageTitle('rbac')}\n`,
     );
-  });
 
-  it('the documentation is listed, searched and shown', () => {
-    expect(type('cka-lab docs')).toMatch(
-      /^kubectl\n( {2}\S+ +\S.*\n)+\nCluster Architecture, Installation & Configuration\n/,
-    );
-    expect(type('cka-lab docs rolebinding subjects').split('\n')[0]).toBe(pageTitle('rbac'));
-    expect(type('cka-lab docs sidecar')).toMatch(/^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\n$/i);
-    expect(type('cka-lab docs node')).toMatch(/^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\n$/);
-    expect(type('cka-lab docs zeppelin')).toBe(
-      'No page matches "zeppelin". Run `cka-lab docs` to list all pages.\n=> 1\n',
-    );
-    expect(JSON.parse(type('cka-lab docs --json rbac'))).toEqual([
-      expect.objectContaining({
-        id: 'rbac',
-        group: 'cluster-architecture',
-        text: expect.stringContaining('kind: RoleBinding'),
-      }),
-    ]);
-  });
-
-  it('reset restarts the lab, and stop restores the sandbox cluster', () => {
+    // Reset restarts the lab, and stop restores the sandbox cluster.
     expect(type('cka-lab reset')).toBe(
       'Restarted ca-rbac-sa-deployer. The cluster and files are back in their starting state.\n',
     );
@@ -143,9 +120,8 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     expect(type('cka-lab stop')).toBe('Stopped ca-rbac-sa-deployer. Switched to the sandbox cluster.\n');
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
     expect(type('kubectl config view --minify -o jsonpath={..namespace}')).toBe('mine');
-  });
 
-  it('the lab list shows the saved result', () => {
+    // The lab list shows the saved result.
     const [domain, heading, ...rows] = type('cka-lab labs').split('\n');
     // A long title continues on the next row.
     const titleStart = ({ title }: typeof lab): unknown => expect.toSatisfy((cell: string) => title.startsWith(cell));
@@ -171,6 +147,25 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
         ?.trim()
         .split(/ {2,}/),
     ).toEqual(['ca-rbac-subresources', titleStart(getLab('ca-rbac-subresources')), 'exam', '6']);
+  });
+
+  it('the documentation is listed, searched and shown', () => {
+    expect(type('cka-lab docs')).toMatch(
+      /^kubectl\n( {2}\S+ +\S.*\n)+\nCluster Architecture, Installation & Configuration\n/,
+    );
+    expect(type('cka-lab docs rolebinding subjects').split('\n')[0]).toBe(pageTitle('rbac'));
+    expect(type('cka-lab docs sidecar')).toMatch(/^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\n$/i);
+    expect(type('cka-lab docs node')).toMatch(/^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\n$/);
+    expect(type('cka-lab docs zeppelin')).toBe(
+      'No page matches "zeppelin". Run `cka-lab docs` to list all pages.\n=> 1\n',
+    );
+    expect(JSON.parse(type('cka-lab docs --json rbac'))).toEqual([
+      expect.objectContaining({
+        id: 'rbac',
+        group: 'cluster-architecture',
+        text: expect.stringContaining('kind: RoleBinding'),
+      }),
+    ]);
   });
 });
 
@@ -251,6 +246,13 @@ it("the demo runs without a terminal or delays, and leaves the user's state unto
 });
 
 describe.skipIf(process.platform === 'win32')('shell', { tags: 'long' }, () => {
+  // A home without earlier attempts starts the lab with its first values.
+  beforeAll(() => {
+    rmSync(home, { recursive: true });
+    mkdirSync(home);
+    type('cka-lab start sn-clusterip-endpoints-file');
+  });
+
   it("provides kubectl, k and the lab's directory and name, and returns the shell's exit status", () => {
     const screen = type('cka-lab shell', {
       input:

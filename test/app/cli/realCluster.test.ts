@@ -61,14 +61,14 @@ describe.each([
 
   const start = 'start ca-rbac-sa-deployer --kubeconfig FILE';
 
-  it('creates no resources without confirmation', () => {
+  it('sets up, grades and removes a lab', () => {
+    // Creates no resources without confirmation.
     expect(type(start)).toBe(
       `${question}cka-lab: No resources were created. Use --yes to confirm when not running interactively.\n=> 1\n`,
     );
     expect(other.kubectl('get namespaces -o name')).not.toContain('shipyard');
-  });
 
-  it('sets up the lab on the cluster and explains how to work on it', () => {
+    // Sets up the lab on the cluster and explains how to work on it.
     const screen = type(`${start} --yes`);
     expect(screen.slice(0, question.length)).toBe(question);
     expect(screen.slice(screen.indexOf('Working directory'))).toBe(`Working directory: ~/work/real/ca-rbac-sa-deployer
@@ -79,9 +79,8 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
     expect(type(start)).toBe(
       'Checking which resources the lab would create...\n\ncka-lab: The lab ca-rbac-sa-deployer is in progress on a real cluster. Run `cka-lab stop` to stop it and delete its resources.\n=> 1\n',
     );
-  });
 
-  it('grades the lab on the cluster', () => {
+    // Grades the lab on the cluster.
     expect(type('check')).toContain('\n0 of 100 points (time 0:00, target 4:00)\n');
     other.kubectl('create serviceaccount crane-bot -n shipyard');
     other.kubectl('create clusterrole workload-creator --verb=create --resource=deployments,statefulsets,daemonsets');
@@ -89,9 +88,8 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
       'create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
     expect(type('check --kubeconfig FILE')).toBe(solvedScreen(lab));
-  });
 
-  it("reports an unreachable or untrusted server with kubectl's messages and keeps the lab open", () => {
+    // Reports an unreachable or untrusted server with kubectl's messages and keeps the lab open.
     const file = join(home, 'config');
     const written = (cluster: string): string => {
       writeFileSync(
@@ -110,9 +108,8 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
     expect(type('stop --kubeconfig FILE', written(`server: "${server}", proxy-url: "ftp://127.0.0.1"`))).toBe(
       'cka-lab: invalid proxy address: unsupported scheme "ftp", must be http, https, or socks5\n=> 1\n',
     );
-  });
 
-  it('authenticates with an exec credential plugin, as cloud providers do', () => {
+    // Authenticates with an exec credential plugin, as cloud providers do.
     const said = {
       apiVersion: 'client.authentication.k8s.io/v1',
       kind: 'ExecCredential',
@@ -124,8 +121,6 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
       args: ['-e', `console.log(${JSON.stringify(JSON.stringify(said))})`],
       interactiveMode: 'Never',
     };
-    const file = join(home, 'config');
-    const [server] = /https:\S+\d/.exec(readFileSync(other.kubeconfig, 'utf8')) ?? [];
     const config = {
       kind: 'Config',
       'current-context': 'a',
@@ -137,9 +132,8 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
     expect(type('check --kubeconfig FILE', file)).toBe(
       'cka-lab: Error from server (Forbidden): namespaces "kube-system" is forbidden: User "system:serviceaccount:default:default" cannot get resource "namespaces" in API group "" in the namespace "kube-system"\n=> 1\n',
     );
-  });
 
-  it("deletes the lab's resources and keeps those that the user created", () => {
+    // Deletes the lab's resources and keeps those that the user created.
     expect(type('stop')).toBe(
       'Deleting Namespace shipyard...\nStopped ca-rbac-sa-deployer and deleted the resources that it created.\nThese resources were not deleted because the lab did not create them: ClusterRole workload-creator.\n',
     );

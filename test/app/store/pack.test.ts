@@ -4,12 +4,13 @@ import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { decodeDelta, encodeDelta } from '#app/store/jsonDelta.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 
 it('a cluster is unchanged by packing and unpacking', () => {
-  const cluster = new Cluster(Cluster.create({ profile: 'plain', now: createdAt }));
+  const cluster = new Cluster(Cluster.create({ profile: 'plain', release: currentRelease, now: createdAt }));
   cluster.client('test', admin).create('configmaps', {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -28,7 +29,9 @@ it('a cluster is unchanged by packing and unpacking', () => {
 });
 
 it('unchanged values keep their lines, and changed ones get new lines', () => {
-  const cluster = new Cluster(unpackCluster(packCluster(Cluster.create({ profile: 'plain', now: createdAt }))));
+  const cluster = new Cluster(
+    unpackCluster(packCluster(Cluster.create({ profile: 'plain', release: currentRelease, now: createdAt }))),
+  );
   const before = packCluster(cluster.state);
   expect(packCluster(cluster.state)).toEqual(before);
   cluster.state.base.files['/etc/motd'] = { text: 'hello\n', mode: 0o644, owner: 'root' };
@@ -42,7 +45,7 @@ it('unchanged values keep their lines, and changed ones get new lines', () => {
 });
 
 it('an old version of an object is stored as a difference, and survives the compaction of its successor', () => {
-  const cluster = new Cluster(Cluster.create({ profile: 'plain', now: createdAt }));
+  const cluster = new Cluster(Cluster.create({ profile: 'plain', release: currentRelease, now: createdAt }));
   const client = cluster.client('test', admin);
   client.create('configmaps', {
     metadata: { name: 'a', namespace: 'default' },
