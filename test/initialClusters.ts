@@ -5,7 +5,7 @@ import { threadId } from 'node:worker_threads';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { baselineRelease } from '#releases/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const clusterCache = new Map<string, ClusterState>();
 
@@ -29,13 +29,15 @@ function once(key: string, make: () => ClusterState): ClusterState {
 }
 
 /** Returns a settled cluster at the given time, which the caller may modify. */
-export const settledClusterState = (profile: ProfileName, now: string, release = baselineRelease): ClusterState =>
+export const settledClusterState = (profile: ProfileName, now: string, release = currentRelease): ClusterState =>
   once(`${profile} ${release.name} ${now}`, () => Cluster.settled({ profile, release, now: Date.parse(now) }));
 
 /** Returns a plain cluster whose components have just started, `age` milliseconds after its creation. */
 export const justStartedClusterState = (age = 5000): ClusterState =>
   once(`young ${age}`, () => {
-    const cluster = new Cluster(Cluster.create({ profile: 'plain', now: Date.parse('2026-11-21T00:00:00Z') }));
+    const cluster = new Cluster(
+      Cluster.create({ profile: 'plain', release: currentRelease, now: Date.parse('2026-11-21T00:00:00Z') }),
+    );
     cluster.advance(cluster.now + age);
     return cluster.state;
   });

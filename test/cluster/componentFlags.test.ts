@@ -29,7 +29,7 @@ it.each([
     'evictionHard',
     `printf 'evictionHard: {memory.available: 500Mi}\\n' >> ${config}; systemctl restart kubelet; sleep 5`,
     '.status.allocatable.memory} {.status.allocatable.ephemeral-storage',
-    '24171728Ki 264212084Ki',
+    '24171728Ki 270553174016',
   ],
   [
     'a configuration that it has not read yet',

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
+import { expectMasked } from '../masks.ts';
 
 const apiServerManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 const kubeletConfig = '/var/lib/kubelet/config.yaml';
@@ -171,8 +172,8 @@ it("image pulls use the node's resolver and firewall", async () => {
   const { run, on } = await createSession();
   await on('cp /etc/resolv.conf /root; echo nameserver 10.9.9.9 > /etc/resolv.conf');
   await run(`${runPod('elm', 'node01', '--image=httpd:2.4')}; sleep 30`);
-  expect(await run(lastWarning('elm'))).toMatchInlineSnapshot(`
-    "Failed to pull image "httpd:2.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/httpd:2.4": failed to resolve image: failed to do request: Head "https://registry-1.docker.io/v2/library/httpd/manifests/2.4": dial tcp: lookup registry-1.docker.io on 10.9.9.9:53: read udp 172.30.2.2:35240->10.9.9.9:53: i/o timeout
+  expectMasked(await run(lastWarning('elm'))).toMatchInlineSnapshot(`
+    "Failed to pull image "httpd:2.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/httpd:2.4": failed to resolve image: failed to do request: Head "https://registry-1.docker.io/v2/library/httpd/manifests/2.4": dial tcp: lookup registry-1.docker.io on 10.9.9.9:53: read udp 172.30.2.2:<port1>->10.9.9.9:53: i/o timeout
     "
   `);
   await on('cp /root/resolv.conf /etc; iptables -I OUTPUT -p tcp --dport 443 -j REJECT');
@@ -201,13 +202,13 @@ it('a memory threshold that is crossed evicts Pods and rejects BestEffort ones',
   const { run, on } = await createSession();
   await on(`echo "evictionHard: {memory.available: 99%}" >> ${kubeletConfig}; systemctl restart kubelet; sleep 60`);
   await run(`${runPod('elm', 'node01')}; sleep 5`);
-  expect(
+  expectMasked(
     await run(
       `${memoryPressure}; kubectl get pod oak elm -o jsonpath='{range .items[*]}{.status.message}{"\\n"}{end}'`,
     ),
   ).toMatchInlineSnapshot(`
     "KubeletHasInsufficientMemory
-    The node was low on resource: memory. Threshold quantity: 4081527522, available: 3494712Ki. Container oak was using 512Ki, request is 0, has larger consumption of memory. 
+    The node was low on resource: memory. Threshold quantity: 4081527522, available: <usage>. Container oak was using <usage>, request is 0, has larger consumption of memory. 
     Pod was rejected: The node had condition: [MemoryPressure]. 
     "
   `);
@@ -242,7 +243,7 @@ it('kube-proxy reports its mode, and writes Service chains only in iptables mode
   const inspect = 'curl -s localhost:10249/proxyMode; echo; iptables-save | grep -c "^:KUBE-SVC-NPX"';
   expect(await run(inspect)).toBe('iptables\n1\n');
   await run(
-    `kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: ""/mode: nftables/' | kubectl replace -f -`,
+    `kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: iptables/mode: nftables/' | kubectl replace -f -`,
   );
   expect(await run(`sleep 90; ${inspect}`)).toBe('iptables\n1\n');
   await run('kubectl -n kube-system rollout restart ds kube-proxy; sleep 90');

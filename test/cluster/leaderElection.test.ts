@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { bornOnce } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
+import { version } from '../versions.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 const leases =
@@ -94,8 +95,7 @@ it("a failed node's API server address remains until its lease expires", async (
 const restart = (name: string): string => `crictl stop $(crictl ps --name ${name} -q) > /dev/null`;
 
 it('the scheduler uses the certificate that it loaded until the certificate expires or the scheduler restarts', async () => {
-  const short =
-    'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.36.2\\ncertificateValidityPeriod: 5m0s\\n';
+  const short = `apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\ncertificateValidityPeriod: 5m0s\\n`;
   const refused =
     '"Failed to watch" err="failed to list *v1.PodDisruptionBudget: Unauthorized" logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:177" type="*v1.PodDisruptionBudget"';
   const phase = 'kubectl get pod late --no-headers -o custom-columns=:.status.phase';

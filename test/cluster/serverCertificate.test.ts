@@ -1,5 +1,6 @@
 // Tests kubectl's verification of the API server certificate: issuer, names and expiry.
 import { expect, it } from 'vitest';
+import { baselineRelease } from '#releases/index.ts';
 import { bornOnce } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 
@@ -53,8 +54,14 @@ it('a kubelet with an expired certificate does not start', async () => {
   );
 });
 
-it('--match-server-version', async () => {
+it('--match-server-version accepts a server of the same build', async () => {
   const user = new TerminalDriver(bornOnce('standard'));
+  expect(await user.type('kubectl get ns default -o name --match-server-version')).toMatch(/\nnamespace\/default\n$/);
+});
+
+it('--match-server-version rejects another build', async () => {
+  // In the recorded release, kubectl is two patch releases ahead of the server.
+  const user = new TerminalDriver(bornOnce('standard', baselineRelease));
   const output = await user.type('kubectl get ns --match-server-version');
   expect(output).toContain('\nerror: server version (&version.Info{Major:"1", Minor:"36", EmulationMajor:"1", ');
   expect(output).toContain('"}) differs from client version (version.Info{Major:"1", Minor:"36", EmulationMajor:"", ');

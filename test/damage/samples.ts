@@ -1,4 +1,5 @@
 // Valid configuration files that a new cluster does not have, for the tests that damage them.
+import { version } from '../versions.ts';
 
 export const encryptionConfig = `apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
@@ -71,7 +72,7 @@ spec:
 
 export const clusterConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
-kubernetesVersion: v1.36.2
+kubernetesVersion: v${version}
 certificateValidityPeriod: 8760h
 apiServer:
   certSANs: [api.example.com]
@@ -99,8 +100,8 @@ nodeRegistration:
 export const upgradeConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: UpgradeConfiguration
 apply:
-  kubernetesVersion: v1.36.2
+  kubernetesVersion: v${version}
   dryRun: true
 plan:
-  kubernetesVersion: v1.36.2
+  kubernetesVersion: v${version}
 `;

@@ -1,6 +1,7 @@
 // Every file and ConfigMap that a component or tool reads, and how a user finds out whether the reader accepts it.
 import type { DamageName, Format } from './damages.ts';
 import * as samples from './samples.ts';
+import { version } from '../versions.ts';
 
 interface ConfigMapKey {
   namespace: string;
@@ -264,7 +265,7 @@ const tool = (
 
 const configFile = '/root/kubeadm.yaml';
 const adminConf = '/etc/kubernetes/admin.conf';
-const upgradePlan = 'kubeadm upgrade plan v1.36.2';
+const upgradePlan = `kubeadm upgrade plan v${version}`;
 const etcdHealth = `etcdctl --cacert ${pki}/etcd/ca.crt --cert ${pki}/etcd/healthcheck-client.crt --key ${pki}/etcd/healthcheck-client.key endpoint health`;
 const joinDryRun =
   '$(kubeadm token create --print-join-command) --dry-run --ignore-preflight-errors=all --node-name=new';

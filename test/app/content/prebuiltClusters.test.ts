@@ -4,13 +4,14 @@ import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const built = Date.parse('2026-12-31T23:30:00Z');
 
 it.each(['2027-01-01T00:10:00Z', '2027-02-14T08:30:00Z'])(
   'a cluster built at the end of a year and started at %s',
   (startedAt) => {
-    const made = Cluster.settled({ profile: 'standard', now: built });
+    const made = Cluster.settled({ profile: 'standard', release: currentRelease, now: built });
     const state = unpackCluster(timeShiftSavedCluster(packCluster(made), made, Date.parse(startedAt)));
     const kubeletEntries = state.hosts.flatMap((host) => host.journal ?? []).filter(({ from }) => from === 'kubelet');
     expect(kubeletEntries.length).toBeGreaterThan(3);

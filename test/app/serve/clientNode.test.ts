@@ -14,6 +14,7 @@ import {
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
 import { podOf, TestApiServer } from './fixture.ts';
+import { version } from '../../versions.ts';
 
 let lab: TestApiServer;
 let config: KubeConfig;
@@ -54,7 +55,7 @@ it('creates, reads, patches, replaces, lists and deletes', async () => {
   ).toEqual({ z: '4' });
   await core.deleteNamespacedConfigMap({ name: 'a', namespace });
   await expect(core.readNamespacedConfigMap({ name: 'a', namespace })).rejects.toMatchObject({ code: 404 });
-  expect((await config.makeApiClient(VersionApi).getCode()).gitVersion).toBe('v1.36.2');
+  expect((await config.makeApiClient(VersionApi).getCode()).gitVersion).toBe(`v${version}`);
 });
 
 it('round-trips an object through create, read and replace', async () => {

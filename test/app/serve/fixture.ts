@@ -8,6 +8,7 @@ import { connect } from 'node:tls';
 import type { Json } from '#lib/json.ts';
 import { Cluster, type ClusterOptions } from '#cluster/index.ts';
 import { type ClusterLeaseHolder, buildLocalKubeconfig, type HttpsServerHandle, serveHttps } from '#app/serve/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 /** Returns an exclusive lease on a cluster whose clock follows the wall clock. */
 export function createClusterHolder(cluster: Cluster): ClusterLeaseHolder & { changed(): void } {
@@ -46,7 +47,7 @@ export class TestApiServer {
   ) {}
 
   static async start(profile: ClusterOptions['profile'] = 'plain'): Promise<TestApiServer> {
-    const cluster = new Cluster(Cluster.create({ profile, now: Date.now() }));
+    const cluster = new Cluster(Cluster.create({ profile, release: currentRelease, now: Date.now() }));
     cluster.advance(cluster.now + 5000);
     const holder = createClusterHolder(cluster);
     return new TestApiServer(

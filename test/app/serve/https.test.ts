@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
 import { podOf, TestApiServer } from './fixture.ts';
+import { version } from '../../versions.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {
@@ -222,7 +223,7 @@ describe('discovery', () => {
       text: '404 page not found\n',
     });
     expect((await lab.ask('GET', '/livez?verbose&exclude=etcd')).text).toContain('[+]etcd excluded: ok\n');
-    expect((await lab.ask('GET', '/version')).text).toContain('  "gitVersion": "v1.36.2",\n');
+    expect((await lab.ask('GET', '/version')).text).toContain(`  "gitVersion": "v${version}",\n`);
     expect((await lab.ask('GET', '/metrics')).text).toContain('\napiserver_storage_objects{resource="namespaces"} 4\n');
   });
 });

@@ -2,14 +2,18 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Cluster } from '#cluster/index.ts';
 import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { openLab } from '#app/cluster/index.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'desk-'));
-const home = join(root, 'lab');
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+let root: string;
+let home: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'session-store-'));
+  home = join(root, 'lab');
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 /** Opens the store as a new process would. */
 const opened = () => createDiskSessionStore(home, openLab(home, 'plain'));
@@ -60,6 +64,7 @@ it('a crash while opening a lab leaves no lab open, and later changes are kept',
 });
 
 it('a failed lab setup leaves all state unchanged, including the previous lab', () => {
+  make('before');
   const fails = () => {
     throw new Error('the disk is full');
   };
@@ -72,6 +77,7 @@ it('a failed lab setup leaves all state unchanged, including the previous lab', 
 });
 
 it('a lab corrupted right after it starts recovers to its initial state, not to the sandbox', () => {
+  make('before');
   const state = opened().createCluster('plain');
   opened().enter(() => state);
   const file = join(home, 'cluster.json');
@@ -80,6 +86,8 @@ it('a lab corrupted right after it starts recovers to its initial state, not to 
 });
 
 it('exits a lab that has no progress record, and stays in one that has', () => {
+  make('before');
+  opened().enter(opened().createCluster('plain'));
   opened().changeProgress((draft) => {
     draft.opened = { lab: 'some', hints: 0, before: {} as never };
   });
@@ -88,7 +96,7 @@ it('exits a lab that has no progress record, and stays in one that has', () => {
   expect(made()).toEqual([]);
   rmSync(join(home, 'progress'), { recursive: true });
   come();
-  expect(made()).toEqual(['after', 'before']);
+  expect(made()).toEqual(['before']);
 });
 
 it('reads progress once for all readers until it changes', () => {
@@ -103,6 +111,7 @@ it('reads progress once for all readers until it changes', () => {
 });
 
 it('rewrites a kubeconfig emptied by a power failure, and removes leftover drafts', () => {
+  make('before');
   const kubeconfig = join(home, 'kubeconfig');
   // No process has a PID this high.
   writeFileSync(`${kubeconfig}.99999999.draft`, 'apiVersion');
@@ -116,6 +125,7 @@ it('rewrites a kubeconfig emptied by a power failure, and removes leftover draft
 });
 
 it('keeps a corrupted sandbox for recovery and replaces it with a new one', () => {
+  make('before');
   opened().enter(opened().createCluster('plain'));
   writeFileSync(join(home, 'aside', 'cluster.json'), 'nonsense');
   opened().leave();

@@ -11,6 +11,7 @@ import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
+import { maskDiagram } from '../../masks.ts';
 
 const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {
   const type: AppClusterObserver['type'] = (lines) => {
@@ -36,7 +37,7 @@ it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'lon
   const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
   app.app.navigate('parts');
   await app.type(...Array<string>(9).fill(keys.left));
-  expect(app.frame()).toMatchSnapshot();
+  expect(maskDiagram(app.frame())).toMatchSnapshot();
   expect(app.frame().split('\n')).toHaveLength(rows);
   await app.type('\r');
   expect(app.frame()).toContain(' + spec.nodeName: node02\n');
@@ -48,9 +49,9 @@ it.each(sizes)('shows the sandbox and the tutorial at %dx%d', { tags: 'long' }, 
   pass(10);
   const app = openTestApp(columns, rows, { observeCluster: observerFactory(cluster) });
   await app.type('s');
-  expect(app.frame()).toMatchSnapshot('sandbox');
+  expect(maskDiagram(app.frame())).toMatchSnapshot('sandbox');
   await app.type(`${keys.menu}u`);
-  expect(app.frame()).toMatchSnapshot('tutorial');
+  expect(maskDiagram(app.frame())).toMatchSnapshot('tutorial');
 });
 
 it('stops a component as an administrator would, shows pending work, and restarts it', { tags: 'long' }, async () => {
@@ -62,13 +63,13 @@ it('stops a component as an administrator would, shows pending work, and restart
   expect(type('create deployment hello --image=nginx --replicas=2')).toBe('deployment.apps/hello created\n');
   pass(30);
   await app.type('l', '\t', '\t', '\x1b[Z');
-  expect(app.frame()).toMatchSnapshot();
+  expect(maskDiagram(app.frame())).toMatchSnapshot();
   await app.type('s');
   expect(app.frame()).toContain(
     'Ran on controlplane: mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/\n',
   );
   pass(30);
-  expect(type('get pods')).toMatch(/(hello-7df5d97f8d-\w+ +1\/1 +Running .*\n){2}/);
+  expect(type('get pods')).toMatch(/(hello-\w+-\w+ +1\/1 +Running .*\n){2}/);
 });
 
 it("shows a request's client, Service, rule and target, and the NetworkPolicy that blocks it", async () => {
@@ -84,13 +85,13 @@ it("shows a request's client, Service, rule and target, and the NetworkPolicy th
   expect(app.frame()).toContain('No requests since you opened this view.');
   expect(type('exec client -- curl -sI web')).toContain('HTTP/1.1 200 OK');
   await app.type('l');
-  expect(app.frame()).toMatchSnapshot('answered');
+  expect(maskDiagram(app.frame())).toMatchSnapshot('answered');
   apply(
     'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed}\nspec: {podSelector: {matchLabels: {app: web}}}\n',
   );
   expect(type('exec client -- curl -s -m 3 web')).toContain('exit code 28');
   await app.type('l');
-  expect(app.frame()).toMatchSnapshot('stopped by a policy');
+  expect(maskDiagram(app.frame())).toMatchSnapshot('stopped by a policy');
 });
 
 it.each(['en', 'ko'])('fits in every size, and says the same without colours (%s)', (language) => {

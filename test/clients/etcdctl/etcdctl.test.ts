@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { etcdVersion, etcdStorageVersion } from '../../versions.ts';
 
 const pki = '/etc/kubernetes/pki/etcd';
 const login = [
@@ -54,8 +55,7 @@ it('reads, writes, compares and watches keys', async () => {
 });
 
 it('reports errors as the real client does', async () => {
-  const failed =
-    '{"level":"warn","ts":"(now)","logger":"etcd-client","caller":"v3@v3.6.8/retry_interceptor.go:65","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0x/';
+  const failed = `{"level":"warn","ts":"(now)","logger":"etcd-client","caller":"v3@v${etcdVersion}/retry_interceptor.go:65","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0x/`;
   const late =
     'attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \\"';
   await expectScreens(
@@ -87,9 +87,9 @@ it('matches commands by prefix and prints usage', async () => {
     ],
     [
       'etcdctl help role | head -n 5',
-      'NAME:\n  role - Role related commands\n\nUSAGE:\n  etcdctl role <subcommand> [flags]\n',
+      'Role related commands. Use `etcdctl role --help` to see subcommands\n\nUsage:\n  etcdctl role [command]\n\n',
     ],
-    ['etcdctl help nothing 2>&1 | head -n 2', 'Unknown help topic [`nothing`]\nNAME:\n'],
+    ['etcdctl help nothing 2>&1 | head -n 2', 'Unknown help topic [`nothing`]\nUsage:\n'],
     [
       'etcdutl version --write_out json',
       `Error: unknown flag: --write_out
@@ -115,9 +115,9 @@ it('restores the state saved in a snapshot', async () => {
     user,
     [
       'kubectl create cm kept; etcdctl snapshot save /opt/a.db 2> /dev/null',
-      'configmap/kept created\nSnapshot saved at /opt/a.db\nServer version 3.6.0\n',
+      `configmap/kept created\nSnapshot saved at /opt/a.db\nServer version ${etcdStorageVersion}\n`,
     ],
-    ['cp /opt/a.db b.db; cmp b.db /opt/a.db; etcdutl snapshot status b.db | cut -d, -f5', ' 3.6.0\n'],
+    ['cp /opt/a.db b.db; cmp b.db /opt/a.db; etcdutl snapshot status b.db | cut -d, -f5', ` ${etcdStorageVersion}\n`],
   );
   expect(sizeOf(user) - before).toBeLessThan(8_000);
   await expectScreens(user, [

@@ -10,6 +10,7 @@ import { type KubectlEnvironment, run as kubectl } from '#clients/kubectl/index.
 import { runToCompletion } from '#practice/session/scripts/driver.ts';
 import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
 import { adminKubeconfig } from '#app/cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const programs = { helm, kubectl };
@@ -57,6 +58,7 @@ export class HelmTestSession {
       cwd: this.home,
       home: this.home,
       user: 'ada',
+      version: currentRelease.kubectlBuild.gitVersion,
       terminal: false,
       connect: () => this.cluster.transport,
       fetch: download,

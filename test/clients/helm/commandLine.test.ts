@@ -4,13 +4,16 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import facts from '#clients/helm/helm.json' with { type: 'json' };
 import { HelmTestSession } from './clusterSession.ts';
+import { helmShortVersion, helmBuild } from '../../versions.ts';
 
 const helmSession = new HelmTestSession();
 afterAll(() => helmSession.leave());
 
 it('prints its version', () => {
-  expect(helmSession.type('helm version --short')).toBe('v4.2.3+g43e8b7f\n');
-  expect(helmSession.type("helm version --template '{{ .Version }} {{ .GoVersion }}'")).toBe('v4.2.3 go1.26.5');
+  expect(helmSession.type('helm version --short')).toBe(`${helmShortVersion}\n`);
+  expect(helmSession.type("helm version --template '{{ .Version }} {{ .GoVersion }}'")).toBe(
+    `${helmBuild.Version} ${helmBuild.GoVersion}`,
+  );
 });
 
 it('reports usage errors', () => {

@@ -21,7 +21,8 @@ describe('a release', () => {
 
   const rack = (): string => helmSession.type("kubectl get cm paper-rack -o jsonpath='{.data.papers} {.data.owner}'");
 
-  it('keeps earlier values on upgrade only with --reuse-values', () => {
+  it('is upgraded, rolled back, stored and uninstalled', () => {
+    // Keeps earlier values on upgrade only with --reuse-values.
     expect(helmSession.type('helm install paper kiosk --set papers=5')).toBe(
       'NAME: paper\nLAST DEPLOYED: Sat Nov 21 01:00:00 2026\nNAMESPACE: default\nSTATUS: deployed\nREVISION: 1\nDESCRIPTION: Install complete\nTEST SUITE: None\n',
     );
@@ -30,9 +31,8 @@ describe('a release', () => {
     helmSession.type('helm upgrade paper kiosk --reuse-values --set papers=8');
     expect(rack()).toBe('8 bob');
     expect(helmSession.type('helm get values paper --revision 1')).toBe('USER-SUPPLIED VALUES:\npapers: 5\n');
-  });
 
-  it('rolls back as a new revision', () => {
+    // Rolls back as a new revision.
     expect(helmSession.type('helm rollback paper 1')).toBe('Rollback was a success! Happy Helming!\n');
     expect(rack()).toBe('5 ada');
     expect(helmSession.type('helm history paper --max 2')).toBe(
@@ -42,9 +42,8 @@ describe('a release', () => {
         '4       \tSat Nov 21 01:00:00 2026\tdeployed  \tkiosk-1.2.0\t7          \tRollback to 1   \n',
       ].join(''),
     );
-  });
 
-  it("is stored in a Secret in helm's standard format", () => {
+    // Is stored in a Secret in helm's standard format.
     const text = helmSession.type("kubectl get secret sh.helm.release.v1.paper.v4 -o jsonpath='{.data.release}'");
     const release = JSON.parse(gunzipSync(Buffer.from(Buffer.from(text, 'base64').toString(), 'base64')).toString());
     expect(Object.keys(release)).toEqual([
@@ -66,9 +65,8 @@ describe('a release', () => {
       ['templates/rack.yaml', chart['kiosk/templates/rack.yaml']],
       ['templates/till.yaml', chart['kiosk/templates/till.yaml']],
     ]);
-  });
 
-  it('leaves resources with the keep policy on uninstall', () => {
+    // Leaves resources with the keep policy on uninstall.
     helmSession.type('helm upgrade paper kiosk --set till=true');
     expect(helmSession.type('helm uninstall paper --keep-history')).toBe(
       'These resources were kept due to the resource policy:\n[ConfigMap] paper-till\n\nrelease "paper" uninstalled\n',

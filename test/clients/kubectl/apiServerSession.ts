@@ -4,7 +4,7 @@ import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Etcd, emptyEtcd } from '#kubernetes/etcd/index.ts';
 import { run } from '#clients/kubectl/index.ts';
 import type { Wait } from '#lib/sim/index.ts';
-import { baselineRelease } from '#releases/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const kubeconfig = `apiVersion: v1
 kind: Config
@@ -39,8 +39,8 @@ export function createKubectlHarness(
     seed: 'test',
     now: () => lab.now,
     flags: () => ({
-      version: baselineRelease.build.gitVersion,
-      release: baselineRelease,
+      version: currentRelease.build.gitVersion,
+      release: currentRelease,
       authorizationModes: ['AlwaysAllow'],
       admission: { enabled: [], disabled: [] },
       serviceCIDR: '10.96.0.0/12',
@@ -110,6 +110,7 @@ export function createKubectlHarness(
       cwd: '/',
       home: '/',
       user: 'test',
+      version: currentRelease.kubectlBuild.gitVersion,
       terminal: false,
       connect: () => transport,
       now: () => lab.now,

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import recorded from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
+import { baselineRelease } from '#releases/index.ts';
 import { createOfflineKubectl } from './offline.ts';
 
 interface Flag {
@@ -10,6 +11,9 @@ interface Flag {
   default: string;
 }
 
+/** The flags were recorded from this release. */
+const createRecordedKubectl = () => createOfflineKubectl({}, {}, false, baselineRelease);
+
 const line = ({ name, short, default: text }: Flag): string => `    ${short ? `-${short}, ` : ''}--${name}=${text}:`;
 const flagLines = (text: string): string[] => text.split('\n').filter((each) => each.startsWith('    -'));
 const commands = Object.entries<{ usage: string[]; aliases?: string[]; subcommands?: string[]; flags?: Flag[] }>(
@@ -17,19 +21,19 @@ const commands = Object.entries<{ usage: string[]; aliases?: string[]; subcomman
 );
 
 test.each(commands)('kubectl %s', (command, { usage, aliases, subcommands, flags }) => {
-  const text = createOfflineKubectl().type(`${command} --help`);
+  const text = createRecordedKubectl().type(`${command} --help`);
   expect(flagLines(text)).toEqual((flags ?? []).map(line));
   expect(text).toContain(`Usage:\n  ${usage[0]}\n`);
   if (aliases) expect(text).toContain(`Aliases:\n${aliases.join(', ')}\n`);
   // Commands that only group subcommands usually have no examples.
   if (!subcommands) expect(text).toMatch(/\nExamples:\n {2}# /);
   for (const subcommand of subcommands ?? []) expect(text).toMatch(new RegExp(`^  ${subcommand} +\\S`, 'm'));
-  expect(createOfflineKubectl().type(`help ${command}`)).toBe(text);
+  expect(createRecordedKubectl().type(`help ${command}`)).toBe(text);
   expect(text).not.toContain('=> ');
 });
 
 test('examples follow the aliases, each preceded by a comment', () => {
-  expect(createOfflineKubectl().type('create service clusterip --help').split('\n').slice(0, 9)).toEqual([
+  expect(createRecordedKubectl().type('create service clusterip --help').split('\n').slice(0, 9)).toEqual([
     'Create a ClusterIP Service.',
     '',
     'Examples:',
@@ -40,20 +44,20 @@ test('examples follow the aliases, each preceded by a comment', () => {
     '  kubectl create service clusterip site --clusterip=None',
     '',
   ]);
-  expect(createOfflineKubectl().type('create ingress --help')).toMatch(
+  expect(createRecordedKubectl().type('create ingress --help')).toMatch(
     /Aliases:\ningress, ing\n\nExamples:\n {2}# .*\n {2}kubectl create ingress .*\n {2}\n/,
   );
 });
 
 test('kubectl options lists the global flags', () => {
-  expect(flagLines(createOfflineKubectl().type('options'))).toEqual(
+  expect(flagLines(createRecordedKubectl().type('options'))).toEqual(
     facts.globals.map((flag) => line(flag).replace('$HOME', '/home/me')),
   );
 });
 
 test('every flag has a description', () => {
   const bare = commands.flatMap(([command]) =>
-    /:\n\t\n/.test(createOfflineKubectl().type(`${command} --help`)) ? [command] : [],
+    /:\n\t\n/.test(createRecordedKubectl().type(`${command} --help`)) ? [command] : [],
   );
   expect(bare).toEqual([]);
 });

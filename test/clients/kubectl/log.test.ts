@@ -1,6 +1,7 @@
 // Tests the request and response logging of -v at each level.
 import { expect, test } from 'vitest';
 import { createKubectlHarness } from './apiServerSession.ts';
+import { kubectlVersion } from '../../versions.ts';
 
 const lab = createKubectlHarness('2026-11-21T06:50:00Z');
 const accept =
@@ -49,7 +50,7 @@ test("level 7 logs headers, level 8 logs bodies, and failures show the server's 
 2> 	Accept: application/json
 2> 	Authorization: Bearer <masked>
 2> 	Content-Type: application/json
-2> 	User-Agent: kubectl/v1.36.4 (linux/amd64) kubernetes/<commit>
+2> 	User-Agent: kubectl/${kubectlVersion} (linux/amd64) kubernetes/<commit>
 2>  >
 2> round_trippers.go:632] "Response" status="404 Not Found" headers=<
 `);
@@ -62,7 +63,7 @@ test("level 7 logs headers, level 8 logs bodies, and failures show the server's 
 
 test('level 9 logs the equivalent curl command', () => {
   expect(log('get pod x -v=9')).toContain(`"Request" curlCommand=<
-2> 	curl -v -XGET  -H "Accept: ${accept}" -H "Authorization: Bearer <masked>" -H "User-Agent: kubectl/v1.36.4 (linux/amd64) kubernetes/<commit>" 'https://lab:6443/api/v1/namespaces/default/pods/x'
+2> 	curl -v -XGET  -H "Accept: ${accept}" -H "Authorization: Bearer <masked>" -H "User-Agent: kubectl/${kubectlVersion} (linux/amd64) kubernetes/<commit>" 'https://lab:6443/api/v1/namespaces/default/pods/x'
 2>  >
 `);
 });

@@ -1,6 +1,7 @@
 // Test helper that runs kubectl with in-memory files and no server, for tests of flags, arguments and kubeconfigs.
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
 import { join, toSlashes } from '#clients/kubectl/kubeconfig/paths.ts';
+import { currentRelease } from '#releases/index.ts';
 
 export interface OfflineKubectl {
   files: Record<string, string>;
@@ -22,6 +23,7 @@ export function createOfflineKubectl(
   files: Record<string, string> = {},
   env: Readonly<Record<string, string>> = {},
   windows = false,
+  release = currentRelease,
 ): OfflineKubectl {
   let screen = '';
   const home = windows ? 'C:/Users/me' : '/home/me';
@@ -71,6 +73,7 @@ export function createOfflineKubectl(
     home,
     windows,
     user: 'me',
+    version: release.kubectlBuild.gitVersion,
     terminal: false,
     connect: () => undefined,
     now: () => 0,

@@ -1,10 +1,13 @@
 // Tests the Gateway API CRDs on a kubeadm cluster.
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('has the standard channel kinds and no controller for them', async () => {
-  const user = new TerminalDriver(Cluster.settled({ profile: 'gateway', now: Date.parse('2026-03-02T10:00:00Z') }));
+  const user = new TerminalDriver(
+    Cluster.settled({ profile: 'gateway', release: currentRelease, now: Date.parse('2026-03-02T10:00:00Z') }),
+  );
   expect(await user.type('kubectl api-resources --api-group=gateway.networking.k8s.io')).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl api-resources --api-group=gateway.networking.k8s.io
     NAME                 SHORTNAMES   APIVERSION                     NAMESPACED   KIND

@@ -2,6 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { version } from '../../versions.ts';
 
 let user: TerminalDriver;
 
@@ -10,30 +11,30 @@ beforeAll(() => {
 });
 
 it('has one control plane node, two workers, and only objects created by kubeadm', async () => {
-  expect(await user.type('kubectl get nodes -o wide | cut -c 1-160')).toMatchInlineSnapshot(`
-    "candidate@base:~$ kubectl get nodes -o wide | cut -c 1-160
-    NAME           STATUS   ROLES           AGE   VERSION   INTERNAL-IP   EXTERNAL-IP   OS-IMAGE                         KERNEL-VERSION     CONTAINER-RUNTIME
-    controlplane   Ready    control-plane   75m   v1.36.2   172.30.1.2    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
-    node01         Ready    <none>          75m   v1.36.2   172.30.2.2    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
-    node02         Ready    <none>          75m   v1.36.2   172.30.2.3    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
-    "
-  `);
+  expect(
+    await user.type('kubectl get nodes -o wide | cut -c 1-160'),
+  ).toBe(`candidate@base:~$ kubectl get nodes -o wide | cut -c 1-160
+NAME           STATUS   ROLES           AGE   VERSION   INTERNAL-IP   EXTERNAL-IP   OS-IMAGE                         KERNEL-VERSION     CONTAINER-RUNTIME
+controlplane   Ready    control-plane   75m   v${version}   172.30.1.2    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
+node01         Ready    <none>          75m   v${version}   172.30.2.2    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
+node02         Ready    <none>          75m   v${version}   172.30.2.3    <none>        Debian GNU/Linux 12 (bookworm)   6.18.44-fc-v3296   containerd://2.2.0
+`);
   expect(
     await user.type(
-      "kubectl get pods -A -o custom-columns='NAME:.metadata.name,NODE:.spec.nodeName,IP:.status.podIP' | sed 's/-[^- ]*-[^- ]\\{5\\} /-... /'",
+      "kubectl get pods -A --sort-by=.status.podIP -o custom-columns='NAME:.metadata.name,NODE:.spec.nodeName,IP:.status.podIP' | sed 's/-[^- ]*-[^- ]\\{5\\} /-... /'",
     ),
   ).toMatchInlineSnapshot(`
-    "candidate@base:~$ kubectl get pods -A -o custom-columns='NAME:.metadata.name,NODE:.spec.nodeName,IP:.status.podIP' | sed 's/-[^- ]*-[^- ]\\{5\\} /-... /'
+    "candidate@base:~$ kubectl get pods -A --sort-by=.status.podIP -o custom-columns='NAME:.metadata.name,NODE:.spec.nodeName,IP:.status.podIP' | sed 's/-[^- ]*-[^- ]\\{5\\} /-... /'
     NAME                                   NODE           IP
     coredns-...               controlplane   10.244.0.2
     coredns-...               controlplane   10.244.0.3
     etcd-controlplane                      controlplane   172.30.1.2
     kube-apiserver-controlplane            controlplane   172.30.1.2
     kube-controller-manager-controlplane   controlplane   172.30.1.2
-    kube-...                       node01         172.30.2.2
     kube-...                       controlplane   172.30.1.2
-    kube-...                       node02         172.30.2.3
     kube-scheduler-controlplane            controlplane   172.30.1.2
+    kube-...                       node01         172.30.2.2
+    kube-...                       node02         172.30.2.3
     "
   `);
   expect(

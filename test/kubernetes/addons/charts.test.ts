@@ -8,7 +8,7 @@ import { lookUpImage } from '#node/containers/index.ts';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
 import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
 import { renderChart } from '#clients/helm/engine/render.ts';
-import { baselineRelease } from '#releases/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const sources = new Set([...Object.values(repositories), ...Object.values(registries)].flat());
 const release = { name: 'shop', namespace: 'default', revision: 1, isInstall: true, isUpgrade: false };
@@ -24,7 +24,7 @@ it.each(
   const { manifests } = renderChart(
     chart,
     {},
-    { release, capabilities: defaultCapabilitiesOf(baselineRelease), log: () => {}, now: () => 0 },
+    { release, capabilities: defaultCapabilitiesOf(currentRelease), log: () => {}, now: () => 0 },
   );
   const images = manifests.flatMap(({ text }) =>
     [...text.matchAll(/^ +image: "?([^"\n]+)"?$/gm)].map(([, image]) => image as string),

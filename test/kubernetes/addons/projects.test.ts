@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { settledClusterState } from '../../initialClusters.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { helmShortVersion, helmBuild } from '../../versions.ts';
 
 const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 
@@ -35,20 +36,18 @@ it("runs Helm's installer", async () => {
       'which helm; helm version --short',
       'curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
     ]),
-  ).toMatchInlineSnapshot(`
-    "candidate@base:~$ curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-3 | bash
-    Downloading https://get.helm.sh/helm-v3.20.0-linux-amd64.tar.gz
-    cka-lab: Helm v3.20.0 is not simulated. This is a limit of the lab. The archive contains v4.2.3.
-    Verifying checksum... Done.
-    Preparing to install helm into /usr/local/bin
-    helm installed into /usr/local/bin/helm
-    candidate@base:~$ which helm; helm version --short
-    /usr/local/bin/helm
-    v4.2.3+g43e8b7f
-    candidate@base:~$ curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash
-    Helm v4.2.3 is already latest
-    "
-  `);
+  ).toBe(`candidate@base:~$ curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-3 | bash
+Downloading https://get.helm.sh/helm-v3.20.0-linux-amd64.tar.gz
+cka-lab: Helm v3.20.0 is not simulated. This is a limit of the lab. The archive contains ${helmBuild.Version}.
+Verifying checksum... Done.
+Preparing to install helm into /usr/local/bin
+helm installed into /usr/local/bin/helm
+candidate@base:~$ which helm; helm version --short
+/usr/local/bin/helm
+${helmShortVersion}
+candidate@base:~$ curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash
+Helm ${helmBuild.Version} is already latest
+`);
 });
 
 it("follows Helm's introductory pages", async () => {

@@ -1,13 +1,14 @@
 // Tests that kubectl, curl and wget can all fetch published manifests from their well-known URLs.
 import { beforeAll, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const now = Date.parse('2026-12-02T10:00:00Z');
 let typist: TerminalDriver;
 
 beforeAll(() => {
-  typist = new TerminalDriver(Cluster.create({ profile: 'kubeadm', now }));
+  typist = new TerminalDriver(Cluster.create({ profile: 'kubeadm', release: currentRelease, now }));
 });
 
 it('applies the manifest that the documentation names', async () => {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { download } from '#kubernetes/addons/published.ts';
+import { currentRelease } from '#releases/index.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const urlOf = (ref: string, file = 'vpa-v1-crd-gen.yaml'): string =>
@@ -11,7 +12,9 @@ const createVpa = (mode: string): string =>
   `echo '{apiVersion: autoscaling.k8s.io/v1, kind: VerticalPodAutoscaler, metadata: {name: web}, spec: {targetRef: {kind: Deployment, name: web}, updatePolicy: {updateMode: ${mode}}}}' | kubectl create -f -`;
 
 it('installs the CRDs with their schema and printer columns', async () => {
-  const typist = new TerminalDriver(Cluster.create({ profile: 'plain', now: Date.parse('2026-12-02T10:00:00Z') }));
+  const typist = new TerminalDriver(
+    Cluster.create({ profile: 'plain', release: currentRelease, now: Date.parse('2026-12-02T10:00:00Z') }),
+  );
   expect(
     await typist.session([
       `kubectl apply -f ${urlOf('master')}`,

@@ -63,12 +63,12 @@ describe('the API server started with', () => {
         metadata: { name: 's' },
         spec,
       }).spec;
-    const off = create(new ApiServerFixture(standard));
+    const off = create(startWithFlags(['--feature-gates=MaxUnavailableStatefulSet=false']));
     expect([off.updateStrategy, off.template.spec.containers[0].lifecycle]).toEqual([
       { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
       undefined,
     ]);
-    const on = create(startWithFlags(['--feature-gates=MaxUnavailableStatefulSet=true,ContainerStopSignals=true']));
+    const on = create(startWithFlags(['--feature-gates=ContainerStopSignals=true']));
     expect([on.updateStrategy.rollingUpdate.maxUnavailable, on.template.spec.containers[0].lifecycle]).toEqual([
       3,
       { stopSignal: 'SIGUSR1' },

@@ -3,8 +3,11 @@ import { expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
-const cluster = new Cluster(Cluster.create({ profile: 'standard', now: Date.parse('2026-11-21T00:00:00Z') }));
+const cluster = new Cluster(
+  Cluster.create({ profile: 'standard', release: currentRelease, now: Date.parse('2026-11-21T00:00:00Z') }),
+);
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };
 const group = '/apis/metrics.k8s.io/v1beta1';
 
@@ -27,7 +30,8 @@ function sendRequest(
 const available = (): Json =>
   sendRequest('/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io').body.status.conditions[0];
 
-test('metrics are available only while metrics-server is ready', () => {
+test('the metrics API follows metrics-server as it starts, stops and returns', () => {
+  // Metrics are available only while metrics-server is ready.
   cluster.advance(cluster.now + 5000);
   expect(available()).toMatchObject({ status: 'False', reason: 'MissingEndpoints' });
   expect(sendRequest(`${group}/namespaces/kube-system/pods/x`)).toMatchObject({
@@ -62,9 +66,8 @@ test('metrics are available only while metrics-server is ready', () => {
   );
   cluster.advance(cluster.now + 60_000);
   expect(sendRequest(`${group}/nodes`).code).toBe(503);
-});
 
-test('a Namespace stays Terminating while an aggregated API server is unavailable', () => {
+  // A Namespace stays Terminating while an aggregated API server is unavailable.
   const namespace = '/api/v1/namespaces/going';
   sendRequest('/api/v1/namespaces', 'POST', {}, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'going' } });
   sendRequest(namespace, 'DELETE');
@@ -93,9 +96,8 @@ test('a Namespace stays Terminating while an aggregated API server is unavailabl
   );
   cluster.advance(cluster.now + 120_000);
   expect(sendRequest(namespace).code).toBe(404);
-});
 
-test('Pod metrics appear a few scrapes after startup, and repeated requests return the same values', () => {
+  // Pod metrics appear a few scrapes after startup, and repeated requests return the same values.
   sendRequest(
     '/apis/apps/v1/namespaces/kube-system/deployments/metrics-server/scale',
     'PATCH',

@@ -10,8 +10,13 @@ import {
   validateKubeletServingCsr,
 } from '#kubernetes/controllers/certificates/validation.ts';
 import rsaKeys from '#cluster/profiles/facts/keys.json' with { type: 'json' };
+import { currentRelease } from '#releases/index.ts';
 
-const initialState = Cluster.create({ profile: 'plain', now: Date.parse('2026-11-21T00:00:00Z') });
+const initialState = Cluster.create({
+  profile: 'plain',
+  release: currentRelease,
+  now: Date.parse('2026-11-21T00:00:00Z'),
+});
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };
 const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const keys = rsaKeyPair(rsaKeys['front-proxy-client']);

@@ -3,13 +3,14 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Json } from '#lib/json.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-11-21T00:00:00Z');
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 let initialState: ClusterState;
 
 beforeAll(() => {
-  initialState = Cluster.create({ profile: 'plain', now: createdAt });
+  initialState = Cluster.create({ profile: 'plain', release: currentRelease, now: createdAt });
   new Cluster(initialState).advance(createdAt + 3_600_000);
 });
 

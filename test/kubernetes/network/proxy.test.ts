@@ -65,7 +65,9 @@ test('on a node without kube-proxy, new Services are unreachable and old ones ke
 
 test('kube-proxy logs an invalid configuration and exits', () => {
   const { data } = JSON.parse(type('-n kube-system get configmap kube-proxy -o json'));
-  const patch = JSON.stringify({ data: { 'config.conf': data['config.conf'].replace('mode: ""', 'mode: iptable') } });
+  const patch = JSON.stringify({
+    data: { 'config.conf': data['config.conf'].replace('mode: iptables', 'mode: iptable') },
+  });
   type(`-n kube-system patch configmap kube-proxy --type=merge -p '${patch}'`);
   type('-n kube-system delete pod -l k8s-app=kube-proxy --now');
   pass(20);

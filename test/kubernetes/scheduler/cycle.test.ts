@@ -10,7 +10,7 @@ import { defaultSchedulerPlugins } from '#kubernetes/scheduler/plugins/index.ts'
 import { findVictims } from '#kubernetes/scheduler/preemption.ts';
 import { takeSnapshot } from '#kubernetes/scheduler/snapshot.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
-import { baselineRelease } from '#releases/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const node = (name: string, more: Json = {}): Node => ({
   apiVersion: 'v1',
@@ -45,11 +45,10 @@ function schedule(wanted: Pod, objects: Record<string, KubeObject[]> = {}): stri
   const preemption = findVictims(wanted, nodes, outcome.diagnosis, defaultSchedulerPlugins, lister);
   return preemption.node
     ? `${preemption.node} without ${preemption.victims.map((v) => v.metadata.name)}`
-    : formatSchedulingFailure(nodes.length, outcome.diagnosis, preemption, baselineRelease.features);
+    : formatSchedulingFailure(nodes.length, outcome.diagnosis, preemption, currentRelease.features);
 }
 
-const notHelpful =
-  'no new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.';
+const notHelpful = 'preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.';
 const anti = (app: string) => ({
   podAntiAffinity: {
     requiredDuringSchedulingIgnoredDuringExecution: [
@@ -94,13 +93,13 @@ describe('a pod that fits nowhere', () => {
       'a port in use',
       pod('p', { nodeSelector: { 'kubernetes.io/hostname': 'node01' } }, { ports: [{ hostPort: 8080 }] }),
       { pods: [pod('a', { nodeName: 'node01' }, { ports: [{ hostPort: 8080 }] })] },
-      "0/3 nodes are available: 1 node(s) didn't have free ports for the requested pod ports, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.",
+      "0/3 nodes are available: 1 node(s) didn't have free ports for the requested pod ports, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s). preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.",
     ],
     [
       'company that it shuns',
       pod('p', { affinity: anti('x') }, labelled),
       { pods: [pod('a', { nodeName: 'node01' }, labelled), pod('b', { nodeName: 'node02' }, labelled)] },
-      "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules. no new claims to deallocate, preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.",
+      "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules. preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.",
     ],
     [
       'a claim that is not there',

@@ -74,6 +74,7 @@ it('prints results and errors as the real tools do', async () => {
       (await screen(lines))
         .replaceAll('\r', '')
         .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/g, 'NOW')
+        .replace(/(?<=Last-Modified: ).*|(?<=ETag: ")[0-9a-f]+/g, 'STARTED')
         .replace(/\d+(\.\d+){3}/g, 'ADDRESS'),
     ),
   ).toMatchSnapshot();

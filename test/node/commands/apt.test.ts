@@ -3,17 +3,22 @@ import { expect, it } from 'vitest';
 import { createHostCommands } from '#node/commands/index.ts';
 import { packagesProviding } from '#node/commands/packages/debian.ts';
 import { tools } from '#linux/shell/index.ts';
+import { baselineRelease, currentRelease, previousRelease, type Release } from '#releases/index.ts';
 import { rootShell } from './rootShell.ts';
 
 const versions = "apt-cache madison kubeadm | awk '{print $3}' | xargs";
 const useRepository = (minor: string): string =>
   `sed -i -E 's/v1[.][0-9]+/v${minor}/' /etc/apt/sources.list.d/kubernetes.list`;
-const releasesOf135 = '1.35.6-1.1 1.35.5-1.1 1.35.4-1.1 1.35.3-1.1 1.35.2-1.1 1.35.1-1.1 1.35.0-1.1\n';
+const listPackages = ({ name, patches }: Release): string =>
+  `${patches.map((patch) => `${name}.${patch}-1.1`).join(' ')}
+`;
 
 it('knows only the releases that the last update fetched', async () => {
   const run = await rootShell('old', 'node01');
-  expect(await run(`${useRepository('1.36')}; ${versions}`)).toBe(releasesOf135);
-  expect(await run(`apt-get update > /dev/null; ${versions}`)).toBe('1.36.3-1.1 1.36.2-1.1 1.36.1-1.1 1.36.0-1.1\n');
+  expect(await run(`${useRepository(currentRelease.name)}; ${versions}`)).toBe(
+    listPackages(previousRelease(currentRelease)),
+  );
+  expect(await run(`apt-get update > /dev/null; ${versions}`)).toBe(listPackages(currentRelease));
   expect(await run(`${useRepository('1.99')}; apt-get update &> /dev/null; ${versions}`)).toBe('\n');
   expect(await run('rm -r /var/lib/apt/lists/*; apt-get install -y git > /dev/null')).toBe(
     'E: Unable to locate package git\n',
@@ -21,7 +26,7 @@ it('knows only the releases that the last update fetched', async () => {
 });
 
 it('keeps the two recorded releases in the kubeadm profile', async () => {
-  const run = await rootShell('kubeadm', 'node01');
+  const run = await rootShell('kubeadm', 'node01', baselineRelease);
   expect(await run(`${versions}; apt-get update > /dev/null; ${versions}`)).toBe('1.36.3-1.1 1.36.2-1.1\n'.repeat(2));
 });
 

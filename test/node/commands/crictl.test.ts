@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
+import { expectMasked } from '../../masks.ts';
 
 const rootOn = async (machine: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('kubeadm'));
@@ -17,7 +18,7 @@ const session = async (user: TerminalDriver, lines: readonly string[]): Promise<
 it('a stopped container and a removed Pod sandbox are recreated', async () => {
   const ps = "crictl ps -a | awk 'NR > 1 {print $(NF-5), $(NF-4), $(NF-3)}'";
   const pods = "crictl pods | awk 'NR > 1 {print $(NF-4), $(NF-1)}'";
-  expect(
+  expectMasked(
     await session(await rootOn('node01'), [
       'crictl ps',
       'crictl stop $(crictl ps -q) | wc -l',
@@ -35,7 +36,7 @@ it('a stopped container and a removed Pod sandbox are recreated', async () => {
     ]),
   ).toBe(`root@node01:~# crictl ps
 CONTAINER           IMAGE               CREATED             STATE               NAME                ATTEMPT             POD ID              POD                 NAMESPACE
-df322f1dc0be8       aecbea652bc5e       About an hour ago   Running             kube-proxy          0                   857b5227400fb       kube-proxy-7brl4    kube-system
+<id1>  <id2>  About an hour ago  Running  kube-proxy  0  <id3>  kube-proxy-<suffix1>  kube-system
 root@node01:~# crictl stop $(crictl ps -q) | wc -l
 1
 root@node01:~# ${ps}
@@ -45,7 +46,7 @@ root@node01:~# ${ps}
 Running kube-proxy 1
 Exited kube-proxy 0
 root@node01:~# crictl rm $(crictl ps -q) 2>&1 | cut -d" " -f3-4,6-
-msg="container \\"3e30d34cbd952191463ab8930947454eff2567923a3761aa8a6ea4d9ab8c0541\\" running, please stop it first"
+msg="container \\"<id4>\\" running, please stop it first"
 root@node01:~# crictl stopp $(crictl pods -q) | cut -c1-15
 Stopped sandbox
 root@node01:~# ${pods}
@@ -64,7 +65,7 @@ Ready 0
 
 it('works while the API server is down', async () => {
   const user = await rootOn('controlplane');
-  expect(
+  expectMasked(
     await session(user, [
       'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root',
       'sleep 5',
@@ -79,7 +80,7 @@ root@controlplane:~# kubectl get nodes
 ${discoveryFailureLog('https://172.30.1.2:6443', Date.parse('2026-03-02T10:00:05Z'))}The connection to the server 172.30.1.2:6443 was refused - did you specify the right host or port?
 root@controlplane:~# crictl ps --name 'api|etcd'
 CONTAINER           IMAGE               CREATED             STATE               NAME                ATTEMPT             POD ID              POD                 NAMESPACE
-c909b8322c461       7c2a91c56222e       About an hour ago   Running             etcd                0                   8216f938b5882       etcd-controlplane   kube-system
+<id1>  <id2>  About an hour ago  Running  etcd  0  <id3>  etcd-controlplane  kube-system
 root@controlplane:~# crictl logs $(crictl ps -q --name etcd) 2>&1 | head -n 1 | jq -r .level
 warn
 root@controlplane:~# crictl inspect -o go-template --template "{{.status.metadata.name | upper}} {{.status.state}}" $(crictl ps -q --name etcd)

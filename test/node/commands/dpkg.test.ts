@@ -1,6 +1,7 @@
 // Tests package listings from dpkg-query and apt, and the line ending of an API server response.
 import { expect, it } from 'vitest';
 import { openRootShell } from './kubeadm/rootShell.ts';
+import { earlierPatches, version, latestPatch } from '../../versions.ts';
 
 it('shows packages in a custom format', async () => {
   const lines = [
@@ -9,9 +10,9 @@ it('shows packages in a custom format', async () => {
     'curl -sk https://172.30.1.2:6443/readyz/etcd | tail -n 1; echo',
   ];
   expect(await (await openRootShell('controlplane')).session(lines)).toBe(`root@controlplane:~# ${lines[0]}
-kubeadm	1.36.2-1.1
-kubectl	1.36.2-1.1
-kubelet is 1.36.2-1.1
+kubeadm	${version}-1.1
+kubectl	${version}-1.1
+kubelet is ${version}-1.1
 root@controlplane:~# ${lines[1]}
 hi kubeadm
 dpkg-query: no packages found matching nope
@@ -29,17 +30,17 @@ it('lists packages as apt does', async () => {
   ];
   expect(await (await openRootShell('controlplane')).session(lines)).toBe(`root@controlplane:~# ${lines[0]}
 Listing... Done
-kubeadm/unknown,now 1.36.2-1.1 amd64 [installed,upgradable to: 1.36.3-1.1]
+kubeadm/unknown,now ${version}-1.1 amd64 [installed,upgradable to: ${latestPatch}-1.1]
 root@controlplane:~# ${lines[1]}
 
 WARNING: apt does not have a stable CLI interface. Use with caution in scripts.
 
-kubeadm/unknown 1.36.3-1.1 amd64 [upgradable from: 1.36.2-1.1]
-kubeadm/unknown,now 1.36.2-1.1 amd64 [installed,upgradable to: 1.36.3-1.1]
-
+kubeadm/unknown ${latestPatch}-1.1 amd64 [upgradable from: ${version}-1.1]
+kubeadm/unknown,now ${version}-1.1 amd64 [installed,upgradable to: ${latestPatch}-1.1]
+${earlierPatches.map((patch) => `kubeadm/unknown ${patch}-1.1 amd64\n`).join('')}
 root@controlplane:~# ${lines[2]}
 kubeadm:
-  Installed: 1.36.2-1.1
-  Candidate: 1.36.3-1.1
+  Installed: ${version}-1.1
+  Candidate: ${latestPatch}-1.1
 `);
 });

@@ -94,9 +94,9 @@ describe('iptables', () => {
 it('kube-proxy reports ipvs mode, and ipvsadm lists the Services', async () => {
   const run = await rootShell('standard', 'controlplane');
   await run(
-    `kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: ""/mode: ipvs/' | kubectl replace -f -; kubectl -n kube-system rollout restart ds kube-proxy; sleep 90`,
+    `kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: iptables/mode: ipvs/' | kubectl replace -f -; kubectl -n kube-system rollout restart ds kube-proxy; sleep 90`,
   );
-  expect(await run(`kubectl -n kube-system logs ds/kube-proxy 2> /dev/null | cut -d'"' -f2`)).toBe(
+  expect(await run(`kubectl -n kube-system logs ds/kube-proxy 2> /dev/null | grep Proxier | cut -d'"' -f2`)).toBe(
     'Using ipvs Proxier\n',
   );
   expect(await run("ipvsadm -Ln | grep -A1 '10.96.0.1:443' | xargs")).toBe(

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { expectMasked } from '../../masks.ts';
 
 it('shows rules for a NodePort served only by nodes with a Pod, and for a Service without endpoints', async () => {
   const user = new TerminalDriver(bornOnce('standard'));
@@ -72,7 +73,7 @@ it('enforces user-defined rules, and tcpdump shows where packets are dropped', a
     'iptables -D INPUT 1; curl -sI 10.244.2.4 | head -1; iptables -P INPUT DROP; ping -c 1 -W 1 172.30.2.3 | tail -2; iptables -S INPUT | head -1; iptables -F; iptables -P INPUT ACCEPT; iptables -S | grep -vc KUBE',
     'iptables -D INPUT 77; iptables -D FORWARD -j DROP; iptables -A FOO -j DROP; iptables -A INPUT --dport 5 -j DROP; iptables -A INPUT -j FOO; iptables -t nat -F; iptables',
   ]);
-  expect(screen).toMatchInlineSnapshot(`
+  expectMasked(screen).toMatchInlineSnapshot(`
     "root@node01:~# iptables -I INPUT -p udp --dport 8472 -j DROP; iptables -A FORWARD -i eth0 -s 1.2.3.4 -p tcp --dports 80,443 -m comment --comment "not you" -j REJECT
     root@node01:~# iptables -S | grep -v KUBE; iptables -nL INPUT --line-numbers | head -3; iptables -vL FORWARD | tail -1
     -P INPUT ACCEPT
@@ -89,12 +90,12 @@ it('enforces user-defined rules, and tcpdump shows where packets are dropped', a
     tcpdump: data link type LINUX_SLL2
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on any, link-type LINUX_SLL2 (Linux cooked v2), snapshot length 262144 bytes
-    flannel.1 Out IP 10.244.1.0.56878 > 10.244.2.4.80: tcp 0
-    eth0  Out IP 172.30.2.2.53486 > 172.30.2.3.8472: UDP, length 82
-    eth0  In  IP 172.30.2.3.34285 > 172.30.2.2.8472: UDP, length 82
-    flannel.1 Out IP 10.244.1.0.56878 > 10.244.2.4.80: tcp 0
-    eth0  Out IP 172.30.2.2.53486 > 172.30.2.3.8472: UDP, length 82
-    eth0  In  IP 172.30.2.3.34285 > 172.30.2.2.8472: UDP, length 82
+    flannel.1 Out IP 10.244.1.0.<port1> > 10.244.2.4.80: tcp 0
+    eth0  Out IP 172.30.2.2.<port2> > 172.30.2.3.8472: UDP, length 82
+    eth0  In  IP 172.30.2.3.<port3> > 172.30.2.2.8472: UDP, length 82
+    flannel.1 Out IP 10.244.1.0.<port1> > 10.244.2.4.80: tcp 0
+    eth0  Out IP 172.30.2.2.<port2> > 172.30.2.3.8472: UDP, length 82
+    eth0  In  IP 172.30.2.3.<port3> > 172.30.2.2.8472: UDP, length 82
     curl: (28) Connection timed out after 2001 milliseconds
 
     6 packets captured

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { listConnections } from '#linux/host/index.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { expectMasked } from '../../masks.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('standard'));
@@ -11,28 +12,30 @@ const rootOn = async (node: string): Promise<TerminalDriver> => {
 };
 
 it('ps selects, sorts and formats processes as requested', async () => {
+  const pidsAndSizes = [/\d+(?= (etcd|kube-scheduler) +root| {2}0\.6| \? +Ssl)/g, /(?<=^kube\S+ ) *\d+$/gm];
   const user = await rootOn('controlplane');
-  expect(
+  expectMasked(
     await user.session([
       'ps aux | grep kube-sched | cut -c 1-100',
-      'ps -C kube-scheduler,etcd -o pid=,comm=NAME,user',
+      'ps -C kube-scheduler,etcd -o pid=,comm=NAME,user --sort=comm',
       'ps -eo comm,rss --sort=-rss | head -4',
       'ps -ef --forest | grep -A5 sshd: | head -6',
       'ps -p 99999 -o pid; echo $?; ps -p',
       'ps -o nonsense 2>&1 | head -1',
     ]),
+    ...pidsAndSizes,
   ).toBe(`root@controlplane:~# ps aux | grep kube-sched | cut -c 1-100
-root         355  0.6  1.6 1314816 65208 ?        Ssl  08:43   0:27 kube-scheduler --authentication-
+root         <n>  0.6  1.6 1314816 <n> ?        Ssl  08:43   0:27 kube-scheduler --authentication-
 root        4001  0.0  0.1   6656  3616 pts/0    S+   10:00   0:00 grep kube-sched
-root@controlplane:~# ps -C kube-scheduler,etcd -o pid=,comm=NAME,user
+root@controlplane:~# ps -C kube-scheduler,etcd -o pid=,comm=NAME,user --sort=comm
         NAME            USER
-    355 kube-scheduler  root
-    470 etcd            root
+    <n> etcd            root
+    <n> kube-scheduler  root
 root@controlplane:~# ps -eo comm,rss --sort=-rss | head -4
 COMMAND           RSS
-kube-apiserver  302752
-kube-controller 115606
-kubelet         92230
+kube-apiserver <n>
+kube-controller <n>
+kubelet <n>
 root@controlplane:~# ps -ef --forest | grep -A5 sshd: | head -6
 root         157       1  0 08:43 ?        00:00:00 sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups
 root        3998     157  0 10:00 ?        00:00:00  \\_ sshd: root@pts/0
@@ -202,16 +205,16 @@ it('shows the load of a CPU-bound process', async () => {
 
 it('lists established connections while the server is listening', async () => {
   const user = await rootOn('controlplane');
-  expect(
+  expectMasked(
     await user.session([
-      'netstat -tnp | grep -w etcd; lsof -i :2379 -sTCP:ESTABLISHED | wc -l',
+      'netstat -tnp | grep -w etcd | sed s,$(pidof etcd)/,PID/,; lsof -i :2379 -sTCP:ESTABLISHED | wc -l',
       "ss -Htn state established dport = :6443 | awk '{print $4}' | sort -u",
       "ss -Htnp sport = :6443 | awk '{print $5}' | cut -d: -f4 | sort | uniq -c",
       'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root',
       'sleep 60; ss -tn | grep -c 6443',
     ]),
-  ).toBe(`root@controlplane:~# netstat -tnp | grep -w etcd; lsof -i :2379 -sTCP:ESTABLISHED | wc -l
-tcp        0      0 127.0.0.1:2379          127.0.0.1:59516         ESTABLISHED 470/etcd            
+  ).toBe(`root@controlplane:~# netstat -tnp | grep -w etcd | sed s,$(pidof etcd)/,PID/,; lsof -i :2379 -sTCP:ESTABLISHED | wc -l
+tcp  0  0 127.0.0.1:2379  127.0.0.1:<port1>  ESTABLISHED PID/etcd  
 3
 root@controlplane:~# ss -Htn state established dport = :6443 | awk '{print $4}' | sort -u
 172.30.1.2:6443

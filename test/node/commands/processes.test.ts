@@ -84,7 +84,7 @@ it('the kubelet restarts a container whose process is killed', async () => {
       'pkill -9 -x kube-apiserver; kubectl get nodes; sleep 10',
       'kubectl get pod -n kube-system kube-apiserver-controlplane',
       `kubectl get pod -n kube-system kube-apiserver-controlplane -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}{"\\n"}'`,
-      'kill 1; kill 99999; su candidate -c "kill $(pidof etcd)"',
+      'kill 1; kill 99999; su candidate -c "kill $(pidof etcd)" 2>&1 | sed s/$(pidof etcd)/PID/',
     ]),
   ).toBe(`root@controlplane:~# pkill -9 -x kube-apiserver; kubectl get nodes; sleep 10
 ${discoveryFailureLog('https://172.30.1.2:6443', Date.parse('2026-03-02T10:00:00Z'))}The connection to the server 172.30.1.2:6443 was refused - did you specify the right host or port?
@@ -93,9 +93,9 @@ NAME                          READY   STATUS    RESTARTS      AGE
 kube-apiserver-controlplane   0/1     Running   1 (10s ago)   75m
 root@controlplane:~# kubectl get pod -n kube-system kube-apiserver-controlplane -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}{"\\n"}'
 137
-root@controlplane:~# kill 1; kill 99999; su candidate -c "kill $(pidof etcd)"
+root@controlplane:~# kill 1; kill 99999; su candidate -c "kill $(pidof etcd)" 2>&1 | sed s/$(pidof etcd)/PID/
 -bash: kill: (99999) - No such process
-bash: line 1: kill: (470) - Operation not permitted
+bash: line 1: kill: (PID) - Operation not permitted
 `);
 });
 

@@ -6,6 +6,7 @@ import type { HostState } from '#linux/host/index.ts';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
+import { version } from '../../versions.ts';
 
 const typed = (user: TerminalDriver, ...lines: string[]): Promise<string> => user.session(lines);
 
@@ -43,9 +44,9 @@ candidate@base:~$ ssh node01 hostname
 ssh: connect to host node01 port 22: No route to host
 candidate@base:~$ kubectl get nodes
 NAME           STATUS   ROLES           AGE   VERSION
-controlplane   Ready    control-plane   76m   v1.36.2
-node01         Ready    <none>          76m   v1.36.2
-node02         Ready    <none>          76m   v1.36.2
+controlplane   Ready    control-plane   76m   v${version}
+node01         Ready    <none>          76m   v${version}
+node02         Ready    <none>          76m   v${version}
 `);
   await user.type('sleep 60');
   expect(

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { expectMasked } from '../../masks.ts';
 
 async function onNode(before: readonly string[], lines: readonly string[]): Promise<string> {
   const user = new TerminalDriver(bornOnce('standard'));
@@ -125,7 +126,8 @@ it('reports disks and CPUs consistently with df, nproc and /proc', async () => {
 });
 
 it('an OOM-killed container appears in the kernel log', async () => {
-  expect(
+  const timesAndSizes = [/(?<=\[ )\d{4}\.\d{3}|(?<=failcnt )[1-9]\d*|(?<=total-vm:|anon-rss:)\d+|(?<= )2\d{4}(?= )/g];
+  expectMasked(
     await onNode(
       [hog('hog', ',"restartPolicy":"Never"'), 'sleep 20'],
       [
@@ -135,6 +137,7 @@ it('an OOM-killed container appears in the kernel log', async () => {
         'dmesg -H -l err,warn | cut -c 1-60; dmesg -C; dmesg; dmesg -l loud',
       ],
     ),
+    ...timesAndSizes,
   ).toMatchInlineSnapshot(`
     "# dmesg | cut -c 1-110
     [    0.000000] Linux version 6.1.0-37-amd64 (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYNAMIC Debian 6.1
@@ -147,19 +150,19 @@ it('an OOM-killed container appears in the kernel log', async () => {
     [    0.428939] virtio_blk virtio1: [vda] 38966784 512-byte logical blocks (20.0 GB/18.6 GiB)
     [    0.490216]  vda: vda1
     [    0.551493] EXT4-fs (vda1): mounted filesystem with ordered data mode. Quota mode: none.
-    [ 4592.547000] stress invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=975
-    [ 4592.547013] memory: usage 102400kB, limit 102400kB, failcnt 33
-    [ 4592.547026] swap: usage 0kB, limit 0kB, failcnt 0
-    [ 4592.547039] Tasks state (memory values in pages):
-    [ 4592.547052] [  pid  ]   uid  tgid total_vm      rss pgtables_bytes swapents oom_score_adj name
-    [ 4592.547065] [    669]     0   669    26214    25263   249856        0           975 stress
-    [ 4592.547078] oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=cri-containerd-9bb9bb9fd7981559a2e5
-    [ 4592.547091] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, 
-    [ 4592.547104] Tasks in /kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod4ed8e168_f1d0_46ba_94eb
-    [ 4592.547117] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, 
+    [ <n>000] stress invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=975
+    [ <n>013] memory: usage 102400kB, limit 102400kB, failcnt <n>
+    [ <n>026] swap: usage 0kB, limit 0kB, failcnt 0
+    [ <n>039] Tasks state (memory values in pages):
+    [ <n>052] [  pid  ]   uid  tgid total_vm      rss pgtables_bytes swapents oom_score_adj name
+    [ <n>065] [    669]     0   669    <n>    <n>   249856        0           975 stress
+    [ <n>078] oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=cri-containerd-<id1>
+    [ <n>091] Memory cgroup out of memory: Killed process 669 (stress) total-vm:<n>kB, anon-rss:<n>kB, 
+    [ <n>104] Tasks in /kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod<uid1>
+    [ <n>117] Memory cgroup out of memory: Killed process 669 (stress) total-vm:<n>kB, anon-rss:<n>kB, 
     # dmesg -T | grep -i "killed process"
-    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
-    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:104856kB, anon-rss:101052kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
+    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:<n>kB, anon-rss:<n>kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
+    [Mon Mar  2 10:00:02 2026] Memory cgroup out of memory: Killed process 669 (stress) total-vm:<n>kB, anon-rss:<n>kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:244kB oom_score_adj:975
     # journalctl -k -p err --no-pager | cut -c 1-90
     Mar 02 10:00:02 node01 kernel: Memory cgroup out of memory: Killed process 669 (stress) to
     Mar 02 10:00:02 node01 kernel: Memory cgroup out of memory: Killed process 669 (stress) to

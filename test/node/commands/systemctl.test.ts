@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { version } from '../../versions.ts';
+import { expectMasked } from '../../masks.ts';
 
 const onNode = async (): Promise<TerminalDriver> => {
   const user = new TerminalDriver(bornOnce('standard'));
@@ -10,9 +12,10 @@ const onNode = async (): Promise<TerminalDriver> => {
 };
 
 it('stops, disables and restarts the kubelet', async () => {
+  const fractions = [/(?<=:\d\d\.)\d{6}/g];
   const user = await onNode();
   const status = 'systemctl status kubelet -n 3 --no-pager | cut -c 1-100; echo ${PIPESTATUS[0]}';
-  expect(
+  expectMasked(
     await user.session([
       status,
       'systemctl stop kubelet; echo $?',
@@ -22,6 +25,7 @@ it('stops, disables and restarts the kubelet', async () => {
       'systemctl is-active kubelet; echo $?',
       'systemctl is-enabled kubelet; echo $?',
     ]),
+    ...fractions,
   ).toBe(`candidate@node01:~$ ${status}
 ● kubelet.service - kubelet: The Kubernetes Node Agent
      Loaded: loaded (/usr/lib/systemd/system/kubelet.service; enabled; preset: enabled)
@@ -36,9 +40,9 @@ it('stops, disables and restarts the kubelet', async () => {
      CGroup: /system.slice/kubelet.service
              └─128 /usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --
 
-Mar 02 08:45:00 node01 kubelet[128]: I0302 08:45:00.000000     128 kubelet.go:2637] "Starting kubele
-Mar 02 08:45:00 node01 kubelet[128]: E0302 08:45:00.000000     128 kubelet.go:2661] "Skipping pod sy
-Mar 02 08:45:03 node01 kubelet[128]: I0302 08:45:03.800000     128 prober.go:120] "Probe failed" pro
+Mar 02 08:45:00 node01 kubelet[128]: I0302 08:45:00.<n>     128 kubelet.go:2637] "Starting kubele
+Mar 02 08:45:00 node01 kubelet[128]: E0302 08:45:00.<n>     128 kubelet.go:2661] "Skipping pod sy
+Mar 02 08:45:03 node01 kubelet[128]: I0302 08:45:03.<n>     128 prober.go:120] "Probe failed" pro
 0
 candidate@node01:~$ systemctl stop kubelet; echo $?
 Failed to stop kubelet.service: Interactive authentication required.
@@ -288,13 +292,13 @@ node "node02" deleted
 candidate@base:~$ sleep 60
 candidate@base:~$ kubectl get nodes
 NAME           STATUS   ROLES           AGE   VERSION
-controlplane   Ready    control-plane   76m   v1.36.2
-node01         Ready    <none>          76m   v1.36.2
+controlplane   Ready    control-plane   76m   v${version}
+node01         Ready    <none>          76m   v${version}
 candidate@base:~$ ssh node02 sudo systemctl restart kubelet
 candidate@base:~$ sleep 20
 candidate@base:~$ kubectl get nodes node02
 NAME     STATUS   ROLES    AGE   VERSION
-node02   Ready    <none>   20s   v1.36.2
+node02   Ready    <none>   20s   v${version}
 `);
 });
 

@@ -1,6 +1,7 @@
 // Tests a debug Pod's access to the node's files under /host, directly and through chroot.
 import { expect, test } from 'vitest';
 import { createKubectlTerminal } from './clusterSession.ts';
+import { imageTags } from '../../versions.ts';
 
 const { type } = createKubectlTerminal();
 
@@ -13,7 +14,7 @@ test.each([
   [
     'controlplane',
     'chroot /host grep image: /etc/kubernetes/manifests/etcd.yaml',
-    '    image: registry.k8s.io/etcd:3.6.8-0\n',
+    `    image: registry.k8s.io/etcd:${imageTags.etcd}\n`,
   ],
   ['node01', 'chroot /hots ls', "chroot: can't change root directory to '/hots': No such file or directory\n"],
   ['node01', 'chroot /etc ls', "chroot: can't execute 'ls': No such file or directory\n"],

@@ -1,6 +1,7 @@
 // Test helper that runs kubectl command lines against a full cluster in simulated time and returns their output.
 import { Cluster } from '#cluster/index.ts';
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import { runToCompletion } from '#practice/session/scripts/driver.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
@@ -54,6 +55,7 @@ export function createKubectlTerminal(): KubectlTestTerminal {
       cwd: '/',
       home: '/root',
       user: 'root',
+      version: currentRelease.kubectlBuild.gitVersion,
       terminal: typed !== undefined,
       connect: () => cluster.transport,
       now: () => cluster.now,

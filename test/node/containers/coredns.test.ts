@@ -120,9 +120,11 @@ describe('a user-deployed CoreDNS behind a Service', () => {
   ])('%s', (_, name, screen) => expect(runNslookup(name, '10.96.7.53')).toBe(screen));
 
   test('logs each query in order, and the reason for a failed one', () => {
-    runNslookup('moss.stone.lab', '10.96.7.53');
+    const earlierQueries = type('logs names').match(/^\[INFO\].*\n/gm) ?? [];
+    for (const name of ['wheel.mill.lab', 'race.mill.lab', 'n7.stone.lab', 'moss.stone.lab'])
+      runNslookup(name, '10.96.7.53');
     const log = type('logs names')
-      .replace(/^.*river.lab\. udp.*\n/gm, '')
+      .replace(earlierQueries.join(''), '')
       .replace(/[\d.]+s$/gm, 'TOOK')
       .replace(/:\d{5}\b/g, ':PORT')
       .replace(/ - \d+/g, ' - ID')

@@ -48,7 +48,8 @@ test('Redis stores and returns values', () => {
   );
 });
 
-test('PostgreSQL executes statements', () => {
+test('PostgreSQL executes statements, and its data survives a restart', () => {
+  // PostgreSQL executes statements.
   expect(
     type(`exec store -c postgres -- psql -U postgres -c 'create table trees (id serial primary key, name text)'`),
   ).toBe('CREATE TABLE\n');
@@ -62,9 +63,17 @@ test('PostgreSQL executes statements', () => {
     `psql: error: connection to server on socket "/var/run/postgresql/.s.PGSQL.5432" failed: FATAL:  role "root" does not exist\n${failed(2)}`,
   );
   expect(type('exec client -c postgres -- pg_isready -h store')).toBe('store:5432 - accepting connections\n');
+
+  // Data in a volume survives a server restart.
+  type(`exec store -c postgres -- psql -U postgres -c 'insert into trees (name) values (1)'`);
+  type('exec store -c postgres -- kill 1');
+  pass(10);
+  expect(type('get pod store -o jsonpath={.status.containerStatuses[?(@.name=="postgres")].restartCount}')).toBe('1');
+  expect(type(`exec store -c postgres -- psql -U postgres -tAc 'select count(*) from trees'`)).toBe('1\n');
 });
 
-test('MySQL requires the password', () => {
+test('MySQL requires the password, and the clients run interactively in a terminal', () => {
+  // MySQL requires the password.
   expect(type('exec client -c mysql -- mysql -h store -uroot -e status')).toMatch(
     /^ERROR 1045 \(28000\): Access denied for user 'root'@'10\.244\.\d+\.\d+' \(using password: NO\)\n/,
   );
@@ -84,17 +93,8 @@ test('MySQL requires the password', () => {
       `exec store -c mysql -- mysql -poak shop -e 'create table t (id int, name text); insert into t values (1, "oak"); select * from t'`,
     ),
   ).toBe('mysql: [Warning] Using a password on the command line interface can be insecure.\nid\tname\n1\toak\n');
-});
 
-test('data in a volume survives a server restart', () => {
-  type(`exec store -c postgres -- psql -U postgres -c 'insert into trees (name) values (1)'`);
-  type('exec store -c postgres -- kill 1');
-  pass(10);
-  expect(type('get pod store -o jsonpath={.status.containerStatuses[?(@.name=="postgres")].restartCount}')).toBe('1');
-  expect(type(`exec store -c postgres -- psql -U postgres -tAc 'select count(*) from trees'`)).toBe('1\n');
-});
-
-test('database clients run interactively in a terminal', () => {
+  // Database clients run interactively in a terminal.
   expect(
     type('exec -it store -c redis -- redis-cli -a elm --no-auth-warning', ['set oak 5', 'get oak', 'incr oak', 'quit']),
   ).toBe(

@@ -4,13 +4,15 @@ import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply } = createKubectlTerminal();
 
+apply(
+  `{apiVersion: v1, kind: Pod, metadata: {name: client}, spec: {containers: [{name: a, image: curlimages/curl, command: [sleep, inf]}]}}`,
+);
+
 test('the Kubernetes Basics application reports the responding Pod and counts requests', () => {
   apply(`
 {apiVersion: v1, kind: Pod, metadata: {name: bootcamp, labels: {app: b}}, spec: {containers: [{name: a, image: "gcr.io/google-samples/kubernetes-bootcamp:v1"}]}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: bootcamp}, spec: {selector: {app: b}, ports: [{port: 8080}]}}
----
-{apiVersion: v1, kind: Pod, metadata: {name: client}, spec: {containers: [{name: a, image: curlimages/curl, command: [sleep, inf]}]}}
 `);
   expect(type('exec client -- curl -s bootcamp:8080')).toBe(
     'Hello Kubernetes bootcamp! | Running on: bootcamp | v=1\n',

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { getKernelInfo, readFile } from '#linux/host/index.ts';
 import { createKubectlTerminal } from './clusterSession.ts';
+import { expectMasked } from '../../masks.ts';
 
 const { type, apply, pass, cluster } = createKubectlTerminal();
 
@@ -42,7 +43,9 @@ spec:
 const screenOf = (lines: readonly string[]): string => lines.map((line) => `$ ${line}\n${type(line)}`).join('');
 
 it('BusyBox tools use their specific output formats', () => {
-  expect(
+  // top sorts by CPU usage, which is nearly equal for the two processes.
+  const topRows = /^( +37 +0 root .*\n)( +1 +0 root .*\n)/m;
+  expectMasked(
     screenOf([
       "exec small -- sh -c 'ps | cat'",
       'exec small -- ps -o pid,user,comm,rss=SIZE',
@@ -55,7 +58,8 @@ it('BusyBox tools use their specific output formats', () => {
       'exec small -- netstat -rn',
       'exec small -- killall nginx',
       "exec small -- sh -c 'pkill -0 sleep; echo $?; busybox nproc'",
-    ]),
+    ]).replace(topRows, '$2$1'),
+    /(?<=root +sleep +)\d+$/gm,
   ).toBe(`$ exec small -- sh -c 'ps | cat'
 PID   USER     TIME  COMMAND
     1 root      0:00 sleep infinity
@@ -64,15 +68,15 @@ PID   USER     TIME  COMMAND
    39 root      0:00 cat
 $ exec small -- ps -o pid,user,comm,rss=SIZE
 PID   USER     COMMAND          SIZE
-    1 root     sleep            517
+    1 root     sleep            <n>
    37 root     ps               4429
 $ exec small -- top -bn1
 Mem: 2214370K used, 1811758K free, 4026K shrd, 144941K buff, 1304465K cached
 CPU:   1% usr   1% sys   0% nic  98% idle   0% io   0% irq   0% sirq
 Load average: 0.06 0.06 0.05 1/2 37
   PID  PPID USER     STAT   VSZ %VSZ %CPU COMMAND
-   37     0 root     R     6656   0%   0% top -bn1
     1     0 root     S     6656   0%   0% sleep infinity
+   37     0 root     R     6656   0%   0% top -bn1
 $ exec small -- free -m
               total        used        free      shared  buff/cache   available
 Mem:           3931         747        1769           3        1415        3184

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { expectMasked } from '../../masks.ts';
 
 const condition = `kubectl get node node01 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}{" "}{.spec.taints[*].key}{"\\n"}'`;
 const onNode01 = `--image=nginx --overrides='{"spec":{"nodeName":"node01"}}'`;
@@ -10,7 +11,8 @@ async function expectScreens(
   user: TerminalDriver,
   ...lines: readonly (readonly [line: string, screen: string])[]
 ): Promise<void> {
-  for (const [line, screen] of lines) expect(await user.type(line)).toBe(`${user.terminal.prompt}${line}\n${screen}`);
+  for (const [line, screen] of lines)
+    expectMasked(await user.type(line)).toBe(`${user.terminal.prompt}${line}\n${screen}`);
 }
 
 it('tracks the size of large files without storing their contents', async () => {
@@ -42,7 +44,7 @@ it('reports DiskPressure, evicts Pods one at a time, and rejects Pods until the 
   for (const name of ['one', 'two']) await user.type(`kubectl run ${name} ${onNode01}`);
   await user.type('sleep 20; ssh node01 sudo fallocate -l 14G /var/log/big');
   const evicted =
-    'The node was low on resource: ephemeral-storage. Threshold quantity: 1968255796, available: 1171683Ki. Container one was using 40Ki, request is 0, has larger consumption of ephemeral-storage. ';
+    'The node was low on resource: ephemeral-storage. Threshold quantity: 1968255796, available: <usage>. Container one was using <usage>, request is 0, has larger consumption of ephemeral-storage. ';
   await expectScreens(
     user,
     [condition, 'KubeletHasDiskPressure node.kubernetes.io/disk-pressure\n'],

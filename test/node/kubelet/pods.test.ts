@@ -4,6 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod, PodSpec, NewObject } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-11-21T01:00:00Z');
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
@@ -17,7 +18,7 @@ function cluster(profile: 'plain' | 'standard'): {
   state: ClusterState;
 } {
   if (!states[profile]) {
-    const fresh = Cluster.create({ profile, now: createdAt });
+    const fresh = Cluster.create({ profile, release: currentRelease, now: createdAt });
     new Cluster(fresh).advance(createdAt + 30_000);
     states[profile] = JSON.stringify(fresh);
   }

@@ -1,6 +1,7 @@
 // Tests probe requests: the headers from the manifest and the User-Agent.
 import { expect, test } from 'vitest';
 import { createKubectlTerminal } from '../containers/clusterSession.ts';
+import { minor } from '../../versions.ts';
 
 test("sends httpHeaders and the kubelet's User-Agent", () => {
   const { type, apply } = createKubectlTerminal();
@@ -13,7 +14,7 @@ metadata: {name: sites}
 data:
   default.conf: |
     server { listen 80 default_server; return 403; }
-    server { listen 80; server_name web.example; if ($http_x_key != "open") { return 401; } if ($http_user_agent != "kube-probe/1.36") { return 400; } return 200; }
+    server { listen 80; server_name web.example; if ($http_x_key != "open") { return 401; } if ($http_user_agent != "kube-probe/${minor}") { return 400; } return 200; }
 ---
 ${pod('right', '{name: Host, value: web.example}, {name: x-key, value: open}')}${pod('closed', '{name: Host, value: web.example}')}${pod('nameless', '')}`);
   expect(type('get pods --no-headers -o custom-columns=N:.metadata.name,R:.status.containerStatuses[0].ready')).toBe(

@@ -39,15 +39,15 @@ pass(10);
 
 const look = 'exec reader -- grep . /whole/text /part/text /frozen/text';
 
-test('updates a mounted directory, but not subPath mounts or immutable ConfigMaps', () => {
+test('a ConfigMap change reaches running and new Pods according to their mounts', () => {
+  // Updates a mounted directory, but not subPath mounts or immutable ConfigMaps.
   expect(type(look)).toBe('/whole/text:old\n/part/text:old\n/frozen/text:old\n');
   type('delete configmap loose frozen');
   apply(configMaps('new'));
   pass(120);
   expect(type(look)).toBe('/whole/text:new\n/part/text:old\n/frozen/text:old\n');
-});
 
-test('updates on the next Pod sync: after about a minute, or when the Pod changes', () => {
+  // Updates on the next Pod sync: after about a minute, or when the Pod changes.
   const text = (): string => type('exec reader -- cat /whole/text');
   const patch = (to: string): string => type(`patch configmap loose -p {"data":{"text":"${to}"}}`);
   patch('newer');
@@ -62,9 +62,8 @@ test('updates on the next Pod sync: after about a minute, or when the Pod change
   pass(90);
   expect(text()).toBe('newest');
   apply(configMaps('new'));
-});
 
-test('a new Pod sees the current data in every mount', () => {
+  // A new Pod sees the current data in every mount.
   type('delete pod reader --now');
   apply(`
 apiVersion: v1

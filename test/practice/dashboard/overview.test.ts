@@ -34,7 +34,7 @@ it("reports each Pod's problem and its cause", () => {
   type('run once --image=busybox --restart=Never -- true');
   pass(30);
   expect(summarizePods(read()).sort()).toEqual([
-    "big: waiting, Pending, 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector. no new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.",
+    "big: waiting, Pending, 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.",
     expect.stringMatching(
       /^crash: broken, CrashLoopBackOff, back-off \d+s restarting failed container=crash pod=crash_default/,
     ),

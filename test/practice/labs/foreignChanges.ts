@@ -2,7 +2,7 @@
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInApiOf, formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { baselineRelease } from '#releases/index.ts';
+import { currentRelease } from '#releases/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab, ClusterObjectRef, LabCluster } from '#practice/labs/index.ts';
 import { namespacesIn } from '#practice/session/real/guard.ts';
@@ -20,7 +20,7 @@ const volatileResources = new Set([
 ]);
 const listed = [
   ...new Set(
-    builtInApiOf(baselineRelease)
+    builtInApiOf(currentRelease)
       .resources.filter(({ verbs }) => verbs.includes('list'))
       .map(formatGroupResource),
   ),

@@ -7,14 +7,18 @@ import { TraceStepCache } from '#practice/trace/steps.ts';
 import { describeStepAction, describeStepActor, describeStepReason } from '#practice/trace/describeStep.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
+import { maskDiagram } from '../../masks.ts';
 
 const words = loadTranslations('en');
+
+const maskLines = (lines: readonly string[]): string[] => maskDiagram(lines.join('\n')).split('\n');
 
 /** Returns the non-minor steps, formatted as in the step list. */
 const stepLines = (steps: TraceStepCache, cluster: Cluster): string[] =>
   steps
     .of(cluster)
-    .flatMap((step) => (step.isMinor ? [] : [`${describeStepActor(step, words)}: ${describeStepAction(step, words)}`]));
+    .flatMap((step) => (step.isMinor ? [] : [`${describeStepActor(step, words)}: ${describeStepAction(step, words)}`]))
+    .map(maskDiagram);
 
 it('traces a Deployment from the command to its Pods and back', () => {
   const { type, cluster, pass } = createKubectlTerminal();
@@ -23,23 +27,23 @@ it('traces a Deployment from the command to its Pods and back', () => {
   type('create deployment hello --image=nginx');
   expect(stepLines(steps, cluster)).toEqual([
     'you: create deployment hello',
-    'deployment controller: create replicaset hello-7df5d97f8d',
-    'replicaset controller: create pod hello-…-f8rp9',
-    'scheduler: bind pod hello-…-f8rp9 to node01',
-    'kubelet on node01: start pod hello-…-f8rp9, pull nginx',
+    'deployment controller: create replicaset hello-##########',
+    'replicaset controller: create pod hello-…-AAAAA',
+    'scheduler: bind pod hello-…-AAAAA to node01',
+    'kubelet on node01: start pod hello-…-AAAAA, pull nginx',
   ]);
   pass(20);
   type('delete deployment hello');
   pass(20);
   expect(stepLines(steps, cluster).slice(5)).toEqual([
-    'kubelet on node01: pod hello-…-f8rp9 is ready',
-    'replicaset controller: replicaset hello-7df5d97f8d: 1 of 1 ready',
+    'kubelet on node01: pod hello-…-AAAAA is ready',
+    'replicaset controller: replicaset hello-##########: 1 of 1 ready',
     'deployment controller: deployment hello: 1 of 1 ready',
     'you: delete deployment hello',
-    'garbage collector: delete replicaset hello-7df5d97f8d',
-    'garbage collector: delete pod hello-…-f8rp9',
-    'kubelet on node01: pod hello-…-f8rp9 has stopped',
-    'kubelet on node01: remove pod hello-…-f8rp9',
+    'garbage collector: delete replicaset hello-##########',
+    'garbage collector: delete pod hello-…-AAAAA',
+    'kubelet on node01: pod hello-…-AAAAA has stopped',
+    'kubelet on node01: remove pod hello-…-AAAAA',
   ]);
   expect(describeStepReason(steps.of(cluster)[0] as never, words)).toMatch(/^This is your request\./);
   // A new observer sees the same steps.
@@ -79,16 +83,17 @@ it('draws the acting component, the notified watchers, and pending work', () => 
   const steps = new TraceStepCache().of(cluster);
   const bind = steps.findIndex(({ kind }) => kind === 'bind');
   const { client: you, server, etcd, watchers } = buildClusterDiagram(cluster, steps.slice(0, bind + 1), words);
-  expect([you.lines, server.lines, etcd.lines]).toEqual([
+  expect(etcd.lines[0]).toBe(`revision ${steps[bind]?.revision}`);
+  expect([you.lines, server.lines, etcd.lines.slice(1)].map(maskLines)).toEqual([
     ['(done)'],
-    ['authn ✓  authz ✓  admission ✓', 'POST pods/hello-…-f8rp9/binding'],
-    [`revision ${steps[bind]?.revision}`, '/registry/pods/default/hello-7df5d97f8d-f8rp9'],
+    ['authn ✓  authz ✓  admission ✓', 'POST pods/hello-…-AAAAA/binding'],
+    ['/registry/pods/default/hello-##########-AAAAA'],
   ]);
   expect(
     watchers.map(({ title, isActive: acts, isNotified: isTold, lines }) => [
       title,
       acts ? 'acts' : isTold ? 'is told' : '',
-      ...lines,
+      ...maskLines(lines),
     ]),
   ).toEqual([
     [
@@ -98,7 +103,7 @@ it('draws the acting component, the notified watchers, and pending work', () => 
       'deployment: 1 replicaset',
       '▼ replicaset, taint-eviction, attachdetach',
     ],
-    ['scheduler', 'acts', 'f8rp9 → node01', 'x58kw  Pending'],
+    ['scheduler', 'acts', 'AAAAA → node01', 'BBBBB  Pending'],
     ['controlplane', '', 'kubelet', 'containerd  6 Pods', 'kube-proxy  3 svc'],
     ['node01', 'is told', 'kubelet', 'containerd  4 Pods', 'kube-proxy  3 svc'],
     ['node02', '', 'kubelet', 'containerd  4 Pods', 'kube-proxy  3 svc'],

@@ -1,6 +1,7 @@
 // Tests apply --applyset: the parent object, its members, and pruning.
 import { beforeEach, expect, test } from 'vitest';
 import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
+import { kubectlVersion } from '../../../versions.ts';
 
 let lab: KubectlHarness;
 
@@ -22,7 +23,7 @@ test('records applied kinds in the parent and prunes removed objects', () => {
     'configmap/one created\nconfigmap/two created\n',
   );
   expect(lab.type(['get', 'secret', 'set', '-o', 'jsonpath={.metadata.annotations}{"\\n"}{.metadata.labels}'])).toBe(
-    '{"applyset.kubernetes.io/additional-namespaces":"","applyset.kubernetes.io/contains-group-kinds":"ConfigMap","applyset.kubernetes.io/tooling":"kubectl/v1.36.4"}\n' +
+    `{"applyset.kubernetes.io/additional-namespaces":"","applyset.kubernetes.io/contains-group-kinds":"ConfigMap","applyset.kubernetes.io/tooling":"kubectl/${kubectlVersion}"}\n` +
       `{"applyset.kubernetes.io/id":"${memberLabel()}"}`,
   );
   expect(lab.type('apply -n default -f one.yaml --prune --applyset=set')).toBe(

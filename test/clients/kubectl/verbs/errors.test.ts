@@ -123,7 +123,6 @@ test.each<[string, string]>([
   ['cordon', 'resource name may not be empty'],
   ['attach', 'resource name may not be empty'],
   ['create cm', 'name must be specified'],
-  ['run --image=nginx', 'Parameter: name is required'],
 ])('%s "$NAME" with the variable unset', (line, says) => {
   expect(lab.type([...line.split(' '), '', ...(line.startsWith('label') ? ['a=b'] : [])])).toBe(
     `2> error: ${says}\n=> 1\n`,
@@ -199,4 +198,15 @@ test('warns about a short name shared by two groups', () => {
   expect(lab.type('get ev')).toBe(
     '2> Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n2> No resources found in default namespace.\n',
   );
+});
+
+test('run "$NAME" with the variable unset is rejected by the API server', () => {
+  lab.send('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
+  expect(lab.type(['run', '--image=nginx', ''])).toMatchInlineSnapshot(`
+    "2> The Pod "" is invalid: 
+    2> * metadata.name: Required value: name or generateName is required
+    2> * spec.containers[0].name: Required value
+    => 1
+    "
+  `);
 });

@@ -97,7 +97,10 @@ test.each<[string, string]>([
     'delete -f kindless.json',
     `2> error: unable to decode "kindless.json": Object 'Kind' is missing in '{"metadata": {"name": "one"}}'\n=> 1\n`,
   ],
-  ['exec one two -- ls', '2> Error from server (NotFound): pods "one" not found\n=> 1\n'],
+  [
+    'exec one two -- ls',
+    "2> error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\n2> See 'kubectl exec -h' for help and examples\n=> 1\n",
+  ],
   ['wait --for=Condition=Ready cm/one', '2> error: unrecognized condition: "Condition=Ready"\n=> 1\n'],
   [
     'auth can-i --list -A',

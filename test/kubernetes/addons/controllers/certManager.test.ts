@@ -11,7 +11,8 @@ const apply = (kind: string, name: string, spec: object): string =>
 const saveEntry = (secret: string, key: string): string =>
   `kubectl get secret ${secret} -o jsonpath='{.data.${key}\\.crt}' | base64 -d > ${key}.crt`;
 
-it('documents its fields', async () => {
+it('is installed, bootstraps a CA, and issues and renews certificates', async () => {
+  // Documents its fields.
   expect(
     await screen(
       'helm install cert-manager oci://quay.io/jetstack/charts/cert-manager --version v1.18.2 -n cert-manager --create-namespace --set crds.enabled=true --wait | grep STATUS',
@@ -35,9 +36,8 @@ it('documents its fields', async () => {
         The countries (C) of the subject.
     "
   `);
-});
 
-it('bootstraps a CA and signs a certificate with it', async () => {
+  // Bootstraps a CA and signs a certificate with it.
   const subject = { organizations: ['Mill'], countries: ['NL'] };
   expect(
     await screen(
@@ -82,9 +82,8 @@ it('bootstraps a CA and signs a certificate with it', async () => {
     issuer=CN = root
     "
   `);
-});
 
-it('reissues a certificate after a change, after the loss of its Secret, and before it expires', async () => {
+  // Reissues a certificate after a change, after the loss of its Secret, and before it expires.
   const revision = 'kubectl get certificate web -o jsonpath={.status.revision}; echo';
   expect(
     await screen(
@@ -100,18 +99,16 @@ it('reissues a certificate after a change, after the loss of its Secret, and bef
     4
     "
   `);
-});
 
-it('leaves a Secret to the Certificate that it was issued for', async () => {
+  // Leaves a Secret to the Certificate that it was issued for.
   expect(
     await screen(
       apply('Certificate', 'twin', { secretName: 'web', commonName: 'twin', issuerRef: { name: 'ca' } }),
       'kubectl get certificate twin -o jsonpath={.status.conditions[0].reason}; echo',
     ),
   ).toBe('IncorrectCertificate\n');
-});
 
-it('creates a Certificate for an annotated Ingress, and reports that ACME is not simulated', async () => {
+  // Creates a Certificate for an annotated Ingress, and reports that ACME is not simulated.
   expect(
     await screen(
       apply('ClusterIssuer', 'public', {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { bornOnce } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
+import { expectMasked } from '../../../masks.ts';
 
 const typist = new TerminalDriver(bornOnce('gw'));
 const screen = async (lines: readonly string[]): Promise<string> =>
@@ -38,7 +39,8 @@ kind: HTTPRoute
 metadata: {name: ${name}}
 spec: {${spec}}`;
 
-it("a Gateway gets an address, and requests for its hostnames reach the routes' backends", async () => {
+it('serves routes and reports their status until the controller stops', async () => {
+  // A Gateway gets an address, and requests for its hostnames reach the routes' backends.
   await apply(
     mill +
       route(
@@ -46,7 +48,7 @@ it("a Gateway gets an address, and requests for its hostnames reach the routes' 
         'parentRefs: [{name: gate}], hostnames: [corn.mill.lab], rules: [{backendRefs: [{name: corn, port: 80}]}]',
       ),
   );
-  expect(
+  expectMasked(
     await screen(['kubectl get gateway,httproute,deployment,service -l app!=corn']),
   ).toBe(`NAME                                     CLASS   ADDRESS        PROGRAMMED   AGE
 gateway.gateway.networking.k8s.io/gate   edge    172.30.1.200   True         20s
@@ -58,8 +60,8 @@ NAME                        READY   UP-TO-DATE   AVAILABLE   AGE
 deployment.apps/gate-edge   1/1     1            1           20s
 
 NAME                 TYPE           CLUSTER-IP      EXTERNAL-IP    PORT(S)        AGE
-service/corn         ClusterIP      10.96.112.107   <none>         80/TCP         20s
-service/gate-edge    LoadBalancer   10.96.13.55     172.30.1.200   80:32472/TCP   20s
+service/corn  ClusterIP  <ip1>  <none>  80/TCP  20s
+service/gate-edge  LoadBalancer  <ip2>  172.30.1.200  80:<port1>/TCP  20s
 service/kubernetes   ClusterIP      10.96.0.1       <none>         443/TCP        75m
 `);
   expect(
@@ -68,9 +70,8 @@ service/kubernetes   ClusterIP      10.96.0.1       <none>         443/TCP      
       "curl -s -o /dev/null -w '%{http_code}\\n' 172.30.1.200",
     ]),
   ).toBe('corn\n404\n');
-});
 
-it('a route reports its problems in its status', async () => {
+  // A route reports its problems in its status.
   const to = 'rules: [{backendRefs: [{name: corn, port: 80}]}]';
   await apply(
     route('away', `parentRefs: [{name: gate, sectionName: https}], ${to}`) +
@@ -101,9 +102,8 @@ it('a route reports its problems in its status', async () => {
     'ResolvedRefs=False RefNotPermitted: spec.rules[0].backendRefs[0].namespace: Forbidden: Backend ref to Service kube-system/kube-dns not permitted by any ReferenceGrant',
   ]);
   expect(await screen(['kubectl get httproute lost -o jsonpath={.status}'])).toBe('');
-});
 
-it('without the controller, existing routes keep working and new ones are not served', async () => {
+  // Without the controller, existing routes keep working and new ones are not served.
   await screen([
     'kubectl delete httproute chaff port far',
     'kubectl -n nginx-gateway scale deployment nginx-gateway --replicas=0',
@@ -117,9 +117,8 @@ it('without the controller, existing routes keep working and new ones are not se
   const status = (host: string): string =>
     `curl -s -o /dev/null -w '%{http_code}\\n' -H 'Host: ${host}' 172.30.1.200/hostname`;
   expect(await screen([status('corn.mill.lab'), status('new.mill.lab')])).toBe('200\n404\n');
-});
 
-it('without list permission, the controller logs an error and stays unready', async () => {
+  // Without list permission, the controller logs an error and stays unready.
   await screen([
     'kubectl delete clusterrolebinding nginx-gateway',
     'kubectl -n nginx-gateway scale deployment nginx-gateway --replicas=1',

@@ -63,7 +63,8 @@ async function sendRequests(requests: readonly string[]): Promise<Record<string,
   return answers;
 }
 
-it('serves the Ingresses of its class and publishes their address within a minute', async () => {
+it('serves Ingresses with their annotations, and rejects those that conflict', async () => {
+  // Serves the Ingresses of its class and publishes their address within a minute.
   await apply(
     server('tea') +
       server('mate') +
@@ -83,9 +84,8 @@ shop   edge    shop.lab   172.30.1.200   80      60s
   expect(await screen(["kubectl -n ingress-nginx logs deploy/ingress-nginx-controller | grep -o 'Ignoring.*'"])).toBe(
     'Ignoring ingress because of error while validating ingress class" ingress="default/lost" error="no object matching key \\"nginx\\" in local store"\n',
   );
-});
 
-it('honors annotations', async () => {
+  // Honors annotations.
   await apply(
     ingress('safe', 'safe.lab', { '/hostname': 'tea' }, { more: 'tls: [{hosts: [safe.lab], secretName: none}]' }) +
       ingress(
@@ -128,9 +128,8 @@ it('honors annotations', async () => {
   ]);
   expect(Number(many)).toBeGreaterThan(15);
   expect(Number(many)).toBeLessThan(45);
-});
 
-it('its webhook rejects a duplicate host and path, and regular expressions where they are not allowed', async () => {
+  // Its webhook rejects a duplicate host and path, and regular expressions where they are not allowed.
   const refused =
     'Error from server (BadRequest): error when creating "m.yaml": admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: ';
   expect(await apply(ingress('more', 'shop.lab', { '/hostname': 'mate' }), 0)).toBe(

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
+import { version, minor } from '../../../versions.ts';
 
 const raw = 'https://raw.githubusercontent.com';
 const calico = `${raw}/projectcalico/calico/v3.31.2/manifests`;
@@ -17,7 +18,7 @@ function createSession() {
 /** Creates two Pods on two nodes, and writes a NetworkPolicy manifest that denies all traffic to the server. */
 const traffic = [
   `kubectl run server --image=nginx:1.29 --port=80 --expose --overrides='{"spec":{"nodeName":"node01"}}'`,
-  `kubectl run client --image=busybox:1.36 --overrides='{"spec":{"nodeName":"controlplane"}}' -- sleep 1d`,
+  `kubectl run client --image=busybox:${minor} --overrides='{"spec":{"nodeName":"controlplane"}}' -- sleep 1d`,
   `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {matchLabels: {run: server}}, policyTypes: [Ingress]}}' > deny.yaml`,
   'sleep 30',
 ];
@@ -35,14 +36,12 @@ it('starts with NotReady nodes and Pending CoreDNS Pods', async () => {
       "kubectl get events -n kube-system | grep -m1 FailedScheduling | grep -o '0/2.*taint(s)'",
       'kubectl get node node01 -o jsonpath=\'{.status.conditions[?(@.type=="Ready")].message}{"\\n"}\'',
     ),
-  ).toMatchInlineSnapshot(`
-    "controlplane   NotReady   control-plane   25m   v1.36.2
-    node01         NotReady   <none>          25m   v1.36.2
-    2
-    0/2 nodes are available: 2 node(s) had untolerated taint(s)
-    container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized
-    "
-  `);
+  ).toBe(`controlplane   NotReady   control-plane   25m   v${version}
+node01         NotReady   <none>          25m   v${version}
+2
+0/2 nodes are available: 2 node(s) had untolerated taint(s)
+container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized
+`);
 });
 
 it('flannel rejects nodes outside its network; with the right one, Pods communicate and NetworkPolicies are not enforced', async () => {
@@ -54,16 +53,14 @@ it('flannel rejects nodes outside its network; with the right one, Pods communic
       `curl -sLO ${flannel}; sed -i s,10.244.0.0/16,10.120.0.0/16, kube-flannel.yml; kubectl apply -f kube-flannel.yml | grep -v unchanged`,
       'kubectl rollout restart -n kube-flannel ds/kube-flannel-ds; sleep 60; kubectl get nodes --no-headers',
     ),
-  ).toMatchInlineSnapshot(`
-    "daemonset.apps/kube-flannel-ds created
-    1 main.go:384] Error registering network: failed to acquire lease: subnet "10.244.0.0/16" specified in the flannel net config doesn't contain "10.120.0.0/24" PodCIDR of the "controlplane" node
-    1 main.go:384] Error registering network: failed to acquire lease: subnet "10.244.0.0/16" specified in the flannel net config doesn't contain "10.120.1.0/24" PodCIDR of the "node01" node
-    configmap/kube-flannel-cfg configured
-    daemonset.apps/kube-flannel-ds restarted
-    controlplane   Ready   control-plane   27m   v1.36.2
-    node01         Ready   <none>          27m   v1.36.2
-    "
-  `);
+  ).toBe(`daemonset.apps/kube-flannel-ds created
+1 main.go:384] Error registering network: failed to acquire lease: subnet "10.244.0.0/16" specified in the flannel net config doesn't contain "10.120.0.0/24" PodCIDR of the "controlplane" node
+1 main.go:384] Error registering network: failed to acquire lease: subnet "10.244.0.0/16" specified in the flannel net config doesn't contain "10.120.1.0/24" PodCIDR of the "node01" node
+configmap/kube-flannel-cfg configured
+daemonset.apps/kube-flannel-ds restarted
+controlplane   Ready   control-plane   27m   v${version}
+node01         Ready   <none>          27m   v${version}
+`);
   await type(...traffic);
   expect(await type(requestServer, 'kubectl apply -f deny.yaml', requestServer)).toMatchInlineSnapshot(`
     "Welcome to nginx!</h1>
@@ -86,20 +83,18 @@ it('calico-node creates a pool from the Pod network and enforces NetworkPolicies
       'kubectl apply -f deny.yaml',
       requestServer,
     ),
-  ).toMatchInlineSnapshot(`
-    "controlplane   Ready   control-plane   26m   v1.36.2
-    node01         Ready   <none>          26m   v1.36.2
-    10.120.0.0/16
-    controlplane 10.120.35
-    node01 10.120.160
-    dev cali
-    default via 169.254.1.1 dev eth0 
-    169.254.1.1 dev eth0 scope link 
-    Welcome to nginx!</h1>
-    networkpolicy.networking.k8s.io/deny created
-    timed out
-    "
-  `);
+  ).toBe(`controlplane   Ready   control-plane   26m   v${version}
+node01         Ready   <none>          26m   v${version}
+10.120.0.0/16
+controlplane 10.120.35
+node01 10.120.160
+dev cali
+default via 169.254.1.1 dev eth0 
+169.254.1.1 dev eth0 scope link 
+Welcome to nginx!</h1>
+networkpolicy.networking.k8s.io/deny created
+timed out
+`);
   await type(`kubectl delete -f ${calico}/calico.yaml; kubectl run late --image=nginx:1.29; sleep 20`);
   expect(
     await type(
@@ -124,23 +119,21 @@ it("the Calico operator accepts only pools within the cluster's Pod network", as
       'sed -i s,192.168.0.0/16,10.120.0.0/16, custom-resources.yaml; kubectl replace --force -f custom-resources.yaml | tail -1; sleep 90',
       "kubectl get tigerastatus | awk '{print $1, $2, $3, $4}'; kubectl get nodes --no-headers",
     ),
-  ).toMatchInlineSnapshot(`
-    "deployment.apps/tigera-operator created
-    installation.operator.tigera.io/default created
-    apiserver.operator.tigera.io/default created
-    goldmane.operator.tigera.io/default created
-    whisker.operator.tigera.io/default created
-    Could not resolve CalicoNetwork IPPool and kubeadm configuration: IPPool 192.168.0.0/16 is not within the platform's configured pod network CIDR(s) [10.120.0.0/16]
-    whisker.operator.tigera.io/default replaced
-    NAME AVAILABLE PROGRESSING DEGRADED
-    apiserver True False False
-    calico True False False
-    goldmane True False False
-    whisker True False False
-    controlplane   Ready   control-plane   27m   v1.36.2
-    node01         Ready   <none>          27m   v1.36.2
-    "
-  `);
+  ).toBe(`deployment.apps/tigera-operator created
+installation.operator.tigera.io/default created
+apiserver.operator.tigera.io/default created
+goldmane.operator.tigera.io/default created
+whisker.operator.tigera.io/default created
+Could not resolve CalicoNetwork IPPool and kubeadm configuration: IPPool 192.168.0.0/16 is not within the platform's configured pod network CIDR(s) [10.120.0.0/16]
+whisker.operator.tigera.io/default replaced
+NAME AVAILABLE PROGRESSING DEGRADED
+apiserver True False False
+calico True False False
+goldmane True False False
+whisker True False False
+controlplane   Ready   control-plane   27m   v${version}
+node01         Ready   <none>          27m   v${version}
+`);
 });
 
 it('the final Weave Net release provides connectivity and enforces NetworkPolicies', async () => {

@@ -2,6 +2,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { openRootShell } from './rootShell.ts';
+import { version } from '../../../versions.ts';
 
 it('a worker leaves and rejoins', async () => {
   const lines = [
@@ -58,30 +59,30 @@ This node has joined the cluster:
 Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 root@node02:~# ssh controlplane kubectl get node node02 --no-headers; ssh controlplane kubectl get csr --no-headers | awk '{print $3, $4, $NF}'
-node02   Ready   <none>   0s    v1.36.2
+node02   Ready   <none>   0s    v${version}
 kubernetes.io/kube-apiserver-client-kubelet system:bootstrap:abcdef Approved,Issued
 `);
 });
 
 it("a new cluster does not trust the old cluster's credentials", async () => {
   const lines = [
-    'sysctl -w net.ipv4.ip_forward=0; kubeadm reset -f > /dev/null; kubeadm init --kubernetes-version v1.36.2',
-    'sysctl -w net.ipv4.ip_forward=1; kubeadm init --kubernetes-version v1.36.2 --service-cidr 10.100.0.0/16 --token zzzzzz.0123456789abcdef | grep -e certs -e kubelet-finalize -e token',
+    `sysctl -w net.ipv4.ip_forward=0; kubeadm reset -f > /dev/null; kubeadm init --kubernetes-version v${version}`,
+    `sysctl -w net.ipv4.ip_forward=1; kubeadm init --kubernetes-version v${version} --service-cidr 10.100.0.0/16 --token zzzzzz.0123456789abcdef | grep -e certs -e kubelet-finalize -e token`,
     "KUBECONFIG=/etc/kubernetes/admin.conf kubectl get nodes,services,csr -A --no-headers | awk '{print $1, $2, $3, $4}'",
     'kubectl get nodes 2>&1 | tail -n 1',
   ];
   expect(
     await (await openRootShell('controlplane')).session(lines),
-  ).toBe(`root@controlplane:~# sysctl -w net.ipv4.ip_forward=0; kubeadm reset -f > /dev/null; kubeadm init --kubernetes-version v1.36.2
+  ).toBe(`root@controlplane:~# sysctl -w net.ipv4.ip_forward=0; kubeadm reset -f > /dev/null; kubeadm init --kubernetes-version v${version}
 net.ipv4.ip_forward = 0
-[init] Using Kubernetes version: v1.36.2
+[init] Using Kubernetes version: v${version}
 [preflight] Running pre-flight checks
 [preflight] Some fatal errors occurred:
 	[ERROR FileContent--proc-sys-net-ipv4-ip_forward]: /proc/sys/net/ipv4/ip_forward contents are not set to 1
 [preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`
 error: error execution phase preflight: preflight checks failed
 To see the stack trace of this error execute with --v=5 or higher
-root@controlplane:~# sysctl -w net.ipv4.ip_forward=1; kubeadm init --kubernetes-version v1.36.2 --service-cidr 10.100.0.0/16 --token zzzzzz.0123456789abcdef | grep -e certs -e kubelet-finalize -e token
+root@controlplane:~# sysctl -w net.ipv4.ip_forward=1; kubeadm init --kubernetes-version v${version} --service-cidr 10.100.0.0/16 --token zzzzzz.0123456789abcdef | grep -e certs -e kubelet-finalize -e token
 net.ipv4.ip_forward = 1
 [certs] Using certificateDir folder "/etc/kubernetes/pki"
 [certs] Generating "ca" certificate and key
@@ -123,18 +124,18 @@ Unable to connect to the server: tls: failed to verify certificate: x509: certif
 it('individual phases recreate missing files', async () => {
   const lines = [
     'rm /etc/kubernetes/pki/apiserver.* /etc/kubernetes/manifests/kube-scheduler.yaml',
-    'kubeadm init phase certs apiserver --kubernetes-version v1.36.2 --apiserver-cert-extra-sans lab.example.com',
-    'kubeadm init phase control-plane scheduler --kubernetes-version v1.36.2; kubeadm init phase kubeconfig all --kubernetes-version v1.36.2',
-    'kubeadm init phase certs apiserver --cert-dir /tmp/none --kubernetes-version v1.36.2',
-    'kubeadm init phase addon; kubeadm init --skip-phases nonsense --kubernetes-version v1.36.2',
+    `kubeadm init phase certs apiserver --kubernetes-version v${version} --apiserver-cert-extra-sans lab.example.com`,
+    `kubeadm init phase control-plane scheduler --kubernetes-version v${version}; kubeadm init phase kubeconfig all --kubernetes-version v${version}`,
+    `kubeadm init phase certs apiserver --cert-dir /tmp/none --kubernetes-version v${version}`,
+    `kubeadm init phase addon; kubeadm init --skip-phases nonsense --kubernetes-version v${version}`,
   ];
   expect(
     await (await openRootShell('controlplane')).session(lines),
   ).toBe(`root@controlplane:~# rm /etc/kubernetes/pki/apiserver.* /etc/kubernetes/manifests/kube-scheduler.yaml
-root@controlplane:~# kubeadm init phase certs apiserver --kubernetes-version v1.36.2 --apiserver-cert-extra-sans lab.example.com
+root@controlplane:~# kubeadm init phase certs apiserver --kubernetes-version v${version} --apiserver-cert-extra-sans lab.example.com
 [certs] Generating "apiserver" certificate and key
 [certs] apiserver serving cert is signed for DNS names [controlplane kubernetes kubernetes.default kubernetes.default.svc kubernetes.default.svc.cluster.local lab.example.com] and IPs [10.96.0.1 172.30.1.2]
-root@controlplane:~# kubeadm init phase control-plane scheduler --kubernetes-version v1.36.2; kubeadm init phase kubeconfig all --kubernetes-version v1.36.2
+root@controlplane:~# kubeadm init phase control-plane scheduler --kubernetes-version v${version}; kubeadm init phase kubeconfig all --kubernetes-version v${version}
 [control-plane] Creating static Pod manifest for "kube-scheduler"
 [kubeconfig] Using kubeconfig folder "/etc/kubernetes"
 [kubeconfig] Using existing kubeconfig file: "/etc/kubernetes/admin.conf"
@@ -142,10 +143,10 @@ root@controlplane:~# kubeadm init phase control-plane scheduler --kubernetes-ver
 [kubeconfig] Using existing kubeconfig file: "/etc/kubernetes/kubelet.conf"
 [kubeconfig] Using existing kubeconfig file: "/etc/kubernetes/controller-manager.conf"
 [kubeconfig] Using existing kubeconfig file: "/etc/kubernetes/scheduler.conf"
-root@controlplane:~# kubeadm init phase certs apiserver --cert-dir /tmp/none --kubernetes-version v1.36.2
+root@controlplane:~# kubeadm init phase certs apiserver --cert-dir /tmp/none --kubernetes-version v${version}
 error: error execution phase certs/apiserver: couldn't load CA certificate ca: couldn't load ca certificate authority from /tmp/none
 To see the stack trace of this error execute with --v=5 or higher
-root@controlplane:~# kubeadm init phase addon; kubeadm init --skip-phases nonsense --kubernetes-version v1.36.2
+root@controlplane:~# kubeadm init phase addon; kubeadm init --skip-phases nonsense --kubernetes-version v${version}
 Install required addons for passing conformance tests
 
 Usage:
@@ -169,7 +170,7 @@ Use "kubeadm init phase addon [command] --help" for more information about a com
 error: 
 error: subcommand is required
 To see the stack trace of this error execute with --v=5 or higher
-[init] Using Kubernetes version: v1.36.2
+[init] Using Kubernetes version: v${version}
 error: invalid phase name: nonsense
 To see the stack trace of this error execute with --v=5 or higher
 `);

@@ -1,6 +1,7 @@
 // Tests the kubeadm commands that inspect a cluster or make small changes to it.
 import { expect, it } from 'vitest';
 import { openRootShell } from './rootShell.ts';
+import { version, previousMinor } from '../../../versions.ts';
 
 it('a bootstrap token is valid for joining until it is deleted', async () => {
   const lines = [
@@ -62,7 +63,7 @@ it('validates configuration files field by field', async () => {
     'kubeadm config images list --kubernetes-version 1.34.1',
     'kubeadm vers',
     'kubeadm certs renew apiserver x',
-    'kubeadm config images list --kubernetes_version 1.36.2 | tail -n 1 | grep -o etcd',
+    `kubeadm config images list --kubernetes_version ${version} | tail -n 1 | grep -o etcd`,
   ];
   expect(
     await (await openRootShell('controlplane')).session(lines),
@@ -75,7 +76,7 @@ root@controlplane:~# echo 'pods: 3' >> init.yaml; kubeadm config validate --conf
 error: error unmarshaling configuration schema.GroupVersionKind{Group:"kubeadm.k8s.io", Version:"v1beta4", Kind:"ClusterConfiguration"}: strict decoding error: unknown field "pods"
 To see the stack trace of this error execute with --v=5 or higher
 root@controlplane:~# kubeadm config images list --kubernetes-version 1.34.1
-error: could not convert cfg to an internal cfg: this version of kubeadm only supports deploying clusters with the control plane version >= 1.35.0. Current version: v1.34.1
+error: could not convert cfg to an internal cfg: this version of kubeadm only supports deploying clusters with the control plane version >= ${previousMinor}.0. Current version: v1.34.1
 To see the stack trace of this error execute with --v=5 or higher
 root@controlplane:~# kubeadm vers
 error: unknown command "vers" for "kubeadm"
@@ -88,7 +89,7 @@ To see the stack trace of this error execute with --v=5 or higher
 root@controlplane:~# kubeadm certs renew apiserver x
 error: unknown command "x" for "kubeadm certs renew apiserver"
 To see the stack trace of this error execute with --v=5 or higher
-root@controlplane:~# kubeadm config images list --kubernetes_version 1.36.2 | tail -n 1 | grep -o etcd
+root@controlplane:~# kubeadm config images list --kubernetes_version ${version} | tail -n 1 | grep -o etcd
 etcd
 `);
 });

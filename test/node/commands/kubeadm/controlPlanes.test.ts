@@ -1,7 +1,9 @@
 // Tests adding and removing a control plane node with an etcd member.
 // @module-tag long
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { openRootShell } from './rootShell.ts';
+import { expectMasked } from '../../../masks.ts';
+import { version } from '../../../versions.ts';
 
 it('a worker rejoins as a control plane node', async () => {
   const lines = [
@@ -15,7 +17,7 @@ it('a worker rejoins as a control plane node', async () => {
     'kubectl -s https://172.30.2.2:6443 get nodes --no-headers | wc -l; ssh node01 grep initial-cluster /etc/kubernetes/manifests/etcd.yaml',
     'ssh node01 kubeadm reset -f | head -n 4; etcdctl $E member list | cut -d, -f2-; kubectl delete node node01; kubectl get nodes --no-headers',
   ];
-  expect(
+  expectMasked(
     await (await openRootShell('controlplane')).session(lines),
   ).toBe(`root@controlplane:~# kubectl delete node node01; ssh node01 kubeadm reset -f > /dev/null 2>&1
 node "node01" deleted
@@ -59,7 +61,7 @@ root@controlplane:~# ssh node01 "$(cat join) --ignore-preflight-errors=all" 2>/d
 [etcd] Creating static Pod manifest for "etcd"
 [etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s
 [kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s
-[kubelet-check] The kubelet is healthy after 514.306997ms
+[kubelet-check] The kubelet is healthy after <duration>
 [kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap
 [mark-control-plane] Marking the node node01 as control-plane by adding the labels: [node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]
 [mark-control-plane] Marking the node node01 as control-plane by adding the taints [node-role.kubernetes.io/control-plane:NoSchedule]
@@ -67,9 +69,9 @@ root@controlplane:~# ssh node01 "$(cat join) --ignore-preflight-errors=all" 2>/d
 [control-plane-check] Checking kube-apiserver at https://172.30.2.2:6443/livez
 [control-plane-check] Checking kube-controller-manager at https://127.0.0.1:10257/healthz
 [control-plane-check] Checking kube-scheduler at https://127.0.0.1:10259/livez
-[control-plane-check] kube-scheduler is healthy after 11.424467ms
-[control-plane-check] kube-controller-manager is healthy after 11.424467ms
-[control-plane-check] kube-apiserver is healthy after 11.424467ms
+[control-plane-check] kube-scheduler is healthy after <duration>
+[control-plane-check] kube-controller-manager is healthy after <duration>
+[control-plane-check] kube-apiserver is healthy after <duration>
 
 This node has joined the cluster and a new control plane instance was created:
 
@@ -88,9 +90,9 @@ To start administering your cluster from this node, you need to run the followin
 Run 'kubectl get nodes' to see this node join the cluster.
 
 root@controlplane:~# kubectl get nodes --no-headers; kubectl -n kube-system get pods -l tier=control-plane --no-headers | awk '{print $1, $2}'
-controlplane   Ready   control-plane   75m   v1.36.2
-node01         Ready   control-plane   31s   v1.36.2
-node02         Ready   <none>          75m   v1.36.2
+controlplane   Ready   control-plane   75m   v${version}
+node01         Ready   control-plane   31s   v${version}
+node02         Ready   <none>          75m   v${version}
 etcd-controlplane 1/1
 etcd-node01 1/1
 kube-apiserver-controlplane 1/1
@@ -113,28 +115,28 @@ root@controlplane:~# ssh node01 kubeadm reset -f | head -n 4; etcdctl $E member 
 [reset] Deleted contents of the etcd data directory: /var/lib/etcd
  started, controlplane, https://172.30.1.2:2380, https://172.30.1.2:2379, false
 node "node01" deleted
-controlplane   Ready   control-plane   75m   v1.36.2
-node02         Ready   <none>          75m   v1.36.2
+controlplane   Ready   control-plane   75m   v${version}
+node02         Ready   <none>          75m   v${version}
 `);
 });
 
 it("a joining control plane node uses the cluster's certificate directory", async () => {
+  const ages = [/(?<= )\d+(?=s {3}v)/g];
   const user = await openRootShell('controlplane');
   await user.session([
     'kubeadm reset -f > /dev/null 2>&1; ssh node01 kubeadm reset -f > /dev/null 2>&1; export KUBECONFIG=/etc/kubernetes/admin.conf',
     'kubeadm init --cert-dir /etc/kubernetes/own --control-plane-endpoint 172.30.1.2:6443 --upload-certs 2>&1 | grep -m 1 -A 2 "kubeadm join" > join',
   ]);
-  expect(
+  expectMasked(
     await user.session([
       'ssh node01 "$(cat join)" 2>&1 | grep "folder:\\|Dir"; ssh node01 ls /etc/kubernetes/pki; sleep 30; kubectl get nodes --no-headers',
     ]),
-  ).toMatchInlineSnapshot(`
-    "root@controlplane:~# ssh node01 "$(cat join)" 2>&1 | grep "folder:\\|Dir"; ssh node01 ls /etc/kubernetes/pki; sleep 30; kubectl get nodes --no-headers
-    [download-certs] Saving the certificates to the folder: "/etc/kubernetes/own"
-    [certs] Using certificateDir folder "/etc/kubernetes/own"
-    ca.crt
-    controlplane   Ready   control-plane   46s   v1.36.2
-    node01         Ready   control-plane   32s   v1.36.2
-    "
-  `);
+    ...ages,
+  ).toBe(`root@controlplane:~# ssh node01 "$(cat join)" 2>&1 | grep "folder:\\|Dir"; ssh node01 ls /etc/kubernetes/pki; sleep 30; kubectl get nodes --no-headers
+[download-certs] Saving the certificates to the folder: "/etc/kubernetes/own"
+[certs] Using certificateDir folder "/etc/kubernetes/own"
+ca.crt
+controlplane   Ready   control-plane   <n>s   v${version}
+node01         Ready   control-plane   <n>s   v${version}
+`);
 });

@@ -3,23 +3,25 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { openRootShell } from './rootShell.ts';
+import { expectMasked } from '../../../masks.ts';
+import { version } from '../../../versions.ts';
 
 it('a dry run writes files to a temporary directory and prints the API changes', async () => {
   const lines = [
-    'kubeadm reset -f > /dev/null 2>&1; kubeadm init --dry-run --kubernetes-version v1.36.2 > dry',
+    `kubeadm reset -f > /dev/null 2>&1; kubeadm init --dry-run --kubernetes-version v${version} > dry`,
     `grep '^.dryrun' dry | cut -d' ' -f1-6 | sort | uniq -c; grep -A18 'on resource "rolebindings"' dry | head -n 20`,
     'ls -A /var/lib/kubelet /etc/kubernetes/manifests; ls /etc/kubernetes/tmp/*',
     'kubeadm reset --dry-run | head -n 8',
   ];
-  expect(
+  expectMasked(
     await (await openRootShell('node02')).session(lines),
-  ).toBe(`root@node02:~# kubeadm reset -f > /dev/null 2>&1; kubeadm init --dry-run --kubernetes-version v1.36.2 > dry
-W0302 10:00:00.000434     310 constants.go:631] Using dry-run directory /etc/kubernetes/tmp/kubeadm-init-dryrun1185305399. To override it, set the environment variable KUBEADM_INIT_DRYRUN_DIR
+  ).toBe(`root@node02:~# kubeadm reset -f > /dev/null 2>&1; kubeadm init --dry-run --kubernetes-version v${version} > dry
+W0302 10:00:00.000434  310 constants.go:631] Using dry-run directory /etc/kubernetes/tmp/kubeadm-init-dryrun<suffix1>. To override it, set the environment variable KUBEADM_INIT_DRYRUN_DIR
 root@node02:~# grep '^.dryrun' dry | cut -d' ' -f1-6 | sort | uniq -c; grep -A18 'on resource "rolebindings"' dry | head -n 20
      30 [dryrun] Attached object:
-      1 [dryrun] Please examine the "/etc/kubernetes/tmp/kubeadm-init-dryrun1185305399" directory
+      1 [dryrun] Please examine the "/etc/kubernetes/tmp/kubeadm-init-dryrun<suffix1>" directory
       3 [dryrun] Real object does not exist.
-      1 [dryrun] Resource name "bootstrap-token-5tfh16", namespace "kube-system"
+      1 [dryrun] Resource name "bootstrap-token-<suffix2>", namespace "kube-system"
       1 [dryrun] Resource name "coredns", namespace "kube-system"
       2 [dryrun] Resource name "node02", namespace ""
       1 [dryrun] The certificates or kubeconfig files
@@ -87,7 +89,7 @@ it('applies patches to generated files', async () => {
     "mkdir -p p/more; printf 'spec:\\n  containers:\\n  - name: kube-apiserver\\n    resources:\\n      requests:\\n        memory: 99Mi\\n' > p/kube-apiserver0.yaml",
     `echo '[{"op": "add", "path": "/metadata/labels/hey", "value": "you"}]' > p/etcd+json.json; echo 'maxPods: 42' > p/more/kubeletconfiguration+merge.yaml`,
     'touch p/kube-scheduler.yaml; echo > p/notes.txt; echo a: 1 > p/nobody.yaml',
-    "printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: InitConfiguration\\npatches: {directory: p}\\n---\\napiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.36.2\\n' > v.yaml",
+    `printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: InitConfiguration\\npatches: {directory: p}\\n---\\napiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\n' > v.yaml`,
     'kubeadm init phase control-plane apiserver --config v.yaml; grep -B3 99Mi /etc/kubernetes/manifests/kube-apiserver.yaml',
     'kubeadm init phase etcd local --config v.yaml | tail -n 1; kubeadm init phase kubelet-start --config v.yaml | grep patches..App',
     'grep hey /etc/kubernetes/manifests/etcd.yaml; grep maxPods /var/lib/kubelet/config.yaml',
@@ -98,12 +100,12 @@ it('applies patches to generated files', async () => {
   ).toBe(`root@controlplane:~# mkdir -p p/more; printf 'spec:\\n  containers:\\n  - name: kube-apiserver\\n    resources:\\n      requests:\\n        memory: 99Mi\\n' > p/kube-apiserver0.yaml
 root@controlplane:~# echo '[{"op": "add", "path": "/metadata/labels/hey", "value": "you"}]' > p/etcd+json.json; echo 'maxPods: 42' > p/more/kubeletconfiguration+merge.yaml
 root@controlplane:~# touch p/kube-scheduler.yaml; echo > p/notes.txt; echo a: 1 > p/nobody.yaml
-root@controlplane:~# printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: InitConfiguration\\npatches: {directory: p}\\n---\\napiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.36.2\\n' > v.yaml
+root@controlplane:~# printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: InitConfiguration\\npatches: {directory: p}\\n---\\napiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\n' > v.yaml
 root@controlplane:~# kubeadm init phase control-plane apiserver --config v.yaml; grep -B3 99Mi /etc/kubernetes/manifests/kube-apiserver.yaml
 [control-plane] Creating static Pod manifest for "kube-apiserver"
 [patches] Reading patches from path "p"
 [patches] Ignoring empty file: "kube-scheduler.yaml"
-[patches] Ignoring file "nobody.yaml": unknown target, must be one of [etcd kube-apiserver kube-controller-manager kube-scheduler kubeletconfiguration corednsdeployment]
+[patches] Ignoring file "nobody.yaml": unknown target, must be one of [etcd kube-apiserver kube-controller-manager kube-scheduler kubeletconfiguration corednsdeployment kubeproxydaemonset]
 [patches] Ignoring file "notes.txt": the file extension must be one of [json yaml]
 [patches] Found the following patch files: [etcd+json.json kube-apiserver0.yaml kubeletconfiguration+merge.yaml]
 [patches] Ignored the following files: [kube-scheduler.yaml nobody.yaml notes.txt]
@@ -134,19 +136,19 @@ To see the stack trace of this error execute with --v=5 or higher
 it('preserves custom kubelet, kube-proxy and CoreDNS configuration', async () => {
   const lines = [
     'for n in node01 node02; do ssh $n kubeadm reset -f; done > /dev/null 2>&1; kubeadm reset -f > /dev/null 2>&1',
-    "printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.36.2\\nnetworking:\\n  podSubnet: 10.5.0.0/16\\n---\\napiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 17\\n---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n' > own.yaml",
+    `printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\nnetworking:\\n  podSubnet: 10.5.0.0/16\\n---\\napiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 17\\n---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n' > own.yaml`,
     'kubeadm init --config own.yaml | tail -n 1 | cut -c 2-32; export KUBECONFIG=/etc/kubernetes/admin.conf',
     "kubectl -n kube-system get configmap kubelet-config kube-proxy -o yaml | grep 'maxPods\\|mode: n\\|clusterCIDR\\|hash'; grep maxPods /var/lib/kubelet/config.yaml",
     "kubectl -n kube-system get configmap coredns -o yaml | sed 's/cache 30/cache 60/' | kubectl replace -f -; kubectl -n kube-system scale deployment coredns --replicas 3",
-    "kubeadm upgrade apply v1.36.2 --yes > /dev/null 2>&1; kubectl -n kube-system get configmap coredns kube-proxy -o yaml | grep 'cache\\|mode: n'",
+    `kubeadm upgrade apply v${version} --yes > /dev/null 2>&1; kubectl -n kube-system get configmap coredns kube-proxy -o yaml | grep 'cache\\|mode: n'`,
     `kubectl -n kube-system get deployment coredns -o jsonpath='{.spec.replicas}{"\\n"}'`,
     "kubectl -n kube-system get configmap kubeadm-config -o yaml | sed 's/^    apiServer: {}/    apiServer: {extraArgs: {v: 2}}/' | kubectl replace -f -",
-    'kubeadm upgrade apply v1.36.2 --yes 2>&1 | tail -n 2',
+    `kubeadm upgrade apply v${version} --yes 2>&1 | tail -n 2`,
   ];
   expect(
     await (await openRootShell('controlplane')).session(lines),
   ).toBe(`root@controlplane:~# for n in node01 node02; do ssh $n kubeadm reset -f; done > /dev/null 2>&1; kubeadm reset -f > /dev/null 2>&1
-root@controlplane:~# printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.36.2\\nnetworking:\\n  podSubnet: 10.5.0.0/16\\n---\\napiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 17\\n---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n' > own.yaml
+root@controlplane:~# printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\nnetworking:\\n  podSubnet: 10.5.0.0/16\\n---\\napiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 17\\n---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n' > own.yaml
 root@controlplane:~# kubeadm init --config own.yaml | tail -n 1 | cut -c 2-32; export KUBECONFIG=/etc/kubernetes/admin.conf
 --discovery-token-ca-cert-hash 
 root@controlplane:~# kubectl -n kube-system get configmap kubelet-config kube-proxy -o yaml | grep 'maxPods\\|mode: n\\|clusterCIDR\\|hash'; grep maxPods /var/lib/kubelet/config.yaml
@@ -157,14 +159,14 @@ maxPods: 17
 root@controlplane:~# kubectl -n kube-system get configmap coredns -o yaml | sed 's/cache 30/cache 60/' | kubectl replace -f -; kubectl -n kube-system scale deployment coredns --replicas 3
 configmap/coredns replaced
 deployment.apps/coredns scaled
-root@controlplane:~# kubeadm upgrade apply v1.36.2 --yes > /dev/null 2>&1; kubectl -n kube-system get configmap coredns kube-proxy -o yaml | grep 'cache\\|mode: n'
+root@controlplane:~# kubeadm upgrade apply v${version} --yes > /dev/null 2>&1; kubectl -n kube-system get configmap coredns kube-proxy -o yaml | grep 'cache\\|mode: n'
           cache 60 {
       mode: nftables
 root@controlplane:~# kubectl -n kube-system get deployment coredns -o jsonpath='{.spec.replicas}{"\\n"}'
 3
 root@controlplane:~# kubectl -n kube-system get configmap kubeadm-config -o yaml | sed 's/^    apiServer: {}/    apiServer: {extraArgs: {v: 2}}/' | kubectl replace -f -
 configmap/kubeadm-config replaced
-root@controlplane:~# kubeadm upgrade apply v1.36.2 --yes 2>&1 | tail -n 2
+root@controlplane:~# kubeadm upgrade apply v${version} --yes 2>&1 | tail -n 2
 error: [upgrade] FATAL: failed to decode cluster configuration data: json: cannot unmarshal object into Go struct field APIServer.apiServer.extraArgs of type []v1beta4.Arg
 To see the stack trace of this error execute with --v=5 or higher
 `);

@@ -4,6 +4,7 @@ import { bornOnce } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { fromBytes, ShellInterrupted } from '#linux/shell/index.ts';
 import packets from './packets.json' with { type: 'json' };
+import { expectMasked } from '../../../masks.ts';
 
 it('prints a capture file exactly as tcpdump does', async () => {
   const user = new TerminalDriver(bornOnce('standard'));
@@ -28,6 +29,7 @@ const pod = (name: string, node: string, args: string): string =>
   `kubectl run ${name} --overrides='{"spec":{"nodeName":"${node}"}}' ${args}`;
 
 it('captures Pod-to-Service traffic with the correct addresses on each interface', async () => {
+  const ages = [/(?<= {2})\d+(?=s\s)/g];
   const user = new TerminalDriver(bornOnce('standard'));
   await user.session([
     `${pod('web', 'node02', '--image=nginx:1.29 --port=80 --expose')}; kubectl wait --for=condition=Ready pod/web`,
@@ -41,35 +43,35 @@ it('captures Pod-to-Service traffic with the correct addresses on each interface
     'sudo timeout 5 tcpdump -tqi cni0 src port http',
     'sudo tcpdump -i eth0 -c 2 -vw /tmp/x.pcap port 8472; tcpdump -tr /tmp/x.pcap',
   ]);
-  expect(screen).toMatchInlineSnapshot(`
+  expectMasked(screen, ...ages).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl get pods -o wide | cut -c-68; kubectl get service web
     NAME   READY   STATUS    RESTARTS   AGE   IP           NODE     NOMI
-    box    1/1     Running   0          2s    10.244.1.4   node01   <non
-    web    1/1     Running   0          6s    10.244.2.4   node02   <non
+    box    1/1     Running   0          <n>s    10.244.1.4   node01   <non
+    web    1/1     Running   0          <n>s    10.244.2.4   node02   <non
     NAME   TYPE        CLUSTER-IP      EXTERNAL-IP   PORT(S)   AGE
-    web    ClusterIP   10.96.230.113   <none>        80/TCP    6s
+    web  ClusterIP  <ip1>  <none>  80/TCP  <n>s
     candidate@base:~$ ssh node01
     candidate@node01:~$ sudo tcpdump -c 6 -tni any port 80
     tcpdump: data link type LINUX_SLL2
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on any, link-type LINUX_SLL2 (Linux cooked v2), snapshot length 262144 bytes
-    veth8a489c74 P   IP 10.244.1.4.55411 > 10.96.230.113.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
-    cni0  In  IP 10.244.1.4.55411 > 10.96.230.113.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
-    flannel.1 Out IP 10.244.1.4.55411 > 10.244.2.4.80: Flags [S], seq 345480740, win 64860, options [mss 1410,sackOK,TS val 133341253 ecr 0,nop,wscale 7], length 0
-    flannel.1 In  IP 10.244.2.4.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
-    cni0  Out IP 10.96.230.113.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
-    veth8a489c74 Out IP 10.96.230.113.80 > 10.244.1.4.55411: Flags [S.], seq 2695847438, ack 345480741, win 64308, options [mss 1410,sackOK,TS val 119557671 ecr 133341253,nop,wscale 7], length 0
+    veth8a489c74 P  IP 10.244.1.4.<port1> > <ip1>.80: Flags [S], seq <seq1>, win 64860, options [mss 1410,sackOK,TS val <seq2> ecr 0,nop,wscale 7], length 0
+    cni0  In  IP 10.244.1.4.<port1> > <ip1>.80: Flags [S], seq <seq1>, win 64860, options [mss 1410,sackOK,TS val <seq2> ecr 0,nop,wscale 7], length 0
+    flannel.1 Out IP 10.244.1.4.<port1> > 10.244.2.4.80: Flags [S], seq <seq1>, win 64860, options [mss 1410,sackOK,TS val <seq2> ecr 0,nop,wscale 7], length 0
+    flannel.1 In  IP 10.244.2.4.80 > 10.244.1.4.<port1>: Flags [S.], seq <seq3>, ack <seq4>, win 64308, options [mss 1410,sackOK,TS val <seq5> ecr <seq2>,nop,wscale 7], length 0
+    cni0  Out IP <ip1>.80 > 10.244.1.4.<port1>: Flags [S.], seq <seq3>, ack <seq4>, win 64308, options [mss 1410,sackOK,TS val <seq5> ecr <seq2>,nop,wscale 7], length 0
+    veth8a489c74 Out IP <ip1>.80 > 10.244.1.4.<port1>: Flags [S.], seq <seq3>, ack <seq4>, win 64308, options [mss 1410,sackOK,TS val <seq5> ecr <seq2>,nop,wscale 7], length 0
     6 packets captured
     30 packets received by filter
     0 packets dropped by kernel
     candidate@node01:~$ sudo timeout 5 tcpdump -tqi cni0 src port http
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on cni0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
-    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 848
-    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
-    IP 10.96.230.113.http > 10.244.1.4.34235: tcp 0
+    IP <ip1>.http > 10.244.1.4.<port2>: tcp 0
+    IP <ip1>.http > 10.244.1.4.<port2>: tcp 0
+    IP <ip1>.http > 10.244.1.4.<port2>: tcp 848
+    IP <ip1>.http > 10.244.1.4.<port2>: tcp 0
+    IP <ip1>.http > 10.244.1.4.<port2>: tcp 0
 
     5 packets captured
     5 packets received by filter
@@ -80,10 +82,10 @@ it('captures Pod-to-Service traffic with the correct addresses on each interface
     14 packets received by filter
     0 packets dropped by kernel
     reading from file /tmp/x.pcap, link-type EN10MB (Ethernet), snapshot length 262144
-    IP node01.51257 > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
-    IP 10.244.1.4.49829 > 10.244.2.2.domain: 37927+ A? web.default.svc.cluster.local. (47)
-    IP node01.51257 > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
-    IP 10.244.1.4.49829 > 10.244.2.2.domain: 33022+ AAAA? web.default.svc.cluster.local. (47)
+    IP node01.<port3> > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
+    IP 10.244.1.4.<port4> > 10.244.2.2.domain: <seq6>+ A? web.default.svc.cluster.local. (47)
+    IP node01.<port3> > node02.8472: OTV, flags [I] (0x08), overlay 0, instance 1
+    IP 10.244.1.4.<port4> > 10.244.2.2.domain: <seq7>+ AAAA? web.default.svc.cluster.local. (47)
     "
   `);
 });
@@ -197,21 +199,22 @@ it('kubectl traffic to the API server is visible but encrypted', async () => {
 });
 
 it("tcpdump in a container captures its Pod's interface, in the background or interactively until Ctrl-C", async () => {
+  const counts = [/\d+(?= packets received)/g];
   const user = new TerminalDriver(bornOnce('standard'));
   await user.session([
     'kubectl run web --image=nginx:1.29 --port=80 --expose; kubectl wait --for=condition=Ready pod/web',
     "kubectl run box --image=busybox -- sh -c 'while sleep 3; do wget -qO- web; done'",
     'kubectl debug web --image=nicolaka/netshoot:v0.13 -c look -- tcpdump -tnqc 3 -i eth0 port 80',
   ]);
-  expect(await user.type('sleep 12; kubectl logs web -c look')).toMatchInlineSnapshot(`
+  expectMasked(await user.type('sleep 12; kubectl logs web -c look'), ...counts).toMatchInlineSnapshot(`
     "candidate@base:~$ sleep 12; kubectl logs web -c look
     tcpdump: verbose output suppressed, use -v[v]... for full protocol decode
     listening on eth0, link-type EN10MB (Ethernet), snapshot length 262144 bytes
-    IP 10.244.2.4.54779 > 10.244.1.4.80: tcp 0
-    IP 10.244.1.4.80 > 10.244.2.4.54779: tcp 0
-    IP 10.244.2.4.54779 > 10.244.1.4.80: tcp 0
+    IP 10.244.2.4.<port1> > 10.244.1.4.80: tcp 0
+    IP 10.244.1.4.80 > 10.244.2.4.<port1>: tcp 0
+    IP 10.244.2.4.<port1> > 10.244.1.4.80: tcp 0
     3 packets captured
-    5 packets received by filter
+    <n> packets received by filter
     0 packets dropped by kernel
     "
   `);
@@ -253,23 +256,23 @@ it("tcpdump in a container captures its Pod's interface, in the background or in
 
 it('omits only the data truncated by the snapshot length', async () => {
   const user = new TerminalDriver(bornOnce('standard'));
-  expect(
+  expectMasked(
     (
       await user.session([
         'kubectl run box --overrides=\'{"spec":{"nodeName":"node01"}}\' --image=busybox -- sh -c \'while sleep 5; do nslookup kubernetes.default.svc.cluster.local; done\'; kubectl wait --for=condition=Ready pod/box',
         'ssh node01',
         'sudo tcpdump -c 1 -tnqi cni0 -s 60 icmp or port 53 2>/dev/null',
-        'sudo tcpdump -c 2 -tni cni0 -s 60 port 53 2>/dev/null',
+        'sudo tcpdump -c 2 -tni cni0 -s 60 dst host 10.96.0.10 2>/dev/null',
       ])
     )
       .split('\n')
       .slice(-5)
       .join('\n'),
   ).toMatchInlineSnapshot(`
-    "IP 10.244.1.4.55920 > 10.96.0.10.53: UDP, length 54
-    candidate@node01:~$ sudo tcpdump -c 2 -tni cni0 -s 60 port 53 2>/dev/null
-    IP 10.244.1.4.37541 > 10.96.0.10.53: 64349+ [|domain]
-    IP 10.244.1.4.37541 > 10.244.1.2.53: 64349+ [|domain]
+    "IP 10.244.1.4.<port1> > 10.96.0.10.53: UDP, length 54
+    candidate@node01:~$ sudo tcpdump -c 2 -tni cni0 -s 60 dst host 10.96.0.10 2>/dev/null
+    IP 10.244.1.4.<port2> > 10.96.0.10.53: <seq1>+ [|domain]
+    IP 10.244.1.4.<port2> > 10.96.0.10.53: <seq2>+ [|domain]
     "
   `);
 });

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { PreparationError, runSetupStep } from '#practice/labs/prepare.ts';
 import { clusterAfter, findingsOf } from './fixture.ts';
+import { version } from '../../../versions.ts';
 
 const world = clusterAfter([]);
 
@@ -70,7 +71,7 @@ describe('host state available to conditions', () => {
     ],
     [
       'node02',
-      'host.packages.kubeadm == {"version": "1.36.2-1.1", "held": true} && !host.packages["cri-tools"].held && !("cri-dockerd" in host.packages)',
+      `host.packages.kubeadm == {"version": "${version}-1.1", "held": true} && !host.packages["cri-tools"].held && !("cri-dockerd" in host.packages)`,
     ],
     ['node02', 'host.images.exists(i, i.startsWith("registry.k8s.io/kube-proxy:"))'],
     ['node02', 'asked.status == 0 && asked.stdout == "node02 root\\n"'],
