@@ -102,6 +102,7 @@ export {
   tutorialPositionOf,
   type TutorialState,
   tutorialStateOf,
+  viewedPageOf,
 } from './steps/position.ts';
 export {
   commandsOf,

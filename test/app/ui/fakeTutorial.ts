@@ -54,9 +54,9 @@ export class FakeTutorial {
     return this.off;
   }
 
-  openNextStep(): void {
+  move(by: -1 | 1): void {
     this.done = undefined;
-    this.page += 1;
+    this.page += by;
   }
 
   finish(): boolean {

@@ -29,18 +29,6 @@ it('F4 advances after a completed step, F5 skips time, and the last step finishe
   expect(frame()).toContain(' ✓ You finished "How Kubernetes works".\n');
 });
 
-it('F3 shows an earlier step as complete, and F4 returns to the current one', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
-  await type('6', keys.f7);
-  machine.tutorial.completeStep();
-  await type(keys.f4);
-  const current = frame();
-  await type(keys.f3);
-  expect(frame()).toContain(', step 1 of 2\n ✓ Create a Deployment\n');
-  await type(keys.f4);
-  expect(frame()).toBe(current);
-});
-
 it('is offered on the home screen to new users', async () => {
   const { app, frame, type, machine } = openTestApp(80, 24);
   machine.tutorial.isOffered = true;

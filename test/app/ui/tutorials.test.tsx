@@ -85,3 +85,13 @@ it('names the host of a step, and completes the step with the output of a comman
   await type('kubelet.service Active: active\r');
   expect(frame()).toContain(' ✓ Check the kubelet\n');
 });
+
+it('shows an earlier step as complete with F3, and returns to the current one with F4', async () => {
+  const { frame, type } = await openTutorialList(80, 24);
+  await type('\r');
+  const current = frame();
+  await type(keys.f3);
+  expect(frame()).toContain(', step 10 of 11\n ✓ Replace the Pod\n');
+  await type(keys.f4);
+  expect(frame()).toBe(current);
+});

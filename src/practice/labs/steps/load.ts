@@ -2,8 +2,10 @@
 import { listProfileHosts } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import { resolveAliases } from '../aliases.ts';
 import { domains, type Lab } from '../lab.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
+import { tutorialStepFields } from './schema.ts';
 import { listExpectations } from './tutorial.ts';
 
 /** The values of the fields that a lab with steps need not have. Only the list of labs and the study plan use most. */
@@ -41,10 +43,8 @@ export function withCheckDefaults(checks: readonly Json[] = []): Json[] {
   }));
 }
 
-/** `comes` is the earlier name of `eventually`. */
-export const withStepDefaults = ({ comes, ...step }: Json): Json => ({
-  ...(comes && { eventually: comes }),
-  ...step,
+export const withStepDefaults = (step: Json): Json => ({
+  ...resolveAliases({ properties: tutorialStepFields }, step),
   checks: withCheckDefaults(step.checks),
 });
 

@@ -7,6 +7,8 @@ import type { SetupReport } from './types.ts';
 export interface StepPosition {
   /** The furthest page that has opened. 0 is the introduction, and the page after the last step is the closing page. */
   page: number;
+  /** The earlier page at which to resume, while the user rereads it. */
+  viewed?: number;
   /** Set if the step is complete, but the user has not moved on; `before` if it was complete when it opened. */
   done?: 'here' | 'before';
   /** The numbers of the steps that were skipped. */
@@ -21,11 +23,13 @@ export function positionAt(page: number, setup: SetupReport = { output: '', prob
   return { page, skipped: [], earlierHints: 0, setup };
 }
 
+export const viewedPageOf = ({ page, viewed = page }: StepPosition): number => viewed;
+
 interface SavedTutorialPosition extends Pick<StepPosition, 'done'> {
   /** The ID of the tutorial. */
   walk: string;
   step: string;
-  /** Only in earlier releases: the last completed step, while the user reread `step`. */
+  /** The last completed step, while the user rereads `step`. */
   passed?: string;
   /** The user has moved past the last step. */
   over?: true;
@@ -51,8 +55,10 @@ const findSaved = ({ walk, tutorials }: SavedTutorials, id: string): SavedTutori
 
 /** A step that a later release removed counts as the first one. */
 export function tutorialPositionOf(saved: SavedTutorials, { id, steps }: Tutorial): StepPosition {
-  const { step, passed = step, done } = findSaved(saved, id) ?? {};
-  return { ...positionAt(Math.max(1, steps.findIndex((one) => one.id === passed) + 1)), ...(done && { done }) };
+  const { step, passed, done } = findSaved(saved, id) ?? {};
+  const pageOf = (name?: string): number => Math.max(1, steps.findIndex((one) => one.id === name) + 1);
+  const page = Math.max(pageOf(step), pageOf(passed));
+  return { ...positionAt(page), ...(done && { done }), ...(pageOf(step) < page && { viewed: pageOf(step) }) };
 }
 
 /** A tutorial that the user is repeating counts as started. */
@@ -69,10 +75,13 @@ function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
 }
 
 /** Makes this tutorial the current one, and keeps the position in the previous one. */
-export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, { page, done }: StepPosition): void {
+export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, position: StepPosition): void {
+  const { page, viewed, done } = position;
+  const idAt = (number: number): string => tutorialStepAt(tutorial, number).id;
   if (draft.walk && draft.walk.walk !== tutorial.id) ensureRecord(draft, draft.walk.walk).position = draft.walk;
   delete draft.tutorials?.[tutorial.id]?.position;
-  draft.walk = { walk: tutorial.id, step: tutorialStepAt(tutorial, page).id, ...(done && { done }) };
+  draft.walk = { walk: tutorial.id, step: idAt(viewed ?? page), ...(done && { done }) };
+  if (viewed !== undefined) draft.walk.passed = idAt(page);
 }
 
 export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: Instant): void {

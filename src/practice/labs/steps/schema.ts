@@ -1,4 +1,5 @@
 // The JSON Schema of a lab's pages, of the fields that a tutorial adds, and of a lab's files on hosts.
+import { fieldWithAlias } from '../aliases.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 
 const text = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
@@ -49,7 +50,7 @@ const stepList = (properties: Record<string, JsonSchema>, required: readonly str
 
 export const stepsSchema = (checks: JsonSchema): JsonSchema => stepList(stepFields(checks), ['text']);
 
-const tutorialStepFields = {
+export const tutorialStepFields = {
   id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
   explanation: text('Shown when the step is complete'),
   host: text('The host on which the user types, or `any`; defaults to the base host'),
@@ -57,8 +58,7 @@ const tutorialStepFields = {
   output: list('Regular expressions that the output of one command must all match'),
   remove: text('The command that deletes the object of the first check, if it exists but does not match'),
   repairs: { type: 'boolean', description: 'Show the solution if the user leaves while the first check fails' },
-  eventually: list('The `expect` names that become true without user action'),
-  comes: list('The earlier name of `eventually`'),
+  ...fieldWithAlias('eventually', 'comes', list('The `expect` names that become true without user action')),
   instead: map('Alternative commands, by the `expect` name that is not met', 'A command'),
   skip: { type: 'integer', minimum: 1, description: 'Seconds that the user can skip when only waiting remains' },
 } as const;

@@ -17,6 +17,7 @@ export {
   isTutorial,
   matchesStepOutput,
   tutorialStepAt,
+  viewedPageOf,
   firstPageOf,
   formatBlockLabel,
   labAtPage,

@@ -19,6 +19,7 @@ import {
   type TutorialStep,
   tutorialStepAt,
   type UnmetCondition,
+  viewedPageOf,
 } from '../../labs/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createAnswerFileReader } from '../userFiles.ts';
@@ -71,7 +72,7 @@ export class TutorialRunner {
       return {
         tutorial,
         state,
-        ...(state === 'started' ? { step: tutorialPositionOf(progress, tutorial).page } : {}),
+        ...(state === 'started' ? { step: viewedPageOf(tutorialPositionOf(progress, tutorial)) } : {}),
         ...(finishedAt === undefined ? {} : { finishedAt }),
       };
     });
@@ -143,10 +144,13 @@ export class TutorialRunner {
     this.openStep(lab, 1);
   }
 
-  /** Does nothing in the last step, which `finish` leaves. */
-  openNextStep(): void {
+  /** Moves one step forward or back. A completed step can be reread, but its setup does not run again. */
+  move(by: -1 | 1): void {
     const { lab, steps } = this.current();
-    if (steps.page < steps.count) this.openStep(lab, steps.page + 1);
+    const viewed = Math.max(1, Math.min(steps.count, viewedPageOf(steps) + by));
+    const passed = steps.done ? steps.page : steps.page - 1;
+    if (viewed > passed) this.openStep(lab, viewed);
+    else this.save(lab, { ...positionAt(passed), viewed, done: 'here' });
   }
 
   /** Records the tutorial as finished. Returns whether it had objects to delete and all of them were deleted. */

@@ -115,10 +115,14 @@ it('resumes where the user left off, detects steps already done, and is offered 
   expect([look(), first.current().steps.page]).toEqual([false, 1]);
   type('create deployment hello --image=nginx --replicas=2');
   expect([look(), look(), first.current().steps.done]).toEqual([true, false, 'here']);
-  first.openNextStep();
+  first.move(1);
   const later = new TutorialRunner(store);
   later.enter();
   expect([later.lastState, later.current().steps.page, later.current().steps.done]).toEqual(['started', 2, undefined]);
+  later.move(-1);
+  expect(later.current().steps.done).toBe('here');
+  later.move(1);
+  expect([later.current().steps.page, later.current().steps.done]).toEqual([2, undefined]);
   later.finish();
   expect([later.lastState, later.isOffered, later.find().id]).toEqual(['finished', false, 'second']);
 });
@@ -135,7 +139,7 @@ it('completes a step when one command prints the expected output', () => {
   };
   runner.enter('second');
   expect([print('NAME\n'), print('Running\n'), print('NAME\nweb Running\n')]).toEqual([undefined, undefined, 'here']);
-  runner.openNextStep();
+  runner.move(1);
   expect(print('')).toBeUndefined();
 });
 
@@ -147,7 +151,7 @@ it('keeps a position in each tutorial, starting from the progress of an earlier 
   const runner = new TutorialRunner(store);
   expect([runner.find().id, statesOf(runner)]).toEqual(['first', [{ state: 'started', step: 10 }, { state: 'new' }]]);
   runner.enter('second');
-  runner.openNextStep();
+  runner.move(1);
   runner.enter('first');
   expect([runner.current().steps.page, statesOf(runner)[1]]).toEqual([10, { state: 'started', step: 2 }]);
   runner.enter('second');
@@ -169,15 +173,20 @@ it('keeps a tutorial finished that was finished in an earlier release', () => {
   expect(statesOf(runner)).toEqual([{ state: 'finished' }, { state: 'started', step: 1 }]);
 });
 
-it('resumes after the steps that an earlier release saved as passed while the user reread them', () => {
+it('resumes at a step that the user was rereading, and keeps the later steps complete', () => {
   const store = createStore();
   store.changeProgress((draft) => {
     draft.walk = { walk: 'first', step: 'ask', done: 'here', passed: 'cordon' };
   });
   const runner = new TutorialRunner(store);
   runner.enter();
+  expect(runner.current().steps).toMatchObject({ page: 3, viewed: 1, done: 'here' });
+  expect(statesOf(runner)[0]).toEqual({ state: 'started', step: 1 });
+  runner.move(1);
+  expect(store.readProgress().walk).toEqual({ walk: 'first', step: 'replace', done: 'here', passed: 'cordon' });
+  runner.move(1);
   expect(runner.current().steps).toMatchObject({ page: 3, done: 'here' });
-  runner.openNextStep();
+  runner.move(1);
   expect(store.readProgress().walk).toEqual({ walk: 'first', step: 'drain' });
 });
 

@@ -1,6 +1,6 @@
 // The work screen of a lab with steps: follows the saved position, and lets the user reread earlier pages. A scenario
 // and a tutorial add their own text and keys.
-import type { OpenSteps, StepView } from '#practice/session/labs/steps.ts';
+import { type OpenSteps, type StepView, viewedPageOf } from '#practice/session/labs/steps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import type { Theme } from '../../text/theme.ts';
@@ -28,7 +28,7 @@ export abstract class StepsScreen<Open extends OpenSteps> implements Assignment 
     protected readonly app: App,
     protected open: Open,
   ) {
-    this.viewed = open.steps.page;
+    this.viewed = viewedPageOf(open.steps);
   }
 
   protected get steps(): StepView {
@@ -52,10 +52,11 @@ export abstract class StepsScreen<Open extends OpenSteps> implements Assignment 
 
   /** Follows the session, which a command in another window can also move. Returns whether a new page has opened. */
   protected refresh(): boolean {
-    const { page } = this.steps;
+    const before = viewedPageOf(this.steps);
     this.open = this.read() ?? this.open;
-    if (this.steps.page === page) return false;
-    this.view(this.steps.page);
+    const page = viewedPageOf(this.steps);
+    if (page === before) return false;
+    this.view(page);
     for (const terminal of this.work?.tabs.all ?? []) terminal.applyLoginChanges();
     return true;
   }

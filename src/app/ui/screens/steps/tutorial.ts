@@ -47,14 +47,14 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     // Connecting to the step's host, or leaving another one, is not an attempt at the step.
     const isLogin = /^\s*(ssh +\S+|exit)\s*$/.test(line);
     if (!isLogin || commandsOf(this.shown.step.solution).includes(line.trim())) this.activity.commands += 1;
-    if (!this.shown.done) this.app.session.tutorial.recordOutput(stripStyles(output).replaceAll('\r', ''));
+    this.app.session.tutorial.recordOutput(stripStyles(output).replaceAll('\r', ''));
     this.watcher?.recheck();
     this.showStatus();
   }
 
   private get shown(): ShownStep {
     const { lab, unmet, steps } = this.open;
-    const done = this.viewed < steps.page ? 'here' : steps.done;
+    const { done } = steps;
     const remoteHost = this.work?.terminal.remoteHost;
     const step = tutorialStepAt(lab, this.viewed);
     return { tutorial: lab, step, done, unmet: done ? undefined : unmet, remoteHost, ...this.activity };
@@ -113,9 +113,9 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     const isLast = viewed === this.steps.count;
     const next = (): void => {
       if (!done) app.showMessage(app.translate('tutorial.notYet'));
-      else app.busy('', () => (isLast ? this.finish() : this.advance()));
+      else app.busy('', () => (isLast ? this.finish() : this.move(1)));
     };
-    const previous = (): void => app.busy('', () => this.view(Math.max(1, this.viewed - 1)));
+    const previous = (): void => app.busy('', () => this.move(-1));
     const restart = (): void => app.confirm(app.translate('tutorial.confirmRestart'), () => this.restart());
     const dashboard = (): void => app.busy('', () => app.navigate('dashboard'));
     const leaveFor = (name: 'home' | 'tutorials') => (): void => this.leave(() => app.navigate(name));
@@ -164,9 +164,8 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     });
   }
 
-  private advance(): void {
-    if (this.viewed < this.steps.page) this.view(this.viewed + 1);
-    else this.app.session.tutorial.openNextStep();
+  private move(by: -1 | 1): void {
+    this.app.session.tutorial.move(by);
     this.showStatus();
   }
 
