@@ -23,7 +23,9 @@ interface LimiterState {
   requestBuckets?: Record<string, RequestBucket>;
 }
 
-const defaultRates: Readonly<Record<string, RequestRate>> = {
+type RateLimitedProgram = 'kube-controller-manager' | 'kube-scheduler';
+
+const defaultRates: Readonly<Record<RateLimitedProgram, RequestRate>> = {
   'kube-controller-manager': { qps: 20, burst: 30 },
   'kube-scheduler': { qps: 50, burst: 100 },
 };
@@ -40,14 +42,18 @@ const rateFactors: Readonly<Record<string, RequestRate>> = {
 /** A throttled component waits for this many seconds' worth of tokens, so that it works in batches. */
 const batchSeconds = 0.5;
 
-export const isRateLimited = (program: unknown): program is string =>
+export const isRateLimited = (program: unknown): program is RateLimitedProgram =>
   program === 'kube-controller-manager' || program === 'kube-scheduler';
 
 /** Returns the rate of a component. As upstream, each controller has its own client. */
-export function requestRateOf(program: string, component: string, flags: CommandLine | undefined): RequestRate {
+export function requestRateOf(
+  program: RateLimitedProgram,
+  component: string,
+  flags: CommandLine | undefined,
+): RequestRate {
   const flag = (name: keyof RequestRate): number => {
     const given = flags?.number(`kube-api-${name}`, 0) ?? 0;
-    return (given > 0 ? given : (defaultRates[program] as RequestRate)[name]) * (rateFactors[component]?.[name] ?? 1);
+    return (given > 0 ? given : defaultRates[program][name]) * (rateFactors[component]?.[name] ?? 1);
   };
   return { qps: flag('qps'), burst: flag('burst') };
 }

@@ -53,7 +53,7 @@ export type CreateBody<R extends string> = R extends keyof BuiltInResources
     }
   : { metadata: Partial<ObjectMeta>; [field: string]: Json };
 
-export interface JsonPatchOperation {
+interface JsonPatchOperation {
   op: 'add' | 'remove' | 'replace' | 'move' | 'copy' | 'test';
   path: string;
   from?: string;

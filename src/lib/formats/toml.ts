@@ -1,5 +1,6 @@
 // A TOML parser. The caller supplies the error messages, to match the TOML library of the simulated program.
 import { getOwn } from '../json.ts';
+import { textAfterLast } from './cut.ts';
 
 export type TomlTable = { [key: string]: unknown };
 
@@ -89,11 +90,11 @@ class Reader {
 
   private fail(fault: TomlErrorKind, subject = '', at = this.at): never {
     // An error at the end of input is reported at the last character.
-    const before = this.text.slice(0, Math.min(at, this.text.length - 1)).split('\n');
+    const before = this.text.slice(0, Math.min(at, this.text.length - 1));
     throw new TomlError(
       this.options.words[fault](this.text[at] ?? '', subject),
-      before.length,
-      (before.at(-1) as string).length + 1,
+      before.split('\n').length,
+      textAfterLast(before, '\n').length + 1,
       this.keyPath.join('.'),
     );
   }

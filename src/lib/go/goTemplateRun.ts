@@ -127,8 +127,7 @@ class GoTemplateExecutor {
     const { text, source, name } = this.template;
     if (!this.position) throw new GoTemplateError(`template: ${name}: ${message}`, this.output, cause);
     const before = text.slice(0, this.position.at);
-    const start = before.lastIndexOf('\n') + 1;
-    const at = `${before.split('\n').length}:${Buffer.byteLength(before.slice(start))}`;
+    const at = `${before.split('\n').length}:${Buffer.byteLength(before.slice(before.lastIndexOf('\n') + 1))}`;
     throw new GoTemplateError(
       `template: ${source}:${at}: executing ${goQuote(name)} at <${this.position.source}>: ${message}`,
       this.output,
