@@ -127,8 +127,7 @@ class GoTemplateExecutor {
     const { text, source, name } = this.template;
     if (!this.position) throw new GoTemplateError(`template: ${name}: ${message}`, this.output, cause);
     const before = text.slice(0, this.position.at);
-    const start = before.lastIndexOf('\n') + 1;
-    const at = `${before.split('\n').length}:${Buffer.byteLength(before.slice(start))}`;
+    const at = `${before.split('\n').length}:${Buffer.byteLength(before.slice(before.lastIndexOf('\n') + 1))}`;
     throw new GoTemplateError(
       `template: ${source}:${at}: executing ${goQuote(name)} at <${this.position.source}>: ${message}`,
       this.output,
@@ -251,7 +250,7 @@ class GoTemplateExecutor {
   }
 
   private command(command: GoTemplateCommand, final: Json): Json {
-    const [first, ...rest] = command.args as [GoTemplateOperand, ...GoTemplateOperand[]];
+    const [first, ...rest] = command.args;
     if (first.kind === 'function') return this.named(first, command, rest, final);
     if (first.kind === 'field' || first.kind === 'chain' || first.kind === 'variable')
       return this.chain(first, rest, final);
