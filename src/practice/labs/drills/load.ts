@@ -74,7 +74,7 @@ const schema: JsonSchema = {
 };
 
 /** Fills in the id, title and weight that every lab check needs. The points are divided evenly among the checks. */
-export const withCheckDefaults = (checks: readonly Json[]): CheckSpec[] =>
+const withCheckDefaults = (checks: readonly Json[]): CheckSpec[] =>
   checks.map((check, i) => ({
     id: `check-${i + 1}`,
     title: `check ${i + 1}`,
