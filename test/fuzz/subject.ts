@@ -188,6 +188,7 @@ export class FuzzTarget {
       edit: ({ text }: { text: string }) => ({ text, path: '' }),
       input: () => input,
       line: () => undefined,
+      listen: () => ({ port: 0, error: 'bind: operation not permitted' }),
     };
     try {
       outcome.status = runToCompletion(run(argv, environment), cluster, edge);
