@@ -44,7 +44,6 @@ export type {
   DriverProgram,
   DriverWait,
   PagerWait,
-  ShellObserver,
   ShellPosition,
   ShellProgram,
 } from './program.ts';

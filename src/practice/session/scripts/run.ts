@@ -52,7 +52,7 @@ const createScriptIo = (write: (stream: 'stdout' | 'stderr', text: string) => vo
 /** A lab's script file, whose commands are traced and charged for. Its process ends with its last background job. */
 export class TracedScript {
   readonly trace: ScriptTrace;
-  readonly process: ScriptProcess;
+  readonly execution: ScriptProcess;
   /** The script's exit status. Its background jobs may still be running. */
   status: number | undefined;
 
@@ -62,11 +62,11 @@ export class TracedScript {
     readonly script: LabScript,
   ) {
     this.trace = new ScriptTrace(script);
-    this.process = new ScriptProcess(cluster, this.run(cluster));
+    this.execution = new ScriptProcess(cluster, this.run(cluster));
     shell.tasks.observer = {
       onCommand: (position, [name]) => {
         if (this.status === undefined) this.trace.recordCommand(position);
-        return this.process.chargeCommand(position, name);
+        return this.execution.chargeCommand(position, name);
       },
       onFailure: (position, place, status) => {
         if (this.status === undefined) this.trace.recordFailure(position, place, status);
@@ -93,7 +93,7 @@ export class TracedScript {
 
 export function runCheckScript(cluster: Cluster, script: LabScript, timeout: number): ReturnType<LabCluster['script']> {
   const running = new TracedScript(cluster, openScriptShell(cluster, script), script);
-  runScripts(cluster, [running.process], { total: timeout, isOver: () => running.status !== undefined });
+  runScripts(cluster, [running.execution], { total: timeout, isOver: () => running.status !== undefined });
   return { status: running.status, output: toPlainOutput(running.trace.output).trimEnd() };
 }
 

@@ -68,9 +68,9 @@ function startForegroundScript(
   return { running: new TracedScript(cluster, shell, script), finish };
 }
 
-function listProblemsOf({ trace, status, process, script }: TracedScript): SetupProblem[] {
+function listProblemsOf({ trace, status, execution, script }: TracedScript): SetupProblem[] {
   const reason = 'the script left background jobs running, which were stopped';
-  const jobs = process.outcome || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
+  const jobs = execution.outcome || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
   return [...trace.listProblems(status), ...jobs];
 }
 
@@ -99,7 +99,7 @@ export function runPageScripts(
   writeLogs();
   runScripts(
     cluster,
-    scripts.map(({ process }) => process),
+    scripts.map(({ execution }) => execution),
     setupLimits,
   );
   writeLogs();
