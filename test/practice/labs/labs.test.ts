@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { labSchema } from '#practice/labs/index.ts';
 import { readDrills, readLabs, readPages } from '#app/content/labs.ts';
-import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app/proofs/conventions.ts';
+import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app/cli/text/labConventions.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', 'labs');
 

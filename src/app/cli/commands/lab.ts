@@ -14,7 +14,7 @@ import {
 } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { readPages, readSkills, readFilesRecursively } from '../../content/labs.ts';
-import { findConventionWarnings } from '../../proofs/conventions.ts';
+import { findConventionWarnings } from '../text/labConventions.ts';
 import { proveLab } from '../../proofs/lab.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';

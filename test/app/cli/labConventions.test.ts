@@ -1,6 +1,6 @@
 // Tests the warnings about a lab's text.
 import { expect, it } from 'vitest';
-import { findConventionWarnings } from '#app/proofs/conventions.ts';
+import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
 import { createLabTemplate, type Lab, loadLab } from '#practice/labs/index.ts';
 
 const example = loadLab('storage/st-example', createLabTemplate('st-example', 'storage'));

@@ -1,7 +1,7 @@
 // The conventions for the text of labs. Built-in labs must follow them, and other labs get warnings.
 import { allLabVariants, type Lab, taskHosts } from '#practice/labs/index.ts';
-import { renderMarkdown } from '../ui/text/markdown.ts';
-import { createTheme } from '../ui/text/theme.ts';
+import { renderMarkdown } from '../../ui/text/markdown.ts';
+import { createTheme } from '../../ui/text/theme.ts';
 
 const maxWhyLength = 130;
 /** The space for a task on the smallest supported terminal. */
