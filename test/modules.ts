@@ -222,7 +222,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
   },
   'app/proofs': {
-    imports: [...below('app/run'), 'linux', 'cluster', 'practice/labs', 'practice/session'],
+    imports: [...below('app/run'), ...api, 'linux', 'cluster', 'practice/labs', 'practice/session'],
     packages: files,
   },
   'app/serve': {

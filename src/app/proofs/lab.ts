@@ -5,32 +5,41 @@ import {
   declaredReleaseOf,
   type Lab,
   pinRelease,
-  type PreparedLabCluster,
   prepareLabCluster,
   type SessionStore,
 } from '#practice/session/labs/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
 import { createClusterState } from '../cluster/index.ts';
 import { getChosenRelease } from '../content/release.ts';
+import { type GeneratedProof, generatedProofs } from './generated.ts';
+import { ProofRuns } from './runs.ts';
 import { type LabProofResult, type ProofOptions, type ProofScript, proveScript, scriptsOf } from './scriptProof.ts';
 import { proveSteps } from './stepProof.ts';
 
-/** A proof that is independent of the lab's other proofs. */
+/** A proof that can run alone, but is faster if it shares `runs` with the proofs before it. */
 export interface LabProof {
-  kind: ProofScript['kind'] | 'steps';
+  kind: ProofScript['kind'] | GeneratedProof['kind'] | 'steps';
   name: string;
-  /** Takes ownership of `start`, a copy of the lab's starting state. */
-  run(start: PreparedLabCluster, options?: ProofOptions): Iterable<LabProofResult>;
+  run(runs: ProofRuns, options: ProofOptions): Iterable<LabProofResult>;
 }
 
-/** Lists the proofs of a lab whose values have been substituted. */
-export function listProofs(lab: Lab): LabProof[] {
-  if (lab.steps) return [{ kind: 'steps', name: 'steps', run: (start, options) => proveSteps(lab, start, options) }];
-  return scriptsOf(lab, 'solution.sh').map((script) => ({
-    kind: script.kind,
-    name: script.name,
-    run: (start, options) => [proveScript(lab, start, script, options)],
-  }));
+/**
+ * Lists the proofs of a lab whose values have been substituted. The generated proofs examine the checks, which all
+ * variants share, so only the first variant gets them.
+ */
+export function listProofs(lab: Lab, isFirstVariant: boolean): LabProof[] {
+  const generated = isFirstVariant ? generatedProofs : [];
+  const proveAllSteps: LabProof['run'] = ({ start }, options) =>
+    proveSteps(lab, { ...start, state: copyClusterState(start.state) }, generated, options);
+  if (lab.steps) return [{ kind: 'steps', name: 'steps', run: proveAllSteps }];
+  const scripted = scriptsOf(lab).map(
+    (script): LabProof => ({
+      kind: script.kind,
+      name: script.name,
+      run: (runs, options) => [proveScript(runs, script, options)],
+    }),
+  );
+  return [...scripted, ...generated];
 }
 
 /** Runs every proof of a lab, using each value in its lists at least once. */
@@ -40,9 +49,9 @@ export function* proveLab(
 ): Generator<LabProofResult> {
   const labs = allLabVariants(pinRelease(template, getChosenRelease()));
   for (const [i, lab] of labs.entries()) {
-    const prepared = prepareLabCluster(lab, createState(lab.profile, declaredReleaseOf(lab)));
-    for (const proof of listProofs(lab))
-      for (const result of proof.run({ ...prepared, state: copyClusterState(prepared.state) }))
+    const runs = new ProofRuns(lab, prepareLabCluster(lab, createState(lab.profile, declaredReleaseOf(lab))));
+    for (const proof of listProofs(lab, i === 0))
+      for (const result of proof.run(runs, {}))
         yield labs.length === 1 ? result : { ...result, name: `${result.name}, values ${i + 1}` };
   }
 }

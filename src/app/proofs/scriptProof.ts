@@ -1,16 +1,10 @@
 // Runs one of a lab's scripts in simulated time, and compares its score with the one that such a script must get.
-import { Cluster } from '#cluster/index.ts';
-import {
-  checkStatusOf,
-  givenFilesOf,
-  type Lab,
-  type PreparedLabCluster,
-  scoreLab,
-} from '#practice/session/labs/index.ts';
+import { checkStatusOf, type Lab, type LabScore } from '#practice/session/labs/index.ts';
 import { EndlessWait } from '#practice/session/scripts/driver.ts';
+import type { ProofRun, ProofRuns } from './runs.ts';
 import { runScript } from './script.ts';
 
-/** The result of running and grading one of a lab's scripts. */
+/** The result of running and grading one of a lab's scripts, or of a generated proof. */
 export interface LabProofResult {
   /**
    * `untouched`, `solution.sh`, `also/patch.sh` or `wrong/other.sh`, followed by the number of the value set if there
@@ -20,6 +14,10 @@ export interface LabProofResult {
   /** Undefined if the error is in the setup, or if grading stopped early. */
   points?: number;
   passed: boolean;
+  /** Set on the result of a generated proof. If it does not pass, its details are only warnings. */
+  isAdvisory?: true;
+  /** Text that is shown after the score. */
+  note?: string;
   /** The expected score, as text. */
   expected: string;
   /** The findings of the checks that caused the unexpected score, and the script's stderr. */
@@ -48,17 +46,21 @@ export interface ProofScript {
   text: string;
 }
 
-export const scriptsOf = (lab: Lab, solutionName: string): ProofScript[] => [
+export const solutionOf = ({ steps, solution }: Lab): ProofScript => ({
+  kind: 'solution',
+  name: steps ? 'solution' : 'solution.sh',
+  text: solution,
+});
+
+export const scriptsOf = (lab: Lab): ProofScript[] => [
   { kind: 'untouched', name: 'untouched', text: '' },
-  { kind: 'solution', name: solutionName, text: lab.solution },
+  solutionOf(lab),
   ...(['also', 'wrong'] as const).flatMap((kind) =>
     Object.entries(lab[kind]).map(([name, text]) => ({ kind, name: `${kind}/${name}`, text })),
   ),
 ];
 
-export interface ProofStart extends Pick<PreparedLabCluster, 'before'> {
-  cluster: Cluster;
-}
+export type ProofStart = Pick<ProofRun, 'cluster' | 'before'>;
 
 export interface ProofOptions {
   /** Skips the slow checks of a wrong answer if a quick one already fails. */
@@ -87,38 +89,53 @@ function runForStderr(start: ProofStart, text: string, { run }: ProofOptions): s
   }
 }
 
-/** The script changes the prepared cluster, so the caller can continue from its result. */
+/** Returns the script's run, and runs the script only if no proof has done so. */
+export function ensureScriptRun(runs: ProofRuns, { name, text }: ProofScript, options: ProofOptions): ProofRun {
+  const known = runs.byName.get(name);
+  if (known) return known;
+  const run = runs.fork();
+  runForStderr(run, text, options);
+  runs.byName.set(name, run);
+  return run;
+}
+
+/** Returns the result for a run that must lose points, if a quick check already shows that it does. */
+export function findQuickFailure(
+  { checks }: Lab,
+  run: ProofRun,
+): Pick<LabProofResult, 'passed' | 'expected' | 'details' | 'failedChecks'> | undefined {
+  const failedChecks = run.listFailures(quickChecksOf(checks));
+  if (!failedChecks.some(({ weight }) => weight > 0)) return undefined;
+  return { passed: true, expected: expectations.wrong.expected, details: [], failedChecks };
+}
+
+export const describeFindings = ({ results }: LabScore): string[] =>
+  results.flatMap(({ title, findings }) =>
+    findings.map(({ expected, found }) => `${title}: Expected: ${expected}. Found: ${found}`),
+  );
+
+/** Runs the script on a copy of the starting state, and adds the result to `runs`. */
 export function proveScript(
-  lab: Lab,
-  { state, before }: PreparedLabCluster,
+  runs: ProofRuns,
   { kind, name, text }: ProofScript,
   options: ProofOptions = {},
 ): LabProofResult {
-  const cluster = new Cluster(state, false);
-  const stderr = runForStderr({ cluster, before }, text, options);
+  const run = runs.fork();
+  const stderr = runForStderr(run, text, options);
+  runs.byName.set(name, run);
+  const early = kind === 'wrong' && options.stopsEarly && findQuickFailure(runs.lab, run);
+  if (early) return { name, ...early };
   const { expected, accepts } = expectations[kind];
-  const grade = (checks: Lab['checks']) => {
-    const score = scoreLab({ ...lab, checks }, cluster, before, (path) => givenFilesOf(lab)[path]);
-    return { ...score, failedChecks: checks.filter((_, i) => score.results[i]?.findings.length) };
-  };
-  if (kind === 'wrong' && options.stopsEarly) {
-    const { failedChecks } = grade(quickChecksOf(lab.checks));
-    if (failedChecks.some(({ weight }) => weight > 0))
-      return { name, passed: true, expected, details: [], failedChecks };
-  }
-  const { points, results, failedChecks } = grade(lab.checks);
+  const score = run.grade();
+  const { points, results, failedChecks } = score;
   const isSolution = expectations[kind] === fullScore;
   if (accepts(points)) {
     const unexpected = isSolution ? stderr.filter((line) => !expectedStderr.test(line)) : [];
     const warnings = unexpected.map((line) => `printed on standard error: ${line}`);
     return { name, points, passed: true, expected, details: [], warnings, failedChecks };
   }
-  const causes = results
-    .filter((result) => checkStatusOf(result) === (isSolution ? 'failed' : 'passed'))
-    .flatMap(({ title, findings }) =>
-      findings.length === 0
-        ? [`passed: ${title}`]
-        : findings.map((finding) => `${title}: Expected: ${finding.expected}. Found: ${finding.found}`),
-    );
+  const causes = isSolution
+    ? describeFindings(score)
+    : results.filter((result) => checkStatusOf(result) === 'passed').map(({ title }) => `passed: ${title}`);
   return { name, points, passed: false, expected, details: [...causes, ...stderr], failedChecks };
 }

@@ -4,7 +4,9 @@ import { givenFilesOf, type Lab, type PreparedLabCluster, type TerminalState } f
 import { openLabPage } from '#practice/session/labs/pages.ts';
 import { firstPageOf, isTutorial, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { type LabProofResult, type ProofOptions, proveScript, scriptsOf } from './scriptProof.ts';
+import type { GeneratedProof } from './generated.ts';
+import { ProofRuns } from './runs.ts';
+import { type LabProofResult, type ProofOptions, proveScript, scriptsOf, solutionOf } from './scriptProof.ts';
 import { proveCleanup, proveTypedScript } from './typedProof.ts';
 
 const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] =>
@@ -16,7 +18,7 @@ const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] 
   }));
 
 /** Takes ownership of the prepared cluster. */
-export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: ProofOptions): Generator<LabProofResult> {
+export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, generated: readonly GeneratedProof[], options: ProofOptions): Generator<LabProofResult> {
   const { length } = lab.steps ?? [];
   let { state, before, setup } = prepared;
   let terminal: TerminalState | undefined;
@@ -39,16 +41,22 @@ export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, options?: Pr
       };
       return;
     }
+    const runs = new ProofRuns(step, { state, before });
     const start = { state, terminal };
-    for (const script of scriptsOf(step, 'solution')) {
+    for (const script of scriptsOf(step)) {
       const isSolution = script.kind === 'solution';
       if (!isTyped && step.checks.length === 0 && !(isSolution && step.solution !== '')) continue;
-      const copy = copyClusterState(start.state);
-      const typed = isTyped ? proveTypedScript(lab, page, { ...start, state: copy }, script) : undefined;
-      const result = typed?.result ?? proveScript(step, { state: copy, before }, script, options);
-      yield { ...result, name: `${name}, ${script.name}` };
-      if (isSolution) [state, terminal] = [copy, typed?.terminal];
+      if (isTyped) {
+        const copy = copyClusterState(start.state);
+        const typed = proveTypedScript(lab, page, { ...start, state: copy }, script);
+        yield { ...typed.result, name: `${name}, ${script.name}` };
+        if (isSolution) [state, terminal] = [copy, typed.terminal];
+      } else yield { ...proveScript(runs, script, options), name: `${name}, ${script.name}` };
     }
+    if (!isTyped && step.checks.length > 0)
+      for (const proof of generated)
+        for (const result of proof.run(runs, options)) yield { ...result, name: `${name}, ${result.name}` };
+    state = runs.byName.get(solutionOf(step).name)?.cluster.state ?? state;
   }
   if (isTutorial(lab)) yield* proveCleanup(lab, state);
 }

@@ -1,6 +1,7 @@
 // The types of a loaded lab: its text, its cluster setup, and the checks on the final state.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import type { ProofExemption } from './exemptions.ts';
 import type { IncidentPlan } from './incidents/types.ts';
 import type { LabHostFile, LabPage, LabSource, LabStep } from './steps/types.ts';
 import type { VersionedContent } from './versionedContent.ts';
@@ -83,6 +84,7 @@ export interface Lab extends VersionedContent {
   wrong: Readonly<Record<string, string>>;
   /** The contents of also/*.sh, by name: other correct solutions. */
   also: Readonly<Record<string, string>>;
+  exemptions?: readonly ProofExemption[];
   /**
    * Values that differ between attempts, by name. `__NAME__` in the lab's text is a placeholder for one entry of the
    * list.

@@ -3,6 +3,7 @@
 import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
+import { exemptionsField } from './exemptions.ts';
 import { domains } from './lab.ts';
 import { skillsField } from './skills.ts';
 import { hostFilesField, pageSchema, stepsSchema, tutorialFields } from './steps/schema.ts';
@@ -117,6 +118,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   hostFiles: hostFilesField,
   login: stringField('The host on which the user starts, as root; by default, the user is candidate on the base host'),
   values: valuesField,
+  exemptions: exemptionsField,
   explanation: stringField('Why the solution works, in Markdown; shown with the solution'),
 };
 

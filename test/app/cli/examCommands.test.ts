@@ -262,6 +262,19 @@ it('a lab that breaks a convention gets warnings, and still passes', () => {
   expect(tested).not.toContain('=> ');
 });
 
+it('a check that never fails is a warning, and does not change the exit status', () => {
+  type('cka-lab lab new st-idle --domain storage');
+  const file = join(home, 'storage', 'st-idle', 'lab.yaml');
+  const idle = `  - {id: idle, kind: absent, title: T, why: W., weight: 5, resource: secrets, namespace: orchard, expect: none}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replace('weight: 60', 'weight: 55').replace('checks:', `$&\n${idle}`));
+  const tested = type('cka-lab lab test storage/st-idle');
+  expect(tested).toContain('\nPASS  after two hours, with test Pods, values 1: 100 points\n');
+  expect(tested.split('\n').filter((line) => line !== '' && !line.startsWith('PASS')).sort()).toEqual([
+    '2> coverage, values 1: warning: the check "idle" never fails; add a wrong answer that it detects',
+    'All tests passed.',
+  ]);
+});
+
 it('a new lab goes into labs/ in the root of a clone', () => {
   const schema = join(home, 'labs', 'lab.schema.json');
   mkdirSync(join(home, 'labs'), { recursive: true });

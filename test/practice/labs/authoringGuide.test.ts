@@ -32,6 +32,7 @@ it('the example passes verification', { tags: 'long' }, () => {
       `ok also/patch.sh, values ${n} 100`,
       `ok wrong/recreated.sh, values ${n} 90`,
       `ok wrong/pod-address.sh, values ${n} 70`,
+      ...(n === 1 ? ['ok after two hours, with test Pods, values 1 100', 'ok coverage, values 1 undefined'] : []),
     ]),
   );
 });

@@ -1,7 +1,6 @@
 // Verifies every drill at the base host's terminal: incomplete at the start, complete after its solution, and never
 // completed by a wrong answer.
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '#cluster/index.ts';
 import {
   allLabVariants,
   countKeystrokes,
@@ -12,35 +11,37 @@ import {
 } from '#practice/labs/index.ts';
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import { prepareDrill } from '#practice/session/drills/index.ts';
-import { scoreLab } from '#practice/session/labs/score.ts';
 import { readDrills } from '#app/content/labs.ts';
-import { createTerminal } from '#app/proofs/script.ts';
+import { createTerminal, runInSimulatedTime } from '#app/proofs/script.ts';
+import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
 import { sampleCases } from '../../sampling.ts';
 import { labVariants } from './variants.ts';
-import { prepareLabCached } from './learner.ts';
-import { runLineForOutput } from '../../terminalScreen.ts';
+import { defineGeneratedProofs } from './generatedProofs.ts';
+import { sharedRunsOf } from './learner.ts';
 
-/** Runs the lines and returns the unmet requirements and the terminal output. */
-async function screenAfter(
-  lab: Lab,
-  lines: readonly string[],
-): Promise<{ missing: readonly string[]; screen: string }> {
-  const { state, before } = prepareLabCached(lab, prepareDrill);
-  const cluster = new Cluster(state, false);
+/** Types the script's lines, and returns the terminal output. */
+function typeScript({ cluster }: ProofStart, script: string): string {
   const terminal = createTerminal(cluster);
   let screen = '';
-  for (const line of lines) {
-    screen += `${terminal.prompt}${line}\n`;
-    screen += await runLineForOutput(line, terminal, cluster);
-  }
-  const { results } = scoreLab(lab, cluster, before, () => undefined);
-  return {
-    missing: results.flatMap(({ findings }) => findings.map(({ expected, found }) => `${expected} | ${found}`)),
-    screen,
+  const show = (text: string): void => {
+    screen += text;
   };
+  for (const line of script.trimEnd().split('\n')) {
+    show(`${terminal.prompt}${line}\n`);
+    runInSimulatedTime(terminal.run(line, show), cluster);
+  }
+  return screen;
 }
 
-const linesOf = (script: string): string[] => script.trimEnd().split('\n');
+/** Types the script, and returns the unmet requirements and the terminal output. */
+function screenAfter(lab: Lab, { name, text }: ProofScript): { missing: readonly string[]; screen: string } {
+  const runs = sharedRunsOf(lab, prepareDrill);
+  const run = runs.fork();
+  const screen = text === '' ? '' : typeScript(run, text);
+  runs.byName.set(name, run);
+  const findings = run.grade().results.flatMap((result) => result.findings);
+  return { missing: findings.map(({ expected, found }) => `${expected} | ${found}`), screen };
+}
 
 it('there are enough drills, covering every group', () => {
   const drills = readDrills();
@@ -71,25 +72,27 @@ it('every target time allows for reading the goal and typing the solution', () =
 });
 
 function proveDrill(lab: Lab): void {
-  it('is incomplete at the start', async () => {
-    expect((await screenAfter(lab, [])).missing).not.toEqual([]);
-  });
-
-  it.each([shortestSolution(lab.solution).join('\n'), ...Object.values(lab.also)].map((script) => [script]))(
-    'is completed by %s',
-    async (script) => {
-      const { missing, screen } = await screenAfter(lab, linesOf(script));
-      expect(missing, screen).toEqual([]);
-    },
-  );
-
-  it.each(Object.values(lab.wrong).map((script) => [script]))('is not completed by %s', async (script) => {
-    const { missing } = await screenAfter(lab, linesOf(script));
-    expect(missing).not.toEqual([]);
-    expect(missing.join('\n')).not.toContain(conditionNotMet);
-  });
+  for (const script of scriptsOf({ ...lab, solution: shortestSolution(lab.solution).join('\n') })) {
+    const { kind, text } = script;
+    if (kind === 'untouched')
+      it('is incomplete at the start', () => expect(screenAfter(lab, script).missing).not.toEqual([]));
+    else if (kind === 'wrong')
+      it(`is not completed by ${text}`, () => {
+        const { missing } = screenAfter(lab, script);
+        expect(missing).not.toEqual([]);
+        expect(missing.join('\n')).not.toContain(conditionNotMet);
+      });
+    else
+      it(`is completed by ${text}`, () => {
+        const { missing, screen } = screenAfter(lab, script);
+        expect(missing, screen).toEqual([]);
+      });
+  }
 }
 
 for (const [drill, firstTier] of sampleCases(20, readDrills()))
   for (const [name, lab, first, tier] of labVariants(drillToLab(drill)))
-    describe(name, first ? firstTier : tier, () => proveDrill(lab));
+    describe(name, first ? firstTier : tier, () => {
+      proveDrill(lab);
+      if (first) defineGeneratedProofs(lab.id, () => sharedRunsOf(lab, prepareDrill), typeScript);
+    });

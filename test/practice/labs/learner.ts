@@ -1,6 +1,7 @@
 // Simulates a user working on a lab in bash with kubectl, using the lab's cluster and files, and grades the result.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ProofRuns } from '#app/proofs/runs.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { declaredReleaseOf, givenFilesOf, gradeLab, type Lab, type LabScore } from '#practice/labs/index.ts';
 import { prepareLabCluster, type PreparedLabCluster } from '#practice/session/labs/prepare.ts';
@@ -21,6 +22,14 @@ export function prepareLabCached(lab: Lab, prepare = prepareLabCluster): Prepare
   const key = JSON.stringify([lab.id, lab.kubernetes, lab.prepare, lab.files]);
   if (cached?.key !== key) cached = { key, prepared: prepare(lab, bornOnce(lab.profile, declaredReleaseOf(lab))) };
   return { ...cached.prepared, state: copyClusterState(cached.prepared.state) };
+}
+
+let latestRuns: ProofRuns | undefined;
+
+/** Returns the runs that consecutive tests of a lab share. A test that runs alone creates the ones that it needs. */
+export function sharedRunsOf(lab: Lab, prepare = prepareLabCluster): ProofRuns {
+  if (latestRuns?.lab !== lab) latestRuns = new ProofRuns(lab, prepareLabCached(lab, prepare));
+  return latestRuns;
 }
 
 export interface Learner {

@@ -7,12 +7,13 @@ import { type LabProofResult, type ProofOptions, quickChecksOf } from '#app/proo
 import { Cluster } from '#cluster/index.ts';
 import type { ExamDomain, Lab } from '#practice/labs/index.ts';
 import { ciTier, quickTier, sampledTier } from '../../sampling.ts';
-import { createLearner, prepareLabCached } from './learner.ts';
+import { defineGeneratedProofs } from './generatedProofs.ts';
+import { createLearner, prepareLabCached, sharedRunsOf } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';
 import { labVariants } from './variants.ts';
 
 function expectProved(lab: Lab, proof: LabProof, run?: ProofOptions['run']): LabProofResult[] {
-  const results = [...proof.run(prepareLabCached(lab), { stopsEarly: true, ...(run && { run }) })];
+  const results = [...proof.run(sharedRunsOf(lab), { stopsEarly: true, ...(run && { run }) })];
   expect(results).not.toEqual([]);
   expect(results.filter(({ passed, warnings = [] }) => !passed || warnings.length > 0)).toEqual([]);
   return results;
@@ -60,12 +61,13 @@ export function proveDomain(domain: ExamDomain): void {
   for (const [name, lab, isFirst, tier] of variants)
     describe(name, tier, () => {
       const nextTier = () => (isFirst ? sampledTier(30, sampled++) : tier);
-      for (const proof of listProofs(lab))
+      for (const proof of listProofs(lab, isFirst && lab.steps !== undefined))
         it(proof.name, proof.kind === 'solution' || proof.kind === 'steps' ? quickTier : nextTier(), () => {
           if (isFirst && proof.kind === 'wrong') expectProvedAndExplained(lab, proof);
           else expectProved(lab, proof);
         });
       if (!isFirst || lab.steps) return;
+      defineGeneratedProofs(lab.id, () => sharedRunsOf(lab));
       it('solution.sh has a review without slips, and can be retried', nextTier(), () => expectCleanReview(lab));
       if (!needsHost(lab)) it('solution.sh in bash', ciTier, () => expectSolvedInBash(lab));
     });

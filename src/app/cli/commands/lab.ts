@@ -99,10 +99,14 @@ function validate(directory: string): void {
 function runLabTests(lab: Lab): void {
   const { theme } = detectOutputStyle();
   let failures = 0;
-  for (const { name, points, passed, expected, details, warnings = [] } of proveLab(lab)) {
-    const result = [...(points === undefined ? [] : [`${points} points`]), ...(passed ? [] : [`expected ${expected}`])];
+  for (const { name, points, passed, isAdvisory, note, expected, details, warnings = [] } of proveLab(lab)) {
+    if (isAdvisory && !passed) {
+      reportWarnings(name, details);
+      continue;
+    }
+    const result = [points !== undefined && `${points} points`, note, !passed && `expected ${expected}`];
     writeOut(
-      `${passed ? theme.success('PASS') : theme.failure('FAIL')}  ${name}: ${result.join(', ')}\n${details.map((line) => `    ${line}\n`).join('')}`,
+      `${passed ? theme.success('PASS') : theme.failure('FAIL')}  ${printable(`${name}: ${result.filter(Boolean).join(', ')}`)}\n${details.map((line) => `    ${line}\n`).join('')}`,
     );
     reportWarnings(name, warnings);
     if (!passed) failures += 1;

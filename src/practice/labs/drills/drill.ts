@@ -1,6 +1,7 @@
 // The definition of a drill: one small timed task that is graded after every command.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { CheckSpec } from '../checks/kind.ts';
+import type { ProofExemption } from '../exemptions.ts';
 import type { Lab, ValueLists } from '../lab.ts';
 import type { VersionedContent } from '../versionedContent.ts';
 
@@ -53,6 +54,7 @@ export interface Drill extends VersionedContent {
   also: readonly (readonly string[])[];
   /** Incorrect solutions. */
   wrong: readonly (readonly string[])[];
+  exemptions?: readonly ProofExemption[];
   /** Lists of values, by name. Each run draws one entry of each list, which replaces `__NAME__` in the drill. */
   values?: ValueLists;
 }
@@ -81,5 +83,6 @@ export const drillToLab = (drill: Drill): Lab => ({
   solution: script(drill.solution),
   also: scripts(drill.also),
   wrong: scripts(drill.wrong),
+  ...(drill.exemptions ? { exemptions: drill.exemptions } : {}),
   ...(drill.values ? { values: drill.values } : {}),
 });

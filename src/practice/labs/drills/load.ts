@@ -2,6 +2,7 @@
 import type { Json } from '#lib/json.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
 import type { CheckSpec, JsonSchema } from '../checks/kind.ts';
+import { exemptionsField } from '../exemptions.ts';
 import { validateCheck, validateSetupSteps } from '../load.ts';
 import type { ValueLists } from '../lab.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
@@ -62,6 +63,7 @@ const schema: JsonSchema = {
           solution: stringListField('Commands that reach the goal'),
           also: solutionsField('Other correct solutions'),
           wrong: solutionsField('Incorrect solutions'),
+          exemptions: exemptionsField,
           values: valuesField,
         },
         required: ['id', 'par_seconds', 'goal', 'checks', 'solution'],

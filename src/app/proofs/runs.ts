@@ -1,0 +1,60 @@
+// Keeps the clusters that a lab's proofs produced, with the verdicts of their checks, so that a later proof neither
+// runs a script nor grades a check again.
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import {
+  givenFilesOf,
+  type Lab,
+  type LabScore,
+  type PreparedLabCluster,
+  scoreLab,
+} from '#practice/session/labs/index.ts';
+import { copyClusterState } from '#practice/session/world.ts';
+
+type LabChecks = Lab['checks'];
+
+/** One cluster to be graded. Do not change it after the first grading. */
+export class ProofRun {
+  /** Whether each graded check has findings, by ID. */
+  private readonly failures = new Map<string, boolean>();
+
+  constructor(
+    private readonly lab: Lab,
+    readonly cluster: Cluster,
+    readonly before: PreparedLabCluster['before'],
+  ) {}
+
+  grade(checks: LabChecks = this.lab.checks): LabScore & { failedChecks: LabChecks } {
+    const files = givenFilesOf(this.lab);
+    const score = scoreLab({ ...this.lab, checks }, this.cluster, this.before, (path) => files[path]);
+    for (const { id, findings } of score.results) this.failures.set(id, findings.length > 0);
+    return { ...score, failedChecks: checks.filter(({ id }) => this.hasFailed(id)) };
+  }
+
+  /** Returns the checks that fail, and grades only those without a verdict. */
+  listFailures(checks: LabChecks = this.lab.checks): LabChecks {
+    const ungraded = checks.filter(({ id }) => !this.failures.has(id));
+    if (ungraded.length > 0) this.grade(ungraded);
+    return checks.filter(({ id }) => this.hasFailed(id));
+  }
+
+  /** False for a check that has not been graded. */
+  hasFailed(checkId: string): boolean {
+    return this.failures.get(checkId) ?? false;
+  }
+}
+
+export class ProofRuns {
+  /** The runs of scripts and of widened solutions, by the name of their proof. */
+  readonly byName = new Map<string, ProofRun>();
+
+  /** The lab's values must have been substituted. `start` is never changed. */
+  constructor(
+    readonly lab: Lab,
+    readonly start: PreparedLabCluster,
+  ) {}
+
+  /** Creates a run on a copy of a state. */
+  fork(state: ClusterState = this.start.state): ProofRun {
+    return new ProofRun(this.lab, new Cluster(copyClusterState(state), false), this.start.before);
+  }
+}

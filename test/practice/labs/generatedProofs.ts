@@ -1,0 +1,15 @@
+// Runs the generated proofs of `cka-lab lab test` on a built-in lab or drill, for which their warnings are failures.
+import { expect, it } from 'vitest';
+import { generatedProofs } from '#app/proofs/generated.ts';
+import type { ProofRuns } from '#app/proofs/runs.ts';
+import type { ProofOptions } from '#app/proofs/scriptProof.ts';
+import { ciTier, fullTier } from '../../sampling.ts';
+
+/** Call after defining the tests of the scripts, whose runs these proofs reuse. */
+export function defineGeneratedProofs(id: string, getRuns: () => ProofRuns, run?: ProofOptions['run']): void {
+  for (const proof of generatedProofs)
+    it(proof.name, proof.kind === 'stability' ? fullTier(id) : ciTier, () => {
+      const results = [...proof.run(getRuns(), { stopsEarly: true, ...(run && { run }) })];
+      expect(results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details])).toEqual([]);
+    });
+}
