@@ -115,7 +115,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/dashboard': { imports: api },
   'practice/labs': {
     imports: [...api, 'kubernetes/network', 'linux/host', 'cluster/profiles'],
-    packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto'],
+    packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:zlib'],
   },
   'practice/study': { imports: ['practice/labs'], packages: ['ts-fsrs'] },
   'practice/scenarios': {

@@ -263,7 +263,7 @@ export const probe: CheckKind<ProbeSpec> = {
   },
   required: [],
   validate: ({ tries, traffic }) => (traffic ? validateTrafficSpec(traffic) : tries ? [] : ['tries is missing']),
-  anywhere: ({ tries }) => tries === undefined,
+  anywhere: ({ tries, traffic }) => traffic !== undefined && tries === undefined,
   baseline: ({ traffic }, world) => (traffic?.keep ? readTrafficBaseline(world) : undefined),
   run(spec, { world, before }) {
     const findings = runConnectionTests(spec, world);
