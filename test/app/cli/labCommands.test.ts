@@ -164,6 +164,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
         id: 'rbac',
         group: 'cluster-architecture',
         text: expect.stringContaining('kind: RoleBinding'),
+        words: expect.any(Array),
       }),
     ]);
   });

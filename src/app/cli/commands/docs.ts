@@ -4,6 +4,7 @@ import { substituteInvocation, formatUserMessage } from '../../system/invocation
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatSearchResults, formatOtherMatches, formatPageList, formatDocsPage } from '../text/docsText.ts';
+import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
@@ -13,6 +14,9 @@ import type { AddCommand } from './types.ts';
  */
 const pickUnambiguousPage = ([first, second]: readonly FoundPage[]): FoundPage | undefined =>
   !second || (first?.line === undefined && second.line !== undefined) ? first : undefined;
+
+/** The keywords are called `words` in `--json`, which is a stable interface. */
+const pageFields = ({ page: { keywords, ...fields } }: FoundPage) => ({ ...fields, words: keywords });
 
 export const docs: AddCommand = (program) => {
   program
@@ -27,7 +31,7 @@ export const docs: AddCommand = (program) => {
       const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
-      if (json) writeOut(`${JSON.stringify(named ? [named.page] : found.map(({ page }) => page), undefined, 2)}\n`);
+      if (json) writeOut(toJson((named ? [named] : found).map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));
       else if (selected)
         writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
