@@ -4,6 +4,8 @@ import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { prepareLab } from '#practice/labs/index.ts';
+import { createLabWorld } from '#practice/session/world.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const built = Date.parse('2026-12-31T23:30:00Z');
@@ -25,3 +27,10 @@ it.each(['2027-01-01T00:10:00Z', '2027-02-14T08:30:00Z'])(
     for (const [, month, day, time, klogTime] of stamps) expect(klogTime).toBe(`${month}${day} ${time}`);
   },
 );
+
+it('the admission webhook of a cluster works when it is started before the time of its build', () => {
+  const made = Cluster.settled({ profile: 'ing', release: currentRelease, now: built });
+  const state = unpackCluster(timeShiftSavedCluster(packCluster(made), made, Date.parse('2026-06-01T00:00:00Z')));
+  const setup = { prepare: ['kubectl create ingress shop --class nginx --rule shop.example/=shop:80'], files: {} };
+  expect(() => prepareLab(setup, createLabWorld(new Cluster(state, true)))).not.toThrow();
+});
