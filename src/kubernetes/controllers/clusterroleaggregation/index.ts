@@ -4,7 +4,7 @@ import { deepEqual } from '#lib/json.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { ClusterRole, PolicyRule } from '../../apis/types.ts';
 import { type Component, watchResource } from '../../client/index.ts';
-import { toCanonicalJson } from '../shared/canonical.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
 const resource = 'clusterroles.rbac.authorization.k8s.io';

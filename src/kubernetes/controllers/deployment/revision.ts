@@ -5,7 +5,7 @@ import { deepCopy, deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
-import { toCanonicalJson } from '../shared/canonical.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
 import { conditionOf } from '../shared/pods.ts';

@@ -6,7 +6,7 @@ import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { isReason } from '../../apimachinery/status.ts';
 import type { ControllerRevision, DaemonSet, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import { toCanonicalJson } from './canonical.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { claimObjects, ignoreNotFound } from './owners.ts';
 
 type RevisionOwner = DaemonSet | StatefulSet;

@@ -2,7 +2,7 @@
 import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { toCanonicalJson } from '#kubernetes/controllers/shared/canonical.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 /** Annotations of kubectl, built-in controllers and network plugins, which do not express a user's intent. */

@@ -1,5 +1,5 @@
 // Serializes a JSON value with sorted keys, so that equal values produce the same string.
-import type { Json } from '#lib/json.ts';
+import type { Json } from '../json.ts';
 
 export function toCanonicalJson(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(toCanonicalJson).join(',')}]`;
