@@ -30,7 +30,7 @@ export function findingsOf(world: LabCluster, kind: string, fields: object, cont
 /** Evaluates one check in `world`, for a lab that started in `start`. */
 export function findingsSince(start: LabCluster, world: LabCluster, kind: string, fields: object): string[] {
   const baseline = getCheckKind(kind).baseline?.({ id: 'x', kind, title: 'x', weight: 100, ...fields }, start);
-  const baselines = baseline ? { x: packBaseline(baseline) } : {};
+  const baselines: Record<string, string> = baseline ? { x: packBaseline(baseline) } : {};
   return findingsOf(world, kind, fields, { before: { objects: {}, files: {}, baselines } });
 }
 

@@ -22,7 +22,7 @@ export interface SubjectGrant extends ScopedRules {
   subject: string;
 }
 
-export const listGrants = ({ roles, bindings }: RbacState): SubjectGrant[] =>
+const listGrants = ({ roles, bindings }: RbacState): SubjectGrant[] =>
   bindings.flatMap(({ namespace, role, subjects }) =>
     subjects.map((subject) => ({ subject, namespace, rules: roles[role] ?? [] })),
   );

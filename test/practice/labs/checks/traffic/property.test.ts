@@ -46,12 +46,14 @@ const policy = fc.record({
 type Policies = { namespace: string; spec: Json }[];
 
 const labelSets = (key: string): Record<string, string>[] => [{}, { [key]: 'a' }, { [key]: 'other' }];
-const namespaces = new Map([
+const namespaces = new Map<string, Record<string, string>>([
   ['mill', { [nameLabel]: 'mill', team: 'a' }],
   ['farm', { [nameLabel]: 'farm' }],
 ]);
 const futureNamespaces = labelSets('team').map((labels, i) => ({ ...labels, [nameLabel]: `new-${i}` }));
-const allNamespaces = new Map([...namespaces.values(), ...futureNamespaces].map((each) => [each[nameLabel], each]));
+const allNamespaces = new Map(
+  [...namespaces.values(), ...futureNamespaces].map((each) => [String(each[nameLabel]), each]),
+);
 
 let podCount = 0;
 const createPod = (namespace: string, labels: Record<string, string>): Json => ({
