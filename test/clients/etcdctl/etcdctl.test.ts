@@ -100,6 +100,7 @@ Flags:
   -h, --help   help for version
 
 Global Flags:
+      --timeout duration   time to wait to obtain a file lock on db file, 0 to block indefinitely (default 10s)
   -w, --write-out string   set the output format (fields, json, protobuf, simple, table) (default "simple")
 
 `,
