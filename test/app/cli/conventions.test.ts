@@ -1,4 +1,5 @@
 // Tests the command-line conventions of the built program: help, version, status, short forms and completion.
+// @module-tag long
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +7,6 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
 import { getLab } from '../../practice/labs/labText.ts';
-import { quickTier, sampledTier } from '../../sampling.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'conventions-'));
@@ -47,13 +47,11 @@ describe('help', () => {
 
   // kubectl and helm print their own help for --help.
   const ownCommands = names.filter((name) => !['kubectl', 'helm'].includes(name));
-  const specialCommands = ['ssh', 'scp', 'exam start'];
-  for (const [i, name] of [...new Set([...ownCommands, ...specialCommands])].entries())
-    it(`help ${name}`, specialCommands.includes(name) ? quickTier : sampledTier(10, i), () => {
-      const text = run(`help ${name}`);
-      expect(text).toMatch(new RegExp(`^Usage: cka-lab ${name}\\b`));
-      expect(run(`${name} --help`)).toBe(text);
-    });
+  it.each([...new Set([...ownCommands, 'ssh', 'scp', 'exam start'])])('help %s', (name) => {
+    const text = run(`help ${name}`);
+    expect(text).toMatch(new RegExp(`^Usage: cka-lab ${name}\\b`));
+    expect(run(`${name} --help`)).toBe(text);
+  });
 
   it('leaves --help after the host to the remote command', () => {
     expect(run('ssh -q node01 echo --help')).toBe('--help\n');
@@ -176,7 +174,7 @@ Run \`cka-lab task\` to show the task, or \`cka-lab check\` to check your work.
     expect(run('start next')).toContain(`Your work in the previous lab, ${id}, was discarded.\n`);
   });
 
-  it('exam start a starts mock-a, during which the sandbox is unavailable', { tags: 'long' }, () => {
+  it('exam start a starts mock-a, during which the sandbox is unavailable', () => {
     run('exam start a');
     expect(JSON.parse(run('status --json'))).toMatchObject({
       mode: 'exam',

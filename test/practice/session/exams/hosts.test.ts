@@ -4,6 +4,7 @@ import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import type { ExamTask } from '#practice/session/labs/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
+import { fullTier } from '../../../sampling.ts';
 import { Candidate } from './candidate.ts';
 
 const labOf = (id: string, checks: readonly object[]): Lab => ({
@@ -400,10 +401,8 @@ it('resumes an exam that was started without task hosts', async () => {
   expect(candidate.session.exam.finish().tasks.map((task) => task.points)).toEqual([100, 0]);
 });
 
-it.each(readExams().map((exam) => [exam.id, exam] as const))(
-  'every host named by a task of %s is reachable from the base host',
-  { tags: 'long' },
-  async (_, exam) => {
+for (const exam of readExams())
+  it(`every host named by a task of ${exam.id} is reachable from the base host`, fullTier(exam.id), async () => {
     const candidate = new Candidate(readLabs(), exam);
     for (const { n } of exam.tasks) {
       candidate.open(n);
@@ -412,5 +411,4 @@ it.each(readExams().map((exam) => [exam.id, exam] as const))(
       for (const host of hosts) seen.push((await candidate.type(`ssh ${host} hostname`)).split('\n')[1]);
       expect([lab.id, ...seen]).toEqual([lab.id, ...hosts]);
     }
-  },
-);
+  });
