@@ -35,7 +35,7 @@ const weight = (char: string | undefined): number =>
 export const compareVersionStrings: Compare = (a, b) => {
   let [i, j] = [0, 0];
   while (i < a.length || j < b.length) {
-    while ((i < a.length && !/\d/.test(a[i] as string)) || (j < b.length && !/\d/.test(b[j] as string))) {
+    while ((i < a.length && !/\d/.test(a.charAt(i))) || (j < b.length && !/\d/.test(b.charAt(j)))) {
       const order = weight(a[i]) - weight(b[j]);
       if (order !== 0) return order;
       i += 1;
@@ -143,6 +143,19 @@ const optionSpec = [
 const flagsOf = (options: ToolOptions): string =>
   ['n', 'g', 'h', 'V', 'M', 'r', 'f', 'b', 'd'].filter((flag) => options.has(flag)).join('');
 
+/** Returns the index of the first line that sorts before its predecessor, or -1. */
+const findUnsortedLine = (lines: readonly string[], compare: Compare): number =>
+  lines.findIndex((line, i) => {
+    const previous = lines[i - 1];
+    return previous !== undefined && compare(previous, line) > 0;
+  });
+
+const withoutRepeats = (lines: readonly string[], compare: Compare): string[] =>
+  lines.filter((line, i) => {
+    const previous = lines[i - 1];
+    return previous === undefined || compare(previous, line) !== 0;
+  });
+
 export const sort = defineTool(
   optionSpec,
   function* (call, options) {
@@ -161,7 +174,9 @@ export const sort = defineTool(
             ? `options '-${orders.join('')}' are incompatible`
             : undefined);
     if (wrong !== undefined) return printToolError(call, `${wrong}`, 2);
-    const ordered = (keys as Key[]).map((key) => ({ key, compare: createComparator(key.flags) }));
+    const ordered = keys
+      .filter((key) => typeof key !== 'string')
+      .map((key) => ({ key, compare: createComparator(key.flags) }));
     const whole = createComparator(flags);
     const byKeys: Compare = (a, b) => {
       for (const { key, compare } of ordered) {
@@ -186,7 +201,7 @@ export const sort = defineTool(
       end === '\n' ? splitIntoLines(text) : text.split(end).filter((line) => line !== ''),
     );
     if (options.has('c') || options.has('C')) {
-      const at = lines.findIndex((line, i) => i > 0 && compare(lines[i - 1] as string, line) > 0);
+      const at = findUnsortedLine(lines, compare);
       return at < 0
         ? 0
         : options.has('C')
@@ -196,9 +211,7 @@ export const sort = defineTool(
     const mixed = options.has('R') || options.value('sort') === 'random';
     if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.nextRandom()));
     else lines.sort(compare);
-    const shown = options.has('u')
-      ? lines.filter((line, i) => i === 0 || byKeys(lines[i - 1] as string, line) !== 0)
-      : lines;
+    const shown = options.has('u') ? withoutRepeats(lines, byKeys) : lines;
     const text = shown.map((line) => line + end).join('');
     const target = options.value('o');
     if (target === undefined) yield* write(call.out, text);
