@@ -11,7 +11,8 @@ metadata: {name: tools}
 spec: {containers: [{name: c, image: bitnami/kubectl, command: [sleep, 1d]}]}
 `);
 
-test('kubectl has the permissions of the ServiceAccount', () => {
+test('programs in Pods change the cluster once their ServiceAccount has the permissions', () => {
+  // kubectl has the permissions of the ServiceAccount.
   const forbidden =
     'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:default:default" cannot list resource "pods" in API group "" in the namespace "default"\n';
   expect(type('exec tools -- kubectl get pods')).toBe(`${forbidden}command terminated with exit code 1\n[1]\n`);
@@ -19,25 +20,22 @@ test('kubectl has the permissions of the ServiceAccount', () => {
   expect(type('exec tools -- kubectl get pods -o name')).toBe('pod/tools\n');
   expect(type('exec tools -- kubectl create configmap tree --from-literal=name=oak')).toBe('configmap/tree created\n');
   expect(type('get configmap tree -o jsonpath={.data.name}')).toBe('oak');
-});
 
-test('a kubectl command in a Job runs only once', () => {
+  // A kubectl command in a Job runs only once.
   type('create job once --image=bitnami/kubectl -- kubectl create configmap leaf --from-literal=a=b');
   pass(30);
   expect(type('logs job/once')).toBe('configmap/leaf created\n');
   expect(type('logs job/once')).toBe('configmap/leaf created\n');
   expect(type('get job once -o jsonpath={.status.succeeded}/{.status.failed}')).toBe('1/');
-});
 
-test('changes made by a long-running container are visible to the next request', () => {
+  // Changes made by a long-running container are visible to the next request.
   type(
     "run busy --image=bitnami/kubectl --command -- sh -c 'kubectl create configmap bark --from-literal=a=b; sleep 1d'",
   );
   pass(60);
   expect(type('get configmap bark -o jsonpath={.data.a}')).toBe('b');
-});
 
-test('a webhook certificate is generated and stored in a Secret', () => {
+  // A webhook certificate is generated and stored in a Secret.
   type(
     'create job certificate --image=registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.4.0 -- /kube-webhook-certgen create --host=hook,hook.default.svc --namespace=default --secret-name=hook',
   );
