@@ -1,5 +1,5 @@
 // Tests that CoreDNS responds according to its loaded Corefile, both as the cluster DNS and in a user-deployed Pod.
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, pass, apply, cluster } = createKubectlTerminal();
@@ -145,11 +145,11 @@ linux/amd64, go1.26.1, dd1df4f
 });
 
 test('the cluster DNS reloads a changed Corefile, and keeps the old one if the new one is invalid', () => {
+  expect(runNslookup('sail.lab')).toBe(unresolvedOutput('sail.lab'));
   configure(
     'rewrite name exact sail.lab kubernetes.default.svc.cluster.local',
     'mill.lab {\n    forward . 10.96.7.53\n}',
   );
-  expect(runNslookup('sail.lab')).toBe(unresolvedOutput('sail.lab'));
   pass(120);
   expect(runNslookup('sail.lab')).toBe(resolvedOutput('sail.lab', '10.96.0.1'));
   expect(runNslookup('wheel.mill.lab')).toBe(resolvedOutput('wheel.mill.lab', '10.1.2.3'));
@@ -196,6 +196,12 @@ test("the Default DNS policy uses the node's resolver, so a kubelet that passes 
 });
 
 describe("BIND's dig and nslookup", () => {
+  // This Corefile leaves the TTL at its default.
+  beforeAll(() => {
+    configure('');
+    pass(120);
+  });
+
   test.each([
     [
       'dig +noall +answer SRV _https._tcp.kubernetes.default.svc.cluster.local',

@@ -122,6 +122,7 @@ test('dns64 synthesizes IPv6 addresses for hosts that have none', () => {
 });
 
 test('autopath resolves a name at the end of the search path in one query', () => {
+  const earlierLog = type('logs names');
   expect(dig('+noall +answer wheel.lab.default.svc.cluster.local')).toMatchInlineSnapshot(`
     "wheel.lab.default.svc.cluster.local. 3600 IN CNAME wheel.lab.
     wheel.lab.		3600	IN	A	10.1.2.3
@@ -129,9 +130,12 @@ test('autopath resolves a name at the end of the search path in one query', () =
   `);
   expect(dig('+short names.default.svc.cluster.local')).toBe('10.96.7.53\n');
   type('exec box -- curl -s -m 1 wheel.lab');
-  expect(type('logs names').match(/"A IN wheel.*?"/g)).toMatchInlineSnapshot(`
+  expect(
+    type('logs names')
+      .slice(earlierLog.length)
+      .match(/"A IN wheel.*?"/g),
+  ).toMatchInlineSnapshot(`
     [
-      ""A IN wheel.lab. udp 50 false 1232"",
       ""A IN wheel.lab.default.svc.cluster.local. udp 76 false 1232"",
       ""A IN wheel.lab.default.svc.cluster.local. udp 53 false 512"",
       ""A IN wheel.lab.default.svc.cluster.local. udp 53 false 512"",
