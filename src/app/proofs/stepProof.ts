@@ -18,7 +18,12 @@ const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] 
   }));
 
 /** Takes ownership of the prepared cluster. */
-export function* proveSteps(lab: Lab, prepared: PreparedLabCluster, generated: readonly GeneratedProof[], options: ProofOptions): Generator<LabProofResult> {
+export function* proveSteps(
+  lab: Lab,
+  prepared: PreparedLabCluster,
+  generated: readonly GeneratedProof[],
+  options: ProofOptions,
+): Generator<LabProofResult> {
   const { length } = lab.steps ?? [];
   let { state, before, setup } = prepared;
   let terminal: TerminalState | undefined;

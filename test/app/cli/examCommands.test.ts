@@ -269,7 +269,12 @@ it('a check that never fails is a warning, and does not change the exit status',
   writeFileSync(file, readFileSync(file, 'utf8').replace('weight: 60', 'weight: 55').replace('checks:', `$&\n${idle}`));
   const tested = type('cka-lab lab test storage/st-idle');
   expect(tested).toContain('\nPASS  after two hours, with test Pods, values 1: 100 points\n');
-  expect(tested.split('\n').filter((line) => line !== '' && !line.startsWith('PASS')).sort()).toEqual([
+  expect(
+    tested
+      .split('\n')
+      .filter((line) => line !== '' && !line.startsWith('PASS'))
+      .sort(),
+  ).toEqual([
     '2> coverage, values 1: warning: the check "idle" never fails; add a wrong answer that it detects',
     'All tests passed.',
   ]);

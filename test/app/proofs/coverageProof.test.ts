@@ -37,7 +37,7 @@ it('counts a widened solution', () => {
 
 it('grades the slow checks that a wrong answer skipped, without running it again', () => {
   const conditions = [{ that: 'size(objects) == 0', expect: 'no Secrets' }];
-  const slow = { kind: 'converge', kept: true, resource: 'secrets', namespace: 'mill', within: 5, conditions };
+  const slow = { kind: 'converge', resource: 'secrets', namespace: 'mill', within: 5, conditions };
   const runs = createRuns({ ...lab, checks: [configMapExists('done'), slow], wrong });
   for (const script of scriptsOf(runs.lab)) proveScript(runs, script, { stopsEarly: true });
   expect(runs.byName.get('wrong/second.sh')?.hasFailed('c2')).toBe(false);

@@ -51,7 +51,10 @@ describe('roles and bindings', () => {
     const fields = { prepare: [createRole], checks: [configMapExists('done')] };
     expect(prove('widening', { ...fields, solution: `${patch}\nkubectl create cm done -n mill` })).toEqual([
       hole(moreRules, 'a subject of the role can also delete secrets in namespace mill'),
-      hole(`${role} "delete" added to rules[1].verbs`, 'a subject of the role can also delete secrets in namespace mill'),
+      hole(
+        `${role} "delete" added to rules[1].verbs`,
+        'a subject of the role can also delete secrets in namespace mill',
+      ),
     ]);
   });
 
@@ -63,7 +66,12 @@ describe('roles and bindings', () => {
 describe('exemptions', ciTier, () => {
   it('cover only their object and lists', () => {
     const exemptions = [
-      { proof: 'widening', object: 'Role/reader', lists: ['rules', 'apiGroups', 'subjects'], reason: 'Any role will do.' },
+      {
+        proof: 'widening',
+        object: 'Role/reader',
+        lists: ['rules', 'apiGroups', 'subjects'],
+        reason: 'Any role will do.',
+      },
     ];
     expect(prove('widening', { checks: [sampled], solution, exemptions })).toEqual([
       `PASS ${moreRules}: exempt: Any role will do.`,
