@@ -1,11 +1,11 @@
 // Tests that components honor their flags and configuration. Each row gives a setting and a command that shows its
 // effect.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 
 async function typedOn(host: string, lines: readonly string[]): Promise<string> {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   for (const line of [`ssh ${host}`, 'sudo -i']) await user.type(line);
   let last = '';
   for (const line of lines) last = (await user.type(line)).slice(`root@${host}:~# ${line}\n`.length);
@@ -42,7 +42,7 @@ it.each([
 });
 
 it('a node applies its configured labels and taints when it registers', async () => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   const screens: string[] = [];
   for (const line of [
     'kubectl delete node node01',

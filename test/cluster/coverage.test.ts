@@ -20,12 +20,12 @@ it.each([
   expect(names.map(query)).toEqual(['simulated', 'not-simulated', 'unknown']);
 });
 
-const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 
 it('adds a notice to the error for a file on a real site', async () => {
   const url = 'https://raw.githubusercontent.com/flannel-io/flannel/master/README.md';
   expect(
-    await typist.session([
+    await driver.session([
       `kubectl apply -f ${url}`,
       `curl -fsSLO ${url}`,
       `wget -qO got ${url}; echo $? $(wc -c < got)`,
@@ -62,7 +62,7 @@ it('adds a notice to the error for a file on a real site', async () => {
 
 it('adds a notice for a real program, package, chart or image', async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'sudo kind create cluster',
       'kubectl krew install ns',
       'sudo apt-get install -y podman > /dev/null',
@@ -94,7 +94,7 @@ it('adds a notice for a real program, package, chart or image', async () => {
 
 it('adds no notice where a real system fails too', async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'kubeclt get pods',
       'sudo apt-get install -y podmann > /dev/null',
       'helm install k ngnix --repo https://charts.bitnami.com/bitnami',
@@ -124,14 +124,14 @@ it('adds no notice where a real system fails too', async () => {
 });
 
 it('installs a chart from a web server in the cluster', async () => {
-  await typist.session([
+  await driver.session([
     'kubectl run shelf --image=nginx --port=80 --expose; sleep 30; ssh controlplane',
     'at=http://$(kubectl get service shelf -o jsonpath={.spec.clusterIP})',
     'helm create jar; helm package jar; helm repo index . --url $at',
     'for f in index.yaml jar-0.1.0.tgz; do kubectl cp $f shelf:/usr/share/nginx/html/$f; done',
   ]);
   expect(
-    await typist.session(['helm repo add shelf $at', 'helm install jar shelf/jar | grep STATUS']),
+    await driver.session(['helm repo add shelf $at', 'helm install jar shelf/jar | grep STATUS']),
   ).toMatchInlineSnapshot(`
     "candidate@controlplane:~$ helm repo add shelf $at
     "shelf" has been added to your repositories

@@ -1,7 +1,7 @@
 // Tests that the settings and files of a host affect the cluster's components, and that they recover after a repair.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 import { expectMasked } from '../masks.ts';
 
@@ -18,7 +18,7 @@ const lastWarning = (pod: string): string =>
 
 /** A root shell on the control plane node, with the Pod `oak` on node01. `on` runs a line as root on node01. */
 async function createSession() {
-  const controlPlane = new TerminalDriver(bornOnce('standard'));
+  const controlPlane = new TerminalDriver(initialClusterState('standard'));
   const worker = new TerminalDriver(controlPlane.cluster);
   await controlPlane.session(['ssh controlplane', 'sudo -i']);
   await worker.session(['ssh node01', 'sudo -i']);

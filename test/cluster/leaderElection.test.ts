@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 import { version } from '../versions.ts';
 
@@ -14,7 +14,7 @@ const addresses = "kubectl get endpointslice kubernetes -o jsonpath='{.endpoints
 
 /** Opens a root shell on the third control plane node, with kubectl pointed at its local API server. */
 async function atThird(profile: 'ha' | 'kubeadm' = 'ha'): Promise<TerminalDriver> {
-  const user = new TerminalDriver(bornOnce(profile));
+  const user = new TerminalDriver(initialClusterState(profile));
   await user.session(
     profile === 'ha'
       ? ['ssh controlplane3', 'sudo -i', 'sed -i s/172.30.1.10/172.30.1.4/ ~/.kube/config']
@@ -136,7 +136,7 @@ it('a controller manager and an API server with different CAs do not trust each 
 });
 
 it('the Lease holder in a cluster saved by an older version remains the leader', async () => {
-  const state = bornOnce('kubeadm');
+  const state = initialClusterState('kubeadm');
   for (const host of state.hosts) {
     delete host.candidates;
     delete host.apiServer;

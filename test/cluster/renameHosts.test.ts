@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { listProfileHosts, type ProfileName } from '#cluster/profiles/names.ts';
 import { renameHosts, replaceHostnames } from '#cluster/renameHosts.ts';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 
 function createRenamedCluster(profile: ProfileName): Cluster {
   const names = listProfileHosts(profile).map((name, i) => [name, `host${i}`]);
-  return new Cluster(renameHosts(bornOnce(profile), Object.fromEntries(names)));
+  return new Cluster(renameHosts(initialClusterState(profile), Object.fromEntries(names)));
 }
 
 function expectUndisturbed(profile: ProfileName): void {

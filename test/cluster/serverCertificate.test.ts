@@ -1,11 +1,11 @@
 // Tests kubectl's verification of the API server certificate: issuer, names and expiry.
 import { expect, it } from 'vitest';
 import { baselineRelease } from '#releases/index.ts';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 
 it('rejects a server with the wrong CA or name', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type(
     'openssl req -x509 -newkey rsa:1024 -nodes -keyout other.key -subj /CN=kubernetes -days 100 -out other.crt 2> /dev/null',
   );
@@ -19,7 +19,7 @@ it('rejects a server with the wrong CA or name', async () => {
 });
 
 it('rejects an expired certificate and one without SANs', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh controlplane');
   await user.type('sudo -i');
   await user.type(
@@ -40,7 +40,7 @@ it('rejects an expired certificate and one without SANs', async () => {
 });
 
 it('a kubelet with an expired certificate does not start', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const pem = 'kubelet-client-current.pem';
   await user.session([
     'ssh node01',
@@ -55,13 +55,13 @@ it('a kubelet with an expired certificate does not start', async () => {
 });
 
 it('--match-server-version accepts a server of the same build', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   expect(await user.type('kubectl get ns default -o name --match-server-version')).toMatch(/\nnamespace\/default\n$/);
 });
 
 it('--match-server-version rejects another build', async () => {
   // In the recorded release, kubectl is two patch releases ahead of the server.
-  const user = new TerminalDriver(bornOnce('standard', baselineRelease));
+  const user = new TerminalDriver(initialClusterState('standard', baselineRelease));
   const output = await user.type('kubectl get ns --match-server-version');
   expect(output).toContain('\nerror: server version (&version.Info{Major:"1", Minor:"36", EmulationMajor:"1", ');
   expect(output).toContain('"}) differs from client version (version.Info{Major:"1", Minor:"36", EmulationMajor:"", ');

@@ -3,7 +3,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { LabCommandResult } from '#practice/labs/index.ts';
 import { readFile } from '#linux/host/index.ts';
 import { runScriptOnHost } from '#practice/session/scripts/run.ts';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import type { Target } from './targets.ts';
 
 const controlPlane = 'controlplane';
@@ -11,7 +11,7 @@ const controlPlane = 'controlplane';
 export class User {
   cluster: Cluster;
 
-  constructor(state: ClusterState = bornOnce('standard')) {
+  constructor(state: ClusterState = initialClusterState('standard')) {
     this.cluster = new Cluster(state);
   }
 

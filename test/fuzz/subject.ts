@@ -32,19 +32,19 @@ spec:
       containers: [{name: nginx, image: nginx, ports: [{containerPort: 80}], env: [{name: A, value: "1"}]}]
 `;
 
-let newborn: string | undefined;
+let initialState: string | undefined;
 
 function newCluster(): Cluster {
-  if (newborn === undefined) {
+  if (initialState === undefined) {
     const cluster = new Cluster(Cluster.create({ profile: 'plain', now: createdAt }));
     cluster.advance(createdAt + 60_000);
     const subject = new FuzzTarget(cluster);
     const made = subject.kubectl(['create', '-f', '-'], seedManifests);
     if (made.status !== 0) throw new Error(made.stderr);
     cluster.advance(cluster.now + 30_000);
-    newborn = JSON.stringify(cluster.state);
+    initialState = JSON.stringify(cluster.state);
   }
-  return new Cluster(JSON.parse(newborn));
+  return new Cluster(JSON.parse(initialState));
 }
 
 export interface FuzzCommandResult {

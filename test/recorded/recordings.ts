@@ -64,7 +64,12 @@ interface Verdict {
   here: string;
 }
 
-const picture = (command: string, stdout: readonly string[], stderr: readonly string[], status: number): string =>
+const formatTranscript = (
+  command: string,
+  stdout: readonly string[],
+  stderr: readonly string[],
+  status: number,
+): string =>
   [
     `$ ${command}`,
     mask(stdout),
@@ -76,7 +81,7 @@ const picture = (command: string, stdout: readonly string[], stderr: readonly st
   ].join('\n');
 
 const pictureOf = (command: string, { stdout, stderr, status }: UserCommandResult): string =>
-  picture(command, linesOf(stdout), linesOf(stderr), status);
+  formatTranscript(command, linesOf(stdout), linesOf(stderr), status);
 
 /** Runs the commands of a recording. */
 export interface ReplayDriver {
@@ -110,7 +115,8 @@ export async function replay(
   return verdicts;
 }
 
-const recordedPicture = ({ command, stdout, stderr, status }: Run): string => picture(command, stdout, stderr, status);
+const recordedPicture = ({ command, stdout, stderr, status }: Run): string =>
+  formatTranscript(command, stdout, stderr, status);
 
 /** Asserts that every output matches the recording, except for known failures. */
 export function expectRecorded(session: string, verdicts: readonly Verdict[]): void {

@@ -1,13 +1,13 @@
 // Runs command lines on the control plane node of a new cluster of a given release.
 import { releaseOf } from '#releases/index.ts';
-import { bornOnce } from '../practice/labs/learner.ts';
+import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
 
 /** Runs the lines in turn and returns their output, without klog's headers. */
 export type RunLines = (...lines: string[]) => Promise<string>;
 
 export async function logIn(release: string, profile: 'old' | 'standard' = 'standard'): Promise<RunLines> {
-  const user = new TerminalDriver(bornOnce(profile, releaseOf(release)));
+  const user = new TerminalDriver(initialClusterState(profile, releaseOf(release)));
   await user.type('ssh controlplane');
   return async (...lines) => {
     let output = '';

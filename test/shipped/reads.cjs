@@ -3,9 +3,9 @@ const fs = require('node:fs');
 const { basename } = require('node:path');
 
 const read = fs.readFileSync;
-const told = new Set();
+const fileNames = new Set();
 fs.readFileSync = (path, ...options) => {
-  if (/\.cjs$|pages\.json$/.test(String(path))) told.add(basename(String(path)));
+  if (/\.cjs$|pages\.json$/.test(String(path))) fileNames.add(basename(String(path)));
   return read(path, ...options);
 };
-process.on('exit', () => fs.writeSync(2, [...told].join('\n')));
+process.on('exit', () => fs.writeSync(2, [...fileNames].join('\n')));

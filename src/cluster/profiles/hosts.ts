@@ -183,7 +183,7 @@ export function createHosts(profile: ClusterProfile, pki: Pki, now: Instant): Ho
     runBootSequence(host, host.bootedAt);
     host.toldStart = host.bootedAt;
     // Until the node joins, the kubelet finds no configuration, exits and is restarted.
-    if (profile.joinedLater && !node.controlPlane) recordUnitExit(host, 'kubelet', now, { code: 1, says: [] });
+    if (profile.joinedLater && !node.controlPlane) recordUnitExit(host, 'kubelet', now, { code: 1, logLines: [] });
     if (profile.controlPlane === 'static pods' && node.controlPlane) boot(host, 'boot', now);
     return host;
   });

@@ -42,7 +42,7 @@ function checkExecutable(host: HostState, path: string): string | undefined {
 
 export interface UnitSpawnFailure {
   code: 203;
-  says: string[];
+  logLines: string[];
 }
 
 /** The immediate 203/EXEC failure of a unit whose executable cannot be run. */
@@ -51,7 +51,10 @@ export function buildSpawnFailure(unit: string, path: string, fault = 'No such f
   const tried = fault === 'Exec format error' ? 'execute' : 'locate executable';
   return {
     code: 203,
-    says: [`${name}: Failed to ${tried} ${path}: ${fault}`, `${name}: Failed at step EXEC spawning ${path}: ${fault}`],
+    logLines: [
+      `${name}: Failed to ${tried} ${path}: ${fault}`,
+      `${name}: Failed at step EXEC spawning ${path}: ${fault}`,
+    ],
   };
 }
 

@@ -157,7 +157,7 @@ export function recordUnitExit(
   host: HostState,
   unit: string,
   at: Instant,
-  { says = [], ...end }: UnitExit & { says?: readonly string[] },
+  { logLines = [], ...end }: UnitExit & { logLines?: readonly string[] },
 ): Instant | undefined {
   const key = unitKeyOf(unit);
   const known = getOrCreateUnit(host, key, at);
@@ -177,7 +177,7 @@ export function recordUnitExit(
     from: `(${host.processes[key]?.[0]?.split('/').at(-1)?.slice(-8) ?? key})`,
     ...pidField(known),
   };
-  for (const text of says) appendJournalEntry(host, at, { ...self, text });
+  for (const text of logLines) appendJournalEntry(host, at, { ...self, text });
   for (const text of messages) logUnitMessage(host, at, key, `${name}: ${text}`);
   if (neverCameUp) logUnitMessage(host, at, key, `Failed to start ${titleOf(host, key)}.`);
   delete host.processes[key];

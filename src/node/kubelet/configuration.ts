@@ -57,7 +57,7 @@ function validateRanges(config: Json): string | undefined {
 }
 
 /** Returns the configuration, or the error that the kubelet logs before it exits. */
-export function loadKubeletConfig(host: HostState, path: string | undefined): { config: Json } | { says: string } {
+export function loadKubeletConfig(host: HostState, path: string | undefined): { config: Json } | { message: string } {
   if (path === undefined) return { config: {} };
   const { value: config, error } = tryLoad(() => {
     const text = wrapError(
@@ -69,10 +69,10 @@ export function loadKubeletConfig(host: HostState, path: string | undefined): { 
   });
   if (error !== undefined)
     return {
-      says: `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${error}`,
+      message: `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${error}`,
     };
   const fault = validateRanges(config);
-  return fault === undefined ? { config } : { says: fault };
+  return fault === undefined ? { config } : { message: fault };
 }
 
 const reservable = ['cpu', 'memory', 'ephemeral-storage', 'pid'];

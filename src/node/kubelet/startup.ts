@@ -30,7 +30,7 @@ import { acceptsFlag, findFeatureGateError } from '#releases/commandLine.ts';
 import type { Release } from '#releases/index.ts';
 
 /** Why the kubelet fails to start: its error message, or the path of a missing executable. */
-type StartupError = { says: string } | { noProgram: string };
+type StartupError = { message: string } | { noProgram: string };
 
 const program = '/usr/bin/kubelet';
 
@@ -52,7 +52,7 @@ const knownFlags = new Set(
   volume-plugin-dir volume-stats-agg-period`.split(/\s+/),
 );
 
-const failed = (err: string): StartupError => ({ says: err });
+const failed = (err: string): StartupError => ({ message: err });
 
 /** Flags that take a number. */
 const numericFlags = new Set(['healthz-port', 'max-pods', 'pods-per-core', 'port', 'read-only-port', 'v']);
@@ -219,18 +219,18 @@ function logUnusableKubeconfig(host: HostState, now: Instant): void {
  * Starts the kubelet and writes its startup log to the journal. On failure, returns the exit code and systemd's
  * messages.
  */
-export function runKubeletStartup(host: HostState, now: Instant): { code: number; says: string[] } | undefined {
+export function runKubeletStartup(host: HostState, now: Instant): { code: number; logLines: string[] } | undefined {
   const argv = host.processes.kubelet ?? [];
   const startupError = findStartupError(host, argv, now);
   if (startupError && 'noProgram' in startupError) return buildSpawnFailure('kubelet', startupError.noProgram);
   // Errors in the flags and the configuration are detected first, before the version is logged.
   const own = host.packages?.kubelet?.version.replace(/-.*$/, '');
   if (own) host.kubeletVersion = `v${own}`;
-  if (!startupError || startupError.says.startsWith('failed to run Kubelet')) logKubeletVersion(host, now);
+  if (!startupError || startupError.message.startsWith('failed to run Kubelet')) logKubeletVersion(host, now);
   if (startupError) {
-    if (startupError.says.includes('bootstrap kubeconfig')) logUnusableKubeconfig(host, now);
-    logFatalError(host, now, startupError.says);
-    return { code: 1, says: [] };
+    if (startupError.message.includes('bootstrap kubeconfig')) logUnusableKubeconfig(host, now);
+    logFatalError(host, now, startupError.message);
+    return { code: 1, logLines: [] };
   }
   host.kubeletConfig = readKubeletConfigFile(host);
   const hostnameOverride = kubeletFlagsOf(host).get('hostname-override');
@@ -244,7 +244,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
     logKubeletMessage(host, now, 'E', 'server.go:260', 'Failed to listen and serve', {
       err: `listen tcp 0.0.0.0:${taken}: bind: address already in use`,
     });
-    return { code: 1, says: [] };
+    return { code: 1, logLines: [] };
   }
   logKubeletServing(host, now);
   return undefined;
@@ -253,5 +253,5 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
 /** The error that a kubelet started from a shell prints, or undefined if it would run. */
 export function findKubeletStartError(host: HostState, args: readonly string[], now: Instant): string | undefined {
   const startupError = findStartupError(host, [program, ...args], now);
-  return startupError && 'says' in startupError ? startupError.says : undefined;
+  return startupError && 'message' in startupError ? startupError.message : undefined;
 }

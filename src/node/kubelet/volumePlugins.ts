@@ -27,13 +27,13 @@ export interface VolumeSpec<Source = unknown> {
 
 /** Why a volume is not mounted yet. Has no message if the kubelet is only waiting for another component. */
 export interface MountBlocker {
-  says?: string;
+  message?: string;
 }
 
 type Plugin<Source = unknown> = (spec: VolumeSpec<Source>, sync: PodSyncContext) => MountBlocker | undefined;
 
 const failed = (step: string, { name }: VolumeSpec, reason: string): MountBlocker => ({
-  says: `MountVolume.${step} failed for volume "${name}" : ${reason}`,
+  message: `MountVolume.${step} failed for volume "${name}" : ${reason}`,
 });
 
 /** The file type that each hostPath type requires, with its name in the kubelet's error message. */
@@ -141,7 +141,7 @@ const migratedVolumeTypes = [
 
 /** The error for a Pod volume that the kubelet cannot process. */
 export const unprocessedVolumeError = (volume: string, reason: string): MountBlocker => ({
-  says: `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]: ${reason}`,
+  message: `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]: ${reason}`,
 });
 
 /** Finds the volume source among the fields of a volume or a PersistentVolume spec. */

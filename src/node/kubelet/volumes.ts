@@ -45,8 +45,8 @@ export function mountVolumes(sync: PodSyncContext): boolean {
   const failures = (record.mount?.failures ?? 0) + 1;
   record.mount = { failures, at: now + Math.min(firstRetry * 2 ** (failures - 1), longestRetry) };
   sync.requeueTimes.push(record.mount.at);
-  if (blocker.says !== undefined)
-    recordPodEvent(sync, { type: 'Warning', reason: 'FailedMount', message: blocker.says });
+  if (blocker.message !== undefined)
+    recordPodEvent(sync, { type: 'Warning', reason: 'FailedMount', message: blocker.message });
   return false;
 }
 
@@ -110,7 +110,7 @@ function findMountBlocker(sync: PodSyncContext, volume: Volume): MountBlocker | 
     configSourcesOf(volume)
       .map((source) => missingSourceError(sync, source))
       .find(Boolean) ?? findCertificateSourceError(sync, volume);
-  if (reason) return { says: `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}` };
+  if (reason) return { message: `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}` };
   if (sync.host.runtime === 'hollow') return undefined;
   const claim = claimNameOf(sync.pod, volume);
   if (claim !== undefined) return findClaimMountBlocker(sync, volume, claim);
@@ -133,11 +133,11 @@ function findClaimMountBlocker(sync: PodSyncContext, volume: Volume, name: strin
     !matchesNodeSelector(here.metadata.labels ?? {}, here.metadata.name, spec.nodeAffinity.required)
   )
     return {
-      says: `MountVolume.NodeAffinity check failed for volume "${metadata.name}" : no matching NodeSelectorTerms`,
+      message: `MountVolume.NodeAffinity check failed for volume "${metadata.name}" : no matching NodeSelectorTerms`,
     };
   if (spec.accessModes?.join() === 'ReadWriteOncePod' && isUsedByOthers(sync, name))
     return {
-      says: `MountVolume.SetUp failed for volume "${metadata.name}" : volume uses the ReadWriteOncePod access mode and is already in use by another pod`,
+      message: `MountVolume.SetUp failed for volume "${metadata.name}" : volume uses the ReadWriteOncePod access mode and is already in use by another pod`,
     };
   return findPluginMountBlocker(
     { name: metadata.name, ...volumeSourceOf(spec), isPersistent: true },

@@ -22,9 +22,9 @@ const argvOf = (line: string): string[] => {
 /** Runs a command and returns stdout, then stderr prefixed with `2> `, then the exit status. */
 function type(line: string, input = ''): string {
   const { stdout, stderr, status } = spawnSync(node, argvOf(line), { cwd: home, env, encoding: 'utf8', input });
-  const told = stderr.replace(/^(?=.*\n)/gm, '2> ') + (status === 0 ? '' : `=> ${status}\n`);
+  const errorOutput = stderr.replace(/^(?=.*\n)/gm, '2> ') + (status === 0 ? '' : `=> ${status}\n`);
   // Replace the program's path with `cka-lab`, as a user would see it.
-  return (stdout + told).replaceAll(`node ${programs['cka-lab']}`, 'cka-lab').replaceAll(home, '~');
+  return (stdout + errorOutput).replaceAll(`node ${programs['cka-lab']}`, 'cka-lab').replaceAll(home, '~');
 }
 
 /** Starts a command and kills it after `after` milliseconds. */

@@ -32,9 +32,9 @@ function type(line: string, options: { input?: string; env?: Record<string, stri
     encoding: 'utf8',
     input: options.input ?? '',
   });
-  const told = stderr.replace(/^(?=.*\n)/gm, '2> ') + (status === 0 ? '' : `=> ${status}\n`);
+  const errorOutput = stderr.replace(/^(?=.*\n)/gm, '2> ') + (status === 0 ? '' : `=> ${status}\n`);
   // Replace the program's path with `cka-lab`, as a user would see it.
-  return (stdout + told)
+  return (stdout + errorOutput)
     .replaceAll(`node ${join(shippedPackageDir, 'bin', 'cka-lab.js')}`, 'cka-lab')
     .replaceAll(home, '~')
     .replace(/\(time \d:\d\d,/g, '(time 0:00,');

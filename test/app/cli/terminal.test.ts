@@ -21,7 +21,7 @@ function tryLoadPty(): typeof import('@lydell/node-pty') | undefined {
 }
 
 const pty = tryLoadPty();
-const patience = { timeout: 60_000 };
+const waitOptions = { timeout: 60_000 };
 
 /** Creates a home directory with these files, and with `cka-lab` on the PATH. */
 function createHome(files: Readonly<Record<string, string>> = {}) {
@@ -71,9 +71,9 @@ async function expectCompletions(
   lines: Readonly<Record<string, string>>,
 ): Promise<void> {
   for (const [typed, rest] of Object.entries(lines)) {
-    await expect.poll(terminal.currentLine, patience).toBe(prompt);
+    await expect.poll(terminal.currentLine, waitOptions).toBe(prompt);
     terminal.type(`${typed}\t`);
-    await expect.poll(terminal.currentLine, patience).toBe(`${prompt} ${typed}${rest}`);
+    await expect.poll(terminal.currentLine, waitOptions).toBe(`${prompt} ${typed}${rest}`);
     terminal.type('\x15');
   }
 }
@@ -133,20 +133,20 @@ describe.runIf(pty)('opening the app', () => {
     ['walk', /1 of \d+[\s\S]*candidate@base:~\$/],
     ['open', /No lab or exam is in progress\./],
   ])('%s, when nothing is in progress', async (command, expected) => {
-    await expect.poll(openApp(createHome(), command).text, patience).toMatch(expected);
+    await expect.poll(openApp(createHome(), command).text, waitOptions).toMatch(expected);
   });
 
   it('open continues the current lab, and sandbox asks before it discards the lab', async () => {
     const home = createHome();
     spawnSync(node, [programs['cka-lab'], 'start', 'ca-rbac-sa-deployer'], home);
-    await expect.poll(openApp(home, 'open').text, patience).toMatch(/crane-bot[\s\S]*candidate@base:~\$/);
-    await expect.poll(openApp(home, 'sandbox').text, patience).toMatch(/Stop ".*" and discard your work\?/);
+    await expect.poll(openApp(home, 'open').text, waitOptions).toMatch(/crane-bot[\s\S]*candidate@base:~\$/);
+    await expect.poll(openApp(home, 'sandbox').text, waitOptions).toMatch(/Stop ".*" and discard your work\?/);
   });
 
   it('open continues the current exam task', { tags: 'long' }, async () => {
     const home = createHome();
     for (const line of ['exam start random --tasks 2 --seed 1', 'exam task 2'])
       spawnSync(node, [programs['cka-lab'], ...line.split(' ')], home);
-    await expect.poll(openApp(home, 'open').text, patience).toMatch(/task 2 of 2[\s\S]*candidate@base:~\$/i);
+    await expect.poll(openApp(home, 'open').text, waitOptions).toMatch(/task 2 of 2[\s\S]*candidate@base:~\$/i);
   });
 });

@@ -19,11 +19,11 @@ it("sees other processes' writes and their later effects without blocking them",
   tags: 'long',
 }, async () => {
   const worker = openLab(home);
-  const onlooker = new ClusterPoller(openLab(home));
+  const poller = new ClusterPoller(openLab(home));
   const steps = new TraceStepCache();
-  const kinds = (): string[] => steps.of(onlooker.cluster).flatMap(({ kind, isMinor }) => (isMinor ? [] : [kind]));
+  const kinds = (): string[] => steps.of(poller.cluster).flatMap(({ kind, isMinor }) => (isMinor ? [] : [kind]));
   let notifications = 0;
-  onlooker.watch(() => {
+  poller.watch(() => {
     notifications += 1;
   });
   expect(kinds()).toEqual([]);
@@ -42,11 +42,11 @@ it("sees other processes' writes and their later effects without blocking them",
   await waitUntil(() => kinds().includes('running'));
   expect(kinds()).toEqual(['created', 'bind', 'starting', 'running']);
   expect(notifications).toBeGreaterThan(1);
-  expect(onlooker.type([{ host: 'node01', line: 'systemctl stop kubelet' }])).toBeUndefined();
-  expect(onlooker.type([{ host: 'node01', line: 'systemctl stop nobody' }])).toBe(
+  expect(poller.type([{ host: 'node01', line: 'systemctl stop kubelet' }])).toBeUndefined();
+  expect(poller.type([{ host: 'node01', line: 'systemctl stop nobody' }])).toBe(
     'Failed to stop nobody.service: Unit nobody.service not loaded.',
   );
-  onlooker.close();
+  poller.close();
 });
 
 it('is notified only of changes, whether by its process or another', async () => {
@@ -54,9 +54,9 @@ it('is notified only of changes, whether by its process or another', async () =>
   const [own, other] = [openLab(folder, 'plain'), openLab(folder, 'plain')];
   const create = (lease: typeof own, name: string): unknown =>
     withLease(lease, () => createLabWorld(lease.cluster).kubectl(['create', 'configmap', name], {}));
-  const onlooker = new ClusterPoller(own);
+  const poller = new ClusterPoller(own);
   let notificationCount = 0;
-  onlooker.watch(() => {
+  poller.watch(() => {
     notificationCount += 1;
   });
   const news = async (): Promise<number> => {
@@ -69,7 +69,7 @@ it('is notified only of changes, whether by its process or another', async () =>
   expect(await news()).toBe(1);
   create(other, 'theirs');
   expect(await news()).toBe(2);
-  onlooker.close();
+  poller.close();
   create(other, 'late');
   expect(await news()).toBe(2);
   rmSync(folder, { recursive: true });

@@ -96,7 +96,7 @@ class Sleeper extends FakeCluster {
 
 it('the cluster sleeps ten minutes after the last command, and keeps running if the clock is set back', () => {
   const minute = 60_000;
-  const look = (at: number): FakeClusterState => {
+  const readAt = (at: number): FakeClusterState => {
     wall = at * minute;
     const lease = new ClusterLease<FakeClusterState, Sleeper>(
       join(folder, 'lab'),
@@ -110,11 +110,11 @@ it('the cluster sleeps ten minutes after the last command, and keeps running if 
     );
     return withLease(lease, () => structuredClone(lease.cluster.state));
   };
-  look(100);
+  readAt(100);
   // Read-only commands also count as activity.
-  for (const at of [109, 118, 127]) expect(look(at)).toEqual({ sim: { now: at * minute }, names: [] });
+  for (const at of [109, 118, 127]) expect(readAt(at)).toEqual({ sim: { now: at * minute }, names: [] });
   const slept = [`slept from ${137 * minute} until ${500 * minute}`];
-  expect(look(500)).toEqual({ sim: { now: 500 * minute }, names: slept });
-  expect(look(200)).toEqual({ sim: { now: 500 * minute }, names: slept });
-  expect(look(203)).toEqual({ sim: { now: 503 * minute }, names: slept });
+  expect(readAt(500)).toEqual({ sim: { now: 500 * minute }, names: slept });
+  expect(readAt(200)).toEqual({ sim: { now: 500 * minute }, names: slept });
+  expect(readAt(203)).toEqual({ sim: { now: 503 * minute }, names: slept });
 });

@@ -23,9 +23,9 @@ const agent = new Agent({ keepAlive: true, maxSockets: 1 });
 const codes = [];
 function next() {
   if (codes.length === 60) return process.stdout.write([...new Set(codes)].join());
-  const told = (code) => { codes.push(code); next(); };
+  const record = (code) => { codes.push(code); next(); };
   const options = { host: '127.0.0.1', port, agent, ...tls, method: 'POST', path: '/api/v1/namespaces/default/configmaps?dryRun=All', headers: { 'Content-Type': 'application/json' } };
-  request(options, (answer) => answer.resume().on('end', () => told(answer.statusCode))).on('error', ({ code }) => told(code)).end(body);
+  request(options, (answer) => answer.resume().on('end', () => record(answer.statusCode))).on('error', ({ code }) => record(code)).end(body);
 }
 next();
 `;

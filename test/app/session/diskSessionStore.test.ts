@@ -31,10 +31,10 @@ const made = (): string[] =>
   );
 
 it('ignores a file written after the deadline', () => {
-  const desk = opened();
-  desk.writeWorkDirectory('exam/01', { 'out/names.txt': 'web\n' });
-  utimesSync(join(desk.directoryOf('exam/01'), 'out/names.txt'), 1_000, 1_000);
-  const until = [undefined, 1_000_000, 999_999].map((end) => desk.readFile('exam/01', 'out/names.txt', end));
+  const store = opened();
+  store.writeWorkDirectory('exam/01', { 'out/names.txt': 'web\n' });
+  utimesSync(join(store.directoryOf('exam/01'), 'out/names.txt'), 1_000, 1_000);
+  const until = [undefined, 1_000_000, 999_999].map((end) => store.readFile('exam/01', 'out/names.txt', end));
   expect(until).toEqual(['web\n', 'web\n', undefined]);
 });
 

@@ -38,16 +38,16 @@ it('every format has a fixture, and every format but the first has a migration',
 it.each(readdirSync(saved))('%s loads completely', (name) => {
   const home = join(root, name);
   cpSync(join(saved, name), home, { recursive: true });
-  const desk = createDiskSessionStore(home, openLab(home, 'plain'));
-  const session = new Session(desk);
-  expect(desk.withCluster(found)).toEqual({ configMaps: [['inlab', undefined]], roles: true, kernels: true });
+  const store = createDiskSessionStore(home, openLab(home, 'plain'));
+  const session = new Session(store);
+  expect(store.withCluster(found)).toEqual({ configMaps: [['inlab', undefined]], roles: true, kernels: true });
   if (name === 'format-1' || name === 'format-2')
     expect(() => session.opened()).toThrow(
       'The current lab, wl-gone-by-now, is not included in this version of cka-lab. Run `cka-lab stop`',
     );
   else expect(session.opened().lab.task).toContain('leaflet');
   expect(session.stop()).toEqual({ id: 'wl-gone-by-now' });
-  expect(desk.withCluster(found)).toEqual({ configMaps: [['kept', 'own work']], roles: true, kernels: true });
-  expect(desk.readProgress().labs['wl-gone-by-now']).toMatchObject({ attempts: 1, checks: 1 });
+  expect(store.withCluster(found)).toEqual({ configMaps: [['kept', 'own work']], roles: true, kernels: true });
+  expect(store.readProgress().labs['wl-gone-by-now']).toMatchObject({ attempts: 1, checks: 1 });
   expect(readFileSync(join(home, 'cluster.json'), 'utf8')).toMatch(`{"cka-lab":${currentSaveFormat},`);
 });

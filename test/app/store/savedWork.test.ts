@@ -220,8 +220,8 @@ describe('a lab home that is moved during an exam', () => {
     ['an older version on Windows', 'C:\\old\\shelf\\exam\\01'],
   ])('saved by %s keeps the cluster as it was at the end', (_, oldFolder) => {
     const terminal = new TerminalFixture();
-    const desk = createDiskSessionStore(terminal.home, terminal.openLease());
-    desk.enter(desk.createCluster('plain'), undefined, { at: Date.now(), name: 'exam/01' });
+    const store = createDiskSessionStore(terminal.home, terminal.openLease());
+    store.enter(store.createCluster('plain'), undefined, { at: Date.now(), name: 'exam/01' });
     const file = new SaveFile(terminal.home, 'cluster');
     const [note = '', ...lines] = file.read()?.lines ?? [];
     expect(JSON.parse(note).end.folder).toBe('shelf/exam/01');
@@ -262,8 +262,8 @@ describe('a lab home that cannot be written', () => {
 
   it('opens an exam task on the next attempt if its cluster could not be saved', () => {
     const terminal = new TerminalFixture();
-    const desk = createDiskSessionStore(terminal.home, terminal.openLease());
-    const { exam } = new Session(desk);
+    const store = createDiskSessionStore(terminal.home, terminal.openLease());
+    const { exam } = new Session(store);
     exam.start('random', { seed: 3, tasks: 1, domain: ['storage'] });
     disk.pattern = /\/lab\//;
     expect(() => exam.open(1)).toThrow('the disk is full');

@@ -27,8 +27,8 @@ it.each([
     { env: {}, script: '/srv/my labs/bin/cka-lab.js' },
     `node ${quote}/srv/my labs/bin/cka-lab.js${quote}`,
   ],
-])('%s', (_, call, told) => {
-  expect(detectInvocation({ cwd: '/home/ada/cka-lab', ...call })).toBe(told);
+])('%s', (_, call, expected) => {
+  expect(detectInvocation({ cwd: '/home/ada/cka-lab', ...call })).toBe(expected);
 });
 
 it.skipIf(process.platform === 'win32').each([

@@ -19,15 +19,15 @@ it.each<ScreenName>([
   'draw',
   'drills',
 ])('%s has unique letters, and no action that needs a function key', (name) => {
-  const { app, machine } = openTestApp(80, 24);
-  machine.session.start('web');
+  const { app, deps } = openTestApp(80, 24);
+  deps.session.start('web');
   app.navigate(name);
   const actions = app.screen.actions();
   const letters = [...actions.flatMap(({ letter }) => letter ?? []), 'm', '?'];
   expect(letters).toEqual([...new Set(letters)]);
   const unreachable = actions.filter((action) => action.run && directKeys(action).every(isFunctionKey));
   expect(unreachable.map((action) => action.name)).toEqual([]);
-  for (const action of actions) expect(actionHelp(action, machine.translations)).not.toMatch(/\{\w+\}/);
+  for (const action of actions) expect(actionHelp(action, deps.translations)).not.toMatch(/\{\w+\}/);
 });
 
 it.each(sizes)('opens the help with ? at %dx%d', { tags: 'long' }, async (columns, rows) => {

@@ -16,8 +16,8 @@ function hasPseudoTerminals(): boolean {
 }
 
 /** Returns the distinct texts of all frames. Times are masked, because they vary between runs. */
-const textsOf = (picture: string): Set<string> =>
-  new Set(picture.match(/[^>]+(?=<\/text>)/g)?.map((text) => text.replace(/\d:\d\d/g, '0:00')));
+const textsOf = (diagram: string): Set<string> =>
+  new Set(diagram.match(/[^>]+(?=<\/text>)/g)?.map((text) => text.replace(/\d:\d\d/g, '0:00')));
 
 test.skipIf(!hasPseudoTerminals())(
   'the README animation matches the app (regenerate it with npm run animation)',

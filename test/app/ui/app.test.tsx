@@ -54,24 +54,24 @@ it('shows the score per check, hints below the task, and the solution on request
 });
 
 it('edits, searches and continues lines, and Ctrl-C interrupts the running command', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('2', keys.down, '\r', 'first one\rsecond \\\rpart\r', keys.ctrlR, 'first');
   expect(frame()).toContain("(reverse-i-search)`first': first one");
   await type('\r', keys.up, '\x17two\r', 'watch\r', 'ahead\r', keys.ctrlC);
-  expect(machine.shell.lines).toEqual(['first one', 'second \\\npart', 'first one', 'first two', 'watch']);
+  expect(deps.shell.lines).toEqual(['first one', 'second \\\npart', 'first one', 'first two', 'watch']);
   expect(frame()).toContain('watching\nahead\n^C\n');
 });
 
 it('sends pasted lines to the running command, and holds them at the prompt until Enter', {
   tags: 'long',
 }, async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('2', keys.down, '\r', 'watch\r', '\x1b[200~one\ntwo\nhal\x1b[201~', 'f');
   expect(frame()).toContain('watching\none\ntwo\nhalf\n');
   await type(keys.ctrlC, '\x1b[200~three\nfour\n\x1b[201~');
-  expect(machine.shell.lines).toEqual(['watch']);
+  expect(deps.shell.lines).toEqual(['watch']);
   await type('\r');
-  expect(machine.shell.lines).toEqual(['watch', 'three', 'four']);
+  expect(deps.shell.lines).toEqual(['watch', 'three', 'four']);
   expect(frame()).toContain('$ three\nfour\nsaid: three\nsaid: four\n');
 });
 
@@ -186,9 +186,9 @@ it('cycles names from the task into the prompt and the clipboard', { tags: 'long
 });
 
 it('closes the task and its terminal when another window replaces the cluster', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('2', keys.down, '\r');
-  Object.assign(machine.shell, { isReplaced: true });
+  Object.assign(deps.shell, { isReplaced: true });
   await type(keys.f2);
   expect(frame()).not.toContain('base:~$');
   expect(frame().split('\n').at(-1)).toBe(' The cluster was replaced in another window, so this terminal was closed.');

@@ -21,13 +21,13 @@ const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {
     }
     return undefined;
   };
-  const onlooker: AppClusterObserver = {
+  const poller: AppClusterObserver = {
     ...{ cluster, type, listens: false, close: () => {} },
     watch: () => {
-      if (onlooker.listens) observeTraffic(cluster.state);
+      if (poller.listens) observeTraffic(cluster.state);
     },
   };
-  return () => onlooker;
+  return () => poller;
 };
 
 it.each(sizes)('shows at %dx%d who does what because of a command', { tags: 'long' }, async (columns, rows) => {

@@ -91,20 +91,20 @@ it.each([
   [140, 45],
   [200, 60],
 ])('shows a small cluster and a large one at %dx%d', async (columns, rows) => {
-  const { app, frame, type, machine } = openTestApp(columns, rows);
-  machine.dashboard.overview = small;
+  const { app, frame, type, deps } = openTestApp(columns, rows);
+  deps.dashboard.overview = small;
   app.navigate('dashboard');
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot('small');
-  machine.dashboard.overview = large;
+  deps.dashboard.overview = large;
   await type(keys.up);
   expect(frame()).toMatchSnapshot('large');
   expect(frame().split('\n')).toHaveLength(rows);
 });
 
 it('selects with the arrow keys, describes with Enter, and stops watching on exit', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
-  machine.dashboard.overview = small;
+  const { frame, type, deps } = openTestApp(80, 24);
+  deps.dashboard.overview = small;
   await type('6', keys.f2);
   const chosen = (): string | undefined => />[✗•…✓-] \S+/.exec(frame())?.[0];
   const seen = [chosen()];
@@ -125,12 +125,12 @@ it('selects with the arrow keys, describes with Enter, and stops watching on exi
   expect(frame()).toContain('kubectl describe pod report-29811 -n default');
   await type('\r', keys.f2);
   expect(frame()).toContain('candidate@base:~$');
-  expect(machine.dashboard.isClosed).toBe(true);
+  expect(deps.dashboard.isClosed).toBe(true);
 });
 
 it('reports an unreachable API server and shows the last known state', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
-  Object.assign(machine.dashboard, { overview: small, error: 'connection refused' });
+  const { frame, type, deps } = openTestApp(80, 24);
+  Object.assign(deps.dashboard, { overview: small, error: 'connection refused' });
   await type('6', keys.f2);
   await waitForStableFrame();
   expect(frame()).toContain(' Showing the last known state. Error: connection refused.\n');

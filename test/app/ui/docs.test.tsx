@@ -12,16 +12,16 @@ it.each(sizes)('is listed, and a page of it read, at %dx%d', async (columns, row
 });
 
 it('writes a manifest to a file and inserts commands at the prompt', { tags: 'long' }, async () => {
-  const { frame, type, machine, copied } = openTestApp(80, 24);
+  const { frame, type, deps, copied } = openTestApp(80, 24);
   await type('2', keys.down, '\r', keys.f8, 'pvc', '\r', '\r');
   expect(frame()).toContain('Saved to ~/notes.yaml on base.');
-  expect(Object.entries(machine.shell.files)).toEqual([['notes.yaml', copied()]]);
+  expect(Object.entries(deps.shell.files)).toEqual([['notes.yaml', copied()]]);
   expect(copied()).toBe('apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: notes\n');
   await type('\t');
   expect(frame()).toContain('┃ kubectl get pvc\n ┃ kubectl describe pvc notes\n');
   await type('\r');
   expect(frame()).toContain('base:~$ kubectl get pvc\nkubectl describe pvc notes\n');
-  expect(machine.shell.lines).toEqual([]);
+  expect(deps.shell.lines).toEqual([]);
 });
 
 it('reopens at the last position, and opens a search result at the match', { tags: 'long' }, async () => {
@@ -53,9 +53,9 @@ it('opens the related page from a score with lost points', async () => {
 });
 
 it('shows the exam clock and closes when time is up', { tags: 'long' }, async () => {
-  const { frame, type, machine, app } = openTestApp(80, 24);
+  const { frame, type, deps, app } = openTestApp(80, 24);
   const at = async (minutes: number): Promise<void> => {
-    machine.clock.now = minutes * 60_000;
+    deps.clock.now = minutes * 60_000;
     app.tick();
     await waitForStableFrame();
   };

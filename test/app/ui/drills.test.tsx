@@ -8,7 +8,7 @@ import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';
 import { renderVerdict } from '#app/ui/text/drillFeedback.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { keys, openTestApp } from './window.tsx';
 
 const ids = ['dr-run-pod', 'dr-uncordon', 'dr-priorityclass', 'dr-edit-readiness-probe', 'dr-edit-liveness-probe'];
@@ -22,11 +22,11 @@ const stopTyping = () => new Promise((resolve) => setTimeout(resolve, 750));
 
 async function openDrillList(columns: number, rows: number, language = 'en') {
   const window = openTestApp(columns, rows, { translations: loadTranslations(language) });
-  const { app, machine } = window;
+  const { app, deps } = window;
   const drills = readDrills().filter(({ id }) => ids.includes(id));
-  const store = createMemorySessionStore([], bornOnce, () => machine.clock.now, { drills });
+  const store = createMemorySessionStore([], initialClusterState, () => deps.clock.now, { drills });
   const runner = new DrillRunner(store);
-  Object.assign(machine.session, { drills: runner });
+  Object.assign(deps.session, { drills: runner });
   const run: AppShell['run'] = (line, outlet) => {
     const { stdout, stderr } = store.drillSlot.withCluster((cluster) =>
       createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}),
@@ -36,12 +36,12 @@ async function openDrillList(columns: number, rows: number, language = 'en') {
     const done = Promise.resolve({ status: 0, unread: '' });
     return { input: ignore, endInput: ignore, interrupt: ignore, suspend: ignore, done };
   };
-  Object.assign(machine.shell, { run });
+  Object.assign(deps.shell, { run });
   app.navigate('drills');
   await window.type('');
   /** Enters a line after `seconds`. `NAME` stands for the first name in the goal. */
   const enter = (seconds: number, line: string): Promise<void> => {
-    machine.clock.now += seconds * 1000;
+    deps.clock.now += seconds * 1000;
     return window.type(`${line.replace('NAME', /`(.*?)`/.exec(runner.view().goal)?.[1] ?? '')}\r`);
   };
   const solution = (): string => runner.view().result?.solution?.[0]?.text ?? '';
@@ -77,9 +77,9 @@ it.each(sizes)('runs a round on one screen without function keys at %dx%d', asyn
 });
 
 it('retries the missed drills, and compares a round with the previous one', async () => {
-  const { frame, type, enter, runner, machine } = await openDrillList(80, 24);
+  const { frame, type, enter, runner, deps } = await openDrillList(80, 24);
   runner.start('uncordon');
-  machine.clock.now += 1000;
+  deps.clock.now += 1000;
   runner.giveUp();
   await type('uncordon', '\r');
   await enter(30, 'k uncordon NAME');

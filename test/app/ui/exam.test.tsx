@@ -102,9 +102,9 @@ it('generates an exam from the selected options', { tags: 'long' }, async () => 
 it('warns once at each threshold, stops the clock while paused, and ends the exam when time is up', {
   tags: 'long',
 }, async () => {
-  const { frame, type, machine, app } = openTestApp(80, 24);
+  const { frame, type, deps, app } = openTestApp(80, 24);
   const at = async (minutes: number): Promise<string> => {
-    machine.clock.now = minutes * 60_000;
+    deps.clock.now = minutes * 60_000;
     app.tick();
     await waitForStableFrame();
     return frame().split('\n')[0] as string;
@@ -127,9 +127,9 @@ it('warns once at each threshold, stops the clock while paused, and ends the exa
 });
 
 it('leaves a task when the exam moves on or ends in another window', { tags: 'long' }, async () => {
-  const { frame, type, machine, app } = openTestApp(80, 24);
+  const { frame, type, deps, app } = openTestApp(80, 24);
   const later = async (minutes: number): Promise<string[]> => {
-    machine.clock.now = minutes * 60_000;
+    deps.clock.now = minutes * 60_000;
     app.tick();
     await waitForStableFrame();
     return frame().split('\n');
@@ -154,13 +154,13 @@ it('leaves a task when the exam moves on or ends in another window', { tags: 'lo
 });
 
 it('reports an exam that was finished elsewhere', async () => {
-  const { frame, type, machine, app } = openTestApp(80, 24);
+  const { frame, type, deps, app } = openTestApp(80, 24);
   await type('3', '\r', 'y');
   app.session.exam.finishing = function* () {
     yield { n: 1, of: 3 };
     throw new Error('No exam is in progress.');
   };
-  machine.clock.now = 121 * 60_000;
+  deps.clock.now = 121 * 60_000;
   app.tick();
   await waitForStableFrame();
   expect(frame()).toMatch(/^ cka-lab: exams\n/);

@@ -14,7 +14,7 @@ import type {
 } from '#practice/session/labs/index.ts';
 import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 
 const minute = 60_000;
 const deploymentDocs = {
@@ -295,7 +295,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     next: { lab: labs[1] as Lab, reason: 'new', why: 'Storage is 10% of the exam. You have not tried this lab yet.' },
   });
   // home.test.tsx tests readiness and today's list with a real tracker.
-  const unused = new Session(createMemorySessionStore([], bornOnce, () => 0)).progress;
+  const unused = new Session(createMemorySessionStore([], initialClusterState, () => 0)).progress;
   const fake = {
     view,
     next: () => view().next,

@@ -11,7 +11,7 @@ import {
 } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { FakeTutorial } from './fakeTutorial.ts';
 import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
 import { loadTranslations } from '#app/content/translations.ts';
@@ -123,7 +123,7 @@ function fakeSession(now: () => number): Session {
     ...{
       exam: fakeExam(labs, now),
       drills: fakeDrills(),
-      reviews: new AttemptReviews(createMemorySessionStore(labs, bornOnce, now)),
+      reviews: new AttemptReviews(createMemorySessionStore(labs, initialClusterState, now)),
       progress: fakeProgress(labs),
       pages: new DocsCatalog({ pages: () => pages }),
     },
@@ -246,15 +246,15 @@ export function fakeMachine(): AppDeps & {
   const clock = { now: 0 };
   const preferences = { mouse: true };
   const dashboard = new FakeDashboard();
-  let told = (): void => {};
+  let notify = (): void => {};
   const tutorial = Object.assign(new FakeTutorial(), {
     completeStep(): void {
       tutorial.done = 'here';
-      told();
+      notify();
     },
   });
   const watchTutorial = (changed: () => void) => {
-    told = changed;
+    notify = changed;
     return { recheck: () => {}, skip: () => tutorial.completeStep(), close: () => {} };
   };
   const now = (): number => clock.now;

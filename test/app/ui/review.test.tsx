@@ -55,7 +55,7 @@ const review: AttemptReview = {
 
 function openApp(columns: number, rows: number, language = 'en') {
   const window = openTestApp(columns, rows, { translations: loadTranslations(language) });
-  const { session } = window.machine;
+  const { session } = window.deps;
   const retry = vi.fn(() => void session.start('web'));
   const findExamTask = vi.fn((_: number, task: number) => (task === 1 ? 7 : undefined));
   const recordDocsVisit = vi.fn();
@@ -113,10 +113,10 @@ it('opens from a task of an exam report, and returns to the report', { tags: 'lo
 });
 
 it('records the time in the documentation only on top of a task', { tags: 'long' }, async () => {
-  const { type, openLab, machine, recordDocsVisit } = openApp(80, 24);
+  const { type, openLab, deps, recordDocsVisit } = openApp(80, 24);
   await type(keys.f8, keys.f8);
   openLab();
-  machine.clock.now = 5000;
+  deps.clock.now = 5000;
   await type(keys.f8, keys.f8);
   expect(recordDocsVisit.mock.calls).toEqual([[5000]]);
 });

@@ -5,14 +5,14 @@ import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { entryPoints } from '#app/ui/screens/home/entryPoints.ts';
 import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { bakery, writeScenario } from '../../practice/scenarios/fixture.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 /** The shell is a fake that repeats each line, so only the scenario's scripts change the cluster. */
 async function openPlayed(directory: string) {
   const opened = openTestApp(80, 24);
-  Object.assign(opened.machine, { session: new Session(createMemorySessionStore([], bornOnce, () => 0)) });
+  Object.assign(opened.deps, { session: new Session(createMemorySessionStore([], initialClusterState, () => 0)) });
   entryPoints.play(opened.app, readScenarioOrCourse(directory));
   await waitForStableFrame();
   return { ...opened, menu: (...letters: string[]) => opened.type(...letters.map((letter) => keys.menu + letter)) };

@@ -6,20 +6,20 @@ it.each([
   [80, 24],
   [100, 30],
 ])('shows a step beside the terminal at %dx%d', async (columns, rows) => {
-  const { frame, type, machine } = openTestApp(columns, rows);
+  const { frame, type, deps } = openTestApp(columns, rows);
   await type('6', keys.f7);
   expect(frame()).toMatchSnapshot('to be typed');
-  machine.tutorial.completeStep();
+  deps.tutorial.completeStep();
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot('done');
   expect(frame().split('\n')).toHaveLength(rows);
 });
 
 it('F4 advances after a completed step, F5 skips time, and the last step finishes the tutorial', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('6', keys.f7, keys.f4);
   expect(frame()).toContain('This step is not complete yet');
-  machine.tutorial.completeStep();
+  deps.tutorial.completeStep();
   await type(keys.f4);
   expect(frame()).toContain(' After 40 seconds\n');
   expect(frame()).toContain(' F5 Skip 40 seconds  F3 Back ');
@@ -30,8 +30,8 @@ it('F4 advances after a completed step, F5 skips time, and the last step finishe
 });
 
 it('is offered on the home screen to new users', async () => {
-  const { app, frame, type, machine } = openTestApp(80, 24);
-  machine.tutorial.isOffered = true;
+  const { app, frame, type, deps } = openTestApp(80, 24);
+  deps.tutorial.isOffered = true;
   app.navigate('home');
   await waitForStableFrame();
   expect(frame()).toContain(' > t  Tutorial    new to Kubernetes? Learn the basics in 10 minutes\n');
@@ -40,22 +40,22 @@ it('is offered on the home screen to new users', async () => {
 });
 
 it('shows unmet requirements after a command, and prompts the user to exit another host first', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('6', keys.f7);
   expect(frame()).not.toContain('Not complete yet');
   await type('kubectl get pods\r');
   expect(frame()).toContain(
     ' Not complete yet. Expected: Deployment hello with 2 replicas.\n Type this command at the prompt',
   );
-  machine.shell.remoteHost = 'node02';
+  deps.shell.remoteHost = 'node02';
   await type('x');
   expect(frame()).toContain(' You are logged in to node02. Run `exit` first.\n');
 });
 
 it('restarts on a new cluster on request', async () => {
-  const { frame, type, machine } = openTestApp(100, 30);
+  const { frame, type, deps } = openTestApp(100, 30);
   await type('6', keys.f7);
-  machine.tutorial.completeStep();
+  deps.tutorial.completeStep();
   await type(keys.f5);
   expect(frame()).toContain(' Delete the sandbox cluster and restart the tutorial?');
   await type('y');
@@ -63,9 +63,9 @@ it('restarts on a new cluster on request', async () => {
 });
 
 it('shows the command that restarts stopped services when the user leaves', async () => {
-  const { frame, type, machine } = openTestApp(80, 24);
+  const { frame, type, deps } = openTestApp(80, 24);
   await type('6', keys.f7);
-  machine.tutorial.off = ['ssh node02 sudo systemctl start kubelet'];
+  deps.tutorial.off = ['ssh node02 sudo systemctl start kubelet'];
   await type(keys.f7);
   expect(frame()).toContain('   ssh node02 sudo systemctl start kubelet\n');
   await type(keys.escape);

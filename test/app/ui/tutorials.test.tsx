@@ -4,14 +4,14 @@ import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 /** Opens the list with the real tutorials. `first` is finished, and `pods` is at its last step. */
 async function openTutorialList(columns: number, rows: number, language = 'en') {
   // The fake session has only the labs `web`, `claim` and `role`.
   const tutorials = readTutorials().map((tutorial) => ({ ...tutorial, lab: 'web' }));
-  const store = createMemorySessionStore([], bornOnce, () => 0, { tutorials });
+  const store = createMemorySessionStore([], initialClusterState, () => 0, { tutorials });
   store.changeProgress((draft) => {
     draft.tutorials = { first: { finishedAt: 1 }, node: { position: { walk: 'node', step: 'kubelet' } } };
     draft.walk = { walk: 'pods', step: 'challenge' };
@@ -29,7 +29,7 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
       close: () => {},
     }),
   });
-  Object.assign(opened.machine.session, { tutorial: runner });
+  Object.assign(opened.deps.session, { tutorial: runner });
   opened.app.navigate('tutorials');
   await waitForStableFrame();
   const finish = async (): Promise<void> => {
@@ -74,10 +74,10 @@ it('starts the lab of a finished tutorial', async () => {
 });
 
 it('names the host of a step, and completes the step with the output of a command', async () => {
-  const { frame, type, machine } = await openTutorialList(80, 24);
+  const { frame, type, deps } = await openTutorialList(80, 24);
   await type(keys.down.repeat(7), '\r');
   expect(frame()).toContain(' This step runs on node01. Run `ssh node01` first.\n');
-  machine.shell.remoteHost = 'node01';
+  deps.shell.remoteHost = 'node01';
   await type('ssh node01\r');
   expect(frame()).not.toMatch(/first\.|Not complete/);
   await type('something else\r');

@@ -25,11 +25,11 @@ export async function waitForStableFrame(): Promise<void> {
 
 /** Opens the app. `more` adds to or overrides the fake backend's members. */
 export function openTestApp(columns: number, rows: number, more: Partial<AppDeps> = {}) {
-  const machine = Object.assign(fakeMachine(), more);
+  const deps = Object.assign(fakeMachine(), more);
   let left = false;
   let copied = '';
   const app = new AppController({
-    deps: machine,
+    deps,
     theme: createTheme(0),
     size: { columns, rows },
     handOver: async (work) => work(),
@@ -60,7 +60,7 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
   });
   return {
     app,
-    machine,
+    deps,
     hasQuit: () => left,
     copied: () => copied,
     type: async (...texts: string[]) => {

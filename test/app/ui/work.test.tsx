@@ -10,8 +10,8 @@ const numbered = (word: string, count: number): string =>
 async function openLongLab(columns: number, rows: number, requirements = 8) {
   const window = openTestApp(columns, rows);
   const task = `**Context**\n\n${numbered('fact', 5)}\n\n**Task**\n\n${numbered('step', requirements)}`;
-  Object.assign(window.machine.session.labs()[0]?.lab as Lab, { task });
-  window.machine.session.start('web');
+  Object.assign(window.deps.session.labs()[0]?.lab as Lab, { task });
+  window.deps.session.start('web');
   window.app.work('lab', 'web');
   await window.type('');
   return window;
@@ -30,8 +30,8 @@ it('shows the whole task until the terminal needs the rows, and again on Ctrl-T'
 });
 
 it('hides the documentation links before any part of the task', async () => {
-  const { frame, type, machine } = await openLongLab(80, 24, 6);
-  Object.assign(machine.session.opened().lab, { docs: [{ title: 'Pods', url: 'https://kubernetes.io/docs/' }] });
+  const { frame, type, deps } = await openLongLab(80, 24, 6);
+  Object.assign(deps.session.opened().lab, { docs: [{ title: 'Pods', url: 'https://kubernetes.io/docs/' }] });
   await type('x');
   expect(frame()).toMatch(/^ cka-lab.*\n Namespace.*• step 6\n\n Documentation\n Pods: \S+\n── \[1 base\] {2}\+ ─+\n/s);
   await type('\r', 'y\r');
@@ -63,12 +63,12 @@ it.each(sizes)('checks, hints and shows the solution without function keys at %d
 });
 
 it.each(sizes)('keeps a command running in another tab at %dx%d', async (columns, rows) => {
-  const { frame, type, machine } = openTestApp(columns, rows);
+  const { frame, type, deps } = openTestApp(columns, rows);
   await type('l', keys.down, '\r');
-  machine.shell.remoteHost = 'node01';
+  deps.shell.remoteHost = 'node01';
   await type('watch\r', `${keys.menu}t`, 'second\r');
   expect(frame()).toMatchSnapshot();
-  expect(machine.shell.lines).toEqual(['watch']);
+  expect(deps.shell.lines).toEqual(['watch']);
   await type(`${keys.menu}1`);
   expect(frame()).toMatch(/── \[1 node01\] {2}2 base {2}\+ .*watching\n/s);
   await type('\x1b[1;2C', '\x04');
@@ -90,7 +90,7 @@ it('leaves Ctrl-G to a history search, and `?` to the prompt', async () => {
 });
 
 it('scrolls with the wheel, runs clicked actions, and copies a selection within one pane', async () => {
-  const { frame, type, copied, machine, app } = openTestApp(140, 12);
+  const { frame, type, copied, deps, app } = openTestApp(140, 12);
   const mouse = (code: number, x: number, y: number, end = 'M'): string => `\x1b[<${code};${x + 1};${y + 1}${end}`;
   const locate = (text: string): [number, number] => {
     const lines = frame().split('\n');
@@ -98,7 +98,7 @@ it('scrolls with the wheel, runs clicked actions, and copies a selection within 
     return [(lines[y] as string).indexOf(text), y];
   };
   const click = (text: string): string => mouse(0, ...locate(text)) + mouse(0, ...locate(text), 'm');
-  machine.session.start('web');
+  deps.session.start('web');
   app.navigate('home');
   await type('');
   await type(click('Continue'), 'one\r', 'two\r');
@@ -110,5 +110,5 @@ it('scrolls with the wheel, runs clicked actions, and copies a selection within 
   expect(frame()).toContain('3 more below');
   await type(click('^G Menu'));
   await type(click('Turn mouse off'));
-  expect([app.hasMouse, machine.readPreferences()]).toEqual([false, { mouse: false }]);
+  expect([app.hasMouse, deps.readPreferences()]).toEqual([false, { mouse: false }]);
 });

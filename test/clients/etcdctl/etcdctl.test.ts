@@ -1,7 +1,7 @@
 // Tests etcdctl and etcdutl on a control plane node: keys, errors, and snapshot restore.
 import { expect, it } from 'vitest';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { etcdVersion, etcdStorageVersion } from '../../versions.ts';
 
@@ -12,7 +12,7 @@ const login = [
   `export ETCDCTL_CACERT=${pki}/ca.crt ETCDCTL_CERT=${pki}/server.crt ETCDCTL_KEY=${pki}/server.key`,
 ];
 
-async function atControlPlane(state = bornOnce('kubeadm')): Promise<TerminalDriver> {
+async function atControlPlane(state = initialClusterState('kubeadm')): Promise<TerminalDriver> {
   const user = new TerminalDriver(state);
   await user.session(login);
   return user;

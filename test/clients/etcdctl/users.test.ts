@@ -1,12 +1,12 @@
 // Tests etcdctl with etcd authentication and with concurrent clients.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const pki = '/etc/kubernetes/pki/etcd';
 
 async function atControlPlane(): Promise<TerminalDriver> {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   await user.session([
     'ssh controlplane',
     'sudo -i',

@@ -3,14 +3,14 @@ import { beforeAll, expect, it } from 'vitest';
 import { settledClusterState } from '../../initialClusters.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-let typist: TerminalDriver;
+let driver: TerminalDriver;
 
 beforeAll(() => {
-  typist = new TerminalDriver(settledClusterState('standard', '2026-12-02T10:00:00Z'));
+  driver = new TerminalDriver(settledClusterState('standard', '2026-12-02T10:00:00Z'));
 });
 
 it('a release installed from the terminal is visible from a node and a container', async () => {
-  const screen = await typist.session([
+  const screen = await driver.session([
     'helm repo add bitnami https://charts.bitnami.com/bitnami',
     'helm install web bitnami/nginx --version 18.1.2 --set replicaCount=2 --wait | grep STATUS',
     'ssh controlplane helm list -q',

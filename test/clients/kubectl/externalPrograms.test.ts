@@ -1,6 +1,6 @@
 // Tests external programs that kubectl runs: plugins on the PATH and a custom diff program.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const setUp = [
@@ -13,7 +13,7 @@ const setUp = [
 ];
 
 it('runs plugins, preferring the longest name', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   for (const line of setUp) await user.type(line);
   const outputOf = async (line: string): Promise<string> => (await user.type(line)).split('\n').slice(1).join('\n');
   expect(await outputOf('kubectl say-hi you --loud; echo $?')).toBe('hi: you --loud\n3\n');
@@ -27,7 +27,7 @@ it('runs plugins, preferring the longest name', async () => {
 });
 
 it('diffs with the program in KUBECTL_EXTERNAL_DIFF', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type(
     'kubectl create cm a --from-literal=x=1; kubectl create cm a --from-literal=x=2 --dry-run=client -o yaml > a.yaml',
   );

@@ -3,14 +3,14 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const manifest = '/etc/kubernetes/manifests/etcd.yaml';
 const root = 'root@controlplane:~#';
 
 async function atControlPlane(): Promise<TerminalDriver> {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   for (const line of [
     'kubectl create ns atlas',
     'kubectl create deployment globe -n atlas --image=nginx',

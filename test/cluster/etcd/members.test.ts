@@ -3,13 +3,13 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const pki = '/etc/kubernetes/pki/etcd';
 const manifest = '/etc/kubernetes/manifests/etcd.yaml';
 
-async function atControlPlane(state = bornOnce('ha')): Promise<TerminalDriver> {
+async function atControlPlane(state = initialClusterState('ha')): Promise<TerminalDriver> {
   const user = new TerminalDriver(state);
   await user.session([
     'ssh controlplane',

@@ -1,12 +1,12 @@
 // Tests an API server without etcd, as seen by clients, the runtime and the journal, until etcd returns.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const newest = (state: string): string => `$(crictl ps -aq --state ${state} --name kube-apiserver | head -n 1)`;
 
 async function expectScreens(...lines: readonly (readonly [line: string, screen: string])[]): Promise<void> {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   for (const line of ['ssh controlplane', 'sudo -i']) await user.type(line);
   for (const [line, screen] of lines) expect(await user.type(line)).toBe(`root@controlplane:~# ${line}\n${screen}`);
 }

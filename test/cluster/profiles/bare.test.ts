@@ -28,19 +28,19 @@ const packages = [
   'sudo systemctl enable --now kubelet',
 ];
 
-let person: TerminalDriver;
+let driver: TerminalDriver;
 const type = async (...lines: string[]): Promise<string> =>
-  (await person.session(lines)).replaceAll(/^\w+@\w+:~\$ .*\n/gm, '');
+  (await driver.session(lines)).replaceAll(/^\w+@\w+:~\$ .*\n/gm, '');
 
 beforeAll(() => {
-  person = new TerminalDriver(
+  driver = new TerminalDriver(
     Cluster.settled({ profile: 'bare', release: currentRelease, now: Date.parse('2026-12-02T10:00:00Z') }),
   );
 });
 
 it('bare hosts get the Kubernetes packages and become a cluster', async () => {
   // Has no Kubernetes binaries, and rejects a package repository whose key is missing.
-  await person.type('ssh n1');
+  await driver.type('ssh n1');
   expect(
     await type('kubeadm version; crictl ps; systemctl is-active containerd', source, 'sudo apt-get update'),
   ).toBe(`-bash: kubeadm: command not found

@@ -1,10 +1,10 @@
 // Tests a host's file system: its contents, the tools that report on it, and changes to it.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const onNode = async (): Promise<TerminalDriver> => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   for (const line of ['ssh node01', 'sudo -i', 'PS1="# "']) await user.type(line);
   return user;
 };
@@ -125,7 +125,7 @@ it('stores only modified, moved and removed files', async () => {
 });
 
 it('can be mounted into a pod', async () => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   await user.type(
     `kubectl debug node/node02 --image=busybox -q -- sh -c 'cat /host/etc/debian_version; ls /host/opt/cni/bin; grep -c . /host/etc/passwd'; sleep 5`,
   );

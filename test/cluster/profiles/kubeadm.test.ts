@@ -1,13 +1,13 @@
 // Tests the initial state of a kubeadm cluster as an administrator sees it.
 import { beforeAll, expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { version } from '../../versions.ts';
 
 let user: TerminalDriver;
 
 beforeAll(() => {
-  user = new TerminalDriver(bornOnce('kubeadm'));
+  user = new TerminalDriver(initialClusterState('kubeadm'));
 });
 
 it('has one control plane node, two workers, and only objects created by kubeadm', async () => {

@@ -1,11 +1,11 @@
 // Tests the ha profile's load balancer: HAProxy on a dedicated host in front of three API servers.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { openRootShell } from '../../node/commands/kubeadm/rootShell.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('serves while any API server is up, and fails once it is stopped', async () => {
-  const user = new TerminalDriver(bornOnce('ha'));
+  const user = new TerminalDriver(initialClusterState('ha'));
   const screen = await user.session([
     'ssh node01',
     'curl -s --cacert /etc/kubernetes/pki/ca.crt https://lb:6443/livez; echo; curl -sk https://172.30.1.10:6443/livez; echo',
@@ -46,7 +46,7 @@ it('serves while any API server is up, and fails once it is stopped', async () =
 });
 
 it('is the endpoint of the worker node, which is NotReady only while the load balancer is down', async () => {
-  const user = new TerminalDriver(bornOnce('ha'));
+  const user = new TerminalDriver(initialClusterState('ha'));
   const status = "kubectl -s https://172.30.1.3:6443 get node node01 --no-headers | awk '{print $2}'";
   const run = async (line: string): Promise<string> => (await user.type(line)).replace(/^[^\n]*\n/, '');
   expect(await run('ssh node01 sudo grep server: /etc/kubernetes/kubelet.conf')).toBe(

@@ -1,18 +1,18 @@
 // Follows the steps of pages on kubernetes.io that depend on more than the API server.
 import { expect, test } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const examples = 'https://k8s.io/examples';
 
 /** Runs the setup commands as root on the control plane node, and returns a function that runs lines and returns their output. */
 async function prepare(...setup: string[]): Promise<(...lines: string[]) => Promise<string>> {
-  const typist = new TerminalDriver(bornOnce('standard'));
-  await typist.session(['ssh controlplane', 'sudo -i', ...setup]);
+  const driver = new TerminalDriver(initialClusterState('standard'));
+  await driver.session(['ssh controlplane', 'sudo -i', ...setup]);
   return async (...lines) => {
     let output = '';
     for (const line of lines)
-      output += (await typist.type(line)).slice(typist.terminal.prompt.length + line.length + 1);
+      output += (await driver.type(line)).slice(driver.terminal.prompt.length + line.length + 1);
     return output;
   };
 }

@@ -6,9 +6,9 @@ import { settledClusterState } from '../../initialClusters.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 test('runs a task from the documentation verbatim', async () => {
-  const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+  const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
   expect(
-    await typist.session([
+    await driver.session([
       'kubectl apply -f https://k8s.io/examples/application/deployment.yaml',
       'kubectl apply -f https://k8s.io/examples/application/deployment-update.yaml',
       'kubectl get deploy nginx-deployment -o jsonpath="{.spec.template.spec.containers[*].image}"; echo',
@@ -54,7 +54,7 @@ const rejected: Readonly<Record<string, string>> = {
 };
 
 test('the API server accepts every example, unless its page says otherwise', async () => {
-  const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+  const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
   const files = (paths: readonly string[]): string =>
     paths.map((path) => `-f https://k8s.io/examples/${path}${path.endsWith('.json') ? '' : '.yaml'}`).join(' ');
   const prerequisites = [
@@ -62,7 +62,7 @@ test('the API server accepts every example, unless its page says otherwise', asy
     'priorityclass/low-priority-class',
     'customresourcedefinition/shirt-resource-definition',
   ];
-  await typist.session([
+  await driver.session([
     ...['mem', 'cpu', 'qos', 'pod-resources'].map((name) => `kubectl create namespace ${name}-example`),
     'kubectl create serviceaccount build-robot; kubectl create priorityclass high',
     `kubectl apply ${files(prerequisites)}`,
@@ -70,9 +70,9 @@ test('the API server accepts every example, unless its page says otherwise', asy
   const accepted = Object.entries(docsExamples).filter(
     ([path, example]) => typeof example !== 'string' && !rejected[path],
   );
-  const screen = await typist.type(`kubectl apply --dry-run=server ${files(accepted.map(([path]) => path))}`);
+  const screen = await driver.type(`kubectl apply --dry-run=server ${files(accepted.map(([path]) => path))}`);
   expect(screen.split('\n').filter((line) => /error|invalid/i.test(line))).toEqual([]);
   expect(screen.match(/ \(server dry run\)/g)).toHaveLength(accepted.flatMap(([, example]) => example).length);
   for (const [path, message] of Object.entries(rejected))
-    expect(await typist.type(`kubectl apply --dry-run=server ${files([path])}`)).toContain(message);
+    expect(await driver.type(`kubectl apply --dry-run=server ${files([path])}`)).toContain(message);
 });

@@ -4,12 +4,12 @@ import { settledClusterState } from '../../initialClusters.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { helmShortVersion, helmBuild } from '../../versions.ts';
 
-const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 
 it('builds a directory of a repository with kustomize', async () => {
   const fabric = 'https://github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard?ref=v2.3.0';
   expect(
-    await typist.session([
+    await driver.session([
       `kubectl kustomize "${fabric}" | grep -m1 bundle-version`,
       "mkdir k; printf 'namePrefix: a-\\nresources:\\n- github.com/rancher/local-path-provisioner//deploy?ref=v0.0.32' > k/kustomization.yaml",
       'kubectl create -k k --dry-run=client -o name | grep deployment',
@@ -31,7 +31,7 @@ it('builds a directory of a repository with kustomize', async () => {
 
 it("runs Helm's installer", async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-3 | bash',
       'which helm; helm version --short',
       'curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
@@ -52,7 +52,7 @@ Helm ${helmBuild.Version} is already latest
 
 it("follows Helm's introductory pages", async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'helm search hub podinfo',
       'helm install my-podinfo oci://ghcr.io/stefanprodan/charts/podinfo --version 6.10.1 --set ui.message=hi --wait | grep STATUS',
       'kubectl exec deploy/my-podinfo -- curl -s my-podinfo:9898 | grep -e version -e message',
@@ -92,7 +92,7 @@ it("follows Helm's introductory pages", async () => {
 it('applies the values that a stand-in supports, and names the others', async () => {
   const chart = 'nginx --repo https://charts.bitnami.com/bitnami --version 21.1.23';
   expect(
-    await typist.session([
+    await driver.session([
       `helm install hut ${chart} --set serverBlock='server { listen 8080; return 200 "hut"; }',metrics.enabled=true | grep STATUS`,
       'sleep 30; kubectl exec deploy/hut-nginx -- curl -s hut-nginx; echo',
       `helm template hut ${chart} --set ingress.enabled=true,autoscaling.enabled=true,podLabels.a=b | grep ^kind | xargs`,
@@ -126,7 +126,7 @@ it('applies the values that a stand-in supports, and names the others', async ()
 it('installs Argo CD, which reports that it does not sync', async () => {
   const application = '{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {}}';
   expect(
-    await typist.session([
+    await driver.session([
       'kubectl create ns argocd; kubectl apply -n argocd -f https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/install.yaml > /dev/null',
       'kubectl wait -n argocd --for=condition=Ready pod --all --timeout=2m | wc -l',
       `printf -- '---\\n${application}' | kubectl apply -n argocd -f -; sleep 5`,

@@ -5,15 +5,15 @@ import { currentRelease } from '#releases/index.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const now = Date.parse('2026-12-02T10:00:00Z');
-let typist: TerminalDriver;
+let driver: TerminalDriver;
 
 beforeAll(() => {
-  typist = new TerminalDriver(Cluster.create({ profile: 'kubeadm', release: currentRelease, now }));
+  driver = new TerminalDriver(Cluster.create({ profile: 'kubeadm', release: currentRelease, now }));
 });
 
 it('applies the manifest that the documentation names', async () => {
   expect(
-    await typist.type(
+    await driver.type(
       'kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml',
     ),
   ).toMatchInlineSnapshot(`
@@ -27,7 +27,7 @@ it('applies the manifest that the documentation names', async () => {
     "
   `);
   expect(
-    await typist.type(
+    await driver.type(
       'kubectl apply -f https://raw.githubusercontent.com/flannel-io/flannel/master/Documentation/kube-flannel.yml | grep -v unchanged',
     ),
   ).toMatchInlineSnapshot(`
@@ -38,7 +38,7 @@ it('applies the manifest that the documentation names', async () => {
 
 it('downloads, edits and then applies a manifest', async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'curl -sSLO https://raw.githubusercontent.com/projectcalico/calico/v3.31.2/manifests/custom-resources.yaml',
       'sed -i s,192.168.0.0/16,10.244.0.0/16, custom-resources.yaml; head -12 custom-resources.yaml',
       'wget -q https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
@@ -76,7 +76,7 @@ it('downloads, edits and then applies a manifest', async () => {
 
 it('wget follows and reports redirects', async () => {
   expect(
-    await typist.type(
+    await driver.type(
       'wget https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml -O - 2>&1 >/dev/null | head -14',
     ),
   ).toMatchInlineSnapshot(`
@@ -104,7 +104,7 @@ it('the Calico operator requires create, because the annotation that apply adds 
 }, async () => {
   const operator = 'https://raw.githubusercontent.com/projectcalico/calico/v3.28.2/manifests/tigera-operator.yaml';
   expect(
-    await typist.session([`kubectl create -f ${operator} | tail -6`, `kubectl apply -f ${operator} 2>&1 | tail -1`]),
+    await driver.session([`kubectl create -f ${operator} | tail -6`, `kubectl apply -f ${operator} 2>&1 | tail -1`]),
   ).toMatchInlineSnapshot(`
     "candidate@base:~$ kubectl create -f https://raw.githubusercontent.com/projectcalico/calico/v3.28.2/manifests/tigera-operator.yaml | tail -6
     customresourcedefinition.apiextensions.k8s.io/tigerastatuses.operator.tigera.io created
@@ -121,7 +121,7 @@ it('the Calico operator requires create, because the annotation that apply adds 
 
 it('fails for a release that is not simulated and for a defunct host', async () => {
   expect(
-    await typist.session([
+    await driver.session([
       'kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml',
       'kubectl apply -f "https://cloud.weave.works/k8s/net?k8s-version=1.36"',
     ]),
@@ -144,5 +144,5 @@ it.each([
   'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/experimental-install.yaml',
 ])('the API server accepts every object at %s', async (address) => {
   const line = `kubectl apply --server-side --force-conflicts -f ${address} 2>&1 | grep -v serverside-applied`;
-  expect(await typist.type(line)).toBe(`candidate@base:~$ ${line}\n`);
+  expect(await driver.type(line)).toBe(`candidate@base:~$ ${line}\n`);
 });

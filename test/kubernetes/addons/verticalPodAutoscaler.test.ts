@@ -12,11 +12,11 @@ const createVpa = (mode: string): string =>
   `echo '{apiVersion: autoscaling.k8s.io/v1, kind: VerticalPodAutoscaler, metadata: {name: web}, spec: {targetRef: {kind: Deployment, name: web}, updatePolicy: {updateMode: ${mode}}}}' | kubectl create -f -`;
 
 it('installs the CRDs with their schema and printer columns', async () => {
-  const typist = new TerminalDriver(
+  const driver = new TerminalDriver(
     Cluster.create({ profile: 'plain', release: currentRelease, now: Date.parse('2026-12-02T10:00:00Z') }),
   );
   expect(
-    await typist.session([
+    await driver.session([
       `kubectl apply -f ${urlOf('master')}`,
       `kubectl apply -f ${urlOf('vpa-release-1.0', 'vpa-rbac.yaml')} | wc -l`,
       'kubectl explain vpa.spec.updatePolicy.updateMode',

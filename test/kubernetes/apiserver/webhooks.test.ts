@@ -34,15 +34,15 @@ webhooks:
   admissionReviewVersions: [$3]`;
 
 it('calls the configured URL and applies patches only from mutating webhooks', async () => {
-  const typist = await openRootShell('controlplane');
-  await typist.session([
+  const driver = await openRootShell('controlplane');
+  await driver.session([
     'openssl req -x509 -newkey rsa:2048 -nodes -keyout k -out c -subj /CN=hook -addext subjectAltName=DNS:hook.default.svc,DNS:hook,IP:10.96.0.77 2> /dev/null; kubectl create secret tls hook --cert c --key k',
     `cat > hook.conf <<E\n${serverConf}\nE\nkubectl create configmap hook --from-file hook.conf`,
     `kubectl create service clusterip hook --clusterip 10.96.0.77 --tcp 443; kubectl run hook --image nginx -l app=hook --overrides '${JSON.stringify(pod)}'; kubectl wait --for condition=Ready pod hook; sleep 1`,
     `hook() { kubectl apply -f - > /dev/null <<E\n${webhook}\nE\n}`,
   ]);
   const typed = async (line: string): Promise<string> =>
-    (await typist.type(line)).slice(line.length + 'root@controlplane:~# \n'.length);
+    (await driver.type(line)).slice(line.length + 'root@controlplane:~# \n'.length);
   const refused =
     'error: failed to create configmap: Internal error occurred: failed calling webhook "w.example.com": ';
   expect(
@@ -65,7 +65,7 @@ it('calls the configured URL and applies patches only from mutating webhooks', a
   expect(
     await typed(`hook Mutating ${service} v1; kubectl create configmap b 2>&1 | sed 's/uid="[^"]*"/uid=.../'`),
   ).toBe(`${refused}received invalid webhook response: expected response.uid=..., got ""\n`);
-  await typist.type('kubectl delete mutatingwebhookconfiguration hook');
+  await driver.type('kubectl delete mutatingwebhookconfiguration hook');
   expect(
     await typed(
       `hook Validating ${service} v1beta1; kubectl create configmap b; kubectl get configmap b -o jsonpath='{.data}'`,

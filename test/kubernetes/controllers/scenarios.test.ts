@@ -254,11 +254,11 @@ test('deleting a Namespace deletes its contents and waits for finalizers', () =>
     metadata: { name: 'held', namespace: 'shop', finalizers: ['lab.example/hold'] },
   });
   story.after(1).client.delete('namespaces', 'shop');
-  const trouble = story
+  const problems = story
     .after(10)
     .client.get('namespaces', 'shop')
     .status?.conditions?.filter((c) => c.status === 'True');
-  expect(trouble?.map((c) => c.message)).toEqual([
+  expect(problems?.map((c) => c.message)).toEqual([
     'Some resources are remaining: configmaps. has 1 resource instances',
     'Some content in the namespace has finalizers remaining: lab.example/hold in 1 resource instances',
   ]);

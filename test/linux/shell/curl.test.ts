@@ -1,9 +1,9 @@
 // The options of curl, against nginx and httpbin. Messages and exit codes are those of the real curl.
 import { beforeAll, expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-const typist = new TerminalDriver(bornOnce('standard'));
+const driver = new TerminalDriver(initialClusterState('standard'));
 
 const site = [
   'ssl_certificate /etc/nginx/conf.d/tls.crt; ssl_certificate_key /etc/nginx/conf.d/tls.key;',
@@ -18,7 +18,7 @@ const overrides =
   '{"spec":{"volumes":[{"name":"c","secret":{"secretName":"gate"}}],"containers":[{"name":"gate","image":"nginx","volumeMounts":[{"name":"c","mountPath":"/etc/nginx/conf.d"}]}]}}';
 
 beforeAll(async () => {
-  await typist.session([
+  await driver.session([
     'ssh controlplane',
     'sudo -i',
     `openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -days 9 -subj /CN=gate; echo '${site}' > default.conf; echo hi > f.txt`,
@@ -91,20 +91,20 @@ it.each([
   ['curl --connect-to shop.example:80:gate:80 shop.example/x', 'HTTP/1.1 /x ', 0],
   ["curl -sL -o /dev/null -w '%{url_effective} %{num_redirects} %{http_code}' gate/login", 'http://gate/home 1 200', 0],
 ])('%s', async (line, expected, status) => {
-  const screen = await typist.type(line);
-  expect([screen.replace(/^.*\n/, ''), typist.terminal.status]).toEqual([expected, status]);
+  const screen = await driver.type(line);
+  expect([screen.replace(/^.*\n/, ''), driver.terminal.status]).toEqual([expected, status]);
 });
 
 it('a Service balances the requests of a loop on a host, unless it has session affinity', async () => {
-  await typist.session([
+  await driver.session([
     'kubectl create deployment pair --image=registry.k8s.io/e2e-test-images/agnhost:2.53 --replicas=2 -- /agnhost netexec',
     'kubectl create service nodeport pair --tcp=8080 --node-port=30080; sleep 30',
   ]);
   const countBackends = async (): Promise<string | undefined> =>
-    (await typist.type('for i in $(seq 20); do curl -s node01:30080/hostname; echo; done | sort -u | wc -l'))
+    (await driver.type('for i in $(seq 20); do curl -s node01:30080/hostname; echo; done | sort -u | wc -l'))
       .split('\n')
       .at(-2);
   expect(await countBackends()).toBe('2');
-  await typist.type(`kubectl patch service pair -p '{"spec":{"sessionAffinity":"ClientIP"}}'; sleep 5`);
+  await driver.type(`kubectl patch service pair -p '{"spec":{"sessionAffinity":"ClientIP"}}'; sleep 5`);
   expect(await countBackends()).toBe('1');
 });

@@ -1,10 +1,11 @@
 // Tests curl and wget on hosts: NodePorts and the API server from outside, Pods and Services from a node, and ports
 // forwarded by kubectl.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-const screen = (lines: readonly string[]): Promise<string> => new TerminalDriver(bornOnce('standard')).session(lines);
+const screen = (lines: readonly string[]): Promise<string> =>
+  new TerminalDriver(initialClusterState('standard')).session(lines);
 
 const outputLines = (text: string): string[] => text.split('\n').filter((line) => !/^[a-z]+@/.test(line));
 

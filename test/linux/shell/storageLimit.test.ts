@@ -1,6 +1,6 @@
 // A cluster stores a limited amount of file contents. A write beyond it fails and changes nothing.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Creates a file of 20 MiB. */
@@ -12,7 +12,7 @@ async function expectScreen(user: TerminalDriver, line: string, screen: string):
 }
 
 it('shares the limit between the hosts of a cluster', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const full = 'No space left on device (cka-lab stores at most 64 MiB of files per cluster)';
   await expectScreen(user, createFile, '');
   await user.type('ssh node01');
@@ -23,7 +23,7 @@ it('shares the limit between the hosts of a cluster', async () => {
 });
 
 it('limits the files of a container', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web');
   await expectScreen(
     user,

@@ -1,15 +1,15 @@
 // The common ways to persist a kernel setting or an environment variable on a host.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const withoutPrompt = (screen: string): string => screen.slice(screen.indexOf('\n') + 1);
 
 /** Runs `setup` as root on a host that has not been prepared, reboots it, and returns the output of `query`. */
 async function afterReboot(setup: string, query: string): Promise<string> {
-  const person = new TerminalDriver(bornOnce('bare'));
-  await person.session(['ssh n1', 'sudo -i', setup, 'exit', 'exit', 'ssh n1 sudo reboot; sleep 60', 'ssh n1']);
-  return withoutPrompt(await person.type(query));
+  const driver = new TerminalDriver(initialClusterState('bare'));
+  await driver.session(['ssh n1', 'sudo -i', setup, 'exit', 'exit', 'ssh n1 sudo reboot; sleep 60', 'ssh n1']);
+  return withoutPrompt(await driver.type(query));
 }
 
 const state =

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { observeCrashes } from '#linux/shell/crash.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 
 it.each([
   [new Error('yaml: line 2: did not find expected key'), 'crictl: yaml: line 2: did not find expected key\n1\n', false],
@@ -11,12 +11,12 @@ it.each([
   const crashes: boolean[] = [];
   const previous = observeCrashes((crash) => crashes.push(crash.isInternal));
   onTestFinished(() => void observeCrashes(previous));
-  const person = new TerminalDriver(bornOnce('kubeadm'));
-  person.cluster.runtime = () => {
+  const driver = new TerminalDriver(initialClusterState('kubeadm'));
+  driver.cluster.runtime = () => {
     throw error;
   };
-  await person.session(['ssh node01', 'sudo -i']);
+  await driver.session(['ssh node01', 'sudo -i']);
   const line = 'echo kept > note; crictl ps; echo $?; cat note';
-  expect(await person.type(line)).toBe(`root@node01:~# ${line}\n${output}kept\n`);
+  expect(await driver.type(line)).toBe(`root@node01:~# ${line}\n${output}kept\n`);
   expect(crashes).toEqual([isInternal]);
 });

@@ -1,12 +1,12 @@
 // Tests a host's container runtime through crictl.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { expectMasked } from '../../masks.ts';
 
 const rootOn = async (machine: string): Promise<TerminalDriver> => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   await user.type(`ssh ${machine}`);
   await user.type('sudo -i');
   return user;
@@ -167,7 +167,7 @@ root@node01:~# crictl ps --state gone
 });
 
 it('requires root', async () => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   await user.type('ssh node01');
   expect(
     await session(user, ['crictl ps 2>&1 | grep -o "connect: .*d"', 'sudo crictl ps -q | wc -l']),

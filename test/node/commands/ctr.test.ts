@@ -1,10 +1,10 @@
 // Tests ctr, containerd's client. Images pulled into another containerd namespace are invisible to Kubernetes.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('imports an image archive into the k8s.io namespace', async () => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   const lines = [
     'ssh node01',
     'sudo -i',

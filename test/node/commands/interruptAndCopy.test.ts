@@ -1,13 +1,13 @@
 // Everyday commands on a host: interrupting helm, and copying binary files with kubectl cp.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-const typist = new TerminalDriver(bornOnce('standard'));
+const driver = new TerminalDriver(initialClusterState('standard'));
 
 /** The output of a line, without the prompt and the line itself. */
 async function output(line: string, interruptAfter?: number): Promise<string> {
-  return (await typist.type(line, { interruptAfter })).replace(/^.*\n/, '');
+  return (await driver.type(line, { interruptAfter })).replace(/^.*\n/, '');
 }
 
 const history = (name: string): Promise<string> =>

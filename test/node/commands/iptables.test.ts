@@ -1,11 +1,11 @@
 // Tests iptables on a node: kube-proxy's Service rules and user-defined rules.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { expectMasked } from '../../masks.ts';
 
 it('shows rules for a NodePort served only by nodes with a Pod, and for a Service without endpoints', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   for (const line of [
     'kubectl create deployment web --image=nginx --replicas=3; kubectl rollout status deployment web > /dev/null',
     `kubectl create service nodeport web --tcp=80 --node-port=30080; kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'`,
@@ -60,7 +60,7 @@ iptables v1.8.9 (nf_tables): Could not fetch rule set generation id: Permission 
 });
 
 it('enforces user-defined rules, and tcpdump shows where packets are dropped', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([
     `kubectl run web --image=nginx --port=80 --expose --overrides='{"spec":{"nodeName":"node02"}}'; kubectl wait --for=condition=Ready pod/web`,
     'sleep 1; ssh node01',

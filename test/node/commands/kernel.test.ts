@@ -1,10 +1,10 @@
 // Tests a host's kernel: runtime and persistent settings, and the kubelet's swap check.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 async function onNode(lines: readonly string[]): Promise<string> {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh node01');
   let screen = '';
   for (const line of lines) screen += (await user.type(line)).replace(/^candidate@node01:~/, '');

@@ -1,10 +1,10 @@
 // Tests manual mounts and the commands that list logged-in users.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('a tmpfs hides a directory until unmounted, and a bind mount shares one', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([
     'ssh node01',
     'sudo -i',
@@ -65,7 +65,7 @@ it('a tmpfs hides a directory until unmounted, and a bind mount shares one', asy
 });
 
 it('lists logged-in users and their login times', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   expect(
     await user.session([
       'w',

@@ -1,10 +1,10 @@
 // Tests legacy network tools on a host: routes, ARP neighbors, and empty IPVS tables.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('routes and neighbors are consistent with ip and ping', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const screen = await user.session([
     'ssh node01',
     'route -n; route | head -3 | tail -1; ip route',
@@ -56,7 +56,7 @@ it('routes and neighbors are consistent with ip and ping', async () => {
 });
 
 it('traceroute reaches a host through its gateway, and a Pod through its node', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const screen = await user.session([
     'ssh node01',
     'traceroute node02',

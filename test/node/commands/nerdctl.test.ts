@@ -1,12 +1,12 @@
 // Tests nerdctl, the Docker-compatible CLI for the same containerd containers.
 import { it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { expectMasked } from '../../masks.ts';
 import { version, imageTags } from '../../versions.ts';
 
 it("shows Kubernetes' containers and images in their namespace", async () => {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   await user.type('ssh node01');
   await user.type('sudo -i');
   const lines = [

@@ -1,12 +1,12 @@
 // Tests nslookup, dig, nc and ping on hosts. The base host resolves host and external names; nodes can also reach the
 // cluster DNS.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Returns the output of each line, after running `first` (such as an ssh command) if given. */
 async function printed(lines: readonly string[], first?: string): Promise<Record<string, string>> {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   if (first) await user.type(first);
   const all: Record<string, string> = {};
   for (const line of lines) all[line] = (await user.type(line)).replace(/^.*\n/, '');
@@ -59,7 +59,7 @@ it('from a node', () =>
   ));
 
 it('an interrupted ping prints its statistics', async () => {
-  const screen = await new TerminalDriver(bornOnce('standard')).type('ping node01', { interruptAfter: 2 });
+  const screen = await new TerminalDriver(initialClusterState('standard')).type('ping node01', { interruptAfter: 2 });
   expect(screen).toContain('\n3 packets transmitted, 3 received, 0% packet loss, time 2000ms\nrtt ');
 });
 

@@ -1,12 +1,12 @@
 // Tests commands that report a host's processes, sockets and mounts.
 import { expect, it } from 'vitest';
 import { listConnections } from '#linux/host/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { expectMasked } from '../../masks.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   for (const line of [`ssh ${node}`, 'sudo -i']) await user.type(line);
   return user;
 };
@@ -229,7 +229,7 @@ root@controlplane:~# sleep 60; ss -tn | grep -c 6443
 });
 
 it('every connection has a matching peer end on a listening port', () => {
-  const { base, hosts, sim } = bornOnce('standard');
+  const { base, hosts, sim } = initialClusterState('standard');
   const all = [base, ...hosts].flatMap((host) => listConnections(host, [base, ...hosts], sim.now));
   const plain = (text: string): string => text.replace(/^\[::ffff:(.*)\]$/, '$1');
   const ends = all.map(({ address, port, peer }) => [plain(address), port, plain(peer.address), peer.port].join(' '));
@@ -239,7 +239,7 @@ it('every connection has a matching peer end on a listening port', () => {
 });
 
 it('/proc/self refers to the reading process, and du reports unreadable paths', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh node01');
   expect(
     await user.session([
@@ -262,7 +262,7 @@ du: cannot read directory '/root': Permission denied
 });
 
 it('background jobs receive signals, including under sudo, subject to user permissions', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const screen = await user.session([
     'ssh node01',
     'sleep 100 & sudo sleep 200 &',

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { type HostState, processesOf } from '#linux/host/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([`ssh ${node}`, 'sudo -i']);
   return user;
 };
@@ -115,7 +115,7 @@ const machinesOf = ({ base, hosts }: ClusterState): HostState[] =>
   [base, ...hosts].flatMap((host) => [host, withoutPids(host)]);
 
 it.each(['standard', 'plain'] as const)('every process has a unique PID and a running parent: %s', (profile) => {
-  const state = bornOnce(profile);
+  const state = initialClusterState(profile);
   for (const host of machinesOf(state)) {
     const processes = processesOf(host, state.sim.now);
     const pids = processes.map(({ pid }) => pid);

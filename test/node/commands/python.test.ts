@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Cluster } from '#cluster/index.ts';
 import { runScriptOnHost } from '#practice/session/scripts/run.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 
 type Recorded = { name: string; script: string; input?: string; stdout: string; error?: string; status: number };
 
-const cluster = new Cluster(bornOnce('standard'), false);
+const cluster = new Cluster(initialClusterState('standard'), false);
 const run = (line: string) => runScriptOnHost(cluster, 'controlplane', line);
 const quote = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`;
 

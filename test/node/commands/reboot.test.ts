@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { version } from '../../versions.ts';
@@ -11,7 +11,7 @@ import { version } from '../../versions.ts';
 const typed = (user: TerminalDriver, ...lines: string[]): Promise<string> => user.session(lines);
 
 it('disconnects users, is briefly unreachable, and restarts its Pods', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await typed(
     user,
     'kubectl create deployment web --image=nginx:1.29 --replicas=2',
@@ -85,7 +85,7 @@ ls: cannot access '/run/note': No such file or directory
 });
 
 it('without its kubelet the node is NotReady after 40 seconds, and its Pods are evicted after five minutes', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await typed(
     user,
     'kubectl create deployment web --image=nginx:1.29 --replicas=2',
@@ -108,7 +108,7 @@ it('without its kubelet the node is NotReady after 40 seconds, and its Pods are 
 });
 
 it('the control plane recovers automatically, followed by the rest of the cluster', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await typed(user, 'ssh controlplane sudo reboot');
   expect(await user.type('kubectl get nodes')).toBe(`candidate@base:~$ kubectl get nodes
 ${discoveryFailureLog('https://172.30.1.2:6443', Date.parse('2026-03-02T10:00:00Z'))}The connection to the server 172.30.1.2:6443 was refused - did you specify the right host or port?
@@ -144,7 +144,7 @@ function older({
 }
 
 it('reboots hosts saved by older versions', () => {
-  const state = bornOnce('standard');
+  const state = initialClusterState('standard');
   const cluster = new Cluster(migrateLegacyHosts({ ...state, hosts: state.hosts.map(older), base: older(state.base) }));
   const kubelet = cluster.state.hosts[1]?.units.kubelet;
   expect(kubelet).toMatchObject({ active: 'active', since: state.hosts[1]?.bootedAt });
@@ -162,7 +162,7 @@ it('reboots hosts saved by older versions', () => {
 
 it('gives the same result when advanced second by second, saved in between, or in one step', { tags: 'long' }, () => {
   const after = (advance: (cluster: Cluster) => Cluster): unknown => {
-    const cluster = new Cluster(bornOnce('standard'));
+    const cluster = new Cluster(initialClusterState('standard'));
     cluster.reboot('node01');
     cluster.reboot('controlplane');
     return JSON.parse(JSON.stringify(advance(cluster).state));
@@ -183,7 +183,7 @@ it('gives the same result when advanced second by second, saved in between, or i
 });
 
 it('the kubelet records an Event on its next sync after a cordon or uncordon', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const events =
     'kubectl get events --field-selector=involvedObject.name=node01 -o custom-columns=R:.reason,M:.message --no-headers | grep Schedul';
   const lines = [

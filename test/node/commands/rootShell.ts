@@ -1,7 +1,7 @@
 // A root shell on a host of a new cluster.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { Release } from '#releases/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 /** Returns a function that runs a line and returns its output, without the prompt and the line itself. */
@@ -10,7 +10,7 @@ export async function rootShell(
   host: string,
   release?: Release,
 ): Promise<(line: string) => Promise<string>> {
-  const typist = new TerminalDriver(bornOnce(profile, release));
-  await typist.session([`ssh ${host}`, 'sudo -i']);
-  return async (line) => (await typist.type(line)).replace(/^.*\n/, '');
+  const driver = new TerminalDriver(initialClusterState(profile, release));
+  await driver.session([`ssh ${host}`, 'sudo -i']);
+  return async (line) => (await driver.type(line)).replace(/^.*\n/, '');
 }

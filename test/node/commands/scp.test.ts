@@ -1,9 +1,9 @@
 // Tests scp between the hosts of a cluster.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-const user = new TerminalDriver(bornOnce('standard'));
+const user = new TerminalDriver(initialClusterState('standard'));
 const closed = 'scp: Connection closed\n';
 
 it.each([

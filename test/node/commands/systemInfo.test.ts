@@ -1,11 +1,11 @@
 // Tests commands that report a host's name, clock, disks, CPUs and kernel log.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { expectMasked } from '../../masks.ts';
 
 async function onNode(before: readonly string[], lines: readonly string[]): Promise<string> {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   for (const line of [...before, 'ssh node01', 'sudo -i']) await user.type(line);
   let screen = '';
   for (const line of lines) screen += (await user.type(line)).replace(/^root@node01:~/, '');

@@ -1,12 +1,12 @@
 // Tests systemctl and journalctl on hosts, and their effect on the node.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { version } from '../../versions.ts';
 import { expectMasked } from '../../masks.ts';
 
 const onNode = async (): Promise<TerminalDriver> => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh node01');
   return user;
 };
@@ -278,7 +278,7 @@ Linux version 6.1.0-37-amd64 (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYN
 });
 
 it('a deleted Node returns when its kubelet restarts', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const lines = [
     'kubectl delete node node02',
     'sleep 60',
@@ -435,7 +435,7 @@ it('restarts a service with a missing executable as configured, until the start 
 });
 
 it("edits a drop-in and shows the unit's effective settings", async () => {
-  const user = new TerminalDriver(bornOnce('standard'), undefined, (text) =>
+  const user = new TerminalDriver(initialClusterState('standard'), undefined, (text) =>
     text.replace('contents of the file\n', '$&[Service]\nRestartSec=3\n'),
   );
   await user.type('ssh node01');

@@ -1,15 +1,15 @@
 // Tests the ensemble steps of the ZooKeeper tutorial in the Kubernetes documentation.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('an ensemble replicates a write and keeps it when all members are recreated', { tags: 'long' }, async () => {
-  const typist = new TerminalDriver(bornOnce('standard'));
+  const driver = new TerminalDriver(initialClusterState('standard'));
   const manifest = 'https://k8s.io/examples/application/zookeeper/zookeeper.yaml';
   // The manifest needs three schedulable nodes.
-  await typist.type('kubectl taint node controlplane node-role.kubernetes.io/control-plane-');
+  await driver.type('kubectl taint node controlplane node-role.kubernetes.io/control-plane-');
   expect(
-    await typist.session([
+    await driver.session([
       `kubectl apply -f ${manifest}`,
       'kubectl rollout status statefulset zk | tail -1',
       'for i in 0 1 2; do kubectl exec zk-$i -- cat /var/lib/zookeeper/data/myid; done',

@@ -1,6 +1,6 @@
 // Tests that large files fill a host's disk and that the kubelet reclaims space.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { expectMasked } from '../../masks.ts';
 
@@ -16,7 +16,7 @@ async function expectScreens(
 }
 
 it('tracks the size of large files without storing their contents', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh node01');
   await expectScreens(
     user,
@@ -40,7 +40,7 @@ it('tracks the size of large files without storing their contents', async () => 
 });
 
 it('reports DiskPressure, evicts Pods one at a time, and rejects Pods until the transition period ends', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   for (const name of ['one', 'two']) await user.type(`kubectl run ${name} ${onNode01}`);
   await user.type('sleep 20; ssh node01 sudo fallocate -l 14G /var/log/big');
   const evicted =

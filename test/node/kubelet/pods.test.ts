@@ -38,7 +38,7 @@ const pod = (name: string, container: Partial<Container>, spec: Partial<PodSpec>
   metadata: { name, namespace: 'default' },
   spec: { ...spec, containers: [{ name: 'c', ...container }] },
 });
-const look = (client: Client, name: string): string => {
+const summarizePod = (client: Client, name: string): string => {
   const found = client.find('pods', name, 'default');
   if (!found) return 'gone';
   const status = found.status?.containerStatuses?.[0];
@@ -56,11 +56,11 @@ describe('plain', () => {
     const { at, client } = cluster('plain');
     client.create('pods', pod('web', { image: 'nginx' }));
     at(2);
-    expect(look(client, 'web')).toBe('Running running');
+    expect(summarizePod(client, 'web')).toBe('Running running');
     expect(events(client, 'web')).toEqual([]);
     client.delete('pods', 'web', 'default');
     at(3);
-    expect(look(client, 'web')).toBe('gone');
+    expect(summarizePod(client, 'web')).toBe('gone');
   });
 });
 
@@ -77,7 +77,10 @@ describe('long-running programs', () => {
     loop('counts', 'i=0; while [ $i -lt 3000 ]; do i=$((i+1)); sleep 2; done; exit 3');
     loop('stays', 'while true; do date; sleep 5; done');
     at(6_100);
-    expect([look(client, 'counts'), look(client, 'stays')]).toEqual(['Failed terminated Error', 'Running running']);
+    expect([summarizePod(client, 'counts'), summarizePod(client, 'stays')]).toEqual([
+      'Failed terminated Error',
+      'Running running',
+    ]);
     const next = state.hosts.flatMap(({ pods }) =>
       Object.values(pods).flatMap(({ name, containers }) =>
         name === 'stays' ? [containers.c?.run?.knownUntil ?? 0] : [],
@@ -108,7 +111,7 @@ describe('standard', () => {
     const { at, client } = cluster('standard');
     client.create('pods', pod('crash', { image: 'busybox:1.36', command: ['sh', '-c', 'exit 2'] }));
     at(8);
-    expect(look(client, 'crash')).toBe('Running waiting CrashLoopBackOff');
+    expect(summarizePod(client, 'crash')).toBe('Running waiting CrashLoopBackOff');
     at(100);
     const status = client.get('pods', 'crash', 'default').status?.containerStatuses?.[0];
     expect(status?.restartCount).toBe(4);
@@ -131,7 +134,7 @@ describe('standard', () => {
     const { at, client } = cluster('standard');
     client.create('pods', pod('p', container));
     at(14);
-    expect(look(client, 'p')).toBe(expected);
+    expect(summarizePod(client, 'p')).toBe(expected);
   });
 
   describe('a registry that requires authentication', () => {
@@ -198,7 +201,7 @@ describe('standard', () => {
       client.create('pods', pod('second', { image }, { nodeName: 'node01', imagePullSecrets: [{ name: 'login' }] }));
       client.create('pods', pod('third', { image }, { nodeName: 'node01' }));
       at(28);
-      expect(['first', 'second', 'third'].map((name) => look(client, name))).toEqual([
+      expect(['first', 'second', 'third'].map((name) => summarizePod(client, name))).toEqual([
         'Running running',
         'Running running',
         'Pending waiting ImagePullBackOff',
@@ -231,9 +234,9 @@ describe('standard', () => {
     at(10);
     client.delete('pods', 'deaf', 'default');
     at(19);
-    expect(look(client, 'deaf')).toBe('Running running');
+    expect(summarizePod(client, 'deaf')).toBe('Running running');
     at(21);
-    expect(look(client, 'deaf')).toBe('gone');
+    expect(summarizePod(client, 'deaf')).toBe('gone');
   });
 
   test('a broken manifest stops the component, and fixing it restarts it', () => {

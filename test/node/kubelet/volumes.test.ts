@@ -37,15 +37,15 @@ spec:
 `);
 pass(10);
 
-const look = 'exec reader -- grep . /whole/text /part/text /frozen/text';
+const readFiles = 'exec reader -- grep . /whole/text /part/text /frozen/text';
 
 test('a ConfigMap change reaches running and new Pods according to their mounts', () => {
   // Updates a mounted directory, but not subPath mounts or immutable ConfigMaps.
-  expect(type(look)).toBe('/whole/text:old\n/part/text:old\n/frozen/text:old\n');
+  expect(type(readFiles)).toBe('/whole/text:old\n/part/text:old\n/frozen/text:old\n');
   type('delete configmap loose frozen');
   apply(configMaps('new'));
   pass(120);
-  expect(type(look)).toBe('/whole/text:new\n/part/text:old\n/frozen/text:old\n');
+  expect(type(readFiles)).toBe('/whole/text:new\n/part/text:old\n/frozen/text:old\n');
 
   // Updates on the next Pod sync: after about a minute, or when the Pod changes.
   const text = (): string => type('exec reader -- cat /whole/text');

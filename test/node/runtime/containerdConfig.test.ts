@@ -1,13 +1,13 @@
 // Tests that containerd applies its configuration on the next start.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 const file = '/etc/containerd/config.toml';
 const root = 'root@node01:~#';
 
 async function expectScreens(...lines: readonly (readonly [line: string, screen: string])[]): Promise<TerminalDriver> {
-  const user = new TerminalDriver(bornOnce('kubeadm'));
+  const user = new TerminalDriver(initialClusterState('kubeadm'));
   for (const line of ['ssh node01', 'sudo -i', 'export KUBECONFIG=/etc/kubernetes/kubelet.conf']) await user.type(line);
   for (const [line, screen] of lines) expect(await user.type(line)).toBe(`${root} ${line}\n${screen}`);
   return user;

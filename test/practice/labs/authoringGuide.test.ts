@@ -7,7 +7,7 @@ import { checkKinds } from '#practice/labs/checks/index.ts';
 import { type LabFiles, loadLab, createLabTemplate, PreparationError, formatSetupError } from '#practice/labs/index.ts';
 import { proveLab } from '#app/proofs/lab.ts';
 import type { LabProofResult } from '#app/proofs/scriptProof.ts';
-import { bornOnce } from './learner.ts';
+import { initialClusterState } from './learner.ts';
 
 const guide = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'writing-labs.md'), 'utf8');
 const folder: LabFiles = Object.fromEntries(
@@ -23,7 +23,10 @@ it('the example matches a newly generated lab', () => {
 
 it('the example passes verification', { tags: 'long' }, () => {
   const lines: string[] = [];
-  for (const { name, points, passed } of proveLab(loadLab('workloads-scheduling/wl-press-hands', folder), bornOnce))
+  for (const { name, points, passed } of proveLab(
+    loadLab('workloads-scheduling/wl-press-hands', folder),
+    initialClusterState,
+  ))
     lines.push(`${passed ? 'ok' : 'no'} ${name} ${points}`);
   expect(lines).toEqual(
     [1, 2].flatMap((n) => [
@@ -41,7 +44,7 @@ function proveWithSolution(solution: string): LabProofResult[] {
   const proofs: LabProofResult[] = [];
   for (const proof of proveLab(
     loadLab('workloads-scheduling/wl-press-hands', { ...folder, 'solution.sh': solution }),
-    bornOnce,
+    initialClusterState,
   )) {
     proofs.push(proof);
     if (proof.name.startsWith('solution.sh')) break;
@@ -75,7 +78,7 @@ it('reports a failed setup step with its position', () => {
     ...folder,
     'lab.yaml': (folder['lab.yaml'] as string).replace('  - kubectl apply -f', '  - rest\n  - kubectl aply -f'),
   };
-  const proofs = proveLab(loadLab('workloads-scheduling/wl-press-hands', spoiled), bornOnce);
+  const proofs = proveLab(loadLab('workloads-scheduling/wl-press-hands', spoiled), initialClusterState);
   let message = '';
   try {
     proofs.next();

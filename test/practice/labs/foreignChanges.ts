@@ -9,7 +9,7 @@ import { namespacesIn } from '#practice/session/real/guard.ts';
 import { dryRunLab } from '#practice/session/real/dryRun.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { runScript } from '#app/proofs/script.ts';
-import { bornOnce, prepareLabCached } from './learner.ts';
+import { initialClusterState, prepareLabCached } from './learner.ts';
 
 /** Resources that cluster components write continuously. */
 const volatileResources = new Set([
@@ -50,7 +50,7 @@ function objectsOutsideNamespaces({ client }: LabCluster, namespaces: ReadonlySe
  * the lab.
  */
 export async function findModifiedObjects(lab: Lab): Promise<string[]> {
-  const { made } = dryRunLab(lab, bornOnce(lab.profile));
+  const { made } = dryRunLab(lab, initialClusterState(lab.profile));
   const namespaces = new Set(namespacesIn(made));
   const cluster = new Cluster(prepareLabCached(lab).state, false);
   const before = objectsOutsideNamespaces(createLabWorld(cluster), namespaces);

@@ -13,13 +13,16 @@ import type { Release } from '#releases/index.ts';
 let cached: { key: string; prepared: PreparedLabCluster } | undefined;
 
 /** Returns a settled cluster for the profile, which the caller may mutate. */
-export const bornOnce = (profile: Parameters<typeof settledClusterState>[0], release?: Release): ClusterState =>
-  settledClusterState(profile, '2026-03-02T10:00:00Z', release);
+export const initialClusterState = (
+  profile: Parameters<typeof settledClusterState>[0],
+  release?: Release,
+): ClusterState => settledClusterState(profile, '2026-03-02T10:00:00Z', release);
 
 /** Returns a lab's cluster in its starting state, which the caller may mutate. */
 export function prepareLabCached(lab: Lab, prepare = prepareLabCluster): PreparedLabCluster {
   const key = JSON.stringify([lab.id, lab.kubernetes, lab.prepare, lab.files]);
-  if (cached?.key !== key) cached = { key, prepared: prepare(lab, bornOnce(lab.profile, declaredReleaseOf(lab))) };
+  if (cached?.key !== key)
+    cached = { key, prepared: prepare(lab, initialClusterState(lab.profile, declaredReleaseOf(lab))) };
   return { ...cached.prepared, state: copyClusterState(cached.prepared.state) };
 }
 

@@ -14,7 +14,7 @@ import {
 import { readPages, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#app/proofs/script.ts';
 import { sampleCases } from '../../sampling.ts';
-import { bornOnce } from './learner.ts';
+import { initialClusterState } from './learner.ts';
 import { getChosenRelease } from '#app/content/release.ts';
 
 const pages = readPages();
@@ -52,7 +52,7 @@ const partsWithPrerequisites = (page: DocsPage): PagePart[] => [
 for (const [page, tier] of sampleCases(15, pages))
   describe(`'${page.id}'`, tier, () => {
     it('works as written', async () => {
-      const cluster = new Cluster(bornOnce(page.profile, getChosenRelease()), false);
+      const cluster = new Cluster(initialClusterState(page.profile, getChosenRelease()), false);
       for (const part of partsWithPrerequisites(page)) {
         const script = scriptFor(page, part);
         if (script === undefined) continue;

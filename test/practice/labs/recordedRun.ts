@@ -16,7 +16,7 @@ import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
 import { loadStateBefore } from '#practice/session/review/retry.ts';
 import { startRecording } from '#practice/session/review/start.ts';
-import { bornOnce } from './learner.ts';
+import { initialClusterState } from './learner.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {
   for (;;) {
@@ -66,7 +66,10 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   const home = mkdtempSync(join(tmpdir(), 'recorded-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const attempts = new DiskAttemptStore(home);
-  const store = { ...createMemorySessionStore([lab], bornOnce, Date.now, { drills: readDrills() }), attempts };
+  const store = {
+    ...createMemorySessionStore([lab], initialClusterState, Date.now, { drills: readDrills() }),
+    attempts,
+  };
   const id = startRecording(store, state, { template: lab, before }, lab.id);
   if (id === undefined) throw new Error('the recording did not start');
   attempts.append(id, { type: 'enter' });

@@ -17,7 +17,7 @@ import { type ExamPlan, type Lab, LabError, loadLab } from '#practice/labs/index
 import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { currentRelease, releases } from '#releases/index.ts';
-import { bornOnce } from './learner.ts';
+import { initialClusterState } from './learner.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -44,7 +44,7 @@ ${more}`,
 const patches = 'values: {patch: [__K8S_LATEST__, __K8S_LATEST__]}';
 
 function createSession(lab: Lab, exams: ExamPlan[] = []) {
-  const store = createMemorySessionStore([lab], bornOnce, () => 0, { exams });
+  const store = createMemorySessionStore([lab], initialClusterState, () => 0, { exams });
   const version = (): string => store.withCluster(({ state }) => selectedReleaseOf(state).name);
   return { store, session: new Session(store), version };
 }

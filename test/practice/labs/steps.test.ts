@@ -5,7 +5,7 @@ import { LabError, loadLab } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { play, writeDirectory } from '../scenarios/fixture.ts';
-import { bornOnce } from './learner.ts';
+import { initialClusterState } from './learner.ts';
 
 const document = `title: Plant an orchard
 profile: playground1
@@ -39,7 +39,7 @@ const load = (changed = {}) => loadLab('storage/st-orchard', { ...files, ...chan
 
 function prove(changed = {}): string[] {
   const lines: string[] = [];
-  for (const { name, points, passed, details } of proveLab(load(changed), bornOnce))
+  for (const { name, points, passed, details } of proveLab(load(changed), initialClusterState))
     lines.push([passed ? 'PASS' : 'FAIL', name, points, ...details].join(' '));
   return lines;
 }
@@ -83,7 +83,7 @@ describe('a lab with steps', () => {
   });
 
   it('counts toward progress if it is bundled, with equal points for each step', () => {
-    const store = createMemorySessionStore([load({ 'files/copied.sh': 'true' })], bornOnce, () => 0);
+    const store = createMemorySessionStore([load({ 'files/copied.sh': 'true' })], initialClusterState, () => 0);
     const session = new Session(store);
     session.start('st-orchard');
     session.leaveIntro();

@@ -10,7 +10,7 @@ import { readScenarioOrCourse } from '#app/content/scenarios.ts';
 import { runScript } from '#app/proofs/script.ts';
 import { type Lab, Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { initialClusterState } from '../labs/learner.ts';
 
 export const bakery = join(import.meta.dirname, 'bakery');
 
@@ -62,7 +62,7 @@ export function refusalOf(directory: string): string {
 const asTyped = (text: string): string => text.replaceAll(detectInvocation(), 'cka-lab');
 
 export function play(directory: string) {
-  const store = createMemorySessionStore([], bornOnce, () => 0);
+  const store = createMemorySessionStore([], initialClusterState, () => 0);
   const session = new Session(store);
   session.play(loadPlayed(directory));
   session.leaveIntro();

@@ -13,7 +13,7 @@ import {
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { Session } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { initialClusterState } from '../labs/learner.ts';
 
 const day = 24 * 3600_000;
 const today = Date.parse('2026-03-10T18:00:00Z');
@@ -52,13 +52,13 @@ const labOf = (id: string, domain: Lab['domain'], difficulty: Lab['difficulty'] 
 const labs = [labOf('ts-1', 'troubleshooting'), labOf('ts-2', 'troubleshooting', 1), labOf('st-1', 'storage')];
 
 let now = today;
-let desk: MemorySessionStore;
+let store: MemorySessionStore;
 let session: Session;
 
 beforeEach(() => {
   now = today;
-  desk = createMemorySessionStore(labs, bornOnce, () => now);
-  session = new Session(desk);
+  store = createMemorySessionStore(labs, initialClusterState, () => now);
+  session = new Session(store);
 });
 
 const attempt = (lab: string, daysAgo: number, points = 100, more: Partial<LabAttempt> = {}): LabAttempt => ({
@@ -73,7 +73,7 @@ const attempt = (lab: string, daysAgo: number, points = 100, more: Partial<LabAt
 
 /** Records the attempts in the progress. */
 function recordAttempts(...attempts: LabAttempt[]): void {
-  desk.changeProgress((draft) => {
+  store.changeProgress((draft) => {
     for (const { lab, points } of attempts)
       draft.labs[lab] = {
         best: Math.max(points, draft.labs[lab]?.best ?? 0),
@@ -158,12 +158,12 @@ it('records an attempt once, with its score, time, hints and values', () => {
   now += 30_000;
   session.check();
   session.hint();
-  desk.withCluster((cluster) => createLabWorld(cluster).kubectl(['create', 'namespace', 'made'], {}));
+  store.withCluster((cluster) => createLabWorld(cluster).kubectl(['create', 'namespace', 'made'], {}));
   now += 30_000;
   session.check();
   now += 30_000;
   session.check();
-  expect(desk.readProgress().attempts).toEqual([
+  expect(store.readProgress().attempts).toEqual([
     { lab: 'ts-1', startedAt: today, at: today + 60_000, points: 100, firstPoints: 0, time: 60_000, hints: 1 },
   ]);
   expect(session.progress.view()).toMatchObject({
@@ -195,10 +195,10 @@ it.each([
 describe('export and import', () => {
   it('round-trips through another computer without losing or duplicating data', () => {
     recordAttempts(attempt('ts-1', 3), attempt('st-1', 2, 50));
-    desk.changeProgress(
+    store.changeProgress(
       (draft) => void draft.drills.push({ drill: 'dr-x', at: today, done: true, time: 9000, keys: 30 }),
     );
-    const other = createMemorySessionStore(labs, bornOnce, () => now);
+    const other = createMemorySessionStore(labs, initialClusterState, () => now);
     other.changeProgress((draft) => {
       draft.labs['ts-2'] = { best: 70, attempts: 4, checks: 5, hints: 2, solutionSeen: true };
       draft.attempts.push(attempt('ts-2', 1, 70), attempt('ts-1', 3));
@@ -207,19 +207,19 @@ describe('export and import', () => {
     expect(there.imported(session.progress.exported(), 'p.json')).toEqual({ attempts: 1, drills: 1, exams: 0 });
     expect(there.imported(session.progress.exported(), 'p.json')).toEqual({ attempts: 0, drills: 0, exams: 0 });
     expect(session.progress.imported(there.exported(), 'p.json')).toEqual({ attempts: 1, drills: 0, exams: 0 });
-    expect(desk.readProgress()).toEqual(other.readProgress());
-    expect(desk.readProgress().attempts.map(({ lab }) => lab)).toEqual(['ts-1', 'st-1', 'ts-2']);
+    expect(store.readProgress()).toEqual(other.readProgress());
+    expect(store.readProgress().attempts.map(({ lab }) => lab)).toEqual(['ts-1', 'st-1', 'ts-2']);
   });
 
   it('format 2 carries the goal and the first score, and keeps the local choices', () => {
     recordAttempts(attempt('ts-1', 3, 100, { firstPoints: 40 }));
     session.progress.setGoal({ examDate: '2026-04-01', minutes: 30 });
-    const other = createMemorySessionStore(labs, bornOnce, () => now);
+    const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
     expect(JSON.parse(session.progress.exported()).format).toBe(2);
     there.imported(session.progress.exported(), 'p.json');
-    expect(other.readProgress()).toEqual({ ...desk.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
+    expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });
 
   it('imports format 1, whose attempts count as solved at the first check', () => {
@@ -317,9 +317,9 @@ describe('export and import', () => {
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));
-    const before = desk.readProgress();
+    const before = store.readProgress();
     expect(() => session.progress.imported(change(session.progress.exported()), 'p.json')).toThrow(line);
-    expect(desk.readProgress()).toEqual(before);
+    expect(store.readProgress()).toEqual(before);
   });
 });
 
@@ -328,7 +328,7 @@ it('loads records from older versions that have no attempts', () => {
     labs: { 'ts-1': { best: 100, attempts: 2, checks: 2, hints: 0, solutionSeen: false, fastest: 60_000 } },
     opened: { lab: 'st-1', hints: 1, before: { objects: {}, files: {} } },
   };
-  desk.changeProgress((draft) => void Object.assign(draft, normalizeProgress(structuredClone(old))));
+  store.changeProgress((draft) => void Object.assign(draft, normalizeProgress(structuredClone(old))));
   expect(session.current()).toMatchObject({ lab: { id: 'st-1' }, hintsLeft: 0 });
   expect(session.progress.view().total).toMatchObject({ solved: 1, tried: 1 });
   expect(session.progress.readiness().tasks).toBe(1);

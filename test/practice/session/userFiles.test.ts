@@ -5,7 +5,7 @@ import { Cluster } from '#cluster/index.ts';
 import { prepareLabCluster } from '#practice/session/labs/prepare.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
 import { runScript } from '#app/proofs/script.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { initialClusterState } from '../labs/learner.ts';
 
 const check = (id: string, more: object) => ({
   id,
@@ -34,7 +34,7 @@ async function found(
   script: string,
   directory: Record<string, string> = { 'notes/list.txt': 'apple\n' },
 ): Promise<string[]> {
-  const { state, before } = prepareLabCluster(lab, bornOnce('standard'));
+  const { state, before } = prepareLabCluster(lab, initialClusterState('standard'));
   const cluster = new Cluster(state, false);
   await runScript(cluster, script);
   return scoreLab(lab, cluster, before, (path) => directory[path]).results.map(({ passed, findings }) =>
@@ -111,7 +111,7 @@ it.each<[string, string, Record<string, string> | undefined, [string, string]]>(
 });
 
 it('a noninteractive editor works in a script, and an interactive one reports an error', async () => {
-  const cluster = new Cluster(bornOnce('standard'), false);
+  const cluster = new Cluster(initialClusterState('standard'), false);
   const script =
     "kubectl create cm it --from-literal=x=before >/dev/null; KUBE_EDITOR='sed -i s/before/after/' kubectl edit cm it; kubectl get cm it -o jsonpath={.data.x}; kubectl edit cm it";
   expect(await runScript(cluster, script)).toEqual({
@@ -123,7 +123,7 @@ it('a noninteractive editor works in a script, and an interactive one reports an
 });
 
 it('parses an editor command containing quotes with the shell', async () => {
-  const cluster = new Cluster(bornOnce('standard'), false);
+  const cluster = new Cluster(initialClusterState('standard'), false);
   const script = `kubectl create cm it --from-literal=x='two words' >/dev/null; KUBE_EDITOR="sed -i 's/two words/three of them/'" kubectl edit cm it; kubectl get cm it -o jsonpath={.data.x}`;
   expect(await runScript(cluster, script)).toEqual({
     stdout: 'configmap/it edited\nthree of them',

@@ -203,8 +203,8 @@ export function* markControlPlane(
 }
 
 export function applyBootstrapRbac(call: CommandCall, client: Client): void {
-  for (const { says, objects } of bootstrapRules()) {
-    printLines(call, `[bootstrap-token] Configured RBAC rules to ${says}`);
+  for (const { description, objects } of bootstrapRules()) {
+    printLines(call, `[bootstrap-token] Configured RBAC rules to ${description}`);
     for (const object of objects) createOrUpdate(client, object);
   }
 }

@@ -7,7 +7,7 @@ import type { Lab } from '#practice/labs/index.ts';
 import { newTerminal, Session } from '#practice/session/labs/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
 import { finish } from '../../../practice/labs/recordedRun.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalFixture } from '../../shell/terminalFixture.ts';
 import { reviewExam, reviewLabs } from './reviewLab.ts';
 
@@ -18,7 +18,7 @@ export class AttemptFixture {
 
   constructor(labs: readonly Lab[] = reviewLabs) {
     // The clock runs, because commands wait in real time, and starts when the test clusters were created.
-    const now = new Cluster(bornOnce('plain')).now;
+    const now = new Cluster(initialClusterState('plain')).now;
     vi.useFakeTimers({ toFake: ['Date'], now, shouldAdvanceTime: true });
     onTestFinished(() => void vi.useRealTimers());
     this.terminal = new TerminalFixture();
@@ -29,7 +29,7 @@ export class AttemptFixture {
       findLab: (id) => labs.find((lab) => lab.id === id),
       labInUse: (id) => labs.find((lab) => lab.id === id),
       exams: () => [reviewExam],
-      createCluster: bornOnce,
+      createCluster: initialClusterState,
     });
   }
 

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import examples from '#clients/kubectl/help/examples.json' with { type: 'json' };
 import { copyClusterState } from '#practice/session/world.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { sampleCases } from '../../../sampling.ts';
 
@@ -16,29 +16,29 @@ const endless = / -f$|logs -f|--watch|port-forward|proxy|attach/;
 const otherShellSyntax = / \| (?:source|Out-String.*)$/;
 let initialState: ClusterState;
 
-const statusOf = async (typist: TerminalDriver): Promise<string> =>
-  (await typist.type('echo $?')).split('\n').at(-2) ?? '';
+const statusOf = async (driver: TerminalDriver): Promise<string> =>
+  (await driver.type('echo $?')).split('\n').at(-2) ?? '';
 
 beforeAll(async () => {
-  const typist = new TerminalDriver(bornOnce('standard'));
+  const driver = new TerminalDriver(initialClusterState('standard'));
   for (const name of readdirSync(here).filter((each) => /\.(?:yaml|sh)$/.test(each))) {
-    await typist.type(`cat > ${name} <<'END'\n${readFileSync(join(here, name), 'utf8')}END`);
+    await driver.type(`cat > ${name} <<'END'\n${readFileSync(join(here, name), 'utf8')}END`);
   }
-  const screen = await typist.type('bash -e setup.sh');
-  expect(await statusOf(typist), screen).toBe('0');
-  initialState = typist.cluster.state;
+  const screen = await driver.type('bash -e setup.sh');
+  expect(await statusOf(driver), screen).toBe('0');
+  initialState = driver.cluster.state;
 }, 120_000);
 
 for (const [[command, paragraphs], tier] of sampleCases(8, Object.entries(examples)))
   test(`kubectl ${command} --help`, tier, async () => {
     for (const lines of Object.values(paragraphs)) {
-      const typist = new TerminalDriver(copyClusterState(initialState));
+      const driver = new TerminalDriver(copyClusterState(initialState));
       const isEndless = endless.test(lines);
-      const screen = await typist.type(lines.replace(otherShellSyntax, ''), {
+      const screen = await driver.type(lines.replace(otherShellSyntax, ''), {
         typed: ['exit'],
         ...(isEndless ? { interruptAfter: 1 } : {}),
       });
-      const status = await statusOf(typist);
+      const status = await statusOf(driver);
       expect.soft(isEndless && status === '130' ? '0' : status, screen).toBe('0');
     }
   });

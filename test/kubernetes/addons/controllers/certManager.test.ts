@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
-const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 const screen = async (...lines: string[]): Promise<string> =>
-  (await typist.session(lines)).replaceAll(/.*@base.*\n/g, '');
+  (await driver.session(lines)).replaceAll(/.*@base.*\n/g, '');
 const apply = (kind: string, name: string, spec: object): string =>
   `echo '${JSON.stringify({ apiVersion: 'cert-manager.io/v1', kind, metadata: { name }, spec })}' | kubectl apply -f - > /dev/null`;
 const saveEntry = (secret: string, key: string): string =>

@@ -1,16 +1,16 @@
 // Tests NGINX Gateway Fabric in a cluster: the status of Gateways and routes, and request routing.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { expectMasked } from '../../../masks.ts';
 
-const typist = new TerminalDriver(bornOnce('gw'));
+const driver = new TerminalDriver(initialClusterState('gw'));
 const screen = async (lines: readonly string[]): Promise<string> =>
-  (await typist.session(lines)).replaceAll(/.*@base.*\n/g, '');
+  (await driver.session(lines)).replaceAll(/.*@base.*\n/g, '');
 const apply = async (manifest: string): Promise<void> => {
-  typist.cluster.state.base.files['/home/candidate/m.yaml'] = { text: manifest, mode: 0o644, owner: 'candidate' };
-  await typist.type('kubectl apply -f m.yaml');
-  typist.cluster.advance(typist.cluster.now + 20_000);
+  driver.cluster.state.base.files['/home/candidate/m.yaml'] = { text: manifest, mode: 0o644, owner: 'candidate' };
+  await driver.type('kubectl apply -f m.yaml');
+  driver.cluster.advance(driver.cluster.now + 20_000);
 };
 
 const conditions = (what: string): string =>
@@ -123,7 +123,7 @@ service/kubernetes   ClusterIP      10.96.0.1       <none>         443/TCP      
     'kubectl delete clusterrolebinding nginx-gateway',
     'kubectl -n nginx-gateway scale deployment nginx-gateway --replicas=1',
   ]);
-  typist.cluster.advance(typist.cluster.now + 10_000);
+  driver.cluster.advance(driver.cluster.now + 10_000);
   const log = await screen(['kubectl -n nginx-gateway logs deploy/nginx-gateway --tail=1']);
   expect(log.replace(/^\S+ \S+ +/, '')).toBe(
     '1 reflector.go:204] "Failed to watch" err="failed to list *v1.GatewayClass: gatewayclasses.gateway.networking.k8s.io is forbidden: User \\"system:serviceaccount:nginx-gateway:nginx-gateway\\" cannot list resource \\"gatewayclasses\\" in API group \\"gateway.networking.k8s.io\\" at the cluster scope" logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:161" type="*v1.GatewayClass"\n',

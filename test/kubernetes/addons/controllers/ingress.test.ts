@@ -1,15 +1,15 @@
 // Tests ingress-nginx in a cluster: class selection, request routing, validation and status.
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
-const typist = new TerminalDriver(bornOnce('ing'));
+const driver = new TerminalDriver(initialClusterState('ing'));
 const screen = async (lines: readonly string[]): Promise<string> =>
-  (await typist.session(lines)).replaceAll(/.*@base.*\n/g, '');
+  (await driver.session(lines)).replaceAll(/.*@base.*\n/g, '');
 const apply = async (manifest: string, seconds = 60): Promise<string> => {
-  typist.cluster.state.base.files['/home/candidate/m.yaml'] = { text: manifest, mode: 0o644, owner: 'candidate' };
+  driver.cluster.state.base.files['/home/candidate/m.yaml'] = { text: manifest, mode: 0o644, owner: 'candidate' };
   const output = await screen(['kubectl apply -f m.yaml']);
-  typist.cluster.advance(typist.cluster.now + seconds * 1000);
+  driver.cluster.advance(driver.cluster.now + seconds * 1000);
   return output;
 };
 
@@ -139,7 +139,7 @@ shop   edge    shop.lab   172.30.1.200   80      60s
     `${refused}ingress contains invalid paths: path /x(/|$)(.*) cannot be used with pathType Prefix\n`,
   );
   await screen(['kubectl -n ingress-nginx scale deployment ingress-nginx-controller --replicas=0']);
-  typist.cluster.advance(typist.cluster.now + 30_000);
+  driver.cluster.advance(driver.cluster.now + 30_000);
   expect(await apply(ingress('more', 'more.lab', { '/': 'mate' }), 0)).toMatch(
     /^Error from server \(InternalError\): error when creating "m.yaml": Internal error occurred: failed calling webhook "validate.nginx.ingress.kubernetes.io": failed to call webhook: Post "https:\/\/ingress-nginx-controller-admission.ingress-nginx.svc:443\/networking\/v1\/ingresses\?timeout=10s": dial tcp [\d.]+:443: connect: connection refused\n$/,
   );

@@ -3,15 +3,15 @@ import { expect, it } from 'vitest';
 import { openRootShell } from '../../../node/commands/kubeadm/rootShell.ts';
 
 it('a Service moves to the address or pool that it later requests', async () => {
-  const typist = await openRootShell('controlplane');
-  await typist.session([
+  const driver = await openRootShell('controlplane');
+  await driver.session([
     'kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml; sleep 30',
     "printf 'apiVersion: metallb.io/v1beta1\\nkind: IPAddressPool\\nmetadata: {name: %s, namespace: metallb-system}\\nspec: {addresses: [%s]}\\n---\\n' one 172.30.1.200-172.30.1.209 two 172.30.1.220/30 | kubectl apply -f -",
     'kubectl create service loadbalancer web --tcp 80',
   ]);
   const address = async (annotations: string): Promise<string> => {
-    await typist.type(`kubectl annotate --overwrite service web ${annotations}; sleep 2`);
-    return (await typist.type("kubectl get service web --no-headers | awk '{ print $4 }'"))
+    await driver.type(`kubectl annotate --overwrite service web ${annotations}; sleep 2`);
+    return (await driver.type("kubectl get service web --no-headers | awk '{ print $4 }'"))
       .split('\n')
       .at(-2) as string;
   };

@@ -10,9 +10,9 @@ const calico = `${raw}/projectcalico/calico/v3.31.2/manifests`;
 const flannel = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml';
 
 function createSession() {
-  const typist = new TerminalDriver(settledClusterState('nocni', '2026-12-02T10:00:00Z'));
+  const driver = new TerminalDriver(settledClusterState('nocni', '2026-12-02T10:00:00Z'));
   return async (...lines: string[]): Promise<string> =>
-    (await typist.session(lines)).replaceAll(/^\w+@\w+:~\$ .*\n/gm, '');
+    (await driver.session(lines)).replaceAll(/^\w+@\w+:~\$ .*\n/gm, '');
 }
 
 /** Creates two Pods on two nodes, and writes a NetworkPolicy manifest that denies all traffic to the server. */

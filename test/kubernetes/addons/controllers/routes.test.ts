@@ -55,7 +55,7 @@ const start = {
   },
 } as unknown as ContainerStartContext;
 
-const manner = { forwarded: () => ({}), access: () => '' };
+const behavior = { forwarded: () => ({}), access: () => '' };
 
 /** Returns the results of requests to a Gateway with one listener for all hostnames and one for *.lab. */
 function sendRequests(routes: readonly Json[], requests: readonly string[], proxy = start): Record<string, string> {
@@ -71,7 +71,7 @@ function sendRequests(routes: readonly Json[], requests: readonly string[], prox
   const { respond } = createProxyHandlers(
     proxy,
     buildGatewayProxyConfiguration(graph.gateways[0] as GraphGateway, graph),
-    manner,
+    behavior,
   );
   return Object.fromEntries(
     requests.map((line) => {

@@ -2,10 +2,10 @@
 // The CSI lab's proof covers the rest.
 import { expect, it } from 'vitest';
 import { readFilesRecursively } from '#app/content/labs.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
-const typist = new TerminalDriver(bornOnce('standard'));
+const driver = new TerminalDriver(initialClusterState('standard'));
 const texts = readFilesRecursively('labs/cluster-architecture/ca-csi-driver-install/files');
 const storageClass = `
 apiVersion: storage.k8s.io/v1
@@ -23,13 +23,13 @@ spec: {storageClassName: vault-fast, accessModes: [ReadWriteOnce], resources: {r
 ---`;
 
 async function after(seconds: number, line: string): Promise<string> {
-  const screen = await typist.session([line]);
-  typist.cluster.advance(typist.cluster.now + seconds * 1000);
+  const screen = await driver.session([line]);
+  driver.cluster.advance(driver.cluster.now + seconds * 1000);
   return screen;
 }
 
 it('registers on the nodes of its Pods and provisions volumes while capacity remains', async () => {
-  typist.cluster.state.base.files['/home/candidate/all.yaml'] = {
+  driver.cluster.state.base.files['/home/candidate/all.yaml'] = {
     text: [
       ...Object.entries(texts).flatMap(([path, text]) => (path.startsWith('csi/') ? [text] : [])),
       storageClass,

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
-const typist = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 
 it('serves the Ingresses of its class', async () => {
-  await typist.session([
+  await driver.session([
     'helm install traefik traefik --repo https://traefik.github.io/charts --set service.type=NodePort,ports.web.nodePort=30080,ports.websecure.nodePort=30443',
     'kubectl run pond --image=hashicorp/http-echo --port=5678 --expose -- -text=pond; kubectl create service clusterip dry --tcp=80',
     "kubectl create ingress pond --rule='pond.lab/*=pond:5678' --rule='pond.lab/dry*=dry:80' --rule='gone.lab/*=gone:80'",
@@ -14,7 +14,7 @@ it('serves the Ingresses of its class', async () => {
     "printf 'apiVersion: traefik.io/v1alpha1\\nkind: IngressRoute\\nmetadata: {name: r}' | kubectl apply -f -; sleep 60",
   ]);
   expect(
-    await typist.session([
+    await driver.session([
       'for at in pond.lab/a pond.lab/dry gone.lab/ other.lab/; do curl -s -H "Host: ${at%/*}" node01:30080/${at#*/}; done',
       'curl -skv -H "Host: pond.lab" https://node01:30443 2>&1 | grep -e subject -e ^pond',
       'kubectl logs deploy/traefik | cut -d" " -f2-',

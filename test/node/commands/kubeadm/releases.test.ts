@@ -1,13 +1,13 @@
 // Tests the upgrade from v1.36 to v1.37, and what differs in the tools on a v1.37 host.
 import { expect, it } from 'vitest';
 import { releaseOf } from '#releases/index.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
 const v1_37 = releaseOf('1.37');
 
 async function logIn(profile: 'old' | 'standard'): Promise<(line: string) => Promise<string>> {
-  const user = new TerminalDriver(bornOnce(profile, v1_37));
+  const user = new TerminalDriver(initialClusterState(profile, v1_37));
   await user.type('ssh controlplane');
   // The echoed command and klog's headers are not compared.
   return async (line) => (await user.type(line)).replace(/^.*\n/, '').replace(/^W\d{4} .*?\] /gm, 'W] ');

@@ -1,13 +1,13 @@
 // Tests tcpdump on hosts: live captures, and capture files compared with recorded tcpdump 4.99 output (packets.json).
 import { expect, it } from 'vitest';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { fromBytes, ShellInterrupted } from '#linux/shell/index.ts';
 import packets from './packets.json' with { type: 'json' };
 import { expectMasked } from '../../../masks.ts';
 
 it('prints a capture file exactly as tcpdump does', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const [, node01] = user.cluster.state.hosts;
   Object.assign(node01?.files ?? {}, {
     '/home/candidate/x.pcap': {
@@ -30,7 +30,7 @@ const pod = (name: string, node: string, args: string): string =>
 
 it('captures Pod-to-Service traffic with the correct addresses on each interface', async () => {
   const ages = [/(?<= {2})\d+(?=s\s)/g];
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([
     `${pod('web', 'node02', '--image=nginx:1.29 --port=80 --expose')}; kubectl wait --for=condition=Ready pod/web`,
     pod('box', 'node01', "--image=busybox -- sh -c 'while sleep 5; do wget -qO- web; done'"),
@@ -91,7 +91,7 @@ it('captures Pod-to-Service traffic with the correct addresses on each interface
 });
 
 it("shows retransmissions for an unanswered connection, and libpcap's errors for bad filters, interfaces and options", async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   const screen = await user.session([
     'ssh node01',
     'sudo -i',
@@ -174,7 +174,7 @@ it("shows retransmissions for an unanswered connection, and libpcap's errors for
 });
 
 it('kubectl traffic to the API server is visible but encrypted', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh controlplane');
   const screen = await user.type(
     'sudo tcpdump -c 4 -tnqi lo port 6443 & sleep 1; sudo kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o name; wait',
@@ -200,7 +200,7 @@ it('kubectl traffic to the API server is visible but encrypted', async () => {
 
 it("tcpdump in a container captures its Pod's interface, in the background or interactively until Ctrl-C", async () => {
   const counts = [/\d+(?= packets received)/g];
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([
     'kubectl run web --image=nginx:1.29 --port=80 --expose; kubectl wait --for=condition=Ready pod/web',
     "kubectl run box --image=busybox -- sh -c 'while sleep 3; do wget -qO- web; done'",
@@ -255,7 +255,7 @@ it("tcpdump in a container captures its Pod's interface, in the background or in
 });
 
 it('omits only the data truncated by the snapshot length', async () => {
-  const user = new TerminalDriver(bornOnce('standard'));
+  const user = new TerminalDriver(initialClusterState('standard'));
   expectMasked(
     (
       await user.session([

@@ -8,11 +8,11 @@ import type { CheckContext } from '#practice/labs/checks/kind.ts';
 import type { LabCluster } from '#practice/labs/labCluster.ts';
 import { runSetupStep } from '#practice/labs/prepare.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { bornOnce, prepareLabCached } from '../learner.ts';
+import { initialClusterState, prepareLabCached } from '../learner.ts';
 
 /** Runs setup steps on a copy of `base`, or on a new cluster. */
 export function clusterAfter(steps: readonly string[], base?: LabCluster): LabCluster {
-  const world = base?.fork() ?? createLabWorld(new Cluster(bornOnce('standard')));
+  const world = base?.fork() ?? createLabWorld(new Cluster(initialClusterState('standard')));
   for (const step of steps) runSetupStep(step, world, {});
   return world;
 }

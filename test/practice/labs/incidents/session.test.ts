@@ -9,7 +9,7 @@ import { planExam } from '#practice/session/exams/plan.ts';
 import { Session } from '#practice/session/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
-import { bornOnce } from '../learner.ts';
+import { initialClusterState } from '../learner.ts';
 import { brokenState, createIncidentWith, healthyState } from './proof.ts';
 
 const catalog = readIncidentCatalog();
@@ -53,11 +53,11 @@ it('runs the CronJob on schedule while the incident ages', async () => {
 
 it('gives hints for the lowest open fault, and keeps working after the catalog changes', async () => {
   const incidents = catalogOf('coredns-stopped', 'service-protocol');
-  const desk = createMemorySessionStore([], bornOnce, () => 0, { incidents });
-  const session = new Session(desk);
+  const store = createMemorySessionStore([], initialClusterState, () => 0, { incidents });
+  const session = new Session(store);
   const { lab } = session.start('incident-2-1');
   const [dns, service] = lab.incident?.faults ?? [];
-  const type = (script = ''): unknown => desk.withCluster((cluster) => runScript(cluster, script));
+  const type = (script = ''): unknown => store.withCluster((cluster) => runScript(cluster, script));
   incidents.faults = catalog.faults;
   expect(session.reset().lab).toEqual(lab);
 
@@ -76,8 +76,8 @@ it('gives hints for the lowest open fault, and keeps working after the catalog c
 });
 
 it('uses incidents for half of the troubleshooting tasks of a random exam', () => {
-  const desk = createMemorySessionStore(readLabs(), bornOnce, () => 0, { incidents: catalog });
-  const tasks = planExam(desk, 'random', 1, {}).tasks.filter(({ domain }) => domain === 'troubleshooting');
+  const store = createMemorySessionStore(readLabs(), initialClusterState, () => 0, { incidents: catalog });
+  const tasks = planExam(store, 'random', 1, {}).tasks.filter(({ domain }) => domain === 'troubleshooting');
   expect(tasks.length).toBeGreaterThan(1);
   expect(tasks.filter(({ lab }) => lab.startsWith('incident-'))).toHaveLength(Math.floor(tasks.length / 2));
 });

@@ -7,7 +7,7 @@ import { availableLanguages, loadLanguages, loadTranslations } from '#app/conten
 import { proveLab } from '#app/proofs/lab.ts';
 import { renderStep, type ShownStep, tutorialText } from '#app/ui/screens/tutorial/text.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { bornOnce } from '../learner.ts';
+import { initialClusterState } from '../learner.ts';
 
 /** The rows that the task pane keeps in a window of 80x24 when the terminal is full. */
 const paneRows = 8;
@@ -15,7 +15,7 @@ const paneRows = 8;
 const tutorials = readTutorials();
 
 function listFailures(lab: Lab): string[][] {
-  const results = [...proveLab(lab, bornOnce)];
+  const results = [...proveLab(lab, initialClusterState)];
   if (process.env.SHOW_OUTPUT)
     for (const line of results.flatMap(({ transcript = [] }) => transcript)) console.log(line);
   return results.filter(({ passed }) => !passed).map(({ name, details }) => [name, ...details]);

@@ -6,7 +6,7 @@ import { type MemorySessionStore, createMemorySessionStore } from '#practice/ses
 import { createLabWorld } from '#practice/session/world.ts';
 import { searchDrills, Session, splitCommandLine } from '#practice/session/labs/index.ts';
 import { readDrills, readLabs } from '#app/content/labs.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 let now = 0;
 let store: MemorySessionStore;
@@ -14,7 +14,7 @@ let session: Session;
 
 beforeEach(() => {
   now = Date.parse('2026-03-02T18:00:00Z');
-  store = createMemorySessionStore([], bornOnce, () => now, { drills: readDrills() });
+  store = createMemorySessionStore([], initialClusterState, () => now, { drills: readDrills() });
   session = new Session(store);
 });
 

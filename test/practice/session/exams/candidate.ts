@@ -2,7 +2,7 @@
 import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { type UserTerminal, Session } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { runLineForOutput } from '../../../terminalScreen.ts';
 
@@ -20,9 +20,9 @@ function commandsIn(script: string, terminal: UserTerminal): string[] {
 }
 
 export class Candidate {
-  readonly desk: MemorySessionStore;
+  readonly store: MemorySessionStore;
   readonly session: Session;
-  private typist: TerminalDriver | undefined;
+  private driver: TerminalDriver | undefined;
   /** The task to open next, because the candidate connected to its host. */
   private next: number | undefined;
   now = Date.parse('2026-03-02T18:00:00Z');
@@ -32,11 +32,11 @@ export class Candidate {
     plan: ExamPlan,
     { incidents, ...options }: { practice?: boolean; incidents?: IncidentCatalog } = {},
   ) {
-    this.desk = createMemorySessionStore(labs, bornOnce, () => this.now, {
+    this.store = createMemorySessionStore(labs, initialClusterState, () => this.now, {
       exams: [plan],
       ...(incidents && { incidents }),
     });
-    this.session = new Session(this.desk);
+    this.session = new Session(this.store);
     this.session.exam.start(plan.id, { seed: 1, ...options });
   }
 
@@ -44,8 +44,8 @@ export class Candidate {
   open(n: number): string {
     this.leave();
     const [host = 'base'] = this.session.exam.open(n).hosts;
-    const cluster = this.desk.withCluster((found) => found);
-    this.typist = new TerminalDriver(cluster, this.session.terminal(), undefined, (task) => {
+    const cluster = this.store.withCluster((found) => found);
+    this.driver = new TerminalDriver(cluster, this.session.terminal(), undefined, (task) => {
       this.next = task;
       return true;
     });
@@ -53,12 +53,12 @@ export class Candidate {
   }
 
   leave(): void {
-    if (this.typist) this.session.saveTerminal(JSON.parse(JSON.stringify(this.typist.terminal.state)));
-    this.typist = undefined;
+    if (this.driver) this.session.saveTerminal(JSON.parse(JSON.stringify(this.driver.terminal.state)));
+    this.driver = undefined;
   }
 
   get terminal(): TerminalDriver {
-    return this.typist as TerminalDriver;
+    return this.driver as TerminalDriver;
   }
 
   /** Connects to the task's host, types a solution there, and returns the output. */

@@ -5,7 +5,7 @@ import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { Session, splitCommandLine } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;
 const startedAt = Date.parse('2026-03-02T18:00:00Z');
@@ -67,17 +67,17 @@ const plan: ExamPlan = {
 };
 
 let now = startedAt;
-let desk: MemorySessionStore;
+let store: MemorySessionStore;
 let session: Session;
 
 beforeEach(() => {
   now = startedAt;
-  desk = createMemorySessionStore(labs, bornOnce, () => now, { exams: [plan] });
-  session = new Session(desk);
+  store = createMemorySessionStore(labs, initialClusterState, () => now, { exams: [plan] });
+  session = new Session(store);
 });
 
 function type(line: string): string {
-  const { stdout, stderr } = desk.withCluster((cluster) =>
+  const { stdout, stderr } = store.withCluster((cluster) =>
     createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}),
   );
   return stdout + stderr;
@@ -132,11 +132,11 @@ it('gives each task a separate cluster, and time passes in suspended ones', () =
   expect(type('kubectl get configmap ts-a -n ts-a')).toBe(
     'Error from server (NotFound): namespaces "ts-a" not found\n',
   );
-  const before = desk.loadSuspended('exam/01')?.sim.now as number;
+  const before = store.loadSuspended('exam/01')?.sim.now as number;
   now += 10 * minute;
   session.exam.open(1);
   expect(type('kubectl get configmap ts-a -n ts-a -o name')).toBe('configmap/ts-a\n');
-  expect(desk.withCluster((cluster) => cluster.now) - before).toBe(10 * minute);
+  expect(store.withCluster((cluster) => cluster.now) - before).toBe(10 * minute);
 });
 
 it('rejects lab commands during an exam', () => {
@@ -227,7 +227,7 @@ it("pausing freezes the exam's clusters and switches to the sandbox", () => {
   session.exam.start('mock-x', { practice: true });
   session.exam.open(1);
   type('kubectl create configmap ts-a -n ts-a');
-  const before = desk.withCluster((cluster) => cluster.now);
+  const before = store.withCluster((cluster) => cluster.now);
   now += 5 * minute;
   session.exam.pause();
   expect(type('kubectl get configmap -n ts-a')).toBe('No resources found in ts-a namespace.\n');
@@ -236,7 +236,7 @@ it("pausing freezes the exam's clusters and switches to the sandbox", () => {
   now += 300 * minute;
   session.exam.resume();
   expect(type('kubectl get configmap ts-a -n ts-a -o jsonpath={.data}')).toBe('');
-  expect(desk.withCluster((cluster) => cluster.now)).toBe(before);
+  expect(store.withCluster((cluster) => cluster.now)).toBe(before);
   session.exam.pause();
   expect(session.exam.finish().tasks[0]?.points).toBe(60);
 });
@@ -245,10 +245,10 @@ it('a suspended cluster advances by at most ten minutes, enough to settle', () =
   session.exam.start('mock-x');
   session.exam.open(1);
   session.exam.open(2);
-  const before = desk.loadSuspended('exam/01')?.sim.now as number;
+  const before = store.loadSuspended('exam/01')?.sim.now as number;
   now += 100 * minute;
   session.exam.open(1);
-  expect(desk.withCluster((cluster) => cluster.now) - before).toBe(10 * minute);
+  expect(store.withCluster((cluster) => cluster.now) - before).toBe(10 * minute);
 });
 
 it('the report includes points, findings with reasons, times, domain shares, advice and a comparison', () => {
@@ -326,13 +326,13 @@ it('finishes opening a task on the next command after being killed midway', () =
   session.exam.open(1);
   type('kubectl create configmap ts-a -n ts-a');
   session.exam.open(2);
-  const { enter } = desk;
-  desk.enter = () => {
+  const { enter } = store;
+  store.enter = () => {
     throw new Error('killed');
   };
   expect(() => session.exam.open(1)).toThrow('killed');
-  desk.enter = enter;
-  expect(new Session(desk).exam.view()).toMatchObject({ current: 1 });
+  store.enter = enter;
+  expect(new Session(store).exam.view()).toMatchObject({ current: 1 });
   expect(type('kubectl get configmap ts-a -n ts-a -o name')).toBe('configmap/ts-a\n');
 });
 
@@ -340,7 +340,7 @@ it('stores the notepad with the exam, and later with its record', () => {
   session.exam.start('mock-x');
   session.exam.saveNotepad('2: look again\n');
   session.exam.open(1);
-  expect(new Session(desk).exam.notepad()).toBe('2: look again\n');
+  expect(new Session(store).exam.notepad()).toBe('2: look again\n');
   expect(session.exam.finish()).toMatchObject({
     notepad: '2: look again\n',
     notes: [
@@ -353,9 +353,9 @@ it('stores the notepad with the exam, and later with its record', () => {
 });
 
 it('prepares a task when it is first opened, and does not count that time', () => {
-  const { createCluster } = desk;
+  const { createCluster } = store;
   let created = 0;
-  desk.createCluster = (profile) => {
+  store.createCluster = (profile) => {
     created += 1;
     now += 4_000;
     return createCluster(profile);

@@ -174,7 +174,7 @@ it("makes the lab's node the task's host, with kubectl, and uses its name in the
 
 it('continues an exam that was started before task hosts were nodes', async () => {
   const candidate = new Candidate(labs, plan);
-  candidate.desk.changeExam((exam) => {
+  candidate.store.changeExam((exam) => {
     for (const task of exam?.tasks ?? []) delete task.hostnames;
     return exam;
   });
@@ -363,7 +363,7 @@ it('restores its terminal after a pause spent in the sandbox', async () => {
 
 it('resumes an exam that was started without task hosts', async () => {
   const candidate = new Candidate(labs, plan);
-  candidate.desk.changeExam((exam) => {
+  candidate.store.changeExam((exam) => {
     for (const task of exam?.tasks ?? []) {
       delete task.host;
       delete task.hostnames;
@@ -387,7 +387,7 @@ it('resumes an exam that was started without task hosts', async () => {
     screen('candidate@base:~$ k get configmap map', 'Error from server (NotFound): configmaps "map" not found'),
   );
   // The saved terminal state also had an older format.
-  candidate.desk.changeExam((exam) => {
+  candidate.store.changeExam((exam) => {
     for (const task of exam?.tasks ?? [])
       if (task.n === 1)
         task.terminal = { shells: [{ host: 'base', user: 'candidate', cwd: '/opt' }], history: ['k get pods'] };

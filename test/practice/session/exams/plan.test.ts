@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { LabAttempt, ExamDomain, ExamRecord, Lab, TaskRecord } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { type ExamOptions, Session } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;
 const labOf = (id: string, domain: ExamDomain, competency: string, minutes: number): Lab =>
@@ -41,13 +41,13 @@ const labs = [
 ];
 
 let now: number;
-let desk: MemorySessionStore;
+let store: MemorySessionStore;
 let session: Session;
 
 beforeEach(() => {
   now = Date.parse('2026-03-02T18:00:00Z');
-  desk = createMemorySessionStore(labs, bornOnce, () => now);
-  session = new Session(desk);
+  store = createMemorySessionStore(labs, initialClusterState, () => now);
+  session = new Session(store);
 });
 
 /** Returns the task count per domain, the duration in minutes, and the notes. */
@@ -129,7 +129,7 @@ const exam = (at: number, tasks: TaskRecord[]): ExamRecord => ({
 });
 
 it("orders failed labs by points lost, using each lab's latest standalone or exam result", () => {
-  desk.changeProgress((draft) => {
+  store.changeProgress((draft) => {
     draft.attempts.push(
       attempt('st-3', 1, 0),
       attempt('ts-1', 2, 100),

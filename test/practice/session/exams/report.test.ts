@@ -18,13 +18,13 @@ import {
 import { buildExamReport } from '#practice/session/exams/report.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { StudyModel } from '#practice/study/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
 
 const minute = 60_000;
 const began = Date.parse('2026-03-02T18:00:00Z');
-const look: OutputStyle = { theme: createTheme(0), width: 100 };
+const style: OutputStyle = { theme: createTheme(0), width: 100 };
 
 const result = (kind: string, title: string, weight: number, ...findings: Finding[]): CheckResult => ({
   ...{
@@ -115,7 +115,7 @@ const pages = [
 ] as const;
 function reportAfter(record: ExamRecord, before: Partial<UserProgress> = {}) {
   const progress = { ...createEmptyProgress(), ...before, exams: [...(before.exams ?? []), record] };
-  const store = createMemorySessionStore(labs, bornOnce, () => record.at, { drills, pages });
+  const store = createMemorySessionStore(labs, initialClusterState, () => record.at, { drills, pages });
   store.changeProgress((draft) => void Object.assign(draft, progress));
   return buildExamReport(record, progress, {
     labs,
@@ -179,7 +179,7 @@ const before = {
 };
 
 it('renders the full report for an exam that ran out of time', () => {
-  expect(stripStyles(formatExamReport(reportAfter(bad, before), look))).toMatchSnapshot('text');
+  expect(stripStyles(formatExamReport(reportAfter(bad, before), style))).toMatchSnapshot('text');
   expect(reportMarkdown(reportAfter(bad, before))).toMatchSnapshot('Markdown');
 });
 

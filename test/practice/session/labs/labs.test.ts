@@ -4,7 +4,7 @@ import type { Lab } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { Session, SessionError, splitCommandLine } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 const lab: Lab = {
   id: 'demo',
@@ -69,18 +69,18 @@ const lab: Lab = {
 };
 
 let now = 0;
-let desk: MemorySessionStore;
+let store: MemorySessionStore;
 let session: Session;
 
 beforeEach(() => {
   now = 1_000_000;
-  desk = createMemorySessionStore([lab], bornOnce, () => now);
-  session = new Session(desk);
+  store = createMemorySessionStore([lab], initialClusterState, () => now);
+  session = new Session(store);
   session.start('demo');
 });
 
 function type(line: string): void {
-  const { status, stderr } = desk.withCluster((cluster) =>
+  const { status, stderr } = store.withCluster((cluster) =>
     createLabWorld(cluster).kubectl(splitCommandLine(line).slice(1), {}),
   );
   expect({ line, status, stderr }).toMatchObject({ status: 0, stderr: '' });
@@ -95,7 +95,7 @@ const lines = (): string[] =>
     );
 
 /** Returns the mistakes recorded for the last attempt. */
-const faults = (): readonly string[] | undefined => desk.readProgress().attempts.at(-1)?.faults;
+const faults = (): readonly string[] | undefined => store.readProgress().attempts.at(-1)?.faults;
 
 describe('findings', () => {
   it('protective checks earn no points when no work was done', () => {
@@ -127,8 +127,8 @@ describe('findings', () => {
     type('kubectl run extra --image=nginx:1.29');
     type('kubectl delete configmap prices -n shop');
     type('kubectl create configmap prices -n shop --from-literal=apple=3');
-    desk.files['list.txt'] = 'pear\n';
-    const before = desk.withCluster((cluster) => cluster.now);
+    store.files['list.txt'] = 'pear\n';
+    const before = store.withCluster((cluster) => cluster.now);
     expect(lines()).toEqual([
       '0 2 replicas | 3',
       '20',
@@ -137,11 +137,11 @@ describe('findings', () => {
       '0 list.txt is unchanged | it was modified',
     ]);
     expect(faults()).toEqual(['check/object', 'anew', 'check/absent', 'changed']);
-    expect(desk.withCluster((cluster) => cluster.now)).toBe(before);
+    expect(store.withCluster((cluster) => cluster.now)).toBe(before);
   });
 
   it('reports an unreachable control plane', () => {
-    desk.withCluster((cluster) => {
+    store.withCluster((cluster) => {
       for (const host of cluster.state.hosts) delete host.files['/etc/kubernetes/manifests/kube-apiserver.yaml'];
       cluster.relist();
       cluster.advance(cluster.now + 60_000);

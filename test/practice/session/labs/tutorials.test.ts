@@ -5,7 +5,7 @@ import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { createLabWorld } from '#practice/session/world.ts';
 import { readTutorials } from '#app/content/labs.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 /** Milliseconds for the user to read the output and for the cluster to act on a command. */
 const readingTimeMs = 10_000;
@@ -39,7 +39,7 @@ function loadSecond(step: string, more = '', files = {}): Tutorial {
 const createStore = (second = loadSecond('output: [NAME, Running]')) =>
   createMemorySessionStore(
     [],
-    () => bornOnce('standard'),
+    () => initialClusterState('standard'),
     () => 5000,
     { tutorials: [...readTutorials().slice(0, 1), second] },
   );
@@ -109,12 +109,12 @@ it('resumes where the user left off, detects steps already done, and is offered 
       cluster.advance(cluster.now + readingTimeMs);
     });
   const first = new TutorialRunner(store);
-  const look = (): boolean => store.withCluster((cluster) => first.recheck(cluster));
+  const recheck = (): boolean => store.withCluster((cluster) => first.recheck(cluster));
   expect([first.lastState, first.isOffered, first.isPossible]).toEqual(['new', true, true]);
   first.enter();
-  expect([look(), first.current().steps.page]).toEqual([false, 1]);
+  expect([recheck(), first.current().steps.page]).toEqual([false, 1]);
   type('create deployment hello --image=nginx --replicas=2');
-  expect([look(), look(), first.current().steps.done]).toEqual([true, false, 'here']);
+  expect([recheck(), recheck(), first.current().steps.done]).toEqual([true, false, 'here']);
   first.move(1);
   const later = new TutorialRunner(store);
   later.enter();

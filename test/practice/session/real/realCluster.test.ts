@@ -13,7 +13,7 @@ import {
   Session,
   splitCommandLine,
 } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1
 kind: Namespace
@@ -92,7 +92,7 @@ const lab: Lab = {
 const admin = { kind: 'component', user: 'ada', groups: ['system:masters'] } as const;
 
 let there: Cluster;
-let desk: MemorySessionStore;
+let store: MemorySessionStore;
 let labs: RealLabs;
 let session: Session;
 let messages: string[];
@@ -109,9 +109,9 @@ function type(line: string): string {
 }
 
 function open(...shapes: Lab[]): void {
-  desk = createMemorySessionStore(shapes, bornOnce, () => there.now);
-  labs = new RealLabs(createRealClusterStore(desk));
-  session = new Session(createRealClusterStore(desk));
+  store = createMemorySessionStore(shapes, initialClusterState, () => there.now);
+  labs = new RealLabs(createRealClusterStore(store));
+  session = new Session(createRealClusterStore(store));
 }
 
 const lines = ({ results }: LabScore): string[] =>
@@ -120,7 +120,7 @@ const lines = ({ results }: LabScore): string[] =>
   );
 
 beforeEach(() => {
-  there = new Cluster(bornOnce('standard'), false);
+  there = new Cluster(initialClusterState('standard'), false);
   [messages, written, refuse] = [[], [], () => undefined];
   server = {
     kubeconfig: '/home/ada/config',
@@ -165,7 +165,7 @@ describe('a lab from confirmation to cleanup', () => {
   it("is prepared, graded and removed, keeping the user's objects outside the lab", () => {
     labs.prepare(labs.plan('tills', server), server, report);
     expect(session.opened().lab.id).toBe('tills');
-    expect(desk.files).toEqual({ 'list.txt': 'apple\n' });
+    expect(store.files).toEqual({ 'list.txt': 'apple\n' });
     expect(type('kubectl get namespace shop --show-labels')).toMatch(
       /cka-lab\/attempt=tills\.\w+,kubernetes.io\/metadata.name=shop,pod-security.kubernetes.io\/enforce=baseline/,
     );
@@ -183,7 +183,7 @@ describe('a lab from confirmation to cleanup', () => {
       passed: true,
       left: [{ title: 'Somebody is served', weight: 20 }],
     });
-    expect(desk.readProgress()).toMatchObject({
+    expect(store.readProgress()).toMatchObject({
       labs: { tills: { best: 80, attempts: 1 } },
       attempts: [{ lab: 'tills', points: 80, real: true }],
     });
@@ -200,7 +200,7 @@ describe('a lab from confirmation to cleanup', () => {
 
   it('is independent of a lab open on the simulated cluster', () => {
     labs.prepare(labs.plan('tills', server), server, report);
-    const here = new Session(desk);
+    const here = new Session(store);
     expect(here.current()).toBeUndefined();
     here.start('tills');
     here.stop();

@@ -1,11 +1,12 @@
 // Tests terminal sessions on the base host and on nodes, comparing the full output.
 import { describe, expect, it } from 'vitest';
-import { bornOnce } from '../../labs/learner.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
-const typist = (edits?: (text: string) => string) => new TerminalDriver(bornOnce('standard'), undefined, edits);
+const driver = (edits?: (text: string) => string) =>
+  new TerminalDriver(initialClusterState('standard'), undefined, edits);
 
-const session = (lines: readonly string[], user = typist()): Promise<string> => user.session(lines);
+const session = (lines: readonly string[], user = driver()): Promise<string> => user.session(lines);
 
 describe('the base host', () => {
   it('has kubectl, the k alias, pipes and files', async () => {
@@ -55,7 +56,7 @@ describe('the base host', () => {
   });
 
   it('applies a here-document and edits files', async () => {
-    const user = typist((text) => text.replace('nginx', 'httpd'));
+    const user = driver((text) => text.replace('nginx', 'httpd'));
     const screen = await session(
       [
         'k apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\nEOF',
@@ -72,13 +73,13 @@ describe('the base host', () => {
   });
 
   it('ends a watch with Ctrl-C and keeps what was printed', async () => {
-    const screen = await typist().type('kubectl get ns -w | grep default', { interruptAfter: 1 });
+    const screen = await driver().type('kubectl get ns -w | grep default', { interruptAfter: 1 });
     expect(screen).toMatch(/^candidate@base:~\$ kubectl get ns -w \| grep default\ndefault +Active +\S+\n$/);
   });
 });
 
 it('kubectl cp copies directories to and from containers, as tar does', async () => {
-  const user = typist();
+  const user = driver();
   await session(
     [
       'k run web --image=nginx:alpine',
@@ -137,14 +138,14 @@ it.each([
   ["PS1='\\[\\e[32m\\]\\u\\[\\e[0m\\] \\W> '; cd /opt", 'candidate opt> '],
   ["x=1; PS1='${x} \\h:\\w\\$ '; mkdir a; cd a", '1 base:~/a$ '],
 ])('uses the configured prompt: %s', async (line, expected) => {
-  const user = typist();
+  const user = driver();
   await user.type(line);
   expect(user.terminal.prompt).toBe(expected);
 });
 
 describe('other hosts and users', () => {
   it('su prompts non-root users for a password and always fails', async () => {
-    const user = typist();
+    const user = driver();
     expect(await user.type('su -', { typed: ['secret'] })).toBe(
       'candidate@base:~$ su -\nPassword: su: Authentication failure\n',
     );
@@ -276,13 +277,13 @@ describe('other hosts and users', () => {
   });
 
   it('chown accepts numeric IDs', async () => {
-    const user = typist();
+    const user = driver();
     await session(['sudo touch mine', 'sudo chown $(id -u):$(id -g) mine'], user);
     expect(await user.type("stat -c '%U %G' mine")).toMatch(/\ncandidate candidate\n$/);
   });
 
   it('all static Pods return together when their manifests are moved back', async () => {
-    const user = typist();
+    const user = driver();
     await session(
       [
         'ssh controlplane',
@@ -299,7 +300,7 @@ describe('other hosts and users', () => {
   });
 
   it('a static Pod stops when its manifest is moved away, and returns with it', async () => {
-    const user = typist();
+    const user = driver();
     await session(
       [
         'ssh controlplane',
@@ -344,7 +345,7 @@ it('creates a key and a CSR, has it signed, and inspects the certificate', async
 });
 
 it('completes command, resource, object and file names', () => {
-  const { terminal } = typist();
+  const { terminal } = driver();
   expect(terminal.complete('kub')).toEqual({ from: 0, words: ['kubeadm ', 'kubectl ', 'kubelet '] });
   expect(terminal.complete('k get deploym')).toEqual({ from: 6, words: ['deployments.apps '] });
   expect(terminal.complete('kubectl describe node node0').words).toEqual(['node01 ', 'node02 ']);
@@ -353,7 +354,7 @@ it('completes command, resource, object and file names', () => {
 });
 
 it('restores its state when reopened', async () => {
-  const user = typist();
+  const user = driver();
   await session(['ssh node01', 'cd /etc', 'false'], user);
   const again = new TerminalDriver(user.cluster.state, JSON.parse(JSON.stringify(user.terminal.state)));
   expect(again.terminal.prompt).toBe('candidate@node01:/etc$ ');
@@ -363,7 +364,7 @@ it('restores its state when reopened', async () => {
 });
 
 it('preserves binary data in archives, pipes and containers', async () => {
-  const user = typist();
+  const user = driver();
   await session(
     [
       'k run web --image=nginx',

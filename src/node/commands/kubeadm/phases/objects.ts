@@ -137,24 +137,25 @@ export const certificateRules = (): KubeObject[] =>
  * The RBAC objects that let a host with a bootstrap token join as a node, each with the message that kubeadm prints for
  * it.
  */
-export const bootstrapRules = (): { says: string; objects: KubeObject[] }[] => {
+export const bootstrapRules = (): { description: string; objects: KubeObject[] }[] => {
   const requests = 'system:certificates.k8s.io:certificatesigningrequests';
   return [
     {
-      says: 'allow Node Bootstrap tokens to get nodes',
+      description: 'allow Node Bootstrap tokens to get nodes',
       objects: [
         role('kubeadm:get-nodes', undefined, [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }]),
         binding('kubeadm:get-nodes', undefined, ['ClusterRole', 'kubeadm:get-nodes'], [bootstrapGroup]),
       ],
     },
     {
-      says: 'allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials',
+      description:
+        'allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials',
       objects: [
         binding('kubeadm:kubelet-bootstrap', undefined, ['ClusterRole', 'system:node-bootstrapper'], [bootstrapGroup]),
       ],
     },
     {
-      says: 'allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
+      description: 'allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
       objects: [
         binding(
           'kubeadm:node-autoapprove-bootstrap',
@@ -165,7 +166,7 @@ export const bootstrapRules = (): { says: string; objects: KubeObject[] }[] => {
       ],
     },
     {
-      says: 'allow certificate rotation for all node client certificates in the cluster',
+      description: 'allow certificate rotation for all node client certificates in the cluster',
       objects: [
         binding(
           'kubeadm:node-autoapprove-certificate-rotation',
@@ -176,7 +177,7 @@ export const bootstrapRules = (): { says: string; objects: KubeObject[] }[] => {
       ],
     },
     {
-      says: 'allow the API server kubelet client certificate to access the kubelet API',
+      description: 'allow the API server kubelet client certificate to access the kubelet API',
       objects: [
         binding(
           'kubeadm:apiserver-kubelet-client',

@@ -111,7 +111,7 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
   });
   const later: ProgramLogLine[] = !reload
     ? []
-    : reload.says.map((text, i) => ({
+    : reload.logLines.map((text, i) => ({
         at: reload.at + i,
         text,
         stream: 'stdout',

@@ -15,7 +15,7 @@ export interface Corefile {
 /** A detected Corefile change and the resulting log lines. */
 export interface CorefileReload {
   at: Instant;
-  says: readonly string[];
+  logLines: readonly string[];
   /** Undefined if the reload fails and the old configuration stays in effect. */
   configuration?: CoreDnsConfig;
 }
@@ -42,7 +42,7 @@ export function detectCorefileReload(
   if (text === undefined) return undefined;
   const environment = createCorefileEnvironment(start, renewed.file);
   const fault = findCorefileSyntaxError(text, path, environment);
-  if (fault !== undefined) return { at, says: [`[WARNING] plugin/reload: Corefile parse failed: ${fault}`] };
+  if (fault !== undefined) return { at, logLines: [`[WARNING] plugin/reload: Corefile parse failed: ${fault}`] };
   try {
     const configuration = loadCoreDnsConfig(text, path, environment);
     return configuration.digest === running.digest
@@ -50,7 +50,7 @@ export function detectCorefileReload(
       : {
           at,
           configuration,
-          says: [
+          logLines: [
             '[INFO] Reloading',
             ...configuration.warnings,
             ...(configuration.reload ? [formatConfigHashLine(configuration)] : []),
@@ -61,7 +61,7 @@ export function detectCorefileReload(
     const reason = errorMessage(error);
     return {
       at,
-      says: [
+      logLines: [
         '[INFO] Reloading',
         `[ERROR] Restart failed: ${reason}`,
         `[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors: ${reason}`,
