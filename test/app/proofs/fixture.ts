@@ -3,7 +3,7 @@ import { type GeneratedProof, generatedProofs } from '#app/proofs/generated.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { type Lab, loadLab } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../practice/labs/learner.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 
 export interface SmallLab {
   prepare?: string[];
@@ -40,7 +40,7 @@ export function createLab({ prepare = [], checks, solution, wrong = 'true', exem
 
 export function createRuns(fields: SmallLab): ProofRuns {
   const lab = createLab(fields);
-  return new ProofRuns(lab, prepareLabCluster(lab, bornOnce(lab.profile)));
+  return new ProofRuns(lab, prepareLabCluster(lab, initialClusterState(lab.profile)));
 }
 
 /** Returns one line for each result. */
