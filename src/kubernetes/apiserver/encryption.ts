@@ -117,17 +117,22 @@ export function encryptForStorage(
   return provider.prefix + provider.seal(JSON.stringify(object), nonce).toString('latin1');
 }
 
-/** Decrypts a stored value. Throws an InternalError if no configured key matches its prefix. */
+/**
+ * Decrypts a stored value. Throws an InternalError if no configured key matches its prefix, or if it is not encrypted
+ * and the identity provider is not configured.
+ */
 export function decryptFromStorage(
   config: string | undefined,
   info: ResourceDefinition,
   key: string,
   value: unknown,
 ): Json {
-  if (typeof value !== 'string') return value;
-  const provider = providersFor(config, info).find(({ prefix }) => prefix !== '' && value.startsWith(prefix));
+  const providers = providersFor(config, info);
+  if (typeof value !== 'string' && providers.includes(identity)) return value;
   const unreadable = (reason: string): Error =>
     internalError(`unable to transform key ${JSON.stringify(key)}: ${reason}`);
+  if (typeof value !== 'string') throw unreadable('no matching prefix found');
+  const provider = providers.find(({ prefix }) => prefix !== '' && value.startsWith(prefix));
   if (!provider) throw unreadable('no matching prefix found');
   try {
     return JSON.parse(provider.open(Buffer.from(value.slice(provider.prefix.length), 'latin1')));

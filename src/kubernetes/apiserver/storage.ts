@@ -8,8 +8,9 @@ import type { Etcd, KeyValue, StoredEvent } from '../etcd/index.ts';
 import { isStaleValue, decryptFromStorage, encryptForStorage } from './encryption.ts';
 import { fitToEtcdLimit } from './sizeLimits.ts';
 
-const decodedCache = new WeakMap<KeyValue, KubeObject>();
-const lazyListCache = new WeakMap<readonly KeyValue[], LazyObjectList>();
+/** An entry is valid only for the encryption configuration with which it was decoded. */
+const decodedCache = new WeakMap<KeyValue, { encryption: string | undefined; object: KubeObject }>();
+const lazyListCache = new WeakMap<readonly KeyValue[], { encryption: string | undefined; objects: LazyObjectList }>();
 
 /** A list of objects that are each decoded on demand. */
 export type LazyObjectList = readonly (() => KubeObject)[];
@@ -42,11 +43,12 @@ export class Storage {
 
   get(info: ResourceDefinition, namespace: string | undefined, name: string): KubeObject | undefined {
     const kv = this.etcd.get(storageKeyOf(info, namespace, name));
-    return kv && this.read(info, kv);
+    return kv && this.read(info, kv, this.options.encryption());
   }
 
   list(info: ResourceDefinition, namespace: string | undefined): KubeObject[] {
-    return this.etcd.entriesUnder(storagePrefixOf(info, namespace)).map((kv) => this.read(info, kv));
+    const encryption = this.options.encryption();
+    return this.etcd.entriesUnder(storagePrefixOf(info, namespace)).map((kv) => this.read(info, kv, encryption));
   }
 
   /**
@@ -54,14 +56,18 @@ export class Storage {
    */
   stored(info: ResourceDefinition, namespace: string | undefined): LazyObjectList {
     const kvs = this.etcd.entriesUnder(storagePrefixOf(info, namespace));
-    const objects = lazyListCache.get(kvs) ?? kvs.map((kv) => () => this.objectOf(info, kv));
-    lazyListCache.set(kvs, objects);
+    const encryption = this.options.encryption();
+    const known = lazyListCache.get(kvs);
+    if (known && known.encryption === encryption) return known.objects;
+    const objects = kvs.map((kv) => () => this.objectOf(info, kv, encryption));
+    lazyListCache.set(kvs, { encryption, objects });
     return objects;
   }
 
   /** Lists the objects as of a revision. Throws CompactedError if that revision has been compacted. */
   listAt(info: ResourceDefinition, namespace: string | undefined, revision: number): KubeObject[] {
-    return this.etcd.rangeAt(storagePrefixOf(info, namespace), revision).map((kv) => this.read(info, kv));
+    const encryption = this.options.encryption();
+    return this.etcd.rangeAt(storagePrefixOf(info, namespace), revision).map((kv) => this.read(info, kv, encryption));
   }
 
   /** Writes a new object. Returns undefined if one with that name already exists. */
@@ -93,8 +99,10 @@ export class Storage {
   }
 
   changeOf(info: ResourceDefinition, event: StoredEvent): StoredChange {
-    const old = event.prev && this.objectOf(info, event.prev);
-    if (event.type === 'PUT') return { revision: event.revision, object: this.objectOf(info, event.kv), old };
+    const encryption = this.options.encryption();
+    const old = event.prev && this.objectOf(info, event.prev, encryption);
+    if (event.type === 'PUT')
+      return { revision: event.revision, object: this.objectOf(info, event.kv, encryption), old };
     // A deleted object is reported with the revision of its deletion.
     const last = old && deepFreeze({ ...old, metadata: { ...old.metadata, resourceVersion: String(event.revision) } });
     return { revision: event.revision, object: undefined, old: last };
@@ -110,18 +118,17 @@ export class Storage {
     }
   }
 
-  private read(info: ResourceDefinition, kv: KeyValue): KubeObject {
-    return this.options.derive(info, this.objectOf(info, kv));
+  private read(info: ResourceDefinition, kv: KeyValue, encryption: string | undefined): KubeObject {
+    return this.options.derive(info, this.objectOf(info, kv, encryption));
   }
 
   /** Decodes a stored value into a frozen object and sets its resourceVersion. */
-  private objectOf(info: ResourceDefinition, kv: KeyValue): KubeObject {
-    let object = decodedCache.get(kv);
-    if (!object) {
-      const value: KubeObject = decryptFromStorage(this.options.encryption(), info, kv.key, kv.value);
-      object = deepFreeze({ ...value, metadata: { ...value.metadata, resourceVersion: String(kv.modRevision) } });
-      decodedCache.set(kv, object);
-    }
+  private objectOf(info: ResourceDefinition, kv: KeyValue, encryption: string | undefined): KubeObject {
+    const known = decodedCache.get(kv);
+    if (known && known.encryption === encryption) return known.object;
+    const value: KubeObject = decryptFromStorage(encryption, info, kv.key, kv.value);
+    const object = deepFreeze({ ...value, metadata: { ...value.metadata, resourceVersion: String(kv.modRevision) } });
+    decodedCache.set(kv, { encryption, object });
     return object;
   }
 
@@ -135,8 +142,9 @@ export class Storage {
       throw createApiError(500, '', 'etcdserver: mvcc: database space exceeded');
     const key = storageKeyOf(info, object.metadata.namespace, object.metadata.name);
     const { resourceVersion: _, ...metadata } = object.metadata;
+    const encryption = this.options.encryption();
     const value = encryptForStorage(
-      this.options.encryption(),
+      encryption,
       info,
       key,
       this.etcd.revision,
@@ -144,6 +152,6 @@ export class Storage {
     );
     const put = lease === undefined ? { put: key, value } : { put: key, value, lease };
     if (!this.etcd.txn([{ key, modRevision }], [put]).succeeded) return undefined;
-    return this.objectOf(info, this.etcd.get(key) as KeyValue);
+    return this.objectOf(info, this.etcd.get(key) as KeyValue, encryption);
   }
 }

@@ -174,6 +174,24 @@ resources:
     expect(stored()).toMatchObject({ data: { a: 'Yg==' } });
   });
 
+  test('--encryption-provider-config without the identity provider cannot read unencrypted objects', () => {
+    const config = `apiVersion: apiserver.config.k8s.io/v1
+kind: EncryptionConfiguration
+resources:
+- resources: [configmaps]
+  providers:
+  - aescbc: {keys: [{name: key1, secret: ${Buffer.alloc(32, 7).toString('base64')}}]}
+`;
+    const file = '/etc/kubernetes/pki/enc.yaml';
+    const it = startWithFlags([`--encryption-provider-config=${file}`], { [file]: config });
+    const error =
+      '500 Internal error occurred: unable to transform key "/registry/configmaps/default/kube-root-ca.crt": no matching prefix found';
+    expect(it.said('GET', `${path}/kube-root-ca.crt`)).toBe(error);
+    expect(it.said('POST', path, configMap('new'))).toBe('201');
+    expect(it.said('GET', `${path}/new`)).toBe('200');
+    expect(it.said('GET', path)).toBe(error);
+  });
+
   test('--audit-policy-file and --audit-log-path logs the requests that the policy selects', () => {
     const policy = `apiVersion: audit.k8s.io/v1
 kind: Policy
