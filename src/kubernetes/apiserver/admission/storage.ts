@@ -3,6 +3,7 @@
 import { findNewest, type KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { isDefaultStorageClass } from '../../apis/storage/storageclass/defaultClass.ts';
 import type { PersistentVolumeClaim } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
@@ -20,9 +21,7 @@ export const defaultStorageClass: AdmissionPlugin = {
     )
       return;
     const found = findNewest(
-      createAdmissionReader(request)
-        .list('storageclasses.storage.k8s.io')
-        .filter(isDefault('storageclass.kubernetes.io/is-default-class')),
+      createAdmissionReader(request).list('storageclasses.storage.k8s.io').filter(isDefaultStorageClass),
     );
     if (found) object.spec.storageClassName = found.metadata.name;
   },

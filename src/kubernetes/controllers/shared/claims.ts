@@ -1,20 +1,16 @@
 // Shared helpers for PVCs, PersistentVolumes and StorageClasses.
 import { parseTime } from '#lib/json.ts';
+import { isDefaultStorageClass } from '../../apis/storage/storageclass/defaultClass.ts';
 import type { StorageClass } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 
 export * from '../../apis/core/persistentvolumeclaim/binding.ts';
 
-const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
-
 /** Returns the default StorageClass, or the newest if several are marked as default. */
 export function findDefaultStorageClass(client: Client): StorageClass | undefined {
   return client
     .list('storageclasses.storage.k8s.io')
-    .filter(({ metadata }) => defaultClassAnnotations.some((name) => metadata.annotations?.[name] === 'true'))
+    .filter(isDefaultStorageClass)
     .sort(
       (a, b) =>
         parseTime(b.metadata.creationTimestamp) - parseTime(a.metadata.creationTimestamp) ||

@@ -4,11 +4,7 @@ import type { Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import { formatTrueFalse } from '../../describe/metadata.ts';
 import type { StorageClass, TopologySelectorLabelRequirement, TopologySelectorTerm } from '../../types.ts';
-
-const isDefault = ({ metadata }: StorageClass): boolean =>
-  ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'].some(
-    (name) => metadata.annotations?.[name] === 'true',
-  );
+import { isDefaultStorageClass } from './defaultClass.ts';
 
 const requirementText = ({ key, values = [] }: TopologySelectorLabelRequirement): string =>
   `${key} in${values.length > 0 ? ` [${values.join(', ')}]` : ''}`;
@@ -34,7 +30,7 @@ export const storageClassDescriber: Describer<StorageClass> = {
       allowedTopologies,
     } = storageClass;
     out.field('Name', metadata.name);
-    out.field('IsDefaultClass', isDefault(storageClass) ? 'Yes' : 'No');
+    out.field('IsDefaultClass', isDefaultStorageClass(storageClass) ? 'Yes' : 'No');
     out.field('Annotations', formatLabels(metadata.annotations));
     out.field('Provisioner', provisioner);
     out.field('Parameters', formatLabels(parameters));
