@@ -108,6 +108,27 @@ it('is installed, bootstraps a CA, and issues and renews certificates', async ()
     ),
   ).toBe('IncorrectCertificate\n');
 
+  // Encodes a literal subject in reverse order, and rejects an invalid one.
+  const literal = (name: string, spec: object): string =>
+    apply('Certificate', name, { secretName: name, issuerRef: { name: 'ca' }, ...spec });
+  expect(
+    await screen(
+      literal('literal', { literalSubject: 'CN=shop, OU=Food\\2C Drink,C=DE' }),
+      literal('malformed', { literalSubject: 'CN=shop,Sales' }),
+      literal('mixed', { literalSubject: 'OU=Sales', commonName: 'shop' }),
+      'kubectl wait certificate/literal --for=condition=Ready',
+      saveEntry('literal', 'tls'),
+      'openssl x509 -in tls.crt -noout -subject',
+      `kubectl get certificate malformed mixed -o jsonpath='{range .items[*]}{.status.conditions[0].message}{"\\n"}{end}'`,
+    ),
+  ).toMatchInlineSnapshot(`
+    "certificate.cert-manager.io/literal condition met
+    subject=C = DE, OU = "Food, Drink", CN = shop
+    spec.literalSubject: Invalid value: "CN=shop,Sales": not a valid distinguished name
+    spec.literalSubject: Invalid value: "OU=Sales": cannot be combined with subject or commonName
+    "
+  `);
+
   // Creates a Certificate for an annotated Ingress, and reports that ACME is not simulated.
   expect(
     await screen(

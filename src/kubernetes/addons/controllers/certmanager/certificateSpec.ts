@@ -1,8 +1,14 @@
 // Interprets the spec of a Certificate: its validity, its signing request, its renewal time and its unsimulated fields.
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
-import { type Certificate, createCertificateRequest, type KeyPair } from '#lib/pki/x509.ts';
+import {
+  type Certificate,
+  createCertificateRequest,
+  type DistinguishedNameAttributes,
+  type KeyPair,
+} from '#lib/pki/x509.ts';
 import { defaultDurationMs, encodeBase64, parseDuration } from './common.ts';
+import { parseLiteralSubject } from './literalSubject.ts';
 
 /** The attributes of a subject with their object identifiers, in the order in which Go encodes them. */
 const attributeTypes = {
@@ -19,6 +25,13 @@ const attributeTypes = {
 
 const hourMs = 3_600_000;
 
+function validateLiteralSubject({ literalSubject, subject = {}, commonName }: Json): string | undefined {
+  if (!literalSubject) return undefined;
+  const invalid = `spec.literalSubject: Invalid value: ${JSON.stringify(literalSubject)}`;
+  if (commonName || Object.keys(subject).length > 0) return `${invalid}: cannot be combined with subject or commonName`;
+  return parseLiteralSubject(literalSubject) ? undefined : `${invalid}: not a valid distinguished name`;
+}
+
 /** Returns the error with which cert-manager's webhook would have rejected the Certificate. */
 export function validateCertificateSpec(spec: Json): string | undefined {
   const names = ['commonName', 'literalSubject', 'dnsNames', 'ipAddresses', 'uris', 'emailAddresses', 'otherNames'];
@@ -31,17 +44,25 @@ export function validateCertificateSpec(spec: Json): string | undefined {
     return `spec.duration: Invalid value: "${spec.duration}": certificate duration must be greater than 1h0m0s`;
   if (!(parseDuration(spec.renewBefore, 0) < duration))
     return `spec.renewBefore: Invalid value: "${spec.renewBefore}": certificate duration must be greater than renewBefore`;
-  return undefined;
+  return validateLiteralSubject(spec);
 }
+
+function listSubjectAttributes({ literalSubject, subject, commonName }: Json): DistinguishedNameAttributes {
+  if (literalSubject) return parseLiteralSubject(literalSubject) ?? [];
+  const fields = { ...subject, commonName };
+  return Object.entries(attributeTypes).flatMap(([field, type]) =>
+    [fields[field] || []].flat().map((value: string) => [type, value] as const),
+  );
+}
+
+export const commonNameOf = (spec: Json): string =>
+  listSubjectAttributes(spec).findLast(([type]) => type === attributeTypes.commonName)?.[1] ?? '';
 
 /** Returns the spec of the CertificateRequest. The same Certificate and key always give the same result. */
 export function buildRequestSpec(spec: Json, keys: KeyPair): Json {
-  const { commonName, dnsNames, ipAddresses: ips, duration, isCA, issuerRef, usages } = spec;
-  const subject = { ...spec.subject, commonName };
-  const parts = Object.entries(attributeTypes).flatMap(([field, type]) =>
-    [subject[field] || []].flat().map((value: string) => [type, value] as const),
-  );
-  const request = encodeBase64(createCertificateRequest({ CN: commonName ?? '', parts }, keys, { dnsNames, ips }));
+  const { dnsNames, ipAddresses: ips, duration, isCA, issuerRef, usages } = spec;
+  const subject = { CN: commonNameOf(spec), parts: listSubjectAttributes(spec) };
+  const request = encodeBase64(createCertificateRequest(subject, keys, { dnsNames, ips }));
   const fields = Object.entries({ duration, isCA, issuerRef, request, usages });
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
@@ -60,7 +81,7 @@ export function renewalTimeOf({ renewBefore, renewBeforePercentage }: Json, cert
 export function listUnsimulatedFields(spec: Json): string[] {
   const defaults = { algorithm: 'RSA', encoding: 'PKCS1', size: 2048 };
   const ignored =
-    'additionalOutputFormats emailAddresses keystores literalSubject nameConstraints otherNames renewal signatureAlgorithm uris';
+    'additionalOutputFormats emailAddresses keystores nameConstraints otherNames renewal signatureAlgorithm uris';
   return [
     ...ignored.split(' ').filter((name) => spec[name] !== undefined),
     ...Object.entries(defaults).flatMap(([name, value]) =>

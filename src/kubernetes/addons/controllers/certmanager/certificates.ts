@@ -7,7 +7,7 @@ import { type Certificate, type KeyPair, parseCertificate } from '#lib/pki/x509.
 import { type RequeueAt, seededInt, seededSuffix } from '#lib/sim/index.ts';
 import { controllerOf, controllerReference, formatTime, type KubeObject } from '../../../apimachinery/object.ts';
 import type { Secret } from '../../../apis/types.ts';
-import { buildRequestSpec, renewalTimeOf, validateCertificateSpec } from './certificateSpec.ts';
+import { buildRequestSpec, commonNameOf, renewalTimeOf, validateCertificateSpec } from './certificateSpec.ts';
 import {
   type CertManagerContext,
   decodeBase64,
@@ -128,7 +128,7 @@ function writeSecret(
     ...secretTemplate?.annotations,
     'cert-manager.io/alt-names': (spec.dnsNames ?? []).join(','),
     [nameAnnotation]: metadata.name,
-    'cert-manager.io/common-name': spec.commonName ?? '',
+    'cert-manager.io/common-name': commonNameOf(spec),
     'cert-manager.io/ip-sans': (spec.ipAddresses ?? []).join(','),
     'cert-manager.io/issuer-group': issuerRef.group ?? '',
     'cert-manager.io/issuer-kind': issuerRef.kind ?? '',
