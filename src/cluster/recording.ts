@@ -11,7 +11,6 @@ import type { Instant } from '#lib/sim/index.ts';
 
 /** The recording as stored in the cluster state. */
 export interface HistoryRecording extends RecordedHistory {
-  watched: readonly ObjectSelection[];
   later: ObjectVersion[];
 }
 

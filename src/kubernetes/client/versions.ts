@@ -23,6 +23,7 @@ export interface ObjectVersion {
 /** The recorded history of the selected objects. */
 export interface RecordedHistory {
   since: Instant;
+  watched: readonly ObjectSelection[];
   /** `begin` holds the objects that existed at `since`, and `later` the subsequent writes in order. */
   begin: readonly ObjectVersion[];
   later: readonly ObjectVersion[];

@@ -1,6 +1,7 @@
 // After a lab's setup, captures the state that its checks compare with later.
 import { packBaseline } from './checks/baseline.ts';
 import { getCheckKind } from './checks/index.ts';
+import { listPastTargets } from './checks/target.ts';
 import { createCheckFileReader } from './grade.ts';
 import type { Lab } from './lab.ts';
 import type { LabSnapshot } from './snapshot.ts';
@@ -22,7 +23,10 @@ export function captureLabSnapshot(
     const baseline = getCheckKind(spec.kind).baseline?.(spec, world);
     if (baseline) snapshot.baselines = { ...snapshot.baselines, [spec.id]: packBaseline(baseline) };
   }
-  const watched = lab.checks.flatMap((spec) => getCheckKind(spec.kind).records?.(spec) ?? []);
+  const watched = lab.checks.flatMap((spec) => [
+    ...(getCheckKind(spec.kind).records?.(spec) ?? []),
+    ...listPastTargets(spec),
+  ]);
   if (watched.length > 0) world.record(watched);
   return snapshot;
 }

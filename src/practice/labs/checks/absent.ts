@@ -41,10 +41,10 @@ export const absent: CheckKind<AbsentSpec> = {
   expressions: ({ where }) => (where === undefined ? [] : [where]),
   variables: () => ['object'],
   anywhere: () => true,
-  run(spec, { world: { client } }) {
+  run(spec, { world }) {
     const { name, where } = spec;
-    const others = toCel(resolveWithVariables(client, spec.with)) as Record<string, unknown>;
-    const matches = listTargetObjects(client, spec).filter(
+    const others = toCel(resolveWithVariables(world, spec.with)) as Record<string, unknown>;
+    const matches = listTargetObjects(world.client, spec).filter(
       (object) =>
         (name === undefined || object.metadata.name === name) &&
         (where === undefined || isCelTrue(where, { ...others, object: toCel(object) })),

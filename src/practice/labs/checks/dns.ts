@@ -47,10 +47,7 @@ function checkLookup(
     return found.length === 0 ? [] : [{ expected: `${name} does not resolve ${fromClient}`, found: found.join(', ') }];
   if (found.length === 0) return [{ expected: `${name} resolves ${fromClient}`, found: failureText }];
   if (addresses === undefined) return [];
-  const wanted = evaluateCel(
-    addresses,
-    toCel(resolveWithVariables(world.client, spec.with)) as Record<string, unknown>,
-  );
+  const wanted = evaluateCel(addresses, toCel(resolveWithVariables(world, spec.with)) as Record<string, unknown>);
   const list = Array.isArray(wanted) ? wanted.map(String).sort() : [];
   return list.join() === found.join()
     ? []

@@ -7,6 +7,7 @@ import { type HostState, listDirectory, readFile as readOn } from '#linux/host/i
 import { findLabHost, listLabHosts, resolveLabHostname, type LabCluster } from '../labCluster.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
+import { buildUserKustomization } from './kustomization.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
 
 interface FileSpec extends CheckSpec {
@@ -22,6 +23,14 @@ export const normalizeLines = (text: string): string[] =>
     .split('\n')
     .map((line) => line.trim().replace(/\s+/g, ' '))
     .filter((line) => line !== '');
+
+function parseYamlIfValid(text: string): Json {
+  try {
+    return parseYaml(text);
+  } catch {
+    return undefined;
+  }
+}
 
 /** The parsers for file contents. Each returns undefined if the contents are not in its format. */
 const parsers = {
@@ -40,13 +49,9 @@ const parsers = {
       .map((name) => name.replace(/^[a-z0-9.]+\//, '')),
   /** One word, such as a number or a quantity. */
   word: (text: string): Json => (/^\S+$/.test(text.trim()) ? text.trim() : undefined),
-  yaml(text: string): Json {
-    try {
-      return parseYaml(text);
-    } catch {
-      return undefined;
-    }
-  },
+  yaml: parseYamlIfValid,
+  /** Like `yaml`. Conditions also see the objects that the kustomization produces, as `built`. */
+  kustomization: parseYamlIfValid,
 } as const;
 
 /** Whether the path is relative to the working directory. */
@@ -118,7 +123,11 @@ export const file: CheckKind<FileSpec> = {
   },
   required: ['path', 'as', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
-  variables: () => ['value'],
+  validate: (spec) =>
+    spec.as === 'kustomization' && !isInWorkingDirectory(spec)
+      ? ['a kustomization needs a relative path and no host']
+      : [],
+  variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
   run({ path, host, as, conditions, with: others }, { world, readFile }) {
     const text = readFile(path, host);
@@ -131,9 +140,12 @@ export const file: CheckKind<FileSpec> = {
           ? { expected: `a single value in ${expected}`, found: `${text.trim().split(/\s+/).length} words` }
           : { expected: `valid YAML in ${expected}`, found: 'the file cannot be parsed' },
       ];
+    const build = as === 'kustomization' ? buildUserKustomization(path, { world, readFile }) : { objects: [] };
+    if ('error' in build) return [{ expected: `a kustomization that builds in ${expected}`, found: build.error }];
+    const variables = { ...(as === 'kustomization' ? { built: build.objects } : {}), value };
     return evaluateConditions(
       conditions,
-      toCel({ ...resolveWithVariables(world.client, others), value }) as Record<string, unknown>,
+      toCel({ ...resolveWithVariables(world, others), ...variables }) as Record<string, unknown>,
     );
   },
 };

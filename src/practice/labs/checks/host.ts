@@ -52,7 +52,7 @@ function variablesOn(
   world: LabCluster,
   results = runCheckCommands(run, world, machine.name),
 ): Record<string, unknown> {
-  const objects = others ? toCelVariables(resolveWithVariables(world.client, others)) : {};
+  const objects = others ? toCelVariables(resolveWithVariables(world, others)) : {};
   return { ...objects, ...(toCel(results) as Record<string, unknown>), host: buildHostVariable(machine, world.now) };
 }
 

@@ -108,6 +108,8 @@ interface ProcessInfo {
   container?: string;
   pod?: string;
   namespace?: string;
+  /** Only for a process in a container. */
+  mounts?: readonly { containerPath: string; hostPath: string }[];
 }
 
 /**
@@ -119,15 +121,39 @@ function processes(host: HostState, now: Instant): Record<string, ProcessInfo> {
   for (const { argv, run, pod, container } of listHostPrograms(host)) {
     if (!run || !pod || !container) running.push({ argv });
     else if (isAlive(run, now))
-      running.push({ argv, image: run.image, container, pod: pod.name, namespace: pod.namespace });
+      running.push({
+        argv,
+        image: run.image,
+        container,
+        pod: pod.name,
+        namespace: pod.namespace,
+        mounts: run.config?.mounts ?? [],
+      });
   }
   return Object.fromEntries(running.toReversed().map((each) => [each.argv[0]?.split('/').at(-1) ?? '', each]));
 }
 
-const process = (running: ProcessInfo): Json => ({
-  ...running,
-  flags: Object.fromEntries(parseArgvFlags(running.argv.slice(1))),
-});
+const joinSegments = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`;
+
+/** The host path behind a path that a process sees, or undefined if it exists only in the container. */
+function resolveHostPath(path: string, mounts: ProcessInfo['mounts']): string | undefined {
+  if (!mounts) return joinSegments(path);
+  const inside = `${joinSegments(path)}/`;
+  const [innermost] = mounts
+    .map(({ containerPath, hostPath }) => ({ prefix: joinSegments(containerPath).replace(/\/?$/, '/'), hostPath }))
+    .filter(({ prefix }) => inside.startsWith(prefix))
+    .sort((a, b) => b.prefix.length - a.prefix.length);
+  return innermost && joinSegments(`${innermost.hostPath}/${inside.slice(innermost.prefix.length)}`);
+}
+
+function process({ mounts, ...running }: ProcessInfo): Json {
+  const flags = [...parseArgvFlags(running.argv.slice(1))];
+  const hostPaths = flags.flatMap(([name, value]) => {
+    const path = value.startsWith('/') ? resolveHostPath(value, mounts) : undefined;
+    return path === undefined ? [] : [[name, path]];
+  });
+  return { ...running, flags: Object.fromEntries(flags), hostPaths: Object.fromEntries(hostPaths) };
+}
 
 export function buildHostVariable(host: HostState, now: Instant): Record<string, unknown> {
   return createLazyObject({

@@ -4,12 +4,13 @@ import type { LabCluster } from '../labCluster.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import {
-  lookUpTarget,
   missingObjectFinding,
   targetVariableName,
   type CheckTarget,
   targetFields,
+  resolveTarget,
   resolveWithVariables,
+  whenField,
   withField,
 } from './target.ts';
 
@@ -21,16 +22,16 @@ export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
 export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
 
 /** Evaluates the conditions against the current state of the target. */
-export function evaluateObjectCheck(spec: ObjectCheckSpec, { client }: LabCluster): Finding[] {
-  const found = lookUpTarget(client, spec);
-  if (found === null) return [missingObjectFinding(client, spec)];
+export function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[] {
+  const found = resolveTarget(world, spec);
+  if (found === null) return [missingObjectFinding(world.client, spec)];
   return evaluateConditions(
     spec.conditions,
-    toCelVariables({ ...resolveWithVariables(client, spec.with), [targetVariableName(spec)]: found }),
+    toCelVariables({ ...resolveWithVariables(world, spec.with), [targetVariableName(spec)]: found }),
   );
 }
 
-export const objectFields = { ...targetFields, with: withField, conditions: conditionsField };
+export const objectFields = { ...targetFields, when: whenField, with: withField, conditions: conditionsField };
 
 export const object: CheckKind<ObjectCheckSpec> = {
   kind: 'object',

@@ -42,7 +42,7 @@ export const output: CheckKind<OutputSpec> = {
     waitForHost(copy, 'base');
     const failure = runTestSteps(spec, copy, files);
     if (failure) return [failure];
-    const variables = resolveWithVariables(copy.client, spec.with);
+    const variables = resolveWithVariables(copy, spec.with);
     const name = path.split('/').at(-1);
     writeFile(copy.base, `/home/candidate/${name}`, script, { owner: 'candidate' });
     const { status, stdout, stderr, givenUp } = copy.shell(

@@ -40,7 +40,7 @@ function evaluateRebootCheck(spec: RebootSpec, world: LabCluster): Finding[] {
   const object = target && lookUpTarget(world.client, target);
   if (target && object === null) return [missingObjectFinding(world.client, target)];
   const objects = {
-    ...resolveWithVariables(world.client, spec.with),
+    ...resolveWithVariables(world, spec.with),
     ...(target ? { [targetVariableName(target)]: object } : {}),
   };
   return evaluateConditions(spec.conditions, {

@@ -4,8 +4,14 @@ import { editDistance, isSimilarName } from '#lib/formats/editDistance.ts';
 import { type Json, memoizeFrozen, withoutNulls } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
-import type { Client } from '#kubernetes/client/index.ts';
-import type { Finding, JsonSchema } from './kind.ts';
+import {
+  buildSelectionMatcher,
+  type Client,
+  type ObjectSelection,
+  type RecordedHistory,
+} from '#kubernetes/client/index.ts';
+import type { LabCluster } from '../labCluster.ts';
+import type { CheckSpec, Finding, JsonSchema } from './kind.ts';
 
 export interface CheckTarget {
   /** The full resource name, as kubectl accepts it: `pods`, `deployments.apps`. */
@@ -13,6 +19,8 @@ export interface CheckTarget {
   namespace?: string;
   name?: string;
   selector?: string;
+  /** Reads the objects from the recorded history instead of the current state. */
+  when?: 'start' | 'ever';
 }
 
 export const targetFields: Readonly<Record<string, JsonSchema>> = {
@@ -30,13 +38,20 @@ export const targetFields: Readonly<Record<string, JsonSchema>> = {
   selector: { type: 'string', minLength: 1, description: 'A label selector, as for kubectl -l' },
 };
 
+export const whenField: JsonSchema = {
+  type: 'string',
+  enum: ['start', 'ever'],
+  description:
+    'Instead of the current objects: those at the start of the lab, or the last version of every object since then, even if it was deleted',
+};
+
 export const withField: JsonSchema = {
   type: 'object',
   description:
     'Further variables for the conditions: an object if a name is given (null if it does not exist), otherwise a list',
   additionalProperties: {
     type: 'object',
-    properties: targetFields,
+    properties: { ...targetFields, when: whenField },
     required: ['resource'],
     additionalProperties: false,
   },
@@ -62,12 +77,41 @@ export function lookUpTarget(client: Client, target: CheckTarget): Json {
 /** The name of the CEL variable that holds the target. */
 export const targetVariableName = ({ name }: CheckTarget): string => (name === undefined ? 'objects' : 'object');
 
+/** False on a real cluster, and in an attempt that started before the lab used `when`. */
+const isRecorded = ({ watched }: RecordedHistory, { resource, namespace, name, selector }: CheckTarget): boolean =>
+  watched.some(
+    (each) =>
+      each.resource === resource && each.namespace === namespace && each.name === name && each.selector === selector,
+  );
+
+/** Like `lookUpTarget`, but honors `when`. Without a recording, it falls back to the current state. */
+export function resolveTarget(world: LabCluster, target: CheckTarget): Json {
+  const { past, client } = world;
+  if (!target.when || !past || !isRecorded(past, target)) return lookUpTarget(client, target);
+  const selects = buildSelectionMatcher(target);
+  const versions = (target.when === 'start' ? past.begin : [...past.begin, ...past.later]).filter(
+    ({ resource, object }) => selects(resource, object),
+  );
+  const objects = [...new Map(versions.map(({ object }) => [object.metadata.uid, object])).values()].map(
+    toConditionView,
+  );
+  return target.name === undefined ? objects : (objects.at(-1) ?? null);
+}
+
 export function resolveWithVariables(
-  client: Client,
+  world: LabCluster,
   targets: Readonly<Record<string, CheckTarget>> = {},
 ): Record<string, Json> {
-  return Object.fromEntries(Object.entries(targets).map(([name, target]) => [name, lookUpTarget(client, target)]));
+  return Object.fromEntries(Object.entries(targets).map(([name, target]) => [name, resolveTarget(world, target)]));
 }
+
+/** The targets of a check, in `with` or its own, whose history must be recorded because they have `when`. */
+export const listPastTargets = (
+  spec: CheckSpec & Partial<CheckTarget> & { with?: Record<string, CheckTarget> },
+): ObjectSelection[] =>
+  [spec, ...Object.values(spec.with ?? {})].flatMap(({ when, resource, namespace, name, selector }) =>
+    when && resource ? [{ resource, namespace, name, selector }] : [],
+  );
 
 const singular = (resource: string): string =>
   (resource.split('.')[0] as string).replace(/(?<=s)es$|ies$|s$/, (end) => (end === 'ies' ? 'y' : ''));

@@ -50,7 +50,8 @@ export class RecordedAttempt {
   }
 
   private isGraded(name: string): boolean {
-    return this.checksText.includes(`${name}"`);
+    // A kustomization can refer to any file.
+    return this.checksText.includes(`${name}"`) || this.checksText.includes('"as":"kustomization"');
   }
 
   /** Returns a cluster that the caller may modify, or undefined if it is not available. */

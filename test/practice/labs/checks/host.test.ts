@@ -26,6 +26,9 @@ describe('host state available to conditions', () => {
       'controlplane',
       'host.processes["etcd"].pod == "etcd-controlplane" && host.processes["etcd"].namespace == "kube-system" && host.processes["etcd"].container == "etcd"',
     ],
+    ['controlplane', 'host.processes.etcd.hostPaths["key-file"] == "/etc/kubernetes/pki/etcd/server.key"'],
+    ['controlplane', '!("name" in host.processes.etcd.hostPaths)'],
+    ['node01', 'host.processes.kubelet.hostPaths.config == "/var/lib/kubelet/config.yaml"'],
     ['controlplane', '!("nginx" in host.processes)'],
     ['node01', '!("kube-apiserver" in host.processes) && "kube-proxy" in host.processes'],
     [
