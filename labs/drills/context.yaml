@@ -64,17 +64,21 @@ drills:
     checks:
       - kind: object
         resource: certificatesigningrequests.certificates.k8s.io
+        when: ever
         name: __USER__
         conditions:
           - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Approved")', expect: __USER__ approved, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
       - kind: object
         resource: certificatesigningrequests.certificates.k8s.io
+        when: ever
         name: stranger
         conditions:
           - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Denied")', expect: the other request denied, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
     solution:
       - kubectl certificate approve __USER__
       - kubectl certificate deny stranger
+    also:
+      - [kubectl certificate approve __USER__, kubectl certificate deny stranger, sleep 4200]
     wrong:
       - ['kubectl certificate approve __USER__ stranger']
   - id: dr-node-debug

@@ -54,11 +54,12 @@ drills:
         resource: storageclasses.storage.k8s.io
         name: __CLASS__
         conditions:
-          - {that: 'object.metadata.?annotations[?"storageclass.kubernetes.io/is-default-class"].orValue("") == "true"', expect: __CLASS__ marked as a default StorageClass, found: '"it is not a default"'}
+          - {that: '["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")', expect: __CLASS__ marked as a default StorageClass, found: '"it is not a default"'}
     solution:
       - kubectl annotate sc __CLASS__ storageclass.kubernetes.io/is-default-class=true
     also:
       - ['kubectl patch sc __CLASS__ -p ''{"metadata":{"annotations":{"storageclass.kubernetes.io/is-default-class":"true"}}}''']
+      - [kubectl annotate sc __CLASS__ storageclass.beta.kubernetes.io/is-default-class=true]
     wrong:
       - [kubectl label sc __CLASS__ storageclass.kubernetes.io/is-default-class=true]
   - id: dr-pvc-bind

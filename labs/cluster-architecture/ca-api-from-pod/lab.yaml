@@ -29,7 +29,8 @@ task: |
   1. Create a Pod `__POD__` in this namespace that runs `nginx:1.29` with this ServiceAccount.
   2. From inside the Pod, use `curl` and the ServiceAccount's token to request the namespace's __KIND__s from the
      Kubernetes API. Save the JSON response body to `~/allowed.json`, outside the Pod.
-  3. Request the namespace's __OTHER__s in the same way. Save the JSON response body, an error, to `~/denied.json`.
+  3. Request the namespace's __OTHER__s in the same way. This request is denied. Save the JSON response body to
+     `~/denied.json`.
 
   Do not change any permissions.
 hints:
@@ -68,14 +69,15 @@ checks:
     path: allowed.json
     as: yaml
     with:
-      secrets: {resource: secrets, namespace: __NS__}
-      configmaps: {resource: configmaps, namespace: __NS__}
+      secrets: {resource: secrets, namespace: __NS__, when: start}
+      configmaps: {resource: configmaps, namespace: __NS__, when: start}
     conditions:
       - that: value.kind == "__KIND__List"
         expect: the API server's response with the list of __KIND__s
         found: 'value.?message.orValue("kind: " + value.kind)'
       - that: >-
-          value.items.map(i, i.metadata.uid).sort() == ("__ALLOWED__" == "secrets" ? secrets : configmaps).map(i, i.metadata.uid).sort()
+          ("__ALLOWED__" == "secrets" ? secrets : configmaps).all(o, value.items.exists(i, i.metadata.uid == o.metadata.uid)) &&
+          value.items.all(i, i.metadata.namespace == "__NS__")
         expect: all __KIND__s in namespace __NS__
         found: value.items.map(i, i.metadata.name)
   - id: denied

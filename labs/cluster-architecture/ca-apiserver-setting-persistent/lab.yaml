@@ -87,6 +87,8 @@ checks:
         object.spec.clusterIP == old.spec.clusterIP && object.spec.selector == old.spec.selector && object.spec.type == old.spec.type &&
         object.spec.ports.map(p, [p.port, p.targetPort]) == old.spec.ports.map(p, [p.port, p.targetPort])
       expect: the original cluster IP, selector, type, port and target port
+    objects:
+      - {resource: services, namespace: signals, name: lamps, ignore: [spec.ports.*.nodePort]}
 explanation: |
   The kubelet runs whatever is in `/etc/kubernetes/manifests`, while the ConfigMap `kubeadm-config` records the
   configuration that kubeadm uses. `kubeadm upgrade` regenerates the manifests from that ConfigMap, so a flag that was

@@ -73,7 +73,9 @@ checks:
       - that: '"__NAME__.example.com" in object.spec.?dnsNames.orValue([])'
         expect: the DNS name __NAME__.example.com
         found: object.spec.?dnsNames.orValue(["no DNS name"])
-      - that: object.spec.?subject.?organizationalUnits.orValue([]) == ["__UNIT__"]
+      - that: >-
+          object.spec.?subject.?organizationalUnits.orValue([]) + object.spec.?literalSubject.orValue("").split(",")
+          .map(part, part.trim()).filter(part, part.startsWith("OU=")).map(part, part.substring(3)) == ["__UNIT__"]
         expect: the organizational unit __UNIT__
         found: object.spec.?subject.?organizationalUnits.orValue(["no organizational unit"])
   - id: issued
@@ -84,10 +86,15 @@ checks:
     resource: certificates.cert-manager.io
     namespace: __SPACE__
     name: __NAME__
+    with:
+      secret: {resource: secrets, namespace: __SPACE__, name: __NAME__-tls}
     conditions:
       - that: object.?status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
         expect: the condition Ready=True
         found: object.?status.?conditions.orValue([]).map(c, c.type + "=" + c.status)
+      - that: secret == null || !secret.metadata.?managedFields.orValue([]).exists(f, f.manager.startsWith("kubectl") && "f:type" in f.fieldsV1)
+        expect: a Secret that cert-manager created
+        found: '"the Secret was created with kubectl"'
 explanation: |
   `kubectl explain certificate.spec.subject` reads the schema in the CRD, so it always matches the installed version of
   the operator. It shows that `organizationalUnits` is a list of strings. Add `--recursive` for an overview of all fields.

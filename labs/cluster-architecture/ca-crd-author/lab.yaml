@@ -109,34 +109,24 @@ checks:
         expect: all status fields preserved
         found: '"status fields that are not in the schema are pruned"'
   - id: refused
-    kind: object
+    kind: host
     title: Invalid Beacons are rejected
     why: Schema validation reports mistakes when an object is created, rather than later in the controller.
     weight: 25
-    resource: customresourcedefinitions.apiextensions.k8s.io
-    name: beacons.coast.example.com
-    # Equivalent CEL validation rules are accepted on the field, on spec, or at the root.
+    host: controlplane
+    # Prints the fields of each Beacon that the API server does not reject as invalid.
+    run:
+      accepted: >-
+        for fields in '' 'spec: {range: 5}' 'spec: {color: purple}' 'spec: {color: greenish}' 'spec: {color: offwhite}' 'spec: {color: GREEN}'
+        'spec: {color: 7}' 'spec: {color: green, range: 0}' 'spec: {color: green, range: -3}' 'spec: {color: green, range: 2.5}'
+        'spec: {color: green, range: far}' "spec: {color: green, range: $((__MOST__ + 1))}"; do
+        printf 'apiVersion: coast.example.com/v1\nkind: Beacon\nmetadata: {name: invalid-sample}\n%s\n' "$fields" |
+        kubectl --kubeconfig /etc/kubernetes/admin.conf create -n __SPACE__ --dry-run=server -f - 2>&1 | grep -q 'is invalid' || echo "${fields:-no spec}"; done
+      definition: kubectl --kubeconfig /etc/kubernetes/admin.conf get beacons.v1.coast.example.com -n __SPACE__
     conditions:
-      - that: '"spec" in object.spec.versions[0].schema.openAPIV3Schema.?required.orValue([]) && "color" in object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([])'
-        expect: spec and spec.color required
-        found: '"spec" in object.spec.versions[0].schema.openAPIV3Schema.?required.orValue([]) ? "spec.color is optional" : "spec is optional"'
-      - that: >-
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.type == "string" && (
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.?enum.orValue([]).sort() == ["__COLOR__", "green", "white"].sort() ||
-          (["__COLOR__", "green", "white"].all(c, c.matches(object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.?pattern.orValue("^$"))) &&
-          ["purple", "greenish", "offwhite", "GREEN"].all(c, !c.matches(object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.?pattern.orValue("^$")))) ||
-          (object.spec.versions[0].schema.openAPIV3Schema[?"x-kubernetes-validations"].orValue([]) + object.spec.versions[0].schema.openAPIV3Schema.properties.spec[?"x-kubernetes-validations"].orValue([]) +
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color[?"x-kubernetes-validations"].orValue([])).exists(r, r.rule.contains("green") && r.rule.contains("white") && r.rule.contains("__COLOR__")))
-        expect: spec.color limited to __COLOR__, green and white
-        found: object.spec.versions[0].schema.openAPIV3Schema.?properties.?spec.?properties.?color.?enum.orValue(["no list of allowed values"])
-      - that: >-
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range.type == "integer" && (
-          (object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range.?minimum.orValue(0) + (object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range.?exclusiveMinimum.orValue(false) ? 1 : 0) == 1 &&
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range.?maximum.orValue(0) - (object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range.?exclusiveMaximum.orValue(false) ? 1 : 0) == __MOST__) ||
-          (object.spec.versions[0].schema.openAPIV3Schema[?"x-kubernetes-validations"].orValue([]) + object.spec.versions[0].schema.openAPIV3Schema.properties.spec[?"x-kubernetes-validations"].orValue([]) +
-          object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.range[?"x-kubernetes-validations"].orValue([])).exists(r, r.rule.contains("__MOST__")))
-        expect: spec.range as an integer from 1 to __MOST__
-        found: '[object.spec.versions[0].schema.openAPIV3Schema.?properties.?spec.?properties.?range.orValue({})].map(r, "type " + r.?type.orValue("not set") + ", minimum " + string(r.?minimum.orValue("not set")) + ", maximum " + string(r.?maximum.orValue("not set")))'
+      - that: definition.status == 0 && accepted.stdout == ""
+        expect: a schema that rejects every Beacon without a valid color, or with a range outside 1 to __MOST__
+        found: 'definition.status != 0 ? "version v1 of the CRD is not served" : "it does not reject a Beacon with " + accepted.stdout.split("\n")[0]'
   - id: beacon
     kind: object
     title: The Beacon exists with the required values

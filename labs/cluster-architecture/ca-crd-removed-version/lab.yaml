@@ -79,12 +79,14 @@ checks:
         expect: a crossing that allows cars
   - id: crd
     kind: unchanged
-    title: The Crossing CRD is unchanged
+    title: The CRDs are unchanged
     why: Serving the old version again would accept fields that the current schema discards.
     weight: 10
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: crossings.ferry.example.com
     fields: [spec]
+    objects:
+      - {resource: customresourcedefinitions.apiextensions.k8s.io}
 explanation: |
   A CRD can list several versions. Clients can use those with `served: true`, and the one with `storage: true` is written
   to etcd. kubectl prefers `v1`, but Crossings are stored as `v1beta2`.

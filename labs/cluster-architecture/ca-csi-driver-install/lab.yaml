@@ -69,7 +69,7 @@ checks:
         found: object.?reclaimPolicy.orValue("Delete")
   - id: volume
     kind: converge
-    title: The volume is provisioned and the Pod is running
+    title: A retained volume is provisioned and the Pod is running
     why: Dynamic provisioning serves every future PVC, whereas a manually created PersistentVolume serves only one.
     weight: 30
     resource: deployments.apps
@@ -88,15 +88,21 @@ checks:
       - that: object.status.?readyReplicas.orValue(0) == 1
         expect: 1 ready replica of counter
         found: object.status.?readyReplicas.orValue(0)
+      - that: volumes.filter(v, v.spec.?claimRef.?name.orValue("") == "coins").all(v, v.spec.persistentVolumeReclaimPolicy == "Retain")
+        expect: a PersistentVolume that is retained when the PVC coins is deleted
+        found: '"its reclaim policy is Delete"'
   - id: claim
     kind: unchanged
-    title: The PVC is unchanged
+    title: The PVC is unchanged, and no volume was created manually
     why: A Pending PVC is provisioned as soon as its StorageClass exists, so there is no need to recreate it.
     weight: 10
     resource: persistentvolumeclaims
     namespace: treasury
     name: coins
     fields: [metadata.uid, spec.storageClassName, spec.resources]
+    objects:
+      - {resource: persistentvolumeclaims, namespace: treasury, name: coins}
+      - {resource: persistentvolumes, forbidNew: true}
 explanation: |
   A CSI driver is not part of Kubernetes. It runs in Pods together with sidecar containers. `node-driver-registrar`
   registers the driver with the kubelet, which records it in the node's CSINode object. `csi-provisioner` watches PVCs
@@ -104,4 +110,5 @@ explanation: |
 
   The StorageClass connects a PVC to the driver: `provisioner` is the driver's name, and `parameters` are passed to the
   driver without validation. A typo in the name leaves the PVC waiting for a provisioner that does not exist. A typo in
-  a parameter shows up only in the PVC's events.
+  a parameter shows up only in the PVC's events. A volume gets its reclaim policy from the class when it is provisioned,
+  so correcting the class later does not change it.

@@ -49,6 +49,8 @@ checks:
     weight: 30
     resource: certificatesigningrequests.certificates.k8s.io
     name: __REQUEST__
+    # An approved request is garbage collected after an hour.
+    when: ever
     # The request is the same with or without a trailing newline.
     conditions:
       - that: object.spec.request.startsWith("LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIZE1JR0RBZ0VBTUNFeEVEQU9CZ05WQkFvTUIyMWhjMjl1Y25reERUQUxCZ05WQkFNTUJHbHVaWE13V1RBVApCZ2NxaGtqT1BRSUJCZ2dxaGtqT1BRTUJCd05DQUFUWm9pQ1RIU2lGcDFKV2p3SjJWcGxBMlAvc01iczYyVjJCCm83cXJ5dVdma0RkZ1RyUDMreVN0L3RmcHhHMENuYUhML2RJR0tBZGpkRENpNDdTaHAyWmdvQUF3Q2dZSUtvWkkKemowRUF3SURTUUF3UmdJaEFNdkhOQnR6czhjN25sNDJqTUV0cjNLaWRQcEJOTmt3TUpkci9ZWlUyeFRHQWlFQQp4NUwvODMxR1daQnpoa2s1ZHZ3K1ZiRjQzWmQyeHUyVkpiSU0vRGpQc2IwPQotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0")
@@ -73,7 +75,7 @@ checks:
     path: ines.conf
     as: yaml
     with:
-      csr: {resource: certificatesigningrequests.certificates.k8s.io, name: __REQUEST__}
+      csr: {resource: certificatesigningrequests.certificates.k8s.io, name: __REQUEST__, when: ever}
       info: {resource: configmaps, namespace: kube-public, name: cluster-info}
     conditions:
       - that: value.?contexts.orValue([]).exists(c, c.name == "ines" && c.context.?user.orValue("") == "ines") && value[?"current-context"].orValue("") == "ines"

@@ -88,12 +88,14 @@ checks:
     weight: 25
     host: controlplane
     run:
-      listed: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf get secrets -A -o jsonpath='{.items[*].data}'
+      listed: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf get secrets -A -o jsonpath='{range .items[*]}{.metadata.namespace}/{.metadata.name}={.data},{end}'
     conditions:
       - that: listed.status == 0
         expect: the Secrets of all namespaces can be listed
         found: '"the request fails"'
-      - that: '["NDQxNw==", "b2FrLWJhcnJlbC05Mg==", "Z3JhcGV2aW5l"].all(data, listed.stdout.contains(data))'
+      - that: >-
+          listed.status != 0 || ['vineyard/cellar-door={"code":"NDQxNw=="}', 'vineyard/supplier-api={"token":"b2FrLWJhcnJlbC05Mg=="}',
+          'default/guest-wifi={"password":"Z3JhcGV2aW5l"}'].all(secret, secret in listed.stdout.split(","))
         expect: the original data in cellar-door, supplier-api and guest-wifi
         found: '"a Secret was changed or deleted"'
 explanation: |

@@ -67,13 +67,16 @@ checks:
     weight: 30
     host: controlplane
     within: 120
+    run:
+      original: etcdutl snapshot status /var/lib/etcd/member/snap/db -w json | jq -j .revision
+      snapshot: etcdutl snapshot status /srv/backup/nightly.db -w json | jq -j .revision
     conditions:
-      - that: 'host.files["/etc/kubernetes/manifests/etcd.yaml"].yaml.spec.volumes.exists(v, v.?hostPath.path.orValue("").matches("^/var/lib/__FOLDER__/?$") && host.files["/etc/kubernetes/manifests/etcd.yaml"].yaml.spec.containers[0].volumeMounts.exists(m, m.name == v.name && (m.mountPath + "/").replace("//", "/") == (host.processes.etcd.flags["data-dir"] + "/").replace("//", "/")))'
+      - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/__FOLDER__"
         expect: etcd using the host directory /var/lib/__FOLDER__
-        found: '!("etcd" in host.processes) ? "etcd is not running" : "etcd has --data-dir=" + host.processes.etcd.flags[?"data-dir"].orValue("") + " and mounts the host directories " + host.files[?"/etc/kubernetes/manifests/etcd.yaml"].?yaml.?spec.?volumes.orValue([]).map(v, v.?hostPath.?path.orValue(v.name)).join(", ")'
-      - that: '"/var/lib/etcd/member/snap/db" in host.files'
+        found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
+      - that: '"/var/lib/etcd/member/snap/db" in host.files && (original.stdout == "" || original.stdout != snapshot.stdout)'
         expect: the original database in /var/lib/etcd
-        found: '"/var/lib/etcd/member/snap/db does not exist"'
+        found: '"/var/lib/etcd/member/snap/db" in host.files ? "it was replaced with the snapshot" : "/var/lib/etcd/member/snap/db does not exist"'
   - id: works
     kind: converge
     title: The restored cluster is working

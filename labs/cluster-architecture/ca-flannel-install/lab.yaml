@@ -50,13 +50,14 @@ checks:
         found: (object.data["net-conf.json"].findAll("[0-9.]+/[0-9]+") + ["no network"])[0]
   - id: running
     kind: converge
-    title: Flannel runs on both nodes, and CoreDNS is available
+    title: Only Flannel runs on both nodes, and CoreDNS is available
     why: Pods cannot get a network on a node where Flannel is not running, even if the node is Ready.
     weight: 50
     resource: daemonsets.apps
     namespace: kube-flannel
     name: kube-flannel-ds
     with:
+      daemonsets: {resource: daemonsets.apps}
       dns: {resource: deployments.apps, namespace: kube-system, name: coredns}
     within: 360
     conditions:
@@ -64,6 +65,10 @@ checks:
         expect: 2 ready Flannel Pods
       - that: dns.status.?availableReplicas.orValue(0) == 2
         expect: 2 available CoreDNS replicas
+      - that: >-
+          daemonsets.filter(d, d.spec.template.spec.?volumes.orValue([]).exists(v, v.?hostPath.?path.orValue("").startsWith("/etc/cni/net.d")))
+          .map(d, d.metadata.name) == ["kube-flannel-ds"]
+        expect: kube-flannel-ds as the only DaemonSet that installs a CNI configuration
   - id: persists
     kind: reboot
     title: node01 is still prepared for Flannel after a reboot

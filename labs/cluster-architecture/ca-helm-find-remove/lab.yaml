@@ -81,31 +81,39 @@ checks:
         found: value
   - id: apples
     kind: unchanged
-    title: The Deployment stall-1 is unchanged
+    title: The release of the Deployment stall-1 is unchanged
     why: It belongs to a separate release that does not use the unapproved image.
     weight: 5
     resource: deployments.apps
     namespace: fruit
     name: stall-1
     fields: [metadata.uid, spec]
+    objects:
+      - {namespace: fruit, selector: app.kubernetes.io/instance=apples}
+      - {resource: secrets, namespace: fruit, selector: 'owner=helm,name=apples'}
   - id: pears
     kind: unchanged
-    title: The Deployment stall-2 is unchanged
+    title: The release of the Deployment stall-2 is unchanged
     why: Only one tag of the image is unapproved, and this release uses a different one.
     weight: 5
     resource: deployments.apps
     namespace: fruit
     name: stall-2
     fields: [metadata.uid, spec]
+    objects:
+      - {namespace: fruit, selector: app.kubernetes.io/instance=pears}
+      - {resource: secrets, namespace: fruit, selector: 'owner=helm,name=pears'}
   - id: bells
     kind: unchanged
-    title: The Deployment stall-4 is unchanged
+    title: The release of the Deployment stall-4 is unchanged
     why: It belongs to a separate release that does not use the unapproved image.
     weight: 5
     resource: deployments.apps
     namespace: tower
     name: stall-4
     fields: [metadata.uid, spec]
+    objects:
+      - {namespace: tower}
   - id: stuck
     kind: unchanged
     title: The pending release is unchanged
@@ -114,6 +122,8 @@ checks:
     resource: secrets
     namespace: night
     name: sh.helm.release.v1.__STUCK__.v1
+    objects:
+      - {namespace: night}
 explanation: |
   Helm stores a release in the namespace where it was installed, and `helm list` shows only the current namespace by
   default. `-A` lists all namespaces, and `--pending` shows only pending releases. A release stays in `pending-install`

@@ -85,13 +85,15 @@ checks:
     expect: no release annex, and no new revision of lobby
   - id: lobby
     kind: unchanged
-    title: The Deployment of lobby is unchanged
+    title: The release lobby is unchanged
     why: The original release is in use while its copy is tested.
     weight: 10
     resource: deployments.apps
     namespace: hotel
     name: lobby-postcard
     fields: [spec]
+    objects:
+      - {namespace: hotel}
 explanation: |
   `helm template` renders a chart locally and stores no release. It knows nothing about `lobby`, so the chart version
   and the values must be passed explicitly. `helm list` shows the version, and `helm get values -o yaml` prints the

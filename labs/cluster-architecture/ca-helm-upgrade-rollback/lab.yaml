@@ -49,6 +49,7 @@ checks:
     weight: 30
     host: controlplane
     run:
+      uninstalled: helm history postcard -n mailroom | grep -ci uninstall
       steps: >-
         helm history postcard -n mailroom -o json | jq -r '[.[] | .description | select(startswith("Rollback to 2"))] | length'
       last: >-
@@ -64,6 +65,9 @@ checks:
       - that: replicas.stdout.trim() == "__REPLICAS__"
         expect: replicaCount set to __REPLICAS__ in the release's values
         found: 'replicas.stdout.trim() in ["", "null"] ? "replicaCount is not set" : replicas.stdout.trim()'
+      - that: uninstalled.stdout.trim() == "0"
+        expect: a release that was never uninstalled
+        found: '"the history shows an uninstallation"'
   - id: values
     kind: object
     title: The new version keeps the earlier values

@@ -86,7 +86,7 @@ checks:
         found: '"/etc/kubernetes/pki/ca.key exists"'
   - id: identity
     kind: host
-    title: The kubelet uses its own node credentials
+    title: The node has only its own credentials
     why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
     weight: 15
     host: __NODE__
@@ -98,6 +98,11 @@ checks:
       - that: host.files.filter(p, p.startsWith("/etc/kubernetes/")).all(p, host.files[p].certificates.all(c, c.isCA || c.subject.O == "system:nodes"))
         expect: only node credentials in /etc/kubernetes
         found: host.files.filter(p, p.startsWith("/etc/kubernetes/")).filter(p, host.files[p].certificates.exists(c, !c.isCA && c.subject.O != "system:nodes")).map(p, "other credentials in " + p)
+      # In an exam, ~/.kube/config on this host is the user's own kubeconfig.
+      - that: >-
+          host.files.filter(p, p.matches("^/(root|home|tmp|opt|srv)/") && !p.endsWith("/.kube/config") &&
+          host.files[p].certificates.exists(c, c.subject.CN in ["kubernetes-admin", "kubernetes-super-admin"])) == []
+        expect: no copy of the admin credentials on the node
   - id: no-open-door
     kind: absent
     title: All bootstrap tokens expire

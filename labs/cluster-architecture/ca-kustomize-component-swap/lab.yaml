@@ -91,6 +91,8 @@ checks:
       - that: configs.all(c, c.metadata.name != "__APP__-scaler")
         expect: no ConfigMap __APP__-scaler
         found: '"the ConfigMap still exists"'
+      - that: object.status.?availableReplicas.orValue(0) > 0
+        expect: a Deployment with available replicas
   - id: prod-clean
     kind: object
     title: Production has the Deployment but not the ConfigMap
@@ -111,7 +113,7 @@ checks:
     why: If the base does not match the cluster, the next apply recreates the ConfigMap or omits the autoscaler.
     weight: 10
     path: base/kustomization.yaml
-    as: yaml
+    as: kustomization
     conditions:
       - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)hpa.yaml$"))
         expect: hpa.yaml listed under resources
@@ -119,6 +121,15 @@ checks:
       - that: '!value.?resources.orValue([]).exists(r, r.matches("(^|/)scaler.yaml$"))'
         expect: scaler.yaml removed from resources
         found: value.?resources.orValue([])
+      - that: built.all(o, o.metadata.name != "__APP__-scaler") && ["Deployment", "Service"].all(kind, built.exists(o, o.kind == kind))
+        expect: a base that produces the Deployment and the Service, but not the ConfigMap
+        found: built.map(o, o.kind + " " + o.metadata.name)
+      - that: >-
+          built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").exists(h,
+          h.spec.scaleTargetRef.name == "__APP__" && h.spec.?minReplicas.orValue(1) == 2 && (h.spec.?targetCPUUtilizationPercentage.orValue(0) == __PERCENT__ ||
+          h.spec.?metrics.orValue([]).exists(m, m.?resource.?name.orValue("") == "cpu" && m.resource.target.?averageUtilization.orValue(0) == __PERCENT__)))
+        expect: a base that produces the autoscaler __APP__, with a minimum of 2 replicas and a target of __PERCENT__%
+        found: '"no autoscaler with these settings"'
   - id: base-file
     kind: file
     title: The autoscaler is defined in the base
@@ -136,14 +147,13 @@ checks:
     why: A copied manifest misses later changes to the base, and a change made only in the cluster is lost at the next apply.
     weight: 10
     path: overlays/prod/kustomization.yaml
-    as: yaml
+    as: kustomization
     conditions:
       - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)base/?$"))
         expect: the base listed under resources
         found: value.?resources.orValue([])
-      - that: size(value.?patches.orValue([])) + size(value.?patchesStrategicMerge.orValue([])) + size(value.?patchesJson6902.orValue([])) + size(value.?replacements.orValue([])) > 0
-        expect: a patch in the prod overlay
-        found: '"the overlay has no patch"'
+      - that: built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").map(h, h.spec.maxReplicas) == [__PRODMOST__]
+        expect: a prod overlay that produces the autoscaler with maxReplicas __PRODMOST__
   - id: scaled
     kind: converge
     title: Production runs at least 2 replicas

@@ -106,18 +106,36 @@ checks:
         found: slices.map(s, size(s.?endpoints.orValue([]).filter(e, e.conditions.ready))).sum()
   - id: overlay
     kind: file
-    title: The overlay builds on the base
+    title: The overlay produces the required resources from the base
     why: A copy of the base misses later changes to it, so the environments drift apart.
     weight: 15
     path: overlays/prod/kustomization.yaml
-    as: yaml
+    as: kustomization
     conditions:
       - that: (value.?resources.orValue([]) + value.?bases.orValue([])).exists(r, r.matches("(^|/)base/?$"))
         expect: the base listed under resources
         found: value.?resources.orValue([])
-      - that: size(value.?patches.orValue([])) + size(value.?patchesStrategicMerge.orValue([])) + size(value.?patchesJson6902.orValue([])) + size(value.?replacements.orValue([])) + size(value.?components.orValue([])) > 0
-        expect: a patch in the overlay that sets the memory limit
-        found: '"the overlay has no patch"'
+      - that: >-
+          ["ConfigMap", "Deployment", "Service"].all(kind, built.exists(o, o.kind == kind)) &&
+          built.all(o, o.kind == "Namespace" || o.metadata.?namespace.orValue("") == "__SPACE__" && o.metadata.name.startsWith("__PREFIX__"))
+        expect: an overlay that puts all resources in namespace __SPACE__, with the prefix __PREFIX__
+        found: built.map(o, o.kind + " " + o.metadata.name + " in " + o.metadata.?namespace.orValue("no namespace"))
+      - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.?replicas.orValue(1)) == [__REPLICAS__]
+        expect: an overlay that sets __REPLICAS__ replicas
+      - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, c.image)).flatten() == ["nginx:__TAG__"]
+        expect: an overlay that sets the image nginx:__TAG__
+      - that: >-
+          built.all(o, o.metadata.?labels.?tier.orValue("") == "prod" &&
+          (o.kind != "Deployment" || o.spec.template.metadata.labels.?tier.orValue("") == "prod"))
+        expect: an overlay that adds the label tier=prod to all resources and to the Pods
+        found: '"the label is missing from some of them"'
+      - that: >-
+          built.filter(o, o.kind == "Deployment").all(d, d.spec.template.spec.containers.all(c,
+          quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi")))
+        expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
+        found: >-
+          built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, "limit " +
+          string(c.?resources.?limits.?memory.orValue("not set")) + ", request " + string(c.?resources.?requests.?memory.orValue("not set")))).flatten()
   - id: base-kept
     kind: unchanged
     title: base/deployment.yaml is unchanged
@@ -144,13 +162,15 @@ checks:
     path: overlays/stage/kustomization.yaml
   - id: stage-running
     kind: unchanged
-    title: The staging Deployment is unchanged
+    title: The staging Deployment and ConfigMap are unchanged
     why: Adding a new environment must not disrupt an existing one.
     weight: 3
     resource: deployments.apps
     namespace: stage-line
     name: s-press
     fields: [spec, metadata.labels]
+    objects:
+      - {namespace: stage-line, except: [services/s-press]}
   - id: stage-service
     kind: unchanged
     title: The staging Service is unchanged
@@ -160,6 +180,8 @@ checks:
     namespace: stage-line
     name: s-press
     fields: [spec, metadata.labels]
+    objects:
+      - {resource: services, namespace: stage-line, name: s-press}
 explanation: |
   An overlay contains only the differences from the base. Kustomize also updates references between resources, so the
   Deployment automatically uses the generated ConfigMap's new name, with its prefix and hash suffix.

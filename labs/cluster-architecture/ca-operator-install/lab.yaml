@@ -104,6 +104,14 @@ checks:
       - that: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([]) == ["members", "seal"]
         expect: members and seal as required fields
         found: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([])
+      - that: >-
+          [object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].all(p, size(p) == 2 && p.seal.enum == ["shamir", "transit"] &&
+          p.members.minimum == 1 && p.members.maximum == 5 && p.members["x-kubernetes-validations"].map(v, v.rule) == ["self % 2 == 1"])
+        expect: the original fields and their validation
+        found: '"the schema was modified"'
+      - that: size(object.spec.versions) == 1 && object.spec.scope == "Namespaced" && object.spec.versions[0].?subresources.?status.hasValue()
+        expect: the original version, scope and status subresource
+        found: '"the CRD was modified"'
 explanation: |
   An operator is a controller that watches a custom resource and acts on it, using its Pod's ServiceAccount. This
   operator's ClusterRole had no rule for StatefulSets, so it could not even list them. The `Forbidden` error in its log

@@ -77,6 +77,8 @@ checks:
     namespace: lantern
     name: trimmer
     fields: [automountServiceAccountToken]
+    objects:
+      - {resource: serviceaccounts, namespace: lantern, name: trimmer}
 explanation: |
   There were two problems, and the first one hid the second. Without a ServiceAccount token, kubectl in a Pod does not
   use the in-cluster configuration and falls back to `localhost:8080`. `automountServiceAccountToken` in the Pod spec

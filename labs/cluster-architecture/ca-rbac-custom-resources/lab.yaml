@@ -74,9 +74,6 @@ checks:
           s.name == "__ACCOUNT__" && s.?namespace.orValue("folio") == "folio" : s.name == "system:serviceaccount:folio:__ACCOUNT__")
         expect: the ServiceAccount __ACCOUNT__ as the only subject
         found: object.?subjects.orValue([]).map(s, s.kind + " " + s.name)
-      - that: role == null || role.?rules.orValue([]).all(r, r.resources.all(name, name in ["indices", "corpora"]))
-        expect: rules for the two kinds only
-        found: role.rules.map(r, r.resources).flatten()
   - id: nothing-else
     kind: authz
     title: __ACCOUNT__ has no other permissions
@@ -93,6 +90,12 @@ checks:
     mayGain:
       - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example], namespace: folio}
       - {verbs: [get, list], resources: [corpora.__STORE__.folio.example], namespace: folio}
+    role:
+      name: __ROLE__
+      namespace: folio
+      mayGrant:
+        - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example]}
+        - {verbs: [get, list], resources: [corpora.__STORE__.folio.example]}
 explanation: |
   RBAC treats custom resources like built-in ones: a rule names the API group and the plural resource name. Both are part
   of the CRD's name, `PLURAL.GROUP`, and `kubectl api-resources` lists them. The API server does not validate these

@@ -47,15 +47,20 @@ checks:
         resources: [nodes]
   - id: in-role
     kind: object
-    title: The ClusterRole contains the rules
+    title: The ClusterRole contains the rules and is bound
     why: Keeping the rules in one named ClusterRole makes them easy to audit and reuse.
     weight: 10
     resource: clusterroles.rbac.authorization.k8s.io
     name: __ROLE__
+    with:
+      bindings: {resource: clusterrolebindings.rbac.authorization.k8s.io}
     conditions:
       - that: '["nodes", "__SECOND__"].all(r, object.?rules.orValue([]).exists(rule, r in rule.?resources.orValue([])))'
         expect: rules for nodes and __SECOND__
         found: object.?rules.orValue([]).map(rule, rule.?resources.orValue([])).flatten()
+      - that: bindings.exists(b, b.roleRef.name == "__ROLE__")
+        expect: a ClusterRoleBinding to the ClusterRole __ROLE__
+        found: '"no ClusterRoleBinding refers to it"'
   - id: nothing-more
     kind: authz
     title: Group members have no other permissions

@@ -107,6 +107,8 @@ checks:
     namespace: sawmill
     name: blade
     fields: [metadata.uid, spec]
+    objects:
+      - {resource: deployments.apps, namespace: sawmill, name: blade}
   - id: open
     kind: absent
     title: No node is cordoned

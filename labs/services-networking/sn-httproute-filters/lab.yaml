@@ -102,13 +102,15 @@ checks:
     why: Mirroring tests a new release with real traffic, without exposing clients to its responses.
     weight: 30
     host: controlplane
+    # Counts all requests, because a wrong rewrite also changes the path of the copies.
     run:
+      earlier: kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n museum deployment/catalog-next | grep -c '"GET '
       responses: >-
         sleep 5; ip=$(kubectl --kubeconfig /etc/kubernetes/admin.conf get gateway museum-gw -n museum -o jsonpath='{.status.addresses[0].value}');
         for i in 1 2 3 4 5 6; do curl -sk -m 5 --resolve museum.lab:443:$ip https://museum.lab/__OLD__/sample-$i; done
-      copies: kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n museum deployment/catalog-next --tail=6 | grep -c /sample-
+      later: kubectl --kubeconfig /etc/kubernetes/admin.conf logs -n museum deployment/catalog-next | grep -c '"GET '
     conditions:
-      - that: copies.stdout.trim() == "6"
+      - that: int(later.stdout.trim()) - int(earlier.stdout.trim()) == 6
         expect: 6 of 6 requests in the log of catalog-next
       - that: '!responses.stdout.contains("catalog-next")'
         expect: no responses from catalog-next

@@ -101,6 +101,8 @@ checks:
     namespace: __SPACE__
     name: hymns
     fields: [spec]
+    objects:
+      - {resource: persistentvolumeclaims, namespace: __SPACE__, name: hymns}
 explanation: |
   The old PersistentVolume is a directory on one node, and its `nodeAffinity` restricts every Pod that uses it to that
   node. The anti-affinity rule prevents a second replica from running there. A `ReadWriteOnce` block device would not

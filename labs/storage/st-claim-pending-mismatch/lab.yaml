@@ -79,6 +79,8 @@ checks:
     resource: persistentvolumes
     name: shelf-b
     fields: [spec.capacity, spec.accessModes, spec.storageClassName, spec.volumeMode]
+    objects:
+      - {resource: persistentvolumes, name: shelf-b}
   - id: shelf-a-kept
     kind: unchanged
     title: PersistentVolume shelf-a is unchanged
@@ -87,6 +89,8 @@ checks:
     resource: persistentvolumes
     name: shelf-a
     fields: [spec.capacity, spec.accessModes, spec.storageClassName, spec.volumeMode]
+    objects:
+      - {resource: persistentvolumes, name: shelf-a}
   - id: shelf-c-kept
     kind: unchanged
     title: PersistentVolume shelf-c is unchanged
@@ -95,6 +99,8 @@ checks:
     resource: persistentvolumes
     name: shelf-c
     fields: [spec.capacity, spec.accessModes, spec.storageClassName, spec.volumeMode]
+    objects:
+      - {resource: persistentvolumes, name: shelf-c}
   - id: no-more-volumes
     kind: absent
     title: No PersistentVolume was added

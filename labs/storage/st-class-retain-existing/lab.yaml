@@ -51,7 +51,8 @@ checks:
         found: '"it is not allowed"'
       - that: 'object.provisioner == "rancher.io/local-path" && object.volumeBindingMode == "WaitForFirstConsumer" && object.?parameters.?nodePath.orValue("no parameter nodePath") == "/opt/local-path-provisioner"'
         expect: the original provisioner, binding mode and parameters
-      - that: object.metadata.?annotations[?"storageclass.kubernetes.io/is-default-class"].orValue("") == "true"
+      - that: >-
+          ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the class is marked as default
         found: '"it is not marked as default"'
   - id: existing
@@ -65,11 +66,15 @@ checks:
         expect: no volume of the class __CLASS__ that is deleted with its PVC
   - id: other-classes
     kind: absent
-    title: The volumes of other classes keep their reclaim policy
+    title: The volumes of other classes are unchanged
     why: Retained scratch volumes must be cleaned up by hand, or they fill the disk.
     weight: 10
     resource: persistentvolumes
-    where: object.spec.?storageClassName.orValue("") == "local-path" && object.spec.persistentVolumeReclaimPolicy != "Delete"
+    with:
+      original: {resource: persistentvolumes, when: start}
+    where: >-
+      original.exists(v, v.metadata.uid == object.metadata.uid && v.spec.?storageClassName.orValue("") != "__CLASS__" &&
+      (v.spec != object.spec || v.metadata.?labels.orValue({}) != object.metadata.?labels.orValue({}) || object.spec.persistentVolumeReclaimPolicy != "Delete"))
     expect: no changed volume of another class
   - id: not-deleted
     kind: history

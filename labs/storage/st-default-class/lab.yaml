@@ -48,7 +48,8 @@ checks:
       - that: object.?volumeBindingMode.orValue("Immediate") == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
         found: '"volumeBindingMode: " + object.?volumeBindingMode.orValue("Immediate")'
-      - that: object.metadata.?annotations[?"storageclass.kubernetes.io/is-default-class"].orValue("") == "true"
+      - that: >-
+          ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the annotation that marks the default StorageClass, set to "true"
         found: '"storageclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the value \"" + object.metadata.annotations["storageclass.kubernetes.io/is-default-class"] + "\"" : "no such annotation"'
   - id: only-one
@@ -58,7 +59,8 @@ checks:
     weight: 25
     resource: storageclasses.storage.k8s.io
     where: >-
-      object.metadata.name != "__CLASS__" && object.metadata.?annotations[?"storageclass.kubernetes.io/is-default-class"].orValue("") == "true"
+      object.metadata.name != "__CLASS__" &&
+      ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
     expect: no default StorageClass other than __CLASS__
     goal: true
   - id: used
@@ -101,6 +103,9 @@ checks:
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: inbox
+    fields: [spec.accessModes, spec.resources, spec.storageClassName]
+    objects:
+      - {resource: persistentvolumeclaims, namespace: __SPACE__, name: inbox}
 explanation: |
   An annotation marks a StorageClass as the default. When a PVC is created without a class, an admission controller sets
   the default class on it. PVCs that already have a class keep it. If several classes are marked, the newest one is

@@ -81,6 +81,8 @@ checks:
     namespace: __SPACE__
     name: __CLAIM__
     fields: [spec.volumeName]
+    objects:
+      - {resource: persistentvolumeclaims, namespace: __SPACE__, name: __CLAIM__, fields: []}
   - id: content
     kind: converge
     title: vintner is running with its data on the expanded PVC

@@ -101,6 +101,8 @@ checks:
     resource: persistentvolumes
     name: __DISK__
     fields: [spec.persistentVolumeReclaimPolicy, spec.hostPath, spec.capacity, spec.accessModes, spec.storageClassName]
+    objects:
+      - {resource: persistentvolumes, name: __DISK__, fields: []}
 explanation: |
   `claimRef` identifies the PVC that a PersistentVolume is bound to, including its UID. When that PVC is deleted, a
   retained volume becomes `Released` and does not bind to another PVC, because it may contain private data. To reuse it,

@@ -97,7 +97,7 @@ checks:
     weight: 10
     resource: persistentvolumes
     always:
-      - that: begin.all(b, objects.exists(o, o.metadata.uid == b.metadata.uid))
+      - that: begin.all(b, objects.exists(o, o.metadata.uid == b.metadata.uid && !has(o.metadata.deletionTimestamp)))
         expect: the original PersistentVolume
         found: '"the PersistentVolume was deleted"'
   - id: no-deployment

@@ -95,18 +95,12 @@ checks:
         expect: PVC __CLAIM__ mounted at /treasure
         found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
   - id: volumes-kept
-    kind: absent
+    kind: unchanged
     title: The PersistentVolumes are unchanged
     why: Other PVCs select these volumes by label, so relabeling or deleting one changes where their data is stored.
     weight: 10
-    resource: persistentvolumes
-    with:
-      volumes: {resource: persistentvolumes}
-    where: >-
-      size(volumes) < 4 ||
-      !(object.metadata.name + " " + object.metadata.?labels[?"tier"].orValue("") + " " + object.spec.capacity.storage + " " + object.spec.storageClassName in
-      ["safe-a bronze 1Gi safe", "safe-b silver 1Gi safe", "safe-c gold 1Gi safe", "safe-d steel 1Gi safe"])
-    expect: exactly the volumes safe-a to safe-d, with their original labels and settings
+    objects:
+      - {resource: persistentvolumes, forbidNew: true}
 explanation: |
   The `selector` of a PVC matches the labels of PersistentVolumes, and `volumeName` selects a volume by name. Labels on
   the PVC itself have no effect on binding. If several volumes match equally well, the controller can pick any of them.

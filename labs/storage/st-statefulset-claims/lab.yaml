@@ -62,6 +62,9 @@ checks:
       - that: object.spec.serviceName == "abacus" && object.spec.template.spec.containers[0].image == "nginx:1.29" && object.spec.template.metadata.labels.?app.orValue("") == "abacus"
         expect: Service name abacus, image nginx:1.29 and label app=abacus
         found: '"Service name " + object.spec.?serviceName.orValue("(none)") + ", image " + object.spec.template.spec.containers[0].image + " and label app=" + object.spec.template.metadata.labels.?app.orValue("(none)")'
+      - that: size(object.spec.template.metadata.labels) == 1
+        expect: no additional Pod labels
+        found: object.spec.template.metadata.labels
   - id: one-member
     kind: converge
     title: One replica is ready, and only its PVC remains
@@ -83,6 +86,13 @@ checks:
       - that: claims.all(c, c.metadata.name == "data-abacus-0")
         expect: no PVC other than data-abacus-0
         found: claims.map(c, c.metadata.name)
+      - that: >-
+          claims.filter(c, c.metadata.name == "data-abacus-0").all(c, c.spec.?storageClassName.orValue("") == "__CLASS__" &&
+          c.spec.accessModes == ["ReadWriteOnce"] && quantity(c.spec.resources.requests.storage) == quantity("__SIZE__"))
+        expect: a PVC that requests __SIZE__ of StorageClass __CLASS__ with access mode ReadWriteOnce
+        found: >-
+          claims.filter(c, c.metadata.name == "data-abacus-0").map(c, c.spec.resources.requests.storage + " of " +
+          c.spec.?storageClassName.orValue("no class") + " with " + c.spec.accessModes.join(", "))
   - id: scaled
     kind: converge
     title: Scaling down deletes the PVCs of removed Pods

@@ -20,14 +20,15 @@ task: |
   **Context**
 
   The StatefulSet `gazetteer` in namespace `__NS__` and its PersistentVolumeClaims were deleted. Each of its 2 replicas
-  stored different data. The PersistentVolumes were retained, along with one from another namespace.
+  stored different data. Their PersistentVolumes were retained. A third PersistentVolume belonged to a PVC in another
+  namespace.
 
   **Task**
 
   1. Recreate the StatefulSet from `~/gazetteer.yaml`.
   2. Ensure that both Pods are ready, and that each uses the same PersistentVolume as before.
 
-  Do not edit the manifest. Do not delete any PersistentVolume, and do not modify the one from the other namespace.
+  Do not edit the manifest. Do not delete any PersistentVolume, and do not modify the third one.
 hints:
   - '`kubectl get pv` still shows the PVC to which each Released volume was bound. The number in its name is the ordinal of the Pod.'
   - A Released volume cannot be bound while its `claimRef` has the UID of the deleted PVC. Without any `claimRef`, it can be bound to either PVC.
@@ -80,6 +81,8 @@ checks:
     resource: persistentvolumes
     name: __FIRST__
     fields: [spec.hostPath]
+    objects:
+      - {resource: persistentvolumes, name: __FIRST__, fields: []}
   - id: second
     kind: unchanged
     title: The volume of the second replica was not deleted
@@ -88,14 +91,18 @@ checks:
     resource: persistentvolumes
     name: __SECOND__
     fields: [spec.hostPath]
+    objects:
+      - {resource: persistentvolumes, name: __SECOND__, fields: []}
   - id: foreign
     kind: unchanged
-    title: The volume from the other namespace is unchanged
+    title: The third PersistentVolume is unchanged
     why: Making it available would expose its data to any new PVC.
     weight: 10
     resource: persistentvolumes
     name: __FOREIGN__
     fields: [spec]
+    objects:
+      - {resource: persistentvolumes, name: __FOREIGN__}
 explanation: |
   A Released PersistentVolume keeps the namespace, name and UID of its deleted PersistentVolumeClaim (PVC) in `claimRef`.
   A new PVC with the same name has a different UID, so it is not bound. If you remove only the UID, the volume becomes

@@ -80,6 +80,8 @@ checks:
     resource: pods
     namespace: __SPACE__
     name: miller
+    first:
+      - sleep 620
     within: 60
     conditions:
       - that: object.status.?phase.orValue("") == "Running" && object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
@@ -93,6 +95,12 @@ checks:
       - that: object.spec.containers[0].image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$")
         expect: the image busybox:1.37
         found: object.spec.containers[0].image
+      # An exit code of 128 or more means that the container was stopped from outside.
+      - that: >-
+          !object.status.?containerStatuses.orValue([]).exists(c, c.?lastState.?terminated.hasValue() && c.lastState.terminated.exitCode < 128 &&
+          timestamp(c.lastState.terminated.finishedAt) - timestamp(c.lastState.terminated.startedAt) <= duration("10m"))
+        expect: a container that keeps running
+        found: '"its command exits within ten minutes, and the container is restarted"'
   - id: written
     kind: converge
     title: The container writes first.txt on startup

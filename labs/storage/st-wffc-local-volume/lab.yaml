@@ -120,6 +120,8 @@ checks:
     namespace: __SPACE__
     name: __CLAIM__
     fields: [spec.storageClassName, spec.accessModes, spec.resources]
+    objects:
+      - {resource: persistentvolumeclaims, namespace: __SPACE__, name: __CLAIM__}
 explanation: |
   A `local` volume is a disk or directory on one node. It requires `nodeAffinity`, which the scheduler uses to place
   Pods on that node. A `hostPath` volume without node affinity refers to that path on whichever node runs the Pod, where

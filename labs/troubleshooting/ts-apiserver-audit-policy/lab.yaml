@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../lab.schema.json
 id: ts-apiserver-audit-policy
-title: API server is down after enabling audit logging
+title: kubectl cannot connect after a compliance change
 domain: troubleshooting
 competency: Troubleshoot cluster components
 skills: [apiserver, static-pods, crictl]

@@ -50,16 +50,19 @@ checks:
         expect: the kube-apiserver Pod stays Ready for ten minutes
         found: '"the Pod is not Ready all the time"'
   - id: probes
-    kind: host
+    kind: converge
     title: The probes work and are as strict as before
     why: Without working probes, the kubelet does not detect or restart an API server that hangs.
     weight: 30
-    host: controlplane
+    resource: pods
+    namespace: kube-system
+    name: kube-apiserver-controlplane
+    within: 120
     conditions:
-      - that: '["livenessProbe", "readinessProbe", "startupProbe"].all(p, host.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].yaml.spec.containers[0][p].httpGet.port in ["probe-port", 6443] && host.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].yaml.spec.containers[0][p].httpGet.?scheme.orValue("HTTP") == "HTTPS")'
+      - that: '["livenessProbe", "readinessProbe", "startupProbe"].all(p, object.spec.containers[0][p].httpGet.port in ["probe-port", 6443] && object.spec.containers[0][p].httpGet.?scheme.orValue("HTTP") == "HTTPS")'
         expect: liveness, readiness and startup probes that use HTTPS on the API server's port
-        found: '["livenessProbe", "readinessProbe", "startupProbe"].map(p, p + ": " + host.files[?"/etc/kubernetes/manifests/kube-apiserver.yaml"].?yaml.?spec.?containers[?0][?p].?httpGet.?scheme.orValue("no HTTPS request") + ", port " + string(host.files[?"/etc/kubernetes/manifests/kube-apiserver.yaml"].?yaml.?spec.?containers[?0][?p].?httpGet.?port.orValue("not set"))).join("; ")'
-      - that: '[["livenessProbe", 8, 10, 10], ["readinessProbe", 3, 1, 0], ["startupProbe", 24, 10, 10]].all(was, [host.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].yaml.spec.containers[0][was[0]]].all(p, p.?failureThreshold.orValue(3) <= was[1] && p.?periodSeconds.orValue(10) <= was[2] && p.?initialDelaySeconds.orValue(0) <= was[3] && p.?timeoutSeconds.orValue(1) <= 15))'
+        found: '["livenessProbe", "readinessProbe", "startupProbe"].map(p, p + ": " + object.?spec.?containers[?0][?p].?httpGet.?scheme.orValue("no HTTPS request") + ", port " + string(object.?spec.?containers[?0][?p].?httpGet.?port.orValue("not set"))).join("; ")'
+      - that: '[["livenessProbe", 8, 10, 10], ["readinessProbe", 3, 1, 0], ["startupProbe", 24, 10, 10]].all(was, [object.spec.containers[0][was[0]]].all(p, p.?failureThreshold.orValue(3) <= was[1] && p.?periodSeconds.orValue(10) <= was[2] && p.?initialDelaySeconds.orValue(0) <= was[3] && p.?timeoutSeconds.orValue(1) <= 15))'
         expect: no probe threshold, delay, period or timeout above its original value
         found: '"a probe was relaxed or removed"'
   - id: port

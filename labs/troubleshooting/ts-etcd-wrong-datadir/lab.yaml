@@ -70,12 +70,9 @@ checks:
     host: controlplane
     within: 60
     conditions:
-      - that: '"etcd" in host.processes'
-        expect: etcd is running
-        found: '"etcd is not running"'
-      - that: 'host.files["/etc/kubernetes/manifests/etcd.yaml"].yaml.spec.volumes.exists(v, v.?hostPath.path.orValue("").matches("^/var/lib/etcd/?$") && host.files["/etc/kubernetes/manifests/etcd.yaml"].yaml.spec.containers[0].volumeMounts.exists(m, m.name == v.name && (m.mountPath + "/").replace("//", "/") == (host.processes.etcd.flags["data-dir"] + "/").replace("//", "/")))'
+      - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/etcd"
         expect: the node's /var/lib/etcd mounted at etcd's --data-dir
-        found: '"etcd" in host.processes && "/etc/kubernetes/manifests/etcd.yaml" in host.files ? "--data-dir=" + host.processes.etcd.flags[?"data-dir"].orValue("(not set)") + ", with the host paths " + host.files["/etc/kubernetes/manifests/etcd.yaml"].yaml.?spec.?volumes.orValue([]).map(v, v.?hostPath.?path.orValue("(none)")).join(" and ") : "etcd is not running from /etc/kubernetes/manifests/etcd.yaml"'
+        found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
 explanation: |
   The `hostPath` of etcd's data volume pointed to an empty directory, so etcd initialized a new cluster without
   reporting an error. The permissions of `admin.conf` come from a ClusterRoleBinding that kubeadm created, which was

@@ -27,7 +27,7 @@ task: |
      `~/container.txt`.
   2. The Pod of `planner` never finishes initializing. Write only the exit code of the failing init container to
      `~/exit-code.txt`.
-  3. Fix the Secret that `dispatch` uses so that its Pod runs with the token that is already stored there.
+  3. The Pod of `dispatch` cannot start. Fix its Secret. Do not change the value of the token.
 
   Do not modify the Deployments. The other three do not need to be fixed.
 hints:

@@ -44,9 +44,16 @@ checks:
     why: A saved list is outdated as soon as the cluster changes, whereas a command reports the current state.
     weight: 50
     path: by-age.sh
+    # One Pod starts after newer ones, and old objects are modified last, so that no other field has the same order.
     first:
       - sleep 2
+      - kubectl apply -f gated.yaml
+      - sleep 2
       - kubectl apply -f later.yaml
+      - sleep 2
+      - kubectl patch pod night-heater -n __NS__ --type=json -p '[{"op":"remove","path":"/spec/schedulingGates"}]'
+      - sleep 5
+      - kubectl annotate pods,services --all -n __NS__ --overwrite example.com/inspected=true
     with:
       pods: {resource: pods}
       services: {resource: services}

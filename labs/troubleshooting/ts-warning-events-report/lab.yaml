@@ -56,14 +56,18 @@ checks:
     path: warnings.txt
     as: lines
     with:
-      events: {resource: events, namespace: __NS__}
+      events: {resource: events, namespace: __NS__, when: start}
+      all: {resource: events, namespace: __NS__, when: ever}
     conditions:
       - that: size(events) > 0
         expect: events in namespace __NS__
         found: '"the events have expired; reset the lab to recreate them"'
+      # Events that the user's own test Pods caused are optional.
       - that: >-
-          value.filter(l, !l.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$")).sort() ==
-          events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason).sort()
+          [events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason)].all(required,
+          required.all(w, size(value.filter(l, l == w)) >= size(required.filter(l, l == w)))) &&
+          [all.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason)].all(possible,
+          value.all(w, w.matches("^[A-Z-]+ [A-Z-]+ [A-Z-]+$") || size(value.filter(l, l == w)) <= size(possible.filter(l, l == w))))
         expect: one line with the kind, name and reason for each Warning event
         found: '[events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + " " + e.involvedObject.name + " " + e.reason)].map(warnings, "lines that match a Warning event: " + string(size(value.filter(l, l in warnings))) + " of " + string(size(value)) + "; Warning events: " + string(size(warnings)))'
   - id: order
@@ -74,7 +78,7 @@ checks:
     path: warnings.txt
     as: lines
     with:
-      events: {resource: events, namespace: __NS__}
+      events: {resource: events, namespace: __NS__, when: ever}
     conditions:
       - that: size(events) > 0
         expect: events in namespace __NS__
@@ -95,12 +99,15 @@ checks:
     path: warn-count.txt
     as: word
     with:
-      events: {resource: events, namespace: __NS__}
+      events: {resource: events, namespace: __NS__, when: start}
+      all: {resource: events, namespace: __NS__, when: ever}
     conditions:
       - that: size(events) > 0
         expect: events in namespace __NS__
         found: '"the events have expired; reset the lab to recreate them"'
-      - that: value == string(size(events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + "/" + e.involvedObject.name).distinct()))
+      - that: >-
+          int(value) >= size(events.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + "/" + e.involvedObject.name).distinct()) &&
+          int(value) <= size(all.filter(e, e.type == "Warning").map(e, e.involvedObject.kind + "/" + e.involvedObject.name).distinct())
         expect: the number of distinct objects with Warning events
         found: value
 explanation: |

@@ -63,7 +63,7 @@ checks:
     name: scribe
     conditions:
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, has(v.emptyDir) &&
+          object.spec.template.spec.?volumes.orValue([]).exists(v, (has(v.emptyDir) || has(v.ephemeral)) &&
           object.spec.template.spec.containers.exists(c, c.name == "scribe" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name && "__FOLDER__/".startsWith(m.mountPath.endsWith("/") ? m.mountPath : m.mountPath + "/"))) &&
           (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).exists(c, c.name == "__HELPER__" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))
         expect: an emptyDir volume mounted in __HELPER__ and at __FOLDER__ in scribe

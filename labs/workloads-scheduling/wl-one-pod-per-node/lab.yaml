@@ -22,9 +22,9 @@ task: |
 
   **Task**
 
-  1. Create a Deployment named `__APP__` in namespace `airfield` with __COUNT__ replicas of the image `nginx:1.29`.
-  2. Add a scheduling rule based on Pod labels that allows at most one of its Pods on each node. Each worker node must
-     run one Pod, and every other Pod must stay `Pending`.
+  Create a Deployment named `__APP__` in namespace `airfield` with __COUNT__ replicas of the image `nginx:1.29`, and with a
+  scheduling rule based on Pod labels that allows at most one of its Pods on each node, even during a rollout. Each
+  worker node must run one Pod, and the remaining Pods must stay `Pending`.
 
   Do not run the Pods on the control plane node.
 hints:
@@ -48,13 +48,20 @@ checks:
       - that: object.spec.template.spec.containers.map(c, c.image) == ["nginx:1.29"]
         expect: one container with the image nginx:1.29
   - id: rule
-    kind: object
+    kind: converge
     title: A mandatory rule keeps the Pods on separate nodes
     why: A preference only affects the ranking of nodes, so Pods share a node when there are more replicas than nodes.
     weight: 30
     resource: deployments.apps
     namespace: airfield
     name: __APP__
+    with:
+      pods: {resource: pods, namespace: airfield}
+    first:
+      - run: kubectl set env deployment __APP__ -n airfield ROLLOUT_TEST=1
+        expect: a Deployment __APP__ that can be updated
+    within: 0
+    hold: 20
     conditions:
       - that: >-
           (object.spec.template.spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]) +
@@ -62,9 +69,14 @@ checks:
           .exists(t, t.topologyKey == "kubernetes.io/hostname" && has(t.labelSelector))
         expect: a mandatory rule that selects Pods by label and applies to each node
         found: '"no such rule in the Pod template"'
+      - that: >-
+          [pods.filter(p, p.metadata.name.startsWith("__APP__-") && has(p.metadata.ownerReferences) && has(p.spec.nodeName) &&
+          !has(p.metadata.deletionTimestamp)).map(p, p.spec.nodeName)].all(nodes, size(nodes) == size(nodes.distinct()))
+        expect: at most one Pod on each node during a rollout
+        found: '"two Pods on the same node"'
   - id: placement
     kind: converge
-    title: Each worker node runs one Pod, and every other Pod is Pending
+    title: Each worker node runs one Pod, and the remaining Pods are Pending
     why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
     weight: 50
     resource: pods
@@ -93,4 +105,5 @@ explanation: |
   counts as a domain. A DaemonSet also runs one Pod per node, but has no replica count.
 
   With required anti-affinity and no free node, a rolling update cannot place its new Pod. Allow it to remove an old Pod
-  first (`maxUnavailable`), or use the `Recreate` strategy.
+  first (`maxUnavailable`), or use the `Recreate` strategy. `matchLabelKeys: [pod-template-hash]` also unblocks the
+  rollout, but only by letting an old and a new Pod share a node.

@@ -44,9 +44,15 @@ checks:
     path: evicted-first.txt
     as: names
     with:
+      original: {resource: pods, namespace: __NS__, when: start}
       pods: {resource: pods, namespace: __NS__}
+      all: {resource: pods, namespace: __NS__, when: ever}
     conditions:
-      - that: value.distinct().sort() == pods.filter(p, p.status.?qosClass.orValue("") == "BestEffort").map(p, p.metadata.name).sort()
+      # The list may describe the start or the present. The user's own test Pods are optional.
+      - that: >-
+          [original, pods.filter(p, has(p.metadata.ownerReferences) || p.metadata.name == "__SINGLE__")].exists(state,
+          state.all(p, p.status.?qosClass.orValue("") != "BestEffort" || p.metadata.name in value)) &&
+          value.all(name, all.exists(p, p.metadata.name == name && p.status.?qosClass.orValue("") == "BestEffort"))
         expect: the names of all Pods in the QoS class that is evicted first, and no others
         found: value
   - id: protected

@@ -66,6 +66,8 @@ checks:
     namespace: __NS__
     name: __APP__
     within: 120
+    with:
+      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     conditions:
       - that: object.status.?availableReplicas.orValue(0) == 4 && object.spec.replicas == 4
         expect: 4 available replicas
@@ -73,6 +75,11 @@ checks:
       - that: object.spec.template.spec.containers.all(c, size(c.?resources.?requests.orValue({})) == 0 && size(c.?resources.?limits.orValue({})) == 0)
         expect: no requests or limits in the Deployment's Pod template
         found: '"the Pod template sets its own resources"'
+      - that: >-
+          pods.all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
+          quantity(c.resources.limits.cpu) == quantity("300m") && quantity(c.resources.limits.memory) == quantity("256Mi")))
+        expect: Pods that have the required default requests and limits
+        found: '"Pods that were created with other values"'
   - id: quota-kept
     kind: unchanged
     title: The ResourceQuota is unchanged

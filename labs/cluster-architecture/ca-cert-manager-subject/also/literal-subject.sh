@@ -1,0 +1,18 @@
+# Writes the subject as a distinguished name.
+kubectl explain certificate.spec.subject > subject.txt
+kubectl get issuers -n __SPACE__
+kubectl apply -f - <<EOF
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: __NAME__
+  namespace: __SPACE__
+spec:
+  secretName: __NAME__-tls
+  issuerRef:
+    name: internal
+  dnsNames:
+    - __NAME__.example.com
+  literalSubject: CN=__NAME__.example.com,OU=__UNIT__
+EOF
+kubectl wait certificate/__NAME__ -n __SPACE__ --for=condition=Ready

@@ -1,0 +1,53 @@
+# The validation rule has no lower bound.
+kubectl apply -f - <<'EOF'
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: beacons.coast.example.com
+spec:
+  group: coast.example.com
+  scope: Namespaced
+  names:
+    kind: Beacon
+    plural: beacons
+    singular: beacon
+    shortNames: [__SHORT__]
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - {name: Color, type: string, jsonPath: .spec.color}
+      schema:
+        openAPIV3Schema:
+          type: object
+          required: [spec]
+          properties:
+            spec:
+              type: object
+              required: [color]
+              x-kubernetes-validations:
+                - rule: '!has(self.range) || (self.range <= __MOST__)'
+                  message: the range must be between 1 and __MOST__
+              properties:
+                color:
+                  type: string
+                  pattern: ^(__COLOR__|green|white)$
+                range:
+                  type: integer
+            status:
+              type: object
+              x-kubernetes-preserve-unknown-fields: true
+EOF
+kubectl wait crd beacons.coast.example.com --for=condition=Established --timeout=1m
+kubectl apply -f - <<'EOF'
+apiVersion: coast.example.com/v1
+kind: Beacon
+metadata:
+  name: __NAME__
+  namespace: __SPACE__
+spec: {color: __COLOR__, range: 12}
+EOF
+kubectl get __SHORT__ -n __SPACE__

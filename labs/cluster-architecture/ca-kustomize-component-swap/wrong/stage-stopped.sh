@@ -1,0 +1,39 @@
+# An autoscaler does not scale a Deployment up from 0 replicas.
+cat > base/hpa.yaml <<'EOF'
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: __APP__
+spec:
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: __APP__
+  minReplicas: 2
+  maxReplicas: __MOST__
+  metrics:
+    - type: Resource
+      resource:
+        name: cpu
+        target:
+          type: Utilization
+          averageUtilization: __PERCENT__
+EOF
+sed 's/scaler.yaml/hpa.yaml/' base/kustomization.yaml > new.yaml
+mv new.yaml base/kustomization.yaml
+rm base/scaler.yaml
+cat >> overlays/prod/kustomization.yaml <<'EOF'
+patches:
+  - target: {kind: HorizontalPodAutoscaler, name: __APP__}
+    patch: |-
+      - op: replace
+        path: /spec/maxReplicas
+        value: __PRODMOST__
+EOF
+kubectl apply -k overlays/stage
+kubectl apply -k overlays/prod
+kubectl delete configmap __APP__-scaler -n __APP__-stage
+kubectl delete configmap __APP__-scaler -n __APP__-prod
+kubectl get hpa -A
+kubectl scale deployment __APP__ -n __APP__-stage --replicas=0
+sleep 10

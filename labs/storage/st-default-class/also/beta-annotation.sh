@@ -1,0 +1,13 @@
+# Kubernetes still honors the beta annotation.
+kubectl get storageclass
+kubectl apply -f - <<'EOF'
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: __CLASS__
+  annotations:
+    storageclass.beta.kubernetes.io/is-default-class: "true"
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+EOF
+kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite
