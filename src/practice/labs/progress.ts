@@ -148,9 +148,9 @@ export const normalizeProgress = (saved: Partial<UserProgress>): UserProgress =>
 /** Records the state of an attempt. Recording the same attempt again updates its entry. */
 export function recordAttempt(draft: UserProgress, attempt: LabAttempt): void {
   const at = draft.attempts.findIndex(({ lab, startedAt }) => lab === attempt.lab && startedAt === attempt.startedAt);
-  if (at < 0) draft.attempts.push(attempt);
+  const before = draft.attempts[at];
+  if (!before) draft.attempts.push(attempt);
   else {
-    const before = draft.attempts[at] as LabAttempt;
     const faults = mergeMistakes(before, attempt.faults ?? []);
     const points = Math.max(attempt.points, before.points);
     const firstPoints = before.firstPoints ?? before.points;

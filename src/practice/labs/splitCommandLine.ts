@@ -6,10 +6,10 @@ export class QuoteError extends Error {
 
 export function splitCommandLine(line: string): string[] {
   const words: string[] = [];
-  const pattern = /\s*((?:'[^']*'|"[^"]*"|[^\s'"])+)/gy;
+  const pattern = /\s*(?:'[^']*'|"[^"]*"|[^\s'"])+/gy;
   let end = 0;
   for (const match of line.matchAll(pattern)) {
-    words.push((match[1] as string).replace(/'([^']*)'|"([^"]*)"/g, (_, single, double) => single ?? double));
+    words.push(match[0].trimStart().replace(/'([^']*)'|"([^"]*)"/g, (_, single, double) => single ?? double));
     end = match.index + match[0].length;
   }
   if (line.slice(end).trim() !== '') throw new QuoteError(`unterminated quote: ${line}`);

@@ -2,6 +2,7 @@
 import { type Command, parse } from 'unbash';
 import type { Json } from '#lib/json.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
+import { getOwn } from '#lib/json.ts';
 
 /** Programs that run another one, each with its options that take a value. */
 const wrappers: Readonly<Record<string, RegExp>> = {
@@ -93,12 +94,13 @@ export class CommandScanner {
     const [name, ...args] = words;
     if (name === undefined) return;
     this.found.push(words);
+    const valueFlags = getOwn(wrappers, name);
     if (name === 'alias') for (const arg of args) this.definitions.add(arg.replace(/=.*/s, ''));
     else if (name === 'ssh') this.scanNested(parseSshArguments(args).command.join(' '));
     else if ((name === 'bash' || name === 'sh') && /^-\w*c$/.test(args[0] ?? '')) this.scanNested(args[1] ?? '');
-    else if (Object.hasOwn(wrappers, name)) {
+    else if (valueFlags) {
       const isOwn = (arg: string, i: number): boolean =>
-        /^-|^\d|^\w+=/.test(arg) || (wrappers[name] as RegExp).test(args[i - 1] ?? '-');
+        /^-|^\d|^\w+=/.test(arg) || valueFlags.test(args[i - 1] ?? '-');
       const rest = args.slice([...args, 'end'].findIndex((arg, i) => i === args.length || !isOwn(arg, i)));
       if (name === 'watch') this.scanNested(rest.join(' '));
       else this.addWords(rest);

@@ -55,7 +55,8 @@ export function computeDrillStanding(runs: readonly DrillRun[], par: number): Dr
   const unaided = runs.filter(({ repeat }) => !repeat);
   let memory: Memory | undefined;
   for (const run of unaided) memory = reviewMemory(memory, run.at, gradeDrillRun(run, par));
-  const due = memory && !isMiss(unaided.at(-1) as DrillRun, par) ? dueTimeOf(memory) : undefined;
+  const lastUnaided = unaided.at(-1);
+  const due = memory && lastUnaided && !isMiss(lastUnaided, par) ? dueTimeOf(memory) : undefined;
   return {
     runs: runs.length,
     done: done.length,

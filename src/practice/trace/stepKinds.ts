@@ -125,12 +125,11 @@ const kubeletKinds: readonly StepKind[] = [
   },
   {
     name: 'failing',
-    of: (change) =>
-      isPodChange(change) &&
-      waitingReasonOf(change.object) !== undefined &&
-      waitingReasonOf(change.object) !== waitingReasonOf(change.old) && {
-        reason: waitingReasonOf(change.object) as string,
-      },
+    of: (change) => {
+      if (!isPodChange(change)) return false;
+      const reason = waitingReasonOf(change.object);
+      return reason !== undefined && reason !== waitingReasonOf(change.old) && { reason };
+    },
   },
   {
     name: 'restarted',
@@ -216,7 +215,8 @@ const controllerKinds: readonly StepKind[] = [
     of: ({ resource, type, object, old }) =>
       /\.(apps|batch)$/.test(resource) &&
       type === 'MODIFIED' &&
-      countReady(object) !== countReady(old as KubeObject) && {
+      old !== undefined &&
+      countReady(object) !== countReady(old) && {
         count: countReady(object),
         wanted: countDesired(object),
       },

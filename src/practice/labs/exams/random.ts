@@ -78,8 +78,8 @@ function toPercentages(numbers: readonly number[]): number[] {
   const order = exact
     .map((number, i) => ({ i, rest: number - Math.floor(number) }))
     .sort((a, b) => b.rest - a.rest || a.i - b.i);
-  for (const { i } of order.slice(0, missing)) floors[i] = (floors[i] as number) + 1;
-  return floors;
+  const roundedUp = order.slice(0, missing).map(({ i }) => i);
+  return floors.map((floor, i) => (roundedUp.includes(i) ? floor + 1 : floor));
 }
 
 /** Converts labs to exam tasks, with weights proportional to `shares`. */

@@ -40,7 +40,7 @@ export interface PagePart {
 export const splitPageParts = ({ text }: Pick<DocsPage, 'text'>): PagePart[] =>
   text.split(/^(```.*\n[\s\S]*?^```)$/m).flatMap((piece): PagePart[] => {
     const [, fence, inside] = /^```(.*)\n([\s\S]*)```$/.exec(piece) ?? [];
-    if (fence !== undefined) return [{ fence, text: inside as string }];
+    if (fence !== undefined && inside !== undefined) return [{ fence, text: inside }];
     return piece.trim() === '' ? [] : [{ text: piece.trim() }];
   });
 

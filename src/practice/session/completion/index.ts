@@ -156,10 +156,9 @@ function completeWithCobra(
 /** Completes all directories, and the files whose names satisfy `fits`. */
 function files(
   shell: Shell,
-  { words, quote, from }: Pick<PartialCommandLine, 'words' | 'quote' | 'from'>,
+  { current: whole, quote, from }: Pick<PartialCommandLine, 'current' | 'quote' | 'from'>,
   fits: (name: string) => boolean = () => true,
 ): Proposal {
-  const whole = words.at(-1) as string;
   // Complete only the value of `KUBECONFIG=` or `--cert=`, matching readline's word breaks.
   const value = quote === '' ? (/^[\w-]+=(?:[\w./~-]*:)?/.exec(whole)?.[0].length ?? 0) : 0;
   const word = whole.slice(value);
