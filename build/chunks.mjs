@@ -91,6 +91,8 @@ export const sharedChunks = {
     'src/app/content/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
+  /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
+  switching: ['src/app/cluster/switch.ts'],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */
   configs: ['src/kubernetes/componentconfig/encryption.ts', 'src/kubernetes/componentconfig/pem.ts'],
   /** The commands of hosts, which kubectl needs only if a container runs one. `appChunks` has a longer list. */

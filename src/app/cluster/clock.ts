@@ -7,6 +7,15 @@ export interface SnapshotDeadline {
   folder: string;
 }
 
+/**
+ * Older versions saved the absolute path of a suspended cluster's directory, which is wrong once the lab home has
+ * moved.
+ */
+export const withRelativeDirectory = (end: SnapshotDeadline): SnapshotDeadline => ({
+  ...end,
+  folder: end.folder.replaceAll('\\', '/').replace(/^.*\/(?=shelf\/exam\/\d+$)/, ''),
+});
+
 /** Saved separately from the cluster state, so that the passage of time alone does not change the state. */
 export interface ClockRecord {
   wall: number;

@@ -1,30 +1,25 @@
 // Creates, loads and connects to the cluster that is saved in the lab home.
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Transport, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
 import { runHostProgram } from '#practice/session/terminal/commandEnvironment.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
-import { hasSandboxBackup, isSwitchInterrupted, rollBackSwitch } from '../store/sandboxBackup.ts';
-import { withDiskErrors } from '../system/disk.ts';
-import { exportKubeconfig } from './exportKubeconfig.ts';
+import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
 import { ClusterLease } from './lease.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
-import { writeFileAtomically } from '../store/atomicWrite.ts';
-import { warn } from '../system/report.ts';
 import { formatProfileKey, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { getSandboxRelease } from '../content/release.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
-import { errorCode } from '../system/errors.ts';
+import { adminKubeconfig, installKubeconfig, renewKubeconfig, restoreLostKubeconfig } from './kubeconfig.ts';
+import { repairInterruptedSwitch, replaceCluster } from './switch.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 
-export { connectToApiServer };
+export { adminKubeconfig, connectToApiServer };
 
 export type LabLease = ClusterLease<ClusterState, Cluster>;
 export type LabProfile = ClusterOptions['profile'];
-
-/** The path where kubeadm writes the administrator's kubeconfig on a control plane node. */
-const adminConf = '/etc/kubernetes/admin.conf';
 
 export function createClusterState(profile: LabProfile, now: number, release = baselineRelease): ClusterState {
   if (!profileNames.includes(profile))
@@ -45,7 +40,7 @@ export function openLab(
   strict = false,
   reconcilesPerWrite = Number.POSITIVE_INFINITY,
 ): LabLease {
-  return new ClusterLease<ClusterState, Cluster>(home, {
+  const lease: LabLease = new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
       const state = createClusterState(profile ?? 'standard', now, getSandboxRelease(profile));
       installKubeconfig(home, adminKubeconfig(state));
@@ -63,67 +58,19 @@ export function openLab(
     unpack: unpackCluster,
     adopt: upgradeCluster,
     isGuest: () => hasSandboxBackup(home),
-    undo: (put) => {
-      if (!isSwitchInterrupted(home)) return;
-      rollBackSwitch(
-        home,
-        ({ state, kubeconfig }) => {
-          installKubeconfig(home, kubeconfig);
-          put(state);
-        },
-        () => createSandbox(profile ?? 'standard', getSandboxRelease(profile)),
-      );
-    },
+    findRepair: () =>
+      existsSync(switchMarkerPath(home)) ? () => repairInterruptedSwitch(lease, createSandboxLike) : undefined,
   });
+  return lease;
 }
 
-/** Creates a new sandbox cluster and its kubeconfig. */
-export function createSandbox(profile: LabProfile, release: Release): { state: ClusterState; kubeconfig: string } {
-  const state = createClusterState(profile, Date.now(), release);
-  return { state, kubeconfig: adminKubeconfig(state) };
-}
+/** Creates a new sandbox with the profile and release of another cluster. */
+export const createSandboxLike = (state: ClusterState): ClusterState =>
+  createClusterState(state.profile, Date.now(), selectedReleaseOf(state));
 
 /** Replaces the saved cluster with a new one, even if the old one is unreadable. The caller must not hold the lease. */
 export function resetCluster(lease: LabLease, profile: LabProfile, release?: Release): void {
-  lease.replaceCluster(() => {
-    const state = createClusterState(profile, Date.now(), release);
-    installKubeconfig(lease.directory, adminKubeconfig(state));
-    return state;
-  });
-}
-
-/** Returns an empty kubeconfig if no cluster has been initialized yet. */
-export const adminKubeconfig = (state: ClusterState): string =>
-  exportKubeconfig(state.hosts.map((host) => host.files[adminConf]?.text).find((found) => found !== undefined));
-
-/** Replaces only the certificates, because the user may have edited the kubeconfig. */
-function renewKubeconfig(home: string, renewed: (text: string) => string): void {
-  const path = join(home, 'kubeconfig');
-  if (existsSync(path)) writeFileAtomically(path, renewed(readFileSync(path, 'utf8')));
-}
-
-/** Restores a lost kubeconfig, without which the cluster would be unreachable. */
-function restoreLostKubeconfig(home: string, state: ClusterState): void {
-  const path = join(home, 'kubeconfig');
-  if (!isLost(path)) return;
-  installKubeconfig(home, adminKubeconfig(state));
-  warn(`${path} was missing or empty, so the default kubeconfig was restored`);
-}
-
-/** Whether a file is missing, empty or filled with NUL bytes, as after a power failure. */
-function isLost(path: string): boolean {
-  try {
-    return /^\0*$/.test(readFileSync(path, 'latin1'));
-  } catch (error) {
-    return errorCode(error) === 'ENOENT';
-  }
-}
-
-/** Installs the kubeconfig of a new cluster and clears kubectl's cache for the previous one. */
-export function installKubeconfig(home: string, text: string): void {
-  const path = join(home, 'kubeconfig');
-  withDiskErrors(path, () => writeFileAtomically(path, text));
-  rmSync(join(home, 'cache'), { recursive: true, force: true });
+  replaceCluster(lease, { state: createClusterState(profile, Date.now(), release) });
 }
 
 /** The file in which `cka-lab serve` records its port while it is listening. */

@@ -2,7 +2,7 @@
 // lease can be suspended (save and unlock) and resumed (lock, and reload if another process wrote). The cluster may
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
-import { ClusterClock, type ClockRecord, type SnapshotDeadline } from './clock.ts';
+import { ClusterClock, type ClockRecord, type SnapshotDeadline, withRelativeDirectory } from './clock.ts';
 import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
@@ -10,24 +10,23 @@ import type { OnAdvanceProgress } from '../system/report.ts';
 import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
 import {
   type ClusterLifecycle,
-  type Interval,
   type LeasedCluster,
   passInterval,
+  replayIntervals,
   type TimedState,
+  type UnchangedState,
 } from './leasedCluster.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { type JsonLines, SaveFile } from '../store/saveFile.ts';
+import { completeTransaction } from '../store/commitRecord.ts';
+import { findTransaction, runTransaction, type Transaction } from '../store/transaction.ts';
 
 export type { LeasedCluster } from './leasedCluster.ts';
 
 /** Options for replacing the cluster. */
 export interface ClusterReplaceOptions {
-  end?: SnapshotDeadline;
+  end?: SnapshotDeadline | undefined;
   guest?: boolean;
-  /** Called before the lock is released, so that the caller can record which lab uses the new cluster. */
-  note?: () => void;
-  /** Called if the new cluster could not be created or saved, so the previous one is still in place. */
-  failed?: () => void;
 }
 
 /** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */
@@ -42,15 +41,6 @@ export class ClusterReplacedError extends Error {
   }
 }
 
-/**
- * Older versions saved the absolute path of a suspended cluster's directory, which is wrong once the lab home has
- * moved.
- */
-const withRelativeDirectory = (end: SnapshotDeadline): SnapshotDeadline => ({
-  ...end,
-  folder: end.folder.replaceAll('\\', '/').replace(/^.*\/(?=shelf\/exam\/\d+$)/, ''),
-});
-
 export class ClusterLease<State extends TimedState, Instance extends LeasedCluster<State>> {
   private readonly lock: FileLock;
   private readonly file: SaveFile;
@@ -63,8 +53,9 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private isHeld = false;
   /** Set while the lease is held without the lock, because the lab home is full or read-only. */
   private lockFailure: DiskError | undefined;
-  /** The last state that no command has changed since it was saved, and the time that has passed in it. */
-  private unchanged: { lines: JsonLines; now: number; intervals: Interval[] } | undefined;
+  private unchanged: UnchangedState | undefined;
+  /** Whether the transaction in progress has loaded or replaced the cluster, and so saves it. */
+  private isIncluded = false;
   private readonly clock: ClusterClock;
   private readonly checkpoints = new CheckpointSchedule();
   /** Receives progress updates during a long clock advance. */
@@ -144,6 +135,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     this.lockFailure = this.lock.acquireIfWritable();
     this.isHeld = true;
     try {
+      this.recover();
       this.loadLatest();
       action();
     } catch (error) {
@@ -157,12 +149,15 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     this.release();
   }
 
+  private recover(): void {
+    completeTransaction(this.directory);
+    const repair = this.life.findRepair?.();
+    if (repair && this.lockFailure) throw this.lockFailure;
+    if (repair) this.commit(repair);
+  }
+
   private loadLatest(): void {
-    this.life.undo?.((state) => {
-      this.replace(state);
-      this.save(true);
-    });
-    if (!this.instance || this.generation !== this.file.generation()) this.load();
+    if (this.isStale()) this.load();
   }
 
   /** Saves any changes and releases the lock. */
@@ -262,42 +257,64 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     this.clock.set(this.cluster.now);
   }
 
-  /** Replaces the saved cluster without reading it. The caller must not hold the lease. */
-  replaceCluster(create: () => State, entry?: ClusterReplaceOptions): void {
+  /**
+   * Runs `action` under the lock as one transaction, or as part of the one in progress. The caller must not hold the
+   * lease otherwise.
+   */
+  transact<Result>(action: (transaction: Transaction) => Result): Result {
+    const outer = findTransaction(this.directory);
+    if (outer) return action(outer);
     this.lock.acquire();
-    this.exchange(create, entry);
+    try {
+      this.recover();
+      return this.commit(action);
+    } finally {
+      this.release();
+    }
   }
 
   /**
-   * Like `startOver`, but loads the old cluster first and keeps it if `create` returns undefined. A lab's or task's
-   * cluster is not advanced, since it is about to be discarded.
+   * Loads the cluster and makes its changes part of the transaction in progress. Returns false if they already are. The
+   * cluster of a lab or task need not be advanced if it is about to be discarded.
    */
-  replaceBy(create: () => State | undefined, entry?: ClusterReplaceOptions): void {
-    this.lock.acquire();
-    this.exchange(() => {
-      this.loadLatest();
-      if (!this.isGuest) this.pass();
-      return create();
-    }, entry);
+  includeCluster({ advancesGuest = true } = {}): boolean {
+    if (this.isIncluded) return false;
+    this.isIncluded = true;
+    this.loadLatest();
+    if (advancesGuest || !this.isGuest) this.pass();
+    return true;
   }
 
-  private exchange(create: () => State | undefined, entry?: ClusterReplaceOptions): void {
-    let isSaved = false;
+  /** Replaces the saved cluster without reading it, in a transaction. */
+  replaceCluster(state: State, options?: ClusterReplaceOptions): void {
+    this.transact(() => {
+      this.isIncluded = true;
+      this.replace(state, options);
+    });
+  }
+
+  private commit<Result>(action: (transaction: Transaction) => Result): Result {
+    let markSaved = (): void => {};
     try {
-      const state = create();
-      if (state) this.replace(state, entry);
-      this.save(state !== undefined);
-      isSaved = true;
-      if (state) entry?.note?.();
+      const result = runTransaction(this.directory, (transaction) => {
+        const value = action(transaction);
+        if (!this.isIncluded) return value;
+        const [packed, note] = [this.pack(this.cluster), this.clock.noteOf(this.cluster.now)];
+        transaction.writeSaveFile(this.file, [JSON.stringify(note), ...packed]);
+        markSaved = () => {
+          this.markWritten(packed, note);
+          this.unchanged = { lines: packed, now: note.now, intervals: [] };
+        };
+        return value;
+      });
+      markSaved();
+      return result;
     } catch (error) {
-      try {
-        if (!isSaved) entry?.failed?.();
-      } finally {
-        this.abandon();
-      }
+      if (this.isIncluded) this.instance = undefined;
       throw error;
+    } finally {
+      this.isIncluded = false;
     }
-    this.lock.release();
   }
 
   private replace(state: State, { end, guest = false }: ClusterReplaceOptions = {}): void {
@@ -341,21 +358,25 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   }
 
   /** A command that only reads succeeds even if the lab home is full or read-only. */
-  private save(isAnother = false): void {
+  private save(): void {
     if (!this.instance) return;
     const packed = this.pack(this.instance);
     try {
-      if (this.clock.isOld || !isSame(packed, this.saved)) this.write(packed, isAnother);
+      if (this.clock.isOld || !isSame(packed, this.saved)) this.write(packed);
     } catch (error) {
       if (!isUnwritable(error) || !this.hasOnlyTimePassed(packed)) throw error;
     }
     this.unchanged = { lines: packed, now: this.instance.now, intervals: [] };
   }
 
-  private write(packed: JsonLines, isAnother = false): void {
+  private write(packed: JsonLines): void {
     if (this.lockFailure) throw this.lockFailure;
     const note = this.clock.noteOf(this.cluster.now);
-    this.file.write([JSON.stringify(note), ...packed], isAnother);
+    this.file.write([JSON.stringify(note), ...packed]);
+    this.markWritten(packed, note);
+  }
+
+  private markWritten(packed: JsonLines, note: ClockRecord): void {
     this.generation = this.file.generation();
     this.saved = packed;
     this.clock.read(note);
@@ -368,11 +389,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
    */
   private hasOnlyTimePassed(packed: JsonLines): boolean {
     if (!this.unchanged) return false;
-    const { lines, now, intervals } = this.unchanged;
-    const state = this.life.unpack(lines);
-    state.sim.now = now;
-    const replay = this.life.instantiate(state);
-    for (const interval of intervals) passInterval(replay, interval, (until) => replay.advance(until));
+    const replay = replayIntervals(this.life, this.unchanged);
     return replay.now === this.cluster.now && isSame(this.pack(replay), packed);
   }
 }

@@ -28,14 +28,14 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   unpack(lines: JsonLines): State;
   /** Migrates a state that another version saved. */
   adopt?(state: State, by: SaveOrigin): State;
-  /** Restores the previous cluster if a process died while replacing it. */
-  undo?(put: (state: State) => void): void;
+  /** Returns an action that repairs the lab home, if an earlier release died while replacing the cluster. */
+  findRepair?(): (() => void) | undefined;
   /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
   isGuest?(): boolean;
 }
 
 /** The time covered by one call of `resume`: the cluster ran until `sleepsAt` at most, and then slept until `due`. */
-export interface Interval {
+interface Interval {
   sleepsAt: number;
   due: number;
 }
@@ -48,6 +48,25 @@ export function passInterval(
   if (cluster.sleep && due > sleepsAt) cluster.postponeResyncs?.(due);
   advance(cluster.sleep ? Math.min(due, sleepsAt) : due);
   cluster.sleep?.(due);
+}
+
+/** A saved state that no command has changed since, and the time that has passed in it. */
+export interface UnchangedState {
+  lines: JsonLines;
+  now: number;
+  intervals: Interval[];
+}
+
+/** Recreates the cluster that results from letting the same time pass in the saved state. */
+export function replayIntervals<State extends TimedState, Instance extends LeasedCluster<State>>(
+  life: ClusterLifecycle<State, Instance>,
+  { lines, now, intervals }: UnchangedState,
+): Instance {
+  const state = life.unpack(lines);
+  state.sim.now = now;
+  const replay = life.instantiate(state);
+  for (const interval of intervals) passInterval(replay, interval, (until) => replay.advance(until));
+  return replay;
 }
 
 export interface EventQueueState {

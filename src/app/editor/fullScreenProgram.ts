@@ -1,7 +1,8 @@
 // Runs a real program that takes over the terminal until it exits or is suspended. Ctrl-Z returns to the lab's shell.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
+import { removeFile } from '../system/remove.ts';
 
 export interface FullScreenLaunch {
   program: string;
@@ -110,7 +111,7 @@ export class FullScreenProgram {
     const pid = this.child?.pid;
     if (existsSync(stopNote)) {
       this.child?.kill('SIGSTOP');
-      rmSync(stopNote);
+      removeFile(stopNote);
       return true;
     }
     if (pid === undefined || process.platform === 'win32') return false;

@@ -1,5 +1,5 @@
 // Runs a real editor on the files of a simulated host. Each write is synced to the host when it happens.
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve as resolveReal } from 'node:path';
 import { errorMessage } from '#lib/errors.ts';
 import { type ShellEditorResult, type ShellEditorWait, resolveShellPath } from '#linux/shell/index.ts';
@@ -14,6 +14,7 @@ import { FullScreenProgram } from './fullScreenProgram.ts';
 import { syncMirror } from './recovery.ts';
 import { type EditingSession, findModifiedSwapFiles, preserveUnsavedFiles, writeSession } from './session.ts';
 import { writeTaskFile } from './task.ts';
+import { removeFile } from '../system/remove.ts';
 
 const pollInterval = 50;
 /** vim reports each write with a marker file. For other editors, the mirror is scanned on every fifth poll. */
@@ -97,7 +98,7 @@ export class RunningEditor {
     try {
       const marker = join(this.mirror.directory, 'written');
       const isReported = existsSync(marker);
-      if (isReported) rmSync(marker);
+      if (isReported) removeFile(marker);
       else if (++this.polls % pollsPerScan !== 0) return;
       const scan = this.mirror.fingerprint();
       // A file that has changed since the last scan may be only partly written.

@@ -8,7 +8,6 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
-  rmSync,
   type Stats,
   writeFileSync,
 } from 'node:fs';
@@ -16,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { FileError, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
 import { joinPath, MirrorNames, type NamingRules } from './names.ts';
+import { removeFile, removeTree } from '../system/remove.ts';
 
 export const mirrorPrefix = 'cka-lab-files-';
 
@@ -109,7 +109,7 @@ export class FileMirror {
     for (const path of Object.keys(baselines).reverse()) {
       const isGone = !current[path] || (current[path].text === undefined) !== (baselines[path]?.text === undefined);
       if (!isGone || pending.some((each) => each === path || each.startsWith(`${path}/`))) continue;
-      rmSync(this.path(path), { recursive: true, force: true });
+      removeTree(this.path(path));
       delete baselines[path];
     }
     for (const [path, baseline] of Object.entries(current)) if (!pending.includes(path)) this.write(path, baseline);
@@ -165,7 +165,7 @@ export class FileMirror {
   }
 
   remove(): void {
-    rmSync(this.directory, { recursive: true, force: true });
+    removeTree(this.directory);
   }
 
   /** Regular files and directories, parents first. Symbolic links are skipped because they can point to real files. */
@@ -201,7 +201,7 @@ export class FileMirror {
     this.state.baselines[path] = baseline;
     if (text === undefined) mkdirSync(target, { recursive: true });
     else if (before?.text !== text || before.access !== access) {
-      rmSync(target, { force: true });
+      removeFile(target);
       writeFileSync(target, toBytes(text));
       chmodSync(target, { w: 0o600, r: 0o400, '': 0 }[access]);
     }

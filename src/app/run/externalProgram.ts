@@ -1,9 +1,10 @@
 // Runs an external program on behalf of a command, such as a plugin or the user's diff tool.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
+import { removeTree } from '../system/remove.ts';
 
 function createTempDirectory({ prefix, files }: NonNullable<ProgramWait['directories']>[number]): string {
   mkdirSync(tmpdir(), { recursive: true });
@@ -37,6 +38,6 @@ export function runExternalProgram(wait: ProgramWait): SubprocessResult {
     if (done.error) return { status: 126, error: formatExecError(wait, done.error) };
     return { status: done.status ?? 128 + (done.signal ? constants.signals[done.signal] : 0) };
   } finally {
-    for (const path of directories) rmSync(path, { recursive: true, force: true });
+    for (const path of directories) removeTree(path);
   }
 }

@@ -11,12 +11,12 @@ import {
   realpathSync,
   statSync,
   unlinkSync,
-  writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listHelmPaths } from '#clients/helm/settings.ts';
 import type { KubectlFileSystem, SymbolicLink } from '#clients/kubectl/environment.ts';
 import { errorCode, errorField } from '../system/errors.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 
 /** Go's message for each errno (syscall.Errno.Error on Linux). */
 const errnoMessages: Readonly<Record<string, string>> = {
@@ -106,7 +106,7 @@ export function createRealFileSystem(
       const place = at(path);
       // The caller created only the directory of the original path, so create the redirected one here.
       if (place !== resolve(cwd, path)) mkdirSync(dirname(place), { recursive: true });
-      writeFileSync(place, content, { mode });
+      overwriteFile(place, content, mode);
     });
   return {
     readFile: (path) => read(path, () => readFileSync(at(path), 'utf8')),

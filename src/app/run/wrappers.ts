@@ -1,13 +1,14 @@
 // Creates a directory of wrapper scripts to prepend to PATH, so that kubectl, k, helm, ssh and scp run the lab's
 // versions.
-import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 
 export function writeShellScript(directory: string, name: string, ...lines: string[]): void {
   const path = join(directory, name);
-  writeFileSync(path, ['#!/bin/sh', ...lines, ''].join('\n'));
+  overwriteFile(path, ['#!/bin/sh', ...lines, ''].join('\n'));
   chmodSync(path, 0o755);
 }
 
@@ -39,7 +40,7 @@ export function writeWrapperScripts(directory: string): void {
     // cmd and PowerShell look for a .cmd file; POSIX shells on Windows use the sh script.
     const [script, ...args] = program as [string, ...string[]];
     if (process.platform === 'win32')
-      writeFileSync(
+      overwriteFile(
         join(directory, `${name}.cmd`),
         `@"${process.execPath}" "${join(packageDirectory(), 'bin', script)}" ${[...args, '%*'].join(' ')}\r\n`,
       );

@@ -12,10 +12,10 @@ import {
   symlinkSync,
   unlinkSync,
   utimesSync,
-  writeFileSync,
 } from 'node:fs';
 import { FileError, type FileInfo, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
 import { errorCode } from '../system/errors.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 
 const mappedErrorCodes = new Set([
   'EACCES',
@@ -70,7 +70,7 @@ export const localFiles: ShellFileSystem = {
         .sort(),
     ),
   read: (path) => withFileErrors(() => fromBytes(readFileSync(path))),
-  write: (path, text) => withFileErrors(() => writeFileSync(path, toBytes(text))),
+  write: (path, text) => withFileErrors(() => overwriteFile(path, toBytes(text))),
   // Simulated programs never use up space on a real disk.
   fill: () => 0,
   makeDirectory: (path) => withFileErrors(() => void mkdirSync(path)),

@@ -1,4 +1,5 @@
-// Stores the state of all terminal tabs of a lab, an exam task or the sandbox as one saved terminal.
+// Stores the state of all terminal tabs of a lab, an exam task or the sandbox as one saved terminal. Several windows
+// share it, so each change replaces only its own tab.
 import { newTerminal, type TerminalState } from '#practice/session/labs/index.ts';
 
 interface SavedTab {
@@ -8,18 +9,28 @@ interface SavedTab {
   discard(): void;
 }
 
+type IdentifiedTab = TerminalState & { tabId: string };
+
+/** A tab that has no ID yet is identified by its position, on which all windows agree. */
+function splitTabs(saved: TerminalState | undefined): IdentifiedTab[] {
+  const { otherTabs = [], ...first } = saved ?? newTerminal();
+  return [first, ...otherTabs].map((tab, index) => ({ ...tab, tabId: tab.tabId ?? String(index) }));
+}
+
+function joinTabs([first = newTerminal(), ...otherTabs]: readonly TerminalState[]): TerminalState {
+  return otherTabs.length > 0 ? { ...first, otherTabs } : first;
+}
+
 export class SavedTabs {
-  private slots: { state: TerminalState }[];
   /** The saved tabs that have not been opened yet. */
-  private readonly unopened: { state: TerminalState }[];
+  private readonly unopened: IdentifiedTab[];
 
   constructor(
     saved: TerminalState | undefined,
-    private readonly write: (state: TerminalState) => void,
+    /** Replaces the saved terminal atomically with the result of `change`. */
+    private readonly update: (change: (saved: TerminalState | undefined) => TerminalState) => void,
   ) {
-    const { otherTabs = [], ...first } = saved ?? newTerminal();
-    this.slots = [first, ...otherTabs].map((state) => ({ state }));
-    this.unopened = [...this.slots];
+    this.unopened = splitTabs(saved);
   }
 
   get hasUnopened(): boolean {
@@ -28,23 +39,18 @@ export class SavedTabs {
 
   /** Returns the next saved tab, or a new one after all of them have been opened. */
   open(): SavedTab {
-    const slot = this.unopened.shift() ?? { state: newTerminal() };
-    if (!this.slots.includes(slot)) this.slots.push(slot);
-    return {
-      state: slot.state,
-      save: (state) => {
-        slot.state = state;
-        this.saveAll();
-      },
-      discard: () => {
-        this.slots = this.slots.filter((other) => other !== slot);
-        this.saveAll();
-      },
+    const { tabId, ...state } = this.unopened.shift() ?? {
+      ...newTerminal(),
+      tabId: Math.random().toString(36).slice(2),
     };
-  }
-
-  private saveAll(): void {
-    const [first = newTerminal(), ...otherTabs] = this.slots.map(({ state }) => state);
-    this.write(otherTabs.length > 0 ? { ...first, otherTabs } : first);
+    return {
+      state,
+      save: (changed) =>
+        this.update((saved) => {
+          const tabs = new Map(splitTabs(saved).map((tab) => [tab.tabId, tab]));
+          return joinTabs([...tabs.set(tabId, { ...changed, tabId }).values()]);
+        }),
+      discard: () => this.update((saved) => joinTabs(splitTabs(saved).filter((tab) => tab.tabId !== tabId))),
+    };
   }
 }

@@ -1,6 +1,6 @@
 // Starts the user's real shell with the lab's programs first in PATH and the lab's name in the prompt.
 import { type SpawnOptions, spawn } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { keepAliveInterval } from '../cluster/clock.ts';
@@ -14,6 +14,7 @@ import {
   zshLines,
 } from './userShellRc.ts';
 import { writeWrapperScripts, wrapperNames } from '../run/wrappers.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 
 interface LabLocation {
   lab: string;
@@ -28,7 +29,7 @@ interface ShellLaunch {
 function writeRcFile(directory: string, name: string, lines: readonly string[]): string {
   mkdirSync(directory, { recursive: true });
   const path = join(directory, name);
-  writeFileSync(path, `${lines.join('\n')}\n`);
+  overwriteFile(path, `${lines.join('\n')}\n`);
   return path;
 }
 

@@ -1,45 +1,39 @@
 // Atomic and durable file replacement.
 import {
+  accessSync,
+  chmodSync,
   closeSync,
+  constants,
   fchownSync,
   fsyncSync,
   futimesSync,
   openSync,
   readdirSync,
+  realpathSync,
   renameSync,
-  rmSync,
   statSync,
+  writeFileSync,
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { processExists } from './lockOwner.ts';
-import { sleep } from '../system/sleep.ts';
-import { errorCode } from '../system/errors.ts';
+import { removeFile, retryWhileBusy } from '../system/remove.ts';
 
-/** The errors that Windows returns when replacing a file that another process has open. */
-const busyErrorCodes = new Set(['EPERM', 'EACCES', 'EBUSY']);
+export const replaceFile = (from: string, to: string): void => retryWhileBusy(() => renameSync(from, to));
 
-export function replaceFile(from: string, to: string): void {
-  for (let tries = 0; ; tries++) {
-    try {
-      renameSync(from, to);
-      return;
-    } catch (error) {
-      if (process.platform !== 'win32' || tries === 50 || !busyErrorCodes.has(errorCode(error) ?? '')) throw error;
-      sleep(10);
-    }
-  }
-}
-
-/** Writes and fsyncs a file. If `written` is given, it becomes the modification time. */
-export function writeDurably(path: string, parts: readonly Uint8Array[], written?: number): void {
-  const file = openSync(path, 'w', 0o600);
+/** Writes and fsyncs a file. */
+export function writeDurably(
+  path: string,
+  parts: readonly Uint8Array[],
+  { modifiedAt, mode = 0o600 }: { modifiedAt?: number; mode?: number } = {},
+): void {
+  const file = openSync(path, 'w', mode);
   try {
     // Under sudo, the file would otherwise be owned by root and inaccessible to the user.
     const { uid, gid } = statSync(dirname(path));
     if (process.getuid?.() === 0 && uid !== 0) fchownSync(file, uid, gid);
     for (const bytes of parts) for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
-    if (written !== undefined) futimesSync(file, written / 1000, written / 1000);
+    if (modifiedAt !== undefined) futimesSync(file, modifiedAt / 1000, modifiedAt / 1000);
     fsyncSync(file);
   } finally {
     closeSync(file);
@@ -51,21 +45,45 @@ function removeDrafts(path: string): void {
   const [directory, start] = [dirname(path), `${basename(path)}.`];
   for (const name of readdirSync(directory)) {
     const pid = name.startsWith(start) ? /^(\d+)\.draft$/.exec(name.slice(start.length))?.[1] : undefined;
-    if (pid !== undefined && !processExists(Number(pid))) rmSync(join(directory, name), { force: true });
+    if (pid !== undefined && !processExists(Number(pid))) removeFile(join(directory, name));
   }
 }
 
 /** Replaces a file atomically, so that readers never see partial content. */
-export function writeFileAtomically(path: string, text: string): void {
+export function writeFileAtomically(path: string, content: string | Uint8Array, mode?: number): void {
   const draft = `${path}.${process.pid}.draft`;
   try {
-    writeDurably(draft, [Buffer.from(text)]);
+    writeDurably(draft, [typeof content === 'string' ? Buffer.from(content) : content]);
+    if (mode !== undefined) chmodSync(draft, mode);
     replaceFile(draft, path);
   } catch (error) {
-    rmSync(draft, { force: true });
+    removeFile(draft);
     throw error;
   }
   removeDrafts(path);
+}
+
+/** Returns the real path and the mode of a regular file that a renamed file can replace without other effects. */
+function findReplaceable(path: string): { path: string; mode: number } | undefined {
+  try {
+    const stats = statSync(path);
+    const real = realpathSync(path);
+    if (!stats.isFile() || stats.nlink > 1 || stats.uid !== (process.getuid?.() ?? stats.uid)) return undefined;
+    for (const writable of [real, dirname(real)]) accessSync(writable, constants.W_OK);
+    return { path: real, mode: stats.mode & 0o777 };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Like `writeFileSync`, but a failure leaves an existing file unchanged. Symbolic links and permissions stay. Devices,
+ * pipes, hard links and the files of other users are written in place. `mode` applies to a new file.
+ */
+export function overwriteFile(path: string, content: string | Uint8Array, mode = 0o666): void {
+  const existing = findReplaceable(path);
+  if (existing) writeFileAtomically(existing.path, content, existing.mode);
+  else writeFileSync(path, content, { mode });
 }
 
 /** Fsyncs a directory so that its entries are durable, where the platform supports it. */
@@ -73,8 +91,11 @@ export function fsyncDirectory(path: string): void {
   if (process.platform === 'win32') return;
   try {
     const directory = openSync(path, 'r');
-    fsyncSync(directory);
-    closeSync(directory);
+    try {
+      fsyncSync(directory);
+    } finally {
+      closeSync(directory);
+    }
   } catch {
     // A file system that cannot fsync a directory persists its entries by other means.
   }

@@ -1,14 +1,16 @@
 // Stores the progress, the running exam and the labs in use. Each is a lowdb database in a separate file, locked
-// independently of the cluster.
+// independently of the cluster. During a transaction, a change is part of it.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LowSync, type SyncAdapter } from 'lowdb';
 import { deepFreeze } from '#lib/json.ts';
-import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
+import { ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from './format.ts';
 import { FileLock } from './lock.ts';
 import { type SavedKinds, migrateSaved } from './migrations.ts';
 import { SaveFile } from './saveFile.ts';
+import { completeTransaction } from './commitRecord.ts';
+import { findTransaction } from './transaction.ts';
 
 /** lowdb does not write empty data, so the value is wrapped. Only the value itself is stored in the file. */
 interface Database<Value> {
@@ -21,10 +23,8 @@ class SaveFileAdapter<Kind extends keyof SavedKinds> implements SyncAdapter<Data
   private savedText: string | undefined;
 
   constructor(
-    private readonly file: SaveFile,
+    private readonly file: Pick<SaveFile, 'read' | 'write'>,
     private readonly kind: Kind,
-    /** Set if the lock could not be created, in which case the file must not be replaced. */
-    private readonly lockFailure: DiskError | undefined,
   ) {}
 
   read(): Database<SavedKinds[Kind]> | null {
@@ -40,15 +40,7 @@ class SaveFileAdapter<Kind extends keyof SavedKinds> implements SyncAdapter<Data
 
   write({ value }: Database<SavedKinds[Kind]>): void {
     const text = JSON.stringify(value ?? null);
-    if (text === this.savedText) return;
-    try {
-      if (this.lockFailure) throw this.lockFailure;
-      this.file.write([text]);
-    } catch (error) {
-      // A missing file also means "no value", so an exam can be canceled on a full disk.
-      if (value !== undefined || !isUnwritable(error)) throw error;
-      this.file.remove();
-    }
+    if (text !== this.savedText) this.file.write([text]);
   }
 }
 
@@ -61,7 +53,7 @@ export class DatabaseFile<Kind extends keyof SavedKinds> {
   private readonly directory: string;
 
   constructor(
-    home: string,
+    private readonly home: string,
     private readonly kind: Kind,
   ) {
     this.directory = join(home, kind);
@@ -71,6 +63,9 @@ export class DatabaseFile<Kind extends keyof SavedKinds> {
 
   /** Returns undefined if nothing has been saved. The value is frozen, and is cached until the file is replaced. */
   read(): SavedKinds[Kind] | undefined {
+    if (findTransaction(this.home)?.holdsLock(this.directory))
+      return this.withDatabase(({ data }) => deepFreeze(data.value));
+    completeTransaction(this.home);
     let last = cache.get(this.directory);
     if (last?.generation !== this.file.generation()) {
       if (!existsSync(this.directory)) return undefined;
@@ -83,6 +78,7 @@ export class DatabaseFile<Kind extends keyof SavedKinds> {
   /** Reads the value, and saves the result of `change` in its place, all under the lock. */
   change(change: (value: SavedKinds[Kind] | undefined) => SavedKinds[Kind] | undefined): void {
     ensureDirectory(this.directory);
+    findTransaction(this.home)?.lock(this.directory);
     this.withDatabase((database) =>
       database.update((data) => {
         data.value = change(data.value);
@@ -91,13 +87,30 @@ export class DatabaseFile<Kind extends keyof SavedKinds> {
   }
 
   private withDatabase<Result>(action: (database: LowSync<Database<SavedKinds[Kind]>>) => Result): Result {
-    const lockFailure = this.lock.acquireIfWritable();
-    try {
-      const database = new LowSync<Database<SavedKinds[Kind]>>(new SaveFileAdapter(this.file, this.kind, lockFailure), {
+    const { file } = this;
+    const run = (storage: Pick<SaveFile, 'read' | 'write'>): Result => {
+      const database = new LowSync<Database<SavedKinds[Kind]>>(new SaveFileAdapter(storage, this.kind), {
         value: undefined,
       });
       database.read();
       return action(database);
+    };
+    const transaction = findTransaction(this.home);
+    if (transaction?.holdsLock(this.directory))
+      return run({
+        read: () => transaction.readSaveFile(file),
+        write: (lines) => transaction.writeSaveFile(file, lines),
+      });
+    const lockFailure = this.lock.acquireIfWritable();
+    try {
+      completeTransaction(this.home);
+      return run({
+        read: () => file.read(),
+        write: (lines) => {
+          if (lockFailure) throw lockFailure;
+          file.write(lines);
+        },
+      });
     } finally {
       this.lock.release();
     }

@@ -13,4 +13,6 @@ export interface SaveOrigin {
   version?: string;
 }
 
+export const currentOrigin: SaveOrigin = { format: currentSaveFormat, ...(version === undefined ? {} : { version }) };
+
 export const isCurrentVersion = (by: SaveOrigin): boolean => by.format === currentSaveFormat && by.version === version;

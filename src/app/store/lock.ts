@@ -2,13 +2,14 @@
 // `lock` that identifies its holder and is created atomically as a hard link to a complete file. A process that finds
 // holder T dead claims the takeover by exclusively creating `lock.T`, verifies that `lock` still names T (otherwise the
 // claim is stale), and then replaces `lock`. A dead claimant is taken over in the same way.
-import { existsSync, linkSync, readdirSync, readFileSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
 import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
 import { replaceFile } from './atomicWrite.ts';
 import { monotonicNow, sleep } from '../system/sleep.ts';
 import { errorCode } from '../system/errors.ts';
+import { removeFile } from '../system/remove.ts';
 
 /** How long to wait for a single holder, in milliseconds. The timeout restarts for each new holder. */
 const lockTimeout = 120_000;
@@ -27,6 +28,9 @@ class LockError extends Error {
   }
 }
 
+/** The errors of link() on a file system without hard links. Node.js reports EISDIR for exFAT on Windows. */
+const noHardLinkCodes = ['EPERM', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP', 'EISDIR'];
+
 /** Atomically creates `path` with this text. Returns false if it exists. */
 function createAtomically(path: string, text: string, token: string): boolean {
   const draft = `${path}.${token}.draft`;
@@ -38,10 +42,10 @@ function createAtomically(path: string, text: string, token: string): boolean {
     // A missing draft was cleaned up while half written, mistaken for a dead process's, so retry. A missing directory
     // is an error.
     if (errorCode(error) === 'EEXIST' || (errorCode(error) === 'ENOENT' && existsSync(dirname(path)))) return false;
-    if (!['EPERM', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'].includes(errorCode(error) ?? '')) throw error;
-    return createPlain(path, text); // a file system without hard links
+    if (!noHardLinkCodes.includes(errorCode(error) ?? '')) throw error;
+    return createPlain(path, text);
   } finally {
-    remove(draft);
+    removeFile(draft);
   }
 }
 
@@ -52,14 +56,6 @@ function createPlain(path: string, text: string): boolean {
   } catch (error) {
     if (errorCode(error) === 'EEXIST') return false;
     throw error;
-  }
-}
-
-function remove(path: string): void {
-  try {
-    unlinkSync(path);
-  } catch (error) {
-    if (errorCode(error) !== 'ENOENT') throw error;
   }
 }
 
@@ -145,7 +141,7 @@ export class FileLock {
 
   release(): void {
     // A holder that was presumed dead must not delete its successor's lock.
-    if (this.held && readLockOwner(this.path)?.token === this.held.token) remove(this.path);
+    if (this.held && readLockOwner(this.path)?.token === this.held.token) removeFile(this.path);
     this.held = undefined;
   }
 
@@ -180,13 +176,13 @@ export class FileLock {
       (token, i) => readLockOwner(i === 0 ? this.path : claim(line[i - 1] as string))?.token === token,
     );
     if (!asBefore) {
-      remove(claim(line.at(-1) as string));
+      removeFile(claim(line.at(-1) as string));
       return false;
     }
     const own = `${this.path}.${self.token}.draft`;
     writeFileSync(own, text);
     replaceFile(own, this.path);
-    for (const token of line) remove(claim(token));
+    for (const token of line) removeFile(claim(token));
     return true;
   }
 
@@ -198,7 +194,7 @@ export class FileLock {
       const owner = readLockOwner(join(this.directory, name));
       // A process on another host cannot be checked, so it is presumed dead after ten minutes.
       const isOld = owner?.isTorn || (owner && Date.now() - owner.at > 600_000);
-      if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) remove(join(this.directory, name));
+      if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) removeFile(join(this.directory, name));
     }
   }
 }

@@ -2,7 +2,7 @@
 // format, program version, write time and a checksum of the other lines. The previous generation is kept as
 // `<name>.previous.json`, and an unreadable file is moved to `<name>.damaged-<time>.json`.
 import { isAscii } from 'node:buffer';
-import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { checksum } from './checksum.ts';
@@ -10,6 +10,7 @@ import { withDiskErrors } from '../system/disk.ts';
 import { currentSaveFormat, oldestSaveFormat, type SaveOrigin, version } from './format.ts';
 import { replaceFile, fsyncDirectory, writeDurably } from './atomicWrite.ts';
 import { warn } from '../system/report.ts';
+import { removeFile } from '../system/remove.ts';
 
 /** Each line is one JSON value and contains no newline. */
 export type JsonLines = readonly string[];
@@ -100,7 +101,7 @@ function decode(path: string): SaveFileContent {
 }
 
 /** Returns the encoded header and body. */
-function encode(lines: JsonLines, at: number): Uint8Array[] {
+export function encodeSaveFile(lines: JsonLines, at: number): Uint8Array[] {
   const rest = bytesOf(lines.join('\n'));
   const header: Header = {
     'cka-lab': currentSaveFormat,
@@ -113,7 +114,8 @@ function encode(lines: JsonLines, at: number): Uint8Array[] {
 
 export class SaveFile {
   readonly path: string;
-  private readonly previous: string;
+  /** The path of the previous generation. */
+  readonly previous: string;
 
   constructor(
     private readonly directory: string,
@@ -144,30 +146,24 @@ export class SaveFile {
     });
   }
 
-  /** Replaces the file atomically. The old file becomes the backup, unless `isAnother` marks it as unrelated. */
-  write(lines: JsonLines, isAnother = false): void {
+  /** Replaces the file atomically. The old file becomes the backup. */
+  write(lines: JsonLines): void {
     const at = Date.now();
-    const parts = encode(lines, at);
+    const parts = encodeSaveFile(lines, at);
     const draft = join(this.directory, `${this.name}.${process.pid}-${Math.random().toString(36).slice(2)}.draft`);
     withDiskErrors(this.path, () => {
       this.removeLeftovers();
       try {
-        writeDurably(draft, parts, at);
-        if (!isAnother) this.backUpPrevious();
+        writeDurably(draft, parts, { modifiedAt: at });
+        this.backUpPrevious();
         replaceFile(draft, this.path);
       } catch (error) {
         // A partial file would keep a full disk full.
-        rmSync(draft, { force: true });
+        removeFile(draft);
         throw error;
       }
-      if (isAnother) this.replaceBackup(parts);
       fsyncDirectory(this.directory);
     });
-  }
-
-  /** Deletes the file and its previous generation. Unlike writing, this works on a full disk. */
-  remove(): void {
-    for (const path of [this.previous, this.path]) withDiskErrors(path, () => rmSync(path, { force: true }));
   }
 
   /** Identifies the current generation of the file without reading it. */
@@ -213,7 +209,7 @@ export class SaveFile {
   private backUpPrevious(): void {
     if (!existsSync(this.path)) return;
     const link = `${this.previous}.draft`;
-    rmSync(link, { force: true });
+    removeFile(link);
     try {
       linkSync(this.path, link);
     } catch {
@@ -225,25 +221,13 @@ export class SaveFile {
     replaceFile(link, this.previous);
     // rename() is a no-op if both names link to the same file, which happens if an earlier command died right after
     // this step.
-    rmSync(link, { force: true });
-  }
-
-  /** Replaces the backup with a copy of the new data, so that recovery never restores the unrelated old data. */
-  private replaceBackup(parts: readonly Uint8Array[]): void {
-    const draft = `${this.previous}.draft`;
-    try {
-      writeDurably(draft, parts);
-      replaceFile(draft, this.previous);
-    } catch {
-      for (const path of [draft, this.previous]) rmSync(path, { force: true });
-    }
+    removeFile(link);
   }
 
   /** Removes the drafts of dead processes. No other process writes while the lock is held. */
   private removeLeftovers(): void {
     for (const name of readdirSync(this.directory)) {
-      if (name.startsWith(`${this.name}.`) && name.endsWith('.draft'))
-        rmSync(join(this.directory, name), { force: true });
+      if (name.startsWith(`${this.name}.`) && name.endsWith('.draft')) removeFile(join(this.directory, name));
     }
   }
 }

@@ -12,6 +12,10 @@ export class DiskError extends Error {
 export const isUnwritable = (error: unknown): error is DiskError =>
   error instanceof DiskError && ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'].includes(errorCode(error.cause) ?? '');
 
+/** Whether a write failed for lack of space. Accepts an error of Node.js or a DiskError. */
+export const isDiskFull = (error: unknown): boolean =>
+  ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error instanceof DiskError ? error.cause : error) ?? '');
+
 /**
  * Returns the directory to chown if the path or an ancestor belongs to another user while its parent belongs to the
  * current user. A command run with sudo leaves such files.

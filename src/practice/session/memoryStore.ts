@@ -40,10 +40,9 @@ function createClusterSlot(
   let cluster: Cluster | undefined;
   let end: ClusterDeadline | undefined;
   return {
-    enter: (state, note, until) => {
-      cluster = new Cluster(typeof state === 'function' ? state() : state, false);
+    enter: (state, until) => {
+      cluster = new Cluster(state, false);
       end = until;
-      note?.();
     },
     withCluster: (action) => {
       cluster ??= new Cluster(createCluster('standard', currentRelease), false);
@@ -99,6 +98,8 @@ export function createMemorySessionStore(
       exam = change(exam);
     },
     createCluster,
+    // Writing to memory cannot fail, and there is no other process.
+    transact: (action) => action(),
     ...createClusterSlot(createCluster, ({ at }) => now() >= at, suspend),
     suspend,
     loadSuspended: (name) => structuredClone(suspended.get(name)),

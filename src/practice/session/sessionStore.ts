@@ -64,10 +64,13 @@ export interface SessionStore {
   /** Returns a new, unsaved cluster that already runs the application of an incident, if one was prebuilt. */
   loadDeployedCluster?(key: string): ClusterState | undefined;
   /**
-   * Makes this the cluster that kubectl uses and backs up the user's own cluster. `note` records the new cluster's
-   * purpose; if the process is killed before `note` returns, the switch has no effect.
+   * Runs `action` as one transaction: all of its changes to the cluster, progress, exam, records and working directories
+   * are saved, or none. No other transaction or command runs meanwhile, so do slow work first, and check in `action`
+   * that it still applies. A nested call joins the transaction in progress.
    */
-  enter(state: ClusterState | (() => ClusterState), note?: () => void, end?: ClusterDeadline): void;
+  transact<Result>(action: () => Result): Result;
+  /** Makes this the cluster that kubectl uses and backs up the user's own cluster. */
+  enter(state: ClusterState, end?: ClusterDeadline): void;
   /** Restores the user's own cluster. */
   leave(): void;
   /** Runs `action` on the current cluster and saves its changes. */
@@ -82,7 +85,7 @@ export interface SessionStore {
   drillSlot: ClusterSlot;
   /** Returns the working directory of a lab or an exam task. */
   directoryOf(place: string): string;
-  /** Recreates the working directory with these files. */
+  /** Recreates the working directory with these files. `readFile` sees them once the transaction has ended. */
   writeWorkDirectory(place: string, files: Readonly<Record<string, string>>): void;
   /** Reads a file in the working directory. Returns undefined if it does not exist or was modified after `until`. */
   readFile(place: string, path: string, until?: number): string | undefined;

@@ -44,7 +44,7 @@ const kept = (): FakeClusterState | undefined => {
 };
 
 it('the snapshot excludes commands run after the deadline, even if they started before it', () => {
-  opened().replaceCluster(() => ({ sim: { now: 0 }, names: [] }), { end: { wall: 1_025, folder } });
+  opened().replaceCluster({ sim: { now: 0 }, names: [] }, { end: { wall: 1_025, folder } });
   type('in time');
   const waits = opened();
   wall = 1_024;
@@ -75,12 +75,12 @@ it('the snapshot excludes commands run after the deadline, even if they started 
 });
 
 it('a read-only command also saves the snapshot, and a replacement cluster has no deadline', () => {
-  opened().replaceCluster(() => ({ sim: { now: 0 }, names: [] }), { end: { wall: 1_005, folder } });
-  opened().replaceCluster(() => ({ sim: { now: 0 }, names: [] }));
+  opened().replaceCluster({ sim: { now: 0 }, names: [] }, { end: { wall: 1_005, folder } });
+  opened().replaceCluster({ sim: { now: 0 }, names: [] });
   wall = 1_100;
   type('late');
   expect(kept()).toBeUndefined();
-  opened().replaceCluster(() => ({ sim: { now: 0 }, names: [] }), { end: { wall: 1_105, folder } });
+  opened().replaceCluster({ sim: { now: 0 }, names: [] }, { end: { wall: 1_105, folder } });
   wall = 1_200;
   withLease(opened(), () => {});
   expect(kept()).toEqual({ sim: { now: 5 }, names: [] });

@@ -1,5 +1,5 @@
 // Tests the session store: working directories, and preserving the sandbox cluster during a lab, even across failures.
-import { mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -49,37 +49,51 @@ it('a lab neither writes nor reads outside its working directory', () => {
   expect(readFileSync(join(root, 'secret'), 'utf8')).toBe('mine');
 });
 
-it('a crash while opening a lab leaves no lab open, and later changes are kept', () => {
+it('a transaction that fails changes nothing, not even for the process that ran it', () => {
   make('before');
-  const dies = () => {
-    throw new Error('killed');
+  const store = opened();
+  store.writeWorkDirectory('lab', { answer: 'mine' });
+  const fails = () => {
+    store.writeWorkDirectory('lab', {});
+    store.enter(store.createCluster('plain'));
+    store.changeProgress((draft) => Object.assign(draft, { played: ['scenario'] }));
+    expect(store.readProgress().played).toEqual(['scenario']);
+    throw new Error('the setup failed');
   };
-  expect(() => opened().enter(opened().createCluster('plain'), dies)).toThrow('killed');
-  make('after');
-  expect(made()).toEqual(['after', 'before']);
-  opened().enter(opened().createCluster('plain'));
-  make('of-the-lab');
-  expect(() => opened().enter(opened().createCluster('plain'), dies)).toThrow('killed');
-  expect(made()).toEqual(['after', 'before']);
+  expect(() => store.transact(fails)).toThrow('the setup failed');
+  expect(readdirSync(home)).not.toContain('aside');
+  expect([store.readFile('lab', 'answer'), store.readProgress().played]).toEqual(['mine', undefined]);
+  expect(store.withCluster((cluster) => client(cluster).find('namespaces', 'before'))).toBeDefined();
 });
 
-it('a failed lab setup leaves all state unchanged, including the previous lab', () => {
+it('keeps a working directory in place when it replaces the contents', () => {
+  const store = opened();
+  store.writeWorkDirectory('lab', { 'a/b': '', '.hidden': '' });
+  const directory = store.directoryOf('lab');
+  const { ino } = statSync(directory);
+  store.writeWorkDirectory('lab', { a: 'new' });
+  expect([statSync(directory).ino, readdirSync(directory), store.readFile('lab', 'a')]).toEqual([ino, ['a'], 'new']);
+});
+
+it.each([
+  ['restores the sandbox if the cluster is not that of the open lab', 2, undefined, ['before']],
+  ['keeps the open lab if its cluster was not replaced yet', 1, 'some', ['of-the-lab']],
+])('after an earlier release died during a switch, %s', (_, attempt, lab, namespaces) => {
   make('before');
-  const fails = () => {
-    throw new Error('the disk is full');
-  };
-  expect(() => opened().enter(fails)).toThrow('the disk is full');
-  expect(readdirSync(home)).not.toContain('aside');
-  opened().enter(opened().createCluster('plain'));
+  opened().enter({ ...opened().createCluster('plain'), attempt: { id: attempt, place: 'some' } });
   make('of-the-lab');
-  expect(() => opened().enter(fails)).toThrow('the disk is full');
-  expect(made()).toEqual(['of-the-lab']);
+  opened().changeProgress((draft) => {
+    draft.opened = { lab: 'some', attempt: 1, hints: 0, before: { objects: {}, files: {} } };
+  });
+  writeFileSync(join(home, 'aside', 'entering'), '');
+  make('after');
+  expect([made(), opened().readProgress().opened?.lab]).toEqual([['after', ...namespaces], lab]);
 });
 
 it('a lab corrupted right after it starts recovers to its initial state, not to the sandbox', () => {
   make('before');
   const state = opened().createCluster('plain');
-  opened().enter(() => state);
+  opened().enter(state);
   const file = join(home, 'cluster.json');
   writeFileSync(file, readFileSync(file).subarray(0, 1000));
   expect(made()).toEqual([]);

@@ -221,7 +221,7 @@ describe('a lab home that is moved during an exam', () => {
   ])('saved by %s keeps the cluster as it was at the end', (_, oldFolder) => {
     const terminal = new TerminalFixture();
     const desk = createDiskSessionStore(terminal.home, terminal.openLease());
-    desk.enter(desk.createCluster('plain'), undefined, { at: Date.now(), name: 'exam/01' });
+    desk.enter(desk.createCluster('plain'), { at: Date.now(), name: 'exam/01' });
     const file = new SaveFile(terminal.home, 'cluster');
     const [note = '', ...lines] = file.read()?.lines ?? [];
     expect(JSON.parse(note).end.folder).toBe('shelf/exam/01');

@@ -1,6 +1,5 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
-import { rmSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { type LabLease, resetCluster } from '../../cluster/index.ts';
 import { openUserLab } from '../../run/kubectl.ts';
@@ -23,11 +22,12 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
+import { removeTree } from '../../system/remove.ts';
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {
   return ({ follow, labCommand } = {}) => {
-    const saved = new SavedTabs(session.terminal(), (state) => session.saveTerminal(state));
+    const saved = new SavedTabs(session.terminal(), (change) => session.updateTerminal(change));
     let first: InteractiveShell | undefined;
     return {
       hasUnopened: () => saved.hasUnopened,
@@ -59,7 +59,7 @@ export function createAppEnvironment(language?: string): AppDeps {
   const drillLease = (): LabLease => {
     if (drills) return drills;
     const opened = openDrillLab();
-    process.once('exit', () => rmSync(opened.directory, { recursive: true, force: true }));
+    process.once('exit', () => removeTree(opened.directory));
     drills = opened;
     return opened;
   };

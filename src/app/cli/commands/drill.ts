@@ -1,5 +1,4 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
-import { rmSync } from 'node:fs';
 import { searchDrills, Session } from '#practice/session/labs/index.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
@@ -12,6 +11,7 @@ import { formatDrillGoal, formatDrillList, formatDrillRound } from '../text/dril
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseNumber } from './exam.ts';
 import type { AddCommand } from './types.ts';
+import { removeTree } from '../../system/remove.ts';
 
 const help = 'Run commands to reach the goal. Enter `?` for the solution, or Ctrl-D to quit.\n';
 
@@ -93,7 +93,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
     lease ??= openDrillLab();
     return lease;
   };
-  process.once('exit', () => lease && rmSync(lease.directory, { recursive: true, force: true }));
+  process.once('exit', () => lease && removeTree(lease.directory));
   const { drills } = new Session(createDiskSessionStore(undefined, openUserLab(), openLease));
   const first = drills.start(name, seed);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));

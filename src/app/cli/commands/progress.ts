@@ -1,5 +1,5 @@
 // cka-lab progress: shows, exports and imports the user's progress.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/labs/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
@@ -10,6 +10,7 @@ import { formatProgress } from '../text/progressText.ts';
 import type { AddCommand } from './types.ts';
 import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
+import { overwriteFile } from '../../store/atomicWrite.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -49,7 +50,7 @@ export const progress: AddCommand = (program) => {
     .argument('<file>')
     .action((file: string) => {
       const text = openSession().progress.exported();
-      withFileErrors('write', file, () => writeFileSync(file, text));
+      withFileErrors('write', file, () => overwriteFile(file, text));
       writeOut(`Exported your progress to ${file}.\n`);
     });
   command

@@ -1,5 +1,5 @@
 // cka-lab serve: exposes the simulated API server on a local port, for curl, a real kubectl and client libraries.
-import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { decodeText } from '#lib/formats/encoding.ts';
@@ -15,6 +15,7 @@ import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
+import { removeFile } from '../../system/remove.ts';
 
 const defaultPort = 6443;
 
@@ -81,12 +82,12 @@ export const serve: AddCommand = (program) =>
         buildLocalKubeconfig(adminKubeconfig(lease.cluster.state), served.port),
       );
       writeKubeconfig(file, labKubeconfig, kubeconfig !== undefined);
-      writeFileSync(servePortPath(lease.directory), String(served.port));
+      writeFileAtomically(servePortPath(lease.directory), String(served.port));
       writeOut(
         `The API server is listening on https://127.0.0.1:${served.port}. Press Ctrl-C to stop it.\nTo connect from another terminal, run:\n\n    ${formatEnvAssignment('KUBECONFIG', file)}\n`,
       );
       await terminated;
       await served.close();
-      rmSync(servePortPath(lease.directory), { force: true });
+      removeFile(servePortPath(lease.directory));
       process.exit();
     });

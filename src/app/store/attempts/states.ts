@@ -1,10 +1,11 @@
 // The saved cluster states of an attempt, in one file of compressed blocks. A state's key is the offset of its block.
-// The first block holds a whole packed cluster, and the others refer to its lines by number.
-import { appendFileSync, closeSync, openSync, readSync } from 'node:fs';
+// The first block holds a whole packed cluster, and the others refer to its lines by number. If the first block is
+// damaged, later blocks hold whole clusters too.
+import { appendFileSync, closeSync, openSync, readSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { StateKey } from '#practice/session/review/record.ts';
-import { sizeOfFile } from './journal.ts';
+import { ignoreErrors, sizeOfFile } from './journal.ts';
 
 /** A file of this size accepts only the final state. It holds several hundred states. */
 const maxStatesSize = 24 * 1024 * 1024;
@@ -34,20 +35,23 @@ export function appendState(directory: string, lines: readonly string[], isFinal
   const path = statesPath(directory);
   const offset = sizeOfFile(path);
   if (offset >= maxStatesSize && !isFinal) return undefined;
-  const known = new Map((offset === 0 ? [] : readBlock(path, 0)).map((line, i) => [line, referenceMark + i]));
+  const known = new Map((ignoreErrors(() => readBlock(path, 0)) ?? []).map((line, i) => [line, referenceMark + i]));
   const block = gzipSync(lines.map((line) => known.get(line) ?? line).join('\n'), { level: 1 });
   const length = Buffer.alloc(lengthSize);
   length.writeUInt32BE(block.length);
-  appendFileSync(path, Buffer.concat([length, block]), { mode: 0o600 });
+  try {
+    appendFileSync(path, Buffer.concat([length, block]), { mode: 0o600 });
+  } catch (error) {
+    ignoreErrors(() => truncateSync(path, offset));
+    throw error;
+  }
   return offset;
 }
 
-/** Throws if the file is damaged. */
+/** Throws if the state's block is damaged, or the first block if it refers to that. */
 export function readStateLines(directory: string, key: StateKey): string[] {
   const path = statesPath(directory);
-  const first = readBlock(path, 0);
-  if (key === 0) return first;
-  return readBlock(path, key).map((line) =>
-    line.startsWith(referenceMark) ? (first[Number(line.slice(1))] as string) : line,
-  );
+  const lines = readBlock(path, key);
+  const first = lines.some((line) => line.startsWith(referenceMark)) ? readBlock(path, 0) : [];
+  return lines.map((line) => (line.startsWith(referenceMark) ? (first[Number(line.slice(1))] as string) : line));
 }

@@ -1,5 +1,6 @@
 // Stores the records of attempts in the lab home, one numbered directory each. The oldest are deleted to make room.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// Creating, entering, leaving and closing a record are part of the transaction in progress.
+import { accessSync, chmodSync, constants, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
@@ -15,14 +16,15 @@ import type {
   StateKey,
 } from '#practice/session/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
-import { replaceFile } from '../atomicWrite.ts';
-import { ensureDirectory, withDiskErrors } from '../../system/disk.ts';
-import { currentSaveFormat, isCurrentVersion, type SaveOrigin, version } from '../format.ts';
+import { replaceFile, writeDurably, writeFileAtomically } from '../atomicWrite.ts';
+import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
+import { currentOrigin, isCurrentVersion, type SaveOrigin } from '../format.ts';
 import { packCluster, unpackCluster } from '../pack.ts';
 import {
   appendEvent,
   attemptDirectory,
   attemptsDirectory,
+  decodeJournal,
   decodeLine,
   encodeLine,
   ignoreErrors,
@@ -32,6 +34,8 @@ import {
 } from './journal.ts';
 import { appendState, readStateLines, statesPath } from './states.ts';
 import { fileVersionPath, fileVersionsDirectory, recordWorkFiles, sizeOfFileVersions } from './workFiles.ts';
+import { removeTree } from '../../system/remove.ts';
+import { runTransaction } from '../transaction.ts';
 
 /** The format of a record. It is independent of the save format, which applies only to the states in a record. */
 const recordFormat = 1;
@@ -51,6 +55,29 @@ const damagedError = (id: number, part: string): SessionError =>
     `The record of attempt ${id} is damaged (cannot read its ${part}). Run \`cka-lab review delete ${id}\` to delete it.`,
   );
 
+const encodeValue = (value: unknown): Buffer => Buffer.from(encodeLine(value));
+
+/** A damaged or deleted record must not prevent an action, but a full disk cancels the whole action. */
+function ignoreUnlessDiskIsFull<Result>(path: string, action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch (error) {
+    if (isDiskFull(error)) throw toDiskError(error, path);
+    return undefined;
+  }
+}
+
+function sizeOfRecord(directory: string): number {
+  const paths = [journalPath(directory), statesPath(directory), join(directory, 'setup'), join(directory, 'grades')];
+  return paths.reduce((sum, path) => sum + sizeOfFile(path), ignoreErrors(() => sizeOfFileVersions(directory)) ?? 0);
+}
+
+/** Returns the event that lists the files in `workDirectory`, if they can be copied to the record in `directory`. */
+function captureFiles(directory: string, workDirectory: string, until?: number): AttemptEvent[] {
+  const files = ignoreUnlessDiskIsFull(directory, () => recordWorkFiles(directory, workDirectory, until));
+  return files ? [{ type: 'files', files, isSettled: true, at: until ?? Date.now() }] : [];
+}
+
 export class DiskAttemptStore implements AttemptStore {
   constructor(private readonly home: string) {}
 
@@ -58,89 +85,98 @@ export class DiskAttemptStore implements AttemptStore {
     return join(attemptDirectory(this.home, id), name);
   }
 
-  private writeValue(path: string, value: unknown): void {
-    const draft = `${path}.${process.pid}`;
-    writeFileSync(draft, encodeLine(value), { mode: 0o600 });
-    replaceFile(draft, path);
+  private workDirectoryOf(place: string): string {
+    return join(this.home, 'work', place);
   }
 
   private readValue<Value>(path: string): Value | undefined {
     return ignoreErrors(() => decodeLine<Value>(readFileSync(path, 'utf8')));
   }
 
-  create(about: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, directory: string): number | undefined {
-    return ignoreErrors(() => {
-      ensureDirectory(attemptsDirectory(this.home));
-      // A number is never reused, because a cluster may still be tagged with that of a deleted record.
-      const counter = join(attemptsDirectory(this.home), 'last');
-      const id = Math.max(this.readValue<number>(counter) ?? 0, this.ids().at(-1) ?? 0) + 1;
-      this.writeValue(counter, id);
-      this.prune(about.exam?.startedAt, about.retryOf?.attempt);
-      mkdirSync(this.pathOf(id), { mode: 0o700 });
-      try {
-        mkdirSync(fileVersionsDirectory(this.pathOf(id)));
-        const by = { format: currentSaveFormat, ...(version === undefined ? {} : { version }) };
-        const saved: SavedHeader = { format: recordFormat, by, header: { id, ...about } };
-        this.writeValue(this.pathOf(id, 'header'), saved);
-        this.writeValue(this.pathOf(id, 'setup'), setup);
-        writeFileSync(journalPath(this.pathOf(id)), '', { mode: 0o600 });
-      } catch (error) {
-        this.remove(id);
-        throw error;
-      }
-      this.recordFiles(id, directory);
-      return id;
+  create(about: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined {
+    const root = attemptsDirectory(this.home);
+    const ids = ignoreUnlessDiskIsFull(root, () => {
+      ensureDirectory(root);
+      accessSync(root, constants.W_OK);
+      return this.ids();
+    });
+    if (!ids) return undefined;
+    // A number is never reused, because a cluster may still be tagged with that of a deleted record.
+    const counter = join(root, 'last');
+    const id = Math.max(this.readValue<number>(counter) ?? 0, ids.at(-1) ?? 0) + 1;
+    const saved: SavedHeader = { format: recordFormat, by: currentOrigin, header: { id, ...about } };
+    runTransaction(this.home, (transaction) => {
+      transaction.writeFile(counter, encodeValue(id), { isOptional: true });
+      transaction.replaceDirectory(this.pathOf(id), (staged) => {
+        chmodSync(staged, 0o700);
+        mkdirSync(fileVersionsDirectory(staged));
+        writeDurably(join(staged, 'header'), [encodeValue(saved)]);
+        writeDurably(join(staged, 'setup'), [encodeValue(setup)]);
+        const events = captureFiles(staged, transaction.locate(this.workDirectoryOf(place)));
+        writeDurably(journalPath(staged), events.map(encodeValue));
+      });
+      for (const old of this.listExpired(ids, about)) transaction.remove(this.pathOf(old));
+    });
+    return id;
+  }
+
+  /** Returns the records that must make room for a new one, except the tasks of its exam and the attempt it retries. */
+  private listExpired(ids: readonly number[], { exam, retryOf }: Omit<AttemptHeader, 'id'>): number[] {
+    let size = 0;
+    return ids.toReversed().filter((id, newer) => {
+      size += ignoreErrors(() => sizeOfRecord(this.pathOf(id))) ?? 0;
+      if ((newer + 1 < maxAttempts && size <= maxTotalSize) || id === retryOf?.attempt) return false;
+      return !exam || ignoreErrors(() => this.readHeader(id).exam?.startedAt) !== exam.startedAt;
     });
   }
 
-  /** Makes room for one more record. Keeps the tasks of the exam that started at `exam`, and the attempt `kept`. */
-  private prune(exam: number | undefined, kept: number | undefined): void {
-    let size = 0;
-    for (const [newer, id] of this.ids().reverse().entries()) {
-      const directory = this.pathOf(id);
-      size += sizeOfFile(journalPath(directory)) + sizeOfFile(statesPath(directory));
-      size += sizeOfFile(this.pathOf(id, 'setup')) + sizeOfFile(this.pathOf(id, 'grades'));
-      size += ignoreErrors(() => sizeOfFileVersions(directory)) ?? 0;
-      if ((newer + 1 < maxAttempts && size <= maxTotalSize) || id === kept) continue;
-      if (exam === undefined || ignoreErrors(() => this.readHeader(id).exam?.startedAt) !== exam) this.remove(id);
-    }
+  append(id: number, event: AttemptEventBody): void {
+    ignoreErrors(() => appendEvent(this.pathOf(id), { ...event, at: Date.now() }));
   }
 
-  append(id: number, event: AttemptEventBody, at = Date.now()): void {
-    ignoreErrors(() => appendEvent(this.pathOf(id), { ...event, at }));
+  recordFiles(id: number, place: string): void {
+    const files = ignoreErrors(() => recordWorkFiles(this.pathOf(id), this.workDirectoryOf(place)));
+    if (files) this.append(id, { type: 'files', files, isSettled: true });
   }
 
-  recordFiles(id: number, directory: string, until?: number): void {
-    const files = ignoreErrors(() => recordWorkFiles(this.pathOf(id), join(this.home, 'work', directory), until));
-    if (files) this.append(id, { type: 'files', files, isSettled: true }, until);
+  /** Stages a longer copy of the journal, because an append after the commit could fail on a full disk. */
+  private stageEvents(id: number, events: readonly AttemptEvent[]): void {
+    runTransaction(this.home, (transaction) => {
+      const path = journalPath(this.pathOf(id));
+      const journal = ignoreErrors(() => readFileSync(transaction.locate(path)));
+      if (!journal) return;
+      transaction.writeFile(path, Buffer.concat([journal, ...events.map(encodeValue)]), { isOptional: true });
+    });
   }
 
   close(state: ClusterState, deadline?: number): void {
     if (!state.attempt) return;
     const { id, place } = state.attempt;
-    this.recordFiles(id, place, deadline);
-    this.append(
-      id,
-      { type: 'close', state: this.saveFinalState(id, state), isDeadline: deadline !== undefined },
-      deadline,
-    );
+    const directory = this.pathOf(id);
+    // The files and the state are saved at once. They have no effect until the journal refers to them.
+    this.stageEvents(id, [
+      ...captureFiles(directory, this.workDirectoryOf(place), deadline),
+      {
+        type: 'close',
+        state: ignoreUnlessDiskIsFull(directory, () => appendState(directory, packCluster(state), true)),
+        isDeadline: deadline !== undefined,
+        at: deadline ?? Date.now(),
+      },
+    ]);
   }
 
-  private saveFinalState(id: number, state: ClusterState): StateKey | undefined {
-    return ignoreErrors(() => appendState(this.pathOf(id), packCluster(state), true));
+  /** Call when a cluster comes into use. */
+  recordEntering({ attempt }: ClusterState): void {
+    if (attempt) this.stageEvents(attempt.id, [{ type: 'enter', at: Date.now() }]);
   }
 
   /**
-   * Call before a cluster and its working directory are replaced, and call the result once that has succeeded. A lab's
-   * record ends here. An exam task can be opened again, so its record ends when the exam is graded.
+   * Call when a cluster goes out of use. A lab's record ends here. An exam task can be opened again, so its record ends
+   * when the exam is graded.
    */
-  prepareToLeave(state: ClusterState): () => void {
-    if (!state.attempt) return () => {};
-    const { id, place, isExamTask } = state.attempt;
-    const leftAt = Date.now();
-    if (isExamTask) return () => this.append(id, { type: 'leave' }, leftAt);
-    this.recordFiles(id, place);
-    return () => this.append(id, { type: 'close', state: this.saveFinalState(id, state) });
+  recordLeaving(state: ClusterState): void {
+    if (state.attempt?.isExamTask) this.stageEvents(state.attempt.id, [{ type: 'leave', at: Date.now() }]);
+    else this.close(state);
   }
 
   ids(): number[] {
@@ -169,22 +205,14 @@ export class DiskAttemptStore implements AttemptStore {
     const setup = this.readValue<AttemptSetup>(this.pathOf(id, 'setup'));
     if (!setup) throw damagedError(id, 'setup');
     const journal = ignoreErrors(() => readFileSync(journalPath(this.pathOf(id))));
-    // The text after the last newline is an event that another process is still writing.
-    const events =
-      journal
-        ?.toString()
-        .split('\n')
-        .slice(0, -1)
-        .map(decodeLine<AttemptEvent>) ?? [];
-    if (!journal || events.length === 0 || !events.every((event) => event !== undefined))
-      throw damagedError(id, 'journal');
-    return { header, setup, events, isTruncated: journal.length >= maxJournalSize, isRestorable: isCurrentVersion(by) };
+    const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
+    if (!journal || events.length === 0) throw damagedError(id, 'journal');
+    const isTruncated = journal.length >= maxJournalSize;
+    return { header, setup, events, hasGaps, isTruncated, isRestorable: isCurrentVersion(by) };
   }
 
-  readState(id: number, key: StateKey): ClusterState {
-    const state = ignoreErrors(() => unpackCluster(readStateLines(this.pathOf(id), key)));
-    if (!state) throw damagedError(id, 'cluster states');
-    return state;
+  readState(id: number, key: StateKey): ClusterState | undefined {
+    return ignoreErrors(() => unpackCluster(readStateLines(this.pathOf(id), key)));
   }
 
   readFile(id: number, name: string, version: FileVersion): string | undefined {
@@ -197,11 +225,17 @@ export class DiskAttemptStore implements AttemptStore {
   }
 
   saveGrades(id: number, grades: Readonly<Record<string, StateGrade>>): void {
-    ignoreErrors(() => this.writeValue(this.pathOf(id, 'grades'), grades));
+    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(grades)));
   }
 
   remove(id: number): void {
     const directory = this.pathOf(id);
-    withDiskErrors(directory, () => rmSync(directory, { recursive: true, force: true }));
+    // The record is renamed first, so that an interruption does not leave a part of it.
+    const deleted = join(attemptsDirectory(this.home), 'deleted');
+    withDiskErrors(directory, () => {
+      removeTree(deleted);
+      if (existsSync(directory)) replaceFile(directory, deleted);
+      removeTree(deleted);
+    });
   }
 }

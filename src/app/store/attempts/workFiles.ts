@@ -1,9 +1,11 @@
 // Records the files in a lab's working directory, which the user edits with programs that are not recorded. A file is
 // read only when its size or modification time is new.
-import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileVersion, FileVersions } from '#practice/session/review/record.ts';
 import { checksum } from '../checksum.ts';
+import { removeFile } from '../../system/remove.ts';
+import { replaceFile } from '../atomicWrite.ts';
 
 const maxFiles = 200;
 const maxDepth = 4;
@@ -41,9 +43,14 @@ export function recordWorkFiles(directory: string, root: string, until = Number.
     const copy = fileVersionPath(directory, name, version);
     if (version.size > maxFileSize || existsSync(copy) || sizeOfFileVersions(directory) > maxTotalSize) continue;
     const draft = `${copy}.${process.pid}`;
-    // A file that is growing may already be longer than this version.
-    writeFileSync(draft, readFileSync(join(root, name)).subarray(0, version.size), { mode: 0o600 });
-    renameSync(draft, copy);
+    try {
+      // A file that is growing may already be longer than this version.
+      writeFileSync(draft, readFileSync(join(root, name)).subarray(0, version.size), { mode: 0o600 });
+      replaceFile(draft, copy);
+    } catch (error) {
+      removeFile(draft);
+      throw error;
+    }
   }
   return Object.fromEntries(files);
 }

@@ -81,9 +81,9 @@ export interface RunningExam {
    */
   bastion?: HostState;
   shell?: unknown;
-  /** The task being opened. If the program is killed in the meantime, opening it is repeated. */
+  /** The task that an earlier release was opening when it was killed. */
   entering?: number;
-  /** The exam is paused, but the user's own cluster has not been restored yet. */
+  /** An earlier release paused the exam, but was killed before it restored the user's own cluster. */
   leaving?: true;
   /** The time warnings that the user has seen, in minutes. */
   warned: number[];

@@ -15,6 +15,11 @@ import { ExamTasks } from './tasks.ts';
 import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
 import type { TerminalState, SavedShell } from '../terminal/index.ts';
 
+function terminalOf({ tasks, current, shell }: RunningExam): TerminalState | undefined {
+  const kept = tasks.find(({ n }) => n === current)?.terminal as TerminalState | undefined;
+  return shell === undefined ? kept : { ...kept, shells: [shell as SavedShell, ...(kept?.shells.slice(1) ?? [])] };
+}
+
 export class ExamRunner {
   private readonly tasks: ExamTasks;
 
@@ -43,27 +48,42 @@ export class ExamRunner {
   /** Starts an exam and its clock. Closes any open lab. Each task is prepared when it is first opened. */
   start(id: string, options: ExamOptions = {}): ExamView {
     const { store } = this;
+    this.refuseWhenRunning();
+    const exam = createRunningExam(store, id, options);
+    const labs = listLabsForExam(store, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
+    const incidents = generateIncidentLabs(store, exam.tasks);
+    store.transact(() => {
+      this.refuseWhenRunning();
+      store.leave();
+      store.clearSuspended();
+      store.changeProgress((draft) => {
+        delete draft.opened;
+      });
+      store.saveLabs([...labs, ...incidents]);
+      store.changeExam(() => exam);
+    });
+    return this.running();
+  }
+
+  private refuseWhenRunning(): void {
     if (this.isRunning)
       throw new SessionError(
         'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.',
       );
-    const exam = createRunningExam(store, id, options);
-    store.leave();
-    store.clearSuspended();
-    store.changeProgress((draft) => {
-      delete draft.opened;
-    });
-    const labs = listLabsForExam(store, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
-    store.saveLabs([...labs, ...generateIncidentLabs(store, exam.tasks)]);
-    store.changeExam(() => exam);
-    return this.running();
   }
 
   /** Switches kubectl and the terminal to this task, preparing it on first use. */
   open(n: number): ExamTask {
     const exam = this.atWork();
-    this.taskIn(exam, n);
-    if (exam.current !== n) this.tasks.change(n, exam.current);
+    const task = this.taskIn(exam, n);
+    if (exam.current === n) return this.taskOf(n);
+    const prepared = task.before ? undefined : this.tasks.prepare(exam, task);
+    this.store.transact(() => {
+      const latest = this.saved();
+      if (latest.startedAt !== exam.startedAt || latest.pausedAt !== undefined)
+        throw new SessionError('The exam was paused or finished in another window.');
+      if (latest.current !== n) this.tasks.switchTo(latest, n, prepared);
+    });
     return this.taskOf(n);
   }
 
@@ -90,30 +110,36 @@ export class ExamRunner {
 
   /** Pauses the clock. Allowed only in practice mode. */
   pause(): ExamView {
-    const exam = this.saved();
-    const { practice, pausedAt, current } = exam;
-    if (!practice) throw new SessionError('Only an exam that was started with --practice can be paused.');
-    if (pausedAt !== undefined)
-      throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
-    this.refuseWhenOver(exam);
-    if (current !== undefined) this.tasks.suspend(current);
-    const now = this.store.now();
-    this.save((draft) => {
-      draft.pausedAt = now;
-      draft.leaving = true;
-      delete draft.since;
+    this.completeEarlierSwitch();
+    this.store.transact(() => {
+      const exam = this.saved();
+      const { practice, pausedAt, current } = exam;
+      if (!practice) throw new SessionError('Only an exam that was started with --practice can be paused.');
+      if (pausedAt !== undefined)
+        throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
+      this.refuseWhenOver(exam);
+      const now = this.store.now();
+      if (current !== undefined) this.tasks.suspend(current, now);
+      this.store.leave();
+      this.save((draft) => {
+        draft.pausedAt = now;
+        delete draft.since;
+      });
     });
     return this.running();
   }
 
   resume(): ExamView {
-    const { pausedAt } = this.saved();
-    if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
-    const now = this.store.now();
-    this.save((exam) => {
-      exam.paused += now - pausedAt;
-      delete exam.pausedAt;
-      exam.entering = exam.current;
+    this.completeEarlierSwitch();
+    this.store.transact(() => {
+      const { pausedAt, current } = this.saved();
+      if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
+      const now = this.store.now();
+      this.save((exam) => {
+        exam.paused += now - pausedAt;
+        delete exam.pausedAt;
+      });
+      this.tasks.enter(current);
     });
     return this.running();
   }
@@ -139,17 +165,26 @@ export class ExamRunner {
   *finishing(): Generator<{ n: number; of: number }, ExamReport> {
     const { store } = this;
     const exam = this.saved();
-    // The program may have been killed after the exam was graded.
-    if (!store.readProgress().exams.some(({ startedAt }) => startedAt === exam.startedAt)) {
-      const record = yield* this.tasks.graded(exam);
-      store.changeProgress((draft) => {
-        draft.exams.push(record);
-      });
-    }
-    store.leave();
-    store.clearSuspended();
-    store.changeExam(() => undefined);
-    return this.report();
+    // An earlier release may have been killed after it saved the result.
+    const isSaved = (): boolean => store.readProgress().exams.some(({ startedAt }) => startedAt === exam.startedAt);
+    const graded = isSaved() ? undefined : yield* this.tasks.graded(exam);
+    const isFinished = store.transact(() => {
+      // Another window may have finished the exam during grading, or switched the cluster that was graded.
+      const latest = store.readExam();
+      if (latest?.startedAt !== exam.startedAt) return true;
+      if (latest.current !== exam.current || latest.pausedAt !== exam.pausedAt) return false;
+      if (graded) {
+        for (const state of graded.finalStates) store.attempts?.close(state, graded.deadline);
+        store.changeProgress((draft) => {
+          draft.exams.push(graded.record);
+        });
+      }
+      store.leave();
+      store.clearSuspended();
+      store.changeExam(() => undefined);
+      return true;
+    });
+    return isFinished ? this.report() : yield* this.finishing();
   }
 
   /** Returns the report for a finished exam by its 1-based number. Defaults to the latest. */
@@ -195,19 +230,18 @@ export class ExamRunner {
    * Saves the terminal state of the current task. The first shell runs on the base host, which all tasks share, so it
    * carries over between tasks.
    */
-  saveTerminal(terminal: TerminalState): void {
+  updateTerminal(change: (saved: TerminalState | undefined) => TerminalState): void {
     this.save((exam) => {
       const task = exam.tasks.find(({ n }) => n === exam.current);
       if (!task) return;
+      const terminal = structuredClone(change(terminalOf(exam)));
       task.terminal = { ...terminal };
       if (task.host !== undefined) exam.shell = terminal.shells[0];
     });
   }
 
   get terminal(): TerminalState | undefined {
-    const { tasks, current, shell } = this.saved();
-    const kept = tasks.find(({ n }) => n === current)?.terminal as TerminalState | undefined;
-    return shell === undefined ? kept : { ...kept, shells: [shell as SavedShell, ...(kept?.shells.slice(1) ?? [])] };
+    return terminalOf(this.saved());
   }
 
   /** Returns the notepad of the exam in progress, or else of the last exam. */
@@ -235,18 +269,23 @@ export class ExamRunner {
     return this.running().tasks.find((task) => task.n === n) as ExamTask;
   }
 
-  private saved(): RunningExam {
+  /** An earlier release may have been killed while it opened a task, or before it restored the sandbox for a pause. */
+  private completeEarlierSwitch(): void {
     const { store } = this;
-    // The process may have been killed while opening a task, or during a pause before the user's own cluster was
-    // restored.
-    if (store.readExam()?.entering !== undefined) this.tasks.enter();
-    if (store.readExam()?.leaving) {
-      store.leave();
+    const { entering, leaving } = store.readExam() ?? {};
+    if (entering !== undefined) store.transact(() => this.tasks.enter(store.readExam()?.entering));
+    if (!leaving) return;
+    store.transact(() => {
+      if (store.readExam()?.leaving) store.leave();
       this.save((draft) => {
         delete draft.leaving;
       });
-    }
-    const exam = store.readExam();
+    });
+  }
+
+  private saved(): RunningExam {
+    this.completeEarlierSwitch();
+    const exam = this.store.readExam();
     if (!exam) throw new SessionError('No exam is in progress. Run `cka-lab exam start mock-a` to start one.');
     return exam;
   }

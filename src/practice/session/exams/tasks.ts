@@ -14,12 +14,27 @@ import {
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { labForTask, sshHostsOfTask, withExamBastion, withTaskHosts } from './hosts.ts';
 import { examEndTime, isOver, minute, accrueTaskTime, sinceOpened, elapsedExamTime, examDeadline } from './clock.ts';
-import { prepareLabCluster } from '../labs/prepare.ts';
+import { type PreparedLabCluster, prepareLabCluster } from '../labs/prepare.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab, unopenedScore } from '../labs/score.ts';
+import { copyClusterState } from '../world.ts';
 
 /** The key under which a task's cluster and files are stored. */
 export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;
+
+/** The cluster of a task that is opened for the first time. The exam clock does not count the time since `startedAt`. */
+interface PreparedTask extends PreparedLabCluster {
+  startedAt: number;
+}
+
+/** The result of an exam, of which nothing has been saved yet. */
+interface GradedExam {
+  record: ExamRecord;
+  /** The graded state of each task that was opened. */
+  finalStates: ClusterState[];
+  /** Set if time is up. */
+  deadline: number | undefined;
+}
 
 export class ExamTasks {
   /** Cache of labs with their drawn values substituted, because every exam view needs all of them. */
@@ -43,24 +58,28 @@ export class ExamTasks {
     return labForTask(template, task);
   }
 
-  /**
-   * Suspends the current task and switches to task `n`. If the process is killed between steps, the last step is
-   * repeated later.
-   */
-  change(n: number, from: number | undefined): void {
-    if (from !== undefined) this.suspend(from);
-    this.prepareOnce(n);
-    this.save((exam) => {
-      exam.entering = n;
-    });
-    this.enter();
+  /** Creates the cluster of a task that has not been opened yet. Saves nothing. */
+  prepare(exam: RunningExam, task: RunningTask): PreparedTask {
+    const startedAt = this.store.now();
+    const lab = this.labOf(task);
+    const state = this.store.createCluster(lab.profile, declaredReleaseOf(lab));
+    return { ...prepareLabCluster(lab, withTaskHosts(state, exam, task)), startedAt };
   }
 
-  suspend(n: number): void {
+  /** Suspends the current task and switches to task `n`. Call in a transaction. */
+  switchTo(exam: RunningExam, n: number, prepared: PreparedTask | undefined): void {
+    // Another window may have opened the task during the preparation.
+    const first = taskIn(exam, n).before ? undefined : prepared;
+    if (exam.current !== undefined) this.suspend(exam.current, first?.startedAt ?? this.store.now());
+    if (first) this.savePrepared(exam, taskIn(exam, n), first);
+    this.enter(n);
+  }
+
+  /** `now` is when the user left the task. Call in a transaction. */
+  suspend(n: number, now: number): void {
     const { store } = this;
     const state = store.withCluster((cluster) => cluster.state);
     store.suspend(taskStorageKey(n), state);
-    const now = store.now();
     const bastion = bastionOf(state);
     this.save((exam) => {
       accrueTaskTime(exam, now);
@@ -69,19 +88,10 @@ export class ExamTasks {
     });
   }
 
-  /** Creates a task's cluster when the task is first opened. The exam clock does not count this time. */
-  private prepareOnce(n: number): void {
+  private savePrepared(exam: RunningExam, task: RunningTask, { state, before, startedAt }: PreparedTask): void {
     const { store } = this;
-    const exam = store.readExam() as RunningExam;
-    const task = taskIn(exam, n);
-    if (task.before) return;
-    const startedAt = store.now();
-    const lab = this.labOf(task);
-    const { state, before } = prepareLabCluster(
-      lab,
-      withTaskHosts(store.createCluster(lab.profile, declaredReleaseOf(lab)), exam, task),
-    );
-    store.writeWorkDirectory(taskStorageKey(n), givenFilesOf(lab));
+    const { n } = task;
+    store.writeWorkDirectory(taskStorageKey(n), givenFilesOf(this.labOf(task)));
     const { values, hostnames, host } = task;
     const setup = { template: store.labInUse(task.lab) as Lab, values, hostnames, host, before };
     startRecording(store, state, setup, taskStorageKey(n), {
@@ -92,49 +102,51 @@ export class ExamTasks {
     this.save((draft) => {
       draft.paused += Math.max(0, now - startedAt);
       Object.assign(taskIn(draft, n), { before, asideAt: elapsedExamTime(draft, now) });
-      // Entering the task sets the new deadline, so it must follow even if the process is killed now.
-      draft.entering = n;
     });
   }
 
-  /** Activates the cluster of the task that is being opened. */
-  enter(): void {
+  /** Activates the cluster of task `number`, if there is one. Call in a transaction. */
+  enter(number: number | undefined): void {
     const { store } = this;
     const exam = store.readExam();
-    const task = exam?.tasks.find(({ n }) => n === exam.entering);
+    const task = exam?.tasks.find(({ n }) => n === number);
     if (!exam || !task) return;
     const now = store.now();
     const state = store.loadSuspended(taskStorageKey(task.n));
     if (!state) throw new SessionError(`The saved cluster for task ${task.n} was not found.`);
-    const entered = (): void =>
-      this.save((draft) => {
-        draft.current = task.n;
-        draft.since = now;
-        delete draft.entering;
-        delete taskIn(draft, task.n).ahead;
-      });
-    store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), entered, {
+    this.save((draft) => {
+      draft.current = task.n;
+      draft.since = now;
+      delete draft.entering;
+      delete taskIn(draft, task.n).ahead;
+    });
+    store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), {
       at: examDeadline(exam),
       name: taskStorageKey(task.n),
     });
   }
 
-  /** Grades the tasks in order, yielding before each one. */
-  *graded(exam: RunningExam): Generator<{ n: number; of: number }, ExamRecord> {
+  /** Grades the tasks in order, yielding before each one. Saves nothing. */
+  *graded(exam: RunningExam): Generator<{ n: number; of: number }, GradedExam> {
     const { store } = this;
     const now = store.now();
     const duration = exam.minutes * minute;
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
+    const finalStates: ClusterState[] = [];
+    const deadline = isOver(exam, now) ? examDeadline(exam) : undefined;
     for (const task of available) {
       yield { n: tasks.length + 1, of: available.length };
-      tasks.push(this.gradedTask(exam, task, now));
+      const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
+      // The cluster in use keeps running until the result is saved.
+      if (state) finalStates.push(copyClusterState(state));
+      tasks.push(this.gradedTask(exam, task, this.score(task, state, deadline), now));
     }
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
     const { title, seed, practice, part, startedAt, pass, notes, notepad } = exam;
     const at = examEndTime(exam, now);
-    return {
+    const record: ExamRecord = {
       ...{
         exam: exam.exam,
         title,
@@ -148,12 +160,12 @@ export class ExamTasks {
       },
       ...{ score: Math.round(score * 10) / 10, pass, tasks, notes, ...(notepad ? { notepad } : {}) },
     };
+    return { record, finalStates, deadline };
   }
 
-  private gradedTask(exam: RunningExam, task: RunningTask, now: number): TaskRecord {
+  private gradedTask(exam: RunningExam, task: RunningTask, score: LabScore, now: number): TaskRecord {
     const lab = this.labOf(task);
     const { n, weight, minutes, values, hostnames, flagged, answered } = task;
-    const score = this.score(exam, task, lab, now);
     return {
       n,
       lab: lab.id,
@@ -174,13 +186,11 @@ export class ExamTasks {
     };
   }
 
-  private score(exam: RunningExam, task: RunningTask, lab: Lab, now: number): LabScore {
+  private score(task: RunningTask, state: ClusterState | undefined, until: number | undefined): LabScore {
     const { store } = this;
     const { n, before } = task;
-    const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
+    const lab = this.labOf(task);
     if (!state || !before) return unopenedScore(lab);
-    const until = isOver(exam, now) ? examDeadline(exam) : undefined;
-    store.attempts?.close(state, until);
     const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
     return scoreLab(lab, new Cluster(state, false), before, file);
   }

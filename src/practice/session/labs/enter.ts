@@ -1,4 +1,5 @@
-// Replaces the current cluster with a newly prepared one for a lab, and records the lab as open.
+// Opens a lab in two phases. Preparing is slow and saves nothing, so it can be canceled. Committing is one transaction.
+import type { ClusterState } from '#cluster/index.ts';
 import {
   ensureLabRecord,
   firstPageOf,
@@ -8,45 +9,73 @@ import {
   type Opened,
   type PlaceholderValues,
   positionAt,
-  type SetupReport,
-  type UserProgress,
   withValues,
 } from '../../labs/index.ts';
 import { drawNextAttemptValues } from './selection.ts';
 import { prepareNewLabCluster } from './prepare.ts';
 import { startRecording } from '../review/start.ts';
-import type { SessionStore } from '../sessionStore.ts';
+import type { AttemptHeader, AttemptSetup } from '../review/record.ts';
+import { type SessionStore, SessionError } from '../sessionStore.ts';
 
-/** `kept` are the values of the attempt that is being restarted. */
-export function enterLab(store: SessionStore, labTemplate: Lab, kept?: PlaceholderValues): void {
-  const values = kept ?? drawNextAttemptValues(store, labTemplate);
-  const lab = withValues(labTemplate, values);
-  let before: Opened['before'];
-  let attempt: Opened['attempt'];
-  let setup: SetupReport | undefined;
-  const create = (): ReturnType<SessionStore['createCluster']> => {
-    const made = prepareNewLabCluster(store, lab);
-    ({ before, setup } = made);
-    store.writeWorkDirectory(lab.id, givenFilesOf(lab));
+/** A new attempt at a lab, of which nothing has been saved yet. */
+export interface PreparedAttempt {
+  template: Lab;
+  state: ClusterState;
+  /** The contents of the working directory. */
+  files: Readonly<Record<string, string>>;
+  /** Undefined if the attempt is not recorded. */
+  record: { setup: AttemptSetup; about?: Pick<AttemptHeader, 'retryOf'> } | undefined;
+  opened: Omit<Opened, 'lab' | 'startedAt' | 'attempt' | 'hints'>;
+}
+
+export function refuseInExam(store: SessionStore): void {
+  if (store.readExam())
+    throw new SessionError(
+      'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.',
+    );
+}
+
+function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
+  const values = kept ?? drawNextAttemptValues(store, template);
+  const lab = withValues(template, values);
+  const { state, before, setup } = prepareNewLabCluster(store, lab);
+  return {
+    template,
+    state,
+    files: givenFilesOf(lab),
     // A review grades every state with the same checks, so it cannot follow steps.
-    if (!lab.steps && !lab.source)
-      attempt = startRecording(store, made.state, { template: labTemplate, values, before }, lab.id);
-    return made.state;
-  };
-  const note = (draft: UserProgress): void => {
-    draft.opened = {
-      lab: lab.id,
-      startedAt: store.now(),
-      ...(hasValues(labTemplate) ? { values } : {}),
-      ...(attempt === undefined ? {} : { attempt }),
+    record: lab.steps || lab.source ? undefined : { setup: { template, values, before } },
+    opened: {
+      ...(hasValues(template) ? { values } : {}),
       ...(setup && { position: positionAt(firstPageOf(lab), setup) }),
-      hints: 0,
       before,
-    };
-    if (!lab.source) ensureLabRecord(draft, lab.id).attempts += 1;
+    },
   };
-  store.enter(create, () => {
-    store.saveLabs([labTemplate]);
-    store.changeProgress(note);
+}
+
+/** Replaces the current cluster and any open lab with the attempt. */
+export function commitAttempt(store: SessionStore, { template, state, files, record, opened }: PreparedAttempt): void {
+  const lab = template.id;
+  store.transact(() => {
+    // Another window may have started an exam during the preparation.
+    refuseInExam(store);
+    store.writeWorkDirectory(lab, files);
+    const attempt = record && startRecording(store, state, record.setup, lab, record.about);
+    store.enter(state);
+    store.saveLabs([template]);
+    store.changeProgress((draft) => {
+      draft.opened = {
+        lab,
+        startedAt: store.now(),
+        ...(attempt === undefined ? {} : { attempt }),
+        hints: 0,
+        ...opened,
+      };
+      if (!template.source && !opened.retry) ensureLabRecord(draft, lab).attempts += 1;
+    });
   });
 }
+
+/** `kept` are the values of the attempt that is being restarted. */
+export const enterLab = (store: SessionStore, template: Lab, kept?: PlaceholderValues): void =>
+  commitAttempt(store, prepareAttempt(store, template, kept));

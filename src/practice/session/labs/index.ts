@@ -17,7 +17,7 @@ import type { LabSummary } from './filter.ts';
 import { requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { enterLab } from './enter.ts';
+import { enterLab, refuseInExam } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import { revealIncidentHint } from '../incidents/hints.ts';
@@ -25,7 +25,7 @@ import { recordScore } from './results.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
 import { scoreLab } from './score.ts';
-import { openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
+import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { TutorialRunner } from './tutorials.ts';
 import type { TerminalState } from '../terminal/index.ts';
 
@@ -223,14 +223,22 @@ export class Session {
    */
   check(graded: (lab: Lab, opened: Opened) => LabScore = (lab, opened) => this.graded(lab, opened)): LabScore {
     this.leaveIntro();
-    const { lab, steps } = this.opened();
+    // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = this.store.readProgress().opened as Opened;
+    const { lab, steps } = this.opened();
     const score = graded(lab, opened);
     if (opened.attempt !== undefined) this.store.attempts?.append(opened.attempt, { type: 'check' });
     if (steps?.isFinished) return score;
     const now = this.store.now();
-    this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
-    if (steps && score.passed) openNextPage(this.store);
+    const record = (): void =>
+      this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
+    if (steps && score.passed)
+      this.store.transact(() => {
+        if (!isStillAt(this.store, opened)) return;
+        record();
+        openNextPage(this.store);
+      });
+    else if (isStillAt(this.store, opened)) record();
     return score;
   }
 
@@ -242,13 +250,14 @@ export class Session {
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
   leaveIntro(): SetupReport | undefined {
-    return this.opened().steps?.page === 0 ? openNextPage(this.store) : undefined;
+    const isAtIntro = (): boolean => this.opened().steps?.page === 0;
+    return isAtIntro() ? this.store.transact(() => (isAtIntro() ? openNextPage(this.store) : undefined)) : undefined;
   }
 
   /** Moves to the next step although the current one has not passed. */
   skipStep(): void {
     this.leaveIntro();
-    if (!openNextPage(this.store, true)) throw new SessionError('There are no more steps.');
+    if (!this.store.transact(() => openNextPage(this.store, true))) throw new SessionError('There are no more steps.');
   }
 
   /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
@@ -287,14 +296,16 @@ export class Session {
 
   /** Stops the current lab and returns its ID. */
   stop(): Pick<Lab, 'id'> {
-    this.refuseInExam();
-    const { opened } = this.store.readProgress();
-    if (!opened) throw noLabInProgressError();
-    this.store.leave();
-    this.store.changeProgress((draft) => {
-      delete draft.opened;
+    return this.store.transact(() => {
+      this.refuseInExam();
+      const { opened } = this.store.readProgress();
+      if (!opened) throw noLabInProgressError();
+      this.store.leave();
+      this.store.changeProgress((draft) => {
+        delete draft.opened;
+      });
+      return { id: opened.lab };
     });
-    return { id: opened.lab };
   }
 
   /** Returns the current lab, or throws if there is none. */
@@ -326,11 +337,16 @@ export class Session {
 
   /** Saves the terminal state for the next session. */
   saveTerminal(state: TerminalState): void {
-    const kept = { ...structuredClone(state) };
-    if (this.isAtTask) this.exam.saveTerminal(kept);
+    this.updateTerminal(() => state);
+  }
+
+  /** Like `saveTerminal`, for a change that depends on what another window may have saved. */
+  updateTerminal(change: (saved: TerminalState | undefined) => TerminalState): void {
+    if (this.isAtTask) this.exam.updateTerminal(change);
     else
       this.store.changeProgress((draft) => {
-        (draft.opened ?? draft).terminal = kept;
+        const owner = draft.opened ?? draft;
+        owner.terminal = { ...structuredClone(change(owner.terminal as TerminalState | undefined)) };
       });
   }
 
@@ -350,10 +366,7 @@ export class Session {
   }
 
   refuseInExam(): void {
-    if (this.exam.isRunning)
-      throw new SessionError(
-        'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.',
-      );
+    refuseInExam(this.store);
   }
 
   private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {

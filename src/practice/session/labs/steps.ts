@@ -59,7 +59,16 @@ export function scoreAllSteps({ page, count, skipped }: StepView, score: LabScor
   return { ...score, points, passed: points === 100 };
 }
 
-/** Opens the page after the current one and runs its setup. Does nothing on the closing page. */
+/** Whether the open lab is still the same attempt at the same page. Another window may have moved on. */
+export function isStillAt(store: SessionStore, { lab, startedAt, position }: Opened): boolean {
+  const { opened } = store.readProgress();
+  return opened?.lab === lab && opened.startedAt === startedAt && opened.position?.page === position?.page;
+}
+
+/**
+ * Opens the page after the current one and runs its setup. Does nothing on the closing page. Call in the transaction
+ * that decided to leave the current page, so that a setup runs only once.
+ */
 export function openNextPage(store: SessionStore, isSkipped = false): SetupReport | undefined {
   const { opened } = store.readProgress();
   const template = opened && store.labInUse(opened.lab);
@@ -81,8 +90,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
   };
   store.changeProgress((draft) => {
-    // Another window may have opened a different lab in the meantime.
-    if (!draft.opened || draft.opened.startedAt !== opened.startedAt) return;
+    if (!draft.opened) return;
     Object.assign(draft.opened, { position, before, hints: 0 } satisfies Partial<Opened>);
     if (page < count) return;
     draft.opened.solvedAt ??= store.now();

@@ -78,6 +78,8 @@ export interface AttemptRecord {
   header: AttemptHeader;
   setup: AttemptSetup;
   events: readonly AttemptEvent[];
+  /** Some events were cut or damaged, and are missing. */
+  hasGaps: boolean;
   /** The record reached its size limit, so later events are missing. */
   isTruncated: boolean;
   /** False if another release wrote the record. Its states are then not loaded. */
@@ -99,7 +101,10 @@ export interface StateGrade {
   openFault?: number;
 }
 
-/** The methods that record never throw, because recording must not fail the user's command. */
+/**
+ * Recording must not fail the user's command. The exceptions are `create` and `close`, which are part of a transaction
+ * and cancel it if the disk is full.
+ */
 export interface AttemptStore {
   /** Returns undefined if the record cannot be written. `place` names the attempt's working directory. */
   create(header: Omit<AttemptHeader, 'id'>, setup: AttemptSetup, place: string): number | undefined;
@@ -112,7 +117,8 @@ export interface AttemptStore {
   ids(): number[];
   readHeader(id: number): AttemptHeader;
   read(id: number): AttemptRecord;
-  readState(id: number, key: StateKey): ClusterState;
+  /** Returns undefined if the state is damaged. */
+  readState(id: number, key: StateKey): ClusterState | undefined;
   /** Returns undefined if the file was too large to record. */
   readFile(id: number, name: string, version: FileVersion): string | undefined;
   readGrades(id: number): Record<string, StateGrade>;

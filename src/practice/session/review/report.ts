@@ -51,6 +51,7 @@ function listNotices({ record }: RecordedAttempt, grades: GradeSeries): string[]
   if (record.isTruncated) return ['The record reached its size limit, so later commands and scores are missing.'];
   if (!record.isRestorable)
     return ['Another version of cka-lab recorded this attempt, so it cannot be graded again or retried.'];
+  if (record.hasGaps) return ['The record is incomplete, so some commands may be missing.'];
   return grades.includes(undefined) ? ['Some states of this attempt were not saved, so their scores are missing.'] : [];
 }
 

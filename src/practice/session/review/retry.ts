@@ -4,7 +4,7 @@ import { candidateHome } from '../userFiles.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { SavedShell } from '../terminal/index.ts';
 import type { RecordedAttempt } from './grading.ts';
-import { startRecording } from './start.ts';
+import { commitAttempt } from '../labs/enter.ts';
 
 /** Returns the state before a command. Throws if there is no such command, or its state is not available. */
 export function loadStateBefore(
@@ -39,29 +39,21 @@ function shellsLeadingTo(shell: SavedShell, { base }: ClusterState): SavedShell[
 export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command: number): void {
   const { state, files } = loadStateBefore(attempt, command);
   const { setup } = attempt.record;
-  const { template, values, hostnames, host, before } = setup;
+  const { values, hostnames, host, before } = setup;
   const retryOf = { attempt: attempt.id, command };
   const { shell } = attempt.timeline.steps[command - 1] ?? {};
   // The other tasks of the exam no longer exist.
   if (state.examTask) state.examTask = { ...state.examTask, otherTasks: {} };
-  const create = (): ClusterState => {
-    store.writeWorkDirectory(template.id, files);
-    startRecording(store, state, setup, template.id, { retryOf });
-    return state;
-  };
-  store.enter(create, () => {
-    store.saveLabs([template]);
-    store.changeProgress((draft) => {
-      draft.opened = {
-        lab: template.id,
-        startedAt: store.now(),
-        ...(values && { values }),
-        ...(state.attempt && { attempt: state.attempt.id }),
-        ...(shell && { terminal: { shells: shellsLeadingTo(shell, state) } }),
-        retry: { ...retryOf, ...(hostnames && { hostnames }), ...(host !== undefined && { host }) },
-        hints: 0,
-        before,
-      };
-    });
+  commitAttempt(store, {
+    template: setup.template,
+    state,
+    files,
+    record: { setup, about: { retryOf } },
+    opened: {
+      ...(values && { values }),
+      ...(shell && { terminal: { shells: shellsLeadingTo(shell, state) } }),
+      retry: { ...retryOf, ...(hostnames && { hostnames }), ...(host !== undefined && { host }) },
+      before,
+    },
   });
 }

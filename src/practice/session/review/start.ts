@@ -5,8 +5,8 @@ import type { SessionStore } from '../sessionStore.ts';
 import type { AttemptHeader, AttemptSetup } from './record.ts';
 
 /**
- * Tags the cluster, so that every process that uses it records to the same attempt. Call after the working directory
- * `place` has been written. Returns the attempt's ID, or undefined if it is not recorded.
+ * Tags the cluster, so that every process that uses it records to the same attempt. Call in the transaction that writes
+ * the working directory `place`, after that. Returns the attempt's ID, or undefined if it is not recorded.
  */
 export function startRecording(
   store: SessionStore,

@@ -67,6 +67,8 @@ export interface TerminalState {
   appliedChanges?: number;
   /** The app's second and later tabs. */
   otherTabs?: TerminalState[];
+  /** Identifies the tab among those of all windows. */
+  tabId?: string;
 }
 
 export const newTerminal = (): TerminalState => ({ shells: [] });

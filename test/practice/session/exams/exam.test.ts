@@ -321,19 +321,25 @@ it('advises a candidate who opened every task but spent too long on two', () => 
   ]);
 });
 
-it('finishes opening a task on the next command after being killed midway', () => {
+it('finishes opening the task that an earlier release was opening when it was killed', () => {
   session.exam.start('mock-x');
   session.exam.open(1);
   type('kubectl create configmap ts-a -n ts-a');
   session.exam.open(2);
-  const { enter } = desk;
-  desk.enter = () => {
-    throw new Error('killed');
-  };
-  expect(() => session.exam.open(1)).toThrow('killed');
-  desk.enter = enter;
+  desk.changeExam((exam) => exam && { ...exam, entering: 1 });
   expect(new Session(desk).exam.view()).toMatchObject({ current: 1 });
   expect(type('kubectl get configmap ts-a -n ts-a -o name')).toBe('configmap/ts-a\n');
+});
+
+it('grades again if another window switches the task during grading', () => {
+  session.exam.start('mock-x');
+  session.exam.open(1);
+  type('kubectl create configmap ts-a -n ts-a');
+  const grading = session.exam.finishing();
+  grading.next();
+  new Session(desk).exam.open(2);
+  Array.from(grading);
+  expect(session.exam.reports().map(({ tasks }) => tasks.map(({ points }) => points))).toEqual([[60, 0, 0]]);
 });
 
 it('stores the notepad with the exam, and later with its record', () => {
