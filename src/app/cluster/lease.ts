@@ -2,7 +2,7 @@
 // lease can be suspended (save and unlock) and resumed (lock, and reload if another process wrote). The cluster may
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
-import { ClusterClock, type ClockRecord, type SnapshotDeadline, withRelativeDirectory } from './clock.ts';
+import { ClusterClock, type ClockRecord, withRelativeDirectory } from './clock.ts';
 import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
@@ -10,6 +10,8 @@ import type { OnAdvanceProgress } from '../system/report.ts';
 import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
 import {
   type ClusterLifecycle,
+  type ClusterReplaceOptions,
+  isSameLines,
   type LeasedCluster,
   passInterval,
   replayIntervals,
@@ -21,25 +23,7 @@ import { type JsonLines, SaveFile } from '../store/saveFile.ts';
 import { completeTransaction } from '../store/commitRecord.ts';
 import { findTransaction, runTransaction, type Transaction } from '../store/transaction.ts';
 
-export type { LeasedCluster } from './leasedCluster.ts';
-
-/** Options for replacing the cluster. */
-export interface ClusterReplaceOptions {
-  end?: SnapshotDeadline | undefined;
-  guest?: boolean;
-}
-
-/** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */
-const isSame = (lines: JsonLines, others: JsonLines): boolean =>
-  lines.length === others.length && lines.every((line, i) => line === others[i]);
-
-export class ClusterReplacedError extends Error {
-  override name = 'ClusterReplacedError';
-
-  constructor(advice = '') {
-    super(`The connection was closed because the cluster was replaced in another window.${advice && ` ${advice}`}`);
-  }
-}
+export { ClusterReplacedError, type LeasedCluster } from './leasedCluster.ts';
 
 export class ClusterLease<State extends TimedState, Instance extends LeasedCluster<State>> {
   private readonly lock: FileLock;
@@ -362,7 +346,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     if (!this.instance) return;
     const packed = this.pack(this.instance);
     try {
-      if (this.clock.isOld || !isSame(packed, this.saved)) this.write(packed);
+      if (this.clock.isOld || !isSameLines(packed, this.saved)) this.write(packed);
     } catch (error) {
       if (!isUnwritable(error) || !this.hasOnlyTimePassed(packed)) throw error;
     }
@@ -390,7 +374,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private hasOnlyTimePassed(packed: JsonLines): boolean {
     if (!this.unchanged) return false;
     const replay = replayIntervals(this.life, this.unchanged);
-    return replay.now === this.cluster.now && isSame(this.pack(replay), packed);
+    return replay.now === this.cluster.now && isSameLines(this.pack(replay), packed);
   }
 }
 

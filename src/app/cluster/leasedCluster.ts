@@ -1,6 +1,7 @@
 // What a lease needs from the cluster that it manages, and how time passes in that cluster.
 import type { SaveOrigin } from '../store/format.ts';
 import type { JsonLines } from '../store/saveFile.ts';
+import type { SnapshotDeadline } from './clock.ts';
 
 /** The store's view of a cluster: a state that can be saved and a clock that can be advanced. */
 export interface LeasedCluster<State> {
@@ -32,6 +33,24 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   findRepair?(): (() => void) | undefined;
   /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
   isGuest?(): boolean;
+}
+
+/** Options for replacing the cluster. */
+export interface ClusterReplaceOptions {
+  end?: SnapshotDeadline | undefined;
+  guest?: boolean;
+}
+
+/** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */
+export const isSameLines = (lines: JsonLines, others: JsonLines): boolean =>
+  lines.length === others.length && lines.every((line, i) => line === others[i]);
+
+export class ClusterReplacedError extends Error {
+  override name = 'ClusterReplacedError';
+
+  constructor(advice = '') {
+    super(`The connection was closed because the cluster was replaced in another window.${advice && ` ${advice}`}`);
+  }
 }
 
 /** The time covered by one call of `resume`: the cluster ran until `sleepsAt` at most, and then slept until `due`. */

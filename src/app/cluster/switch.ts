@@ -12,7 +12,8 @@ import {
 } from '../store/sandboxBackup.ts';
 import { idleTimeout, type SnapshotDeadline } from './clock.ts';
 import { adminKubeconfig, installKubeconfig, readKubeconfig } from './kubeconfig.ts';
-import type { ClusterLease, ClusterReplaceOptions } from './lease.ts';
+import type { ClusterLease } from './lease.ts';
+import type { ClusterReplaceOptions } from './leasedCluster.ts';
 
 type Lease = ClusterLease<ClusterState, Cluster>;
 

@@ -74,9 +74,11 @@ export function createAppEnvironment(language?: string): AppDeps {
     openDashboard: (changed) => new Dashboard(lease, changed),
     watchTutorial: (changed) => new TutorialWatcher(lease, session, changed),
     newCluster() {
-      session.refuseWhenBusy();
-      resetCluster(lease, 'standard', release);
-      session.saveTerminal(newTerminal());
+      lease.transact(() => {
+        session.refuseWhenBusy();
+        resetCluster(lease, 'standard', release);
+        session.saveTerminal(newTerminal());
+      });
     },
     openTabs: createTabsOpener(lease, session),
     readPreferences,

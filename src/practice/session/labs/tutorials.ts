@@ -140,8 +140,10 @@ export class TutorialRunner {
   /** Starts the current tutorial from its first step. Call it after the cluster has been replaced. */
   restart(): void {
     const { lab } = this.current();
-    this.store.changeProgress(forgetTutorialPositions);
-    this.openStep(lab, 1);
+    this.store.transact(() => {
+      this.store.changeProgress(forgetTutorialPositions);
+      this.openStep(lab, 1);
+    });
   }
 
   /** Moves one step forward or back. A completed step can be reread, but its setup does not run again. */
@@ -156,21 +158,27 @@ export class TutorialRunner {
   /** Records the tutorial as finished. Returns whether it had objects to delete and all of them were deleted. */
   finish(): boolean {
     const { lab, steps } = this.current();
-    this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
+    const isCleaned = this.store.transact(() => {
+      const page =
+        lab.cleanup &&
+        this.store.withCluster((cluster) => openLabPage(cluster, lab, steps.count + 1, { readUserFile }));
+      this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
+      return page?.setup.problems.length === 0;
+    });
     this.entered = undefined;
-    if (!lab.cleanup) return false;
-    const { setup } = this.store.withCluster((cluster) => openLabPage(cluster, lab, steps.count + 1, { readUserFile }));
-    return setup.problems.length === 0;
+    return isCleaned;
   }
 
   private openStep(lab: Tutorial, page: number): void {
     const step = tutorialStepAt(lab, page);
     this.hasOutput = false;
-    this.unmet = this.store.withCluster((cluster) => {
-      openLabPage(cluster, lab, page, { readUserFile });
-      return checkTutorialStep(cluster, lab, step);
+    this.store.transact(() => {
+      this.unmet = this.store.withCluster((cluster) => {
+        openLabPage(cluster, lab, page, { readUserFile });
+        return checkTutorialStep(cluster, lab, step);
+      });
+      this.save(lab, { ...positionAt(page), ...(this.unmet || step.output ? {} : { done: 'before' }) });
     });
-    this.save(lab, { ...positionAt(page), ...(this.unmet || step.output ? {} : { done: 'before' }) });
   }
 
   /** Call with the plain output of each command line, before `recheck`. */
