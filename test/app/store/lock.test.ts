@@ -1,8 +1,9 @@
-// Tests lock wait timeouts, using a fake clock that each wait advances.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+// Tests lock wait timeouts, using a fake clock that each wait advances, and the file systems of Windows.
+import fs, { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FileLock } from '#app/store/lock.ts';
 import { currentOwner } from '#app/store/lockOwner.ts';
 
@@ -31,4 +32,24 @@ it('restarts the timeout for each new lock holder', () => {
     else rmSync(path);
   });
   expect(others).toBe(10);
+});
+
+it.each([
+  ['without hard links', 'linkSync', 'EISDIR'],
+  ['on which another program has its file open', 'unlinkSync', 'EBUSY'],
+] as const)('is acquired and released on a file system %s', (_, operation, code) => {
+  const directory = mkdtempSync(join(home, 'drive-'));
+  const spy = vi.spyOn(fs, operation).mockImplementationOnce(() => {
+    throw Object.assign(new Error(code), { code, syscall: operation });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const lock = new FileLock(directory);
+  lock.acquire();
+  expect(readdirSync(directory)).toEqual(['lock']);
+  lock.release();
+  expect(readdirSync(directory)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 // Tests the recording, review and retry of attempts, with real terminals on a lab home.
-import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
@@ -176,6 +176,23 @@ it('reviews exam tasks only after the exam, without other tasks or late commands
   expect(user.session.check().points).toBe(100);
 });
 
+it('reviews the other commands if a line of the journal was cut', async () => {
+  const user = startLab();
+  await user.type('k get cm');
+  const cut = encodeLine({ type: 'check', at: 0 }).slice(0, 20);
+  appendFileSync(join(user.home, 'attempts/1/journal'), cut);
+  await user.type(solve);
+  expect(user.summarize()).toEqual(['k get cm: 0, 0', `${solve}: 0, 70 +offers`]);
+  expect(user.review().notices).toEqual(['The record is incomplete, so some commands may be missing.']);
+});
+
+it('records an attempt although an old record is a plain file', () => {
+  const user = startLab();
+  writeFileSync(join(user.home, 'attempts/9'), '');
+  user.session.reset();
+  expect(user.session.reviews.findCurrent()).toBe(10);
+});
+
 it('reports damaged, foreign and full records, and never fails a command', async () => {
   const user = startLab();
   const { session } = user;
@@ -190,20 +207,16 @@ it('reports damaged, foreign and full records, and never fails a command', async
     withFile('header', (text) => encodeLine({ ...decodeLine<object>(text), ...more }), test);
   await user.type(solve);
   session.start('wl-offers-2');
-  for (const [name, part] of Object.entries({
-    header: 'header',
-    setup: 'setup',
-    journal: 'journal',
-    states: 'cluster states',
-  }))
-    withFile(
-      name,
-      (text) => `${text.slice(0, 30)}?${text.slice(31)}`,
-      () =>
-        expect(() => user.review('1')).toThrow(
-          `The record of attempt 1 is damaged (cannot read its ${part}). Run \`cka-lab review delete 1\` to delete it.`,
-        ),
+  const damage = (text: string): string => `${text.slice(0, 30)}?${text.slice(31)}`;
+  for (const name of ['header', 'setup', 'journal'])
+    withFile(name, name === 'journal' ? () => 'nonsense\n' : damage, () =>
+      expect(() => user.review('1')).toThrow(
+        `The record of attempt 1 is damaged (cannot read its ${name}). Run \`cka-lab review delete 1\` to delete it.`,
+      ),
     );
+  withFile('states', damage, () =>
+    expect(user.review('1')).toMatchObject({ points: null, notices: [expect.stringMatching(/^Some states/)] }),
+  );
   withHeader({ format: 2 }, () => expect(() => user.review('1')).toThrow('recorded by a newer version of cka-lab'));
   const otherRelease = { by: { format: 3, version: '0.0.1' } };
   withHeader(otherRelease, () => {

@@ -7,8 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
-import { ciTier, quickTier } from '../../../sampling.ts';
+import { ciTier, fullTier, quickTier } from '../../../sampling.ts';
 import {
   captureDirectory,
   crashEverywhere,
@@ -17,13 +16,13 @@ import {
   interceptFileOperations,
   restoreDirectory,
 } from './faultyDisk.ts';
-import { clusterTime, LabHome, scenario } from './labHome.ts';
+import { clusterTime, createTinyCluster, LabHome, scenario } from './labHome.ts';
 
 type Action = (home: LabHome) => unknown;
 
 /** Leaves work in the cluster, the kubeconfig and the working directory, so that losing any of it is noticed. */
 function work(home: LabHome, name: string, place?: string): void {
-  home.createConfigMap(name);
+  home.changeCluster(name);
   appendFileSync(join(home.path, 'kubeconfig'), `# ${name}\n`);
   if (place === undefined) return;
   mkdirSync(join(home.store.directoryOf(place), 'notes'));
@@ -31,7 +30,7 @@ function work(home: LabHome, name: string, place?: string): void {
 }
 
 const inSandbox: Action = (home) => {
-  replaceCluster(home.lease, { state: bornOnce('plain') });
+  replaceCluster(home.lease, { state: createTinyCluster() });
   work(home, 'sandbox');
 };
 const inLab: Action = (home) => {
@@ -143,9 +142,7 @@ function prepare(arrange: Action, act: Action) {
 }
 
 describe.each(actions)('%s', (name, arrange, act) => {
-  const tier = name === 'resetting a lab' ? quickTier : ciTier;
-
-  it('is atomic if the process is killed', tier, async ({ annotate }) => {
+  it('is atomic if the process is killed', name === 'resetting a lab' ? quickTier : ciTier, async ({ annotate }) => {
     const { image, inspect, expectRepeatable } = prepare(arrange, act);
     const outcomes: string[] = [];
     let lastOld = image;
@@ -159,27 +156,28 @@ describe.each(actions)('%s', (name, arrange, act) => {
     await annotate(`${points} crash points, ${outcomes.length} distinct`);
   });
 
-  it.for([
-    ['stays full', true],
-    ['is full for one operation', false],
-  ] as const)('is atomic if the disk %s', ciTier, async ([, staysFull], { annotate }) => {
-    const { image, inspect, expectRepeatable } = prepare(arrange, act);
-    const outcomes: string[] = [];
-    const failAt = (home: LabHome, index: number): boolean => {
-      const result = fillDiskAt(index, staysFull, () => act(home));
-      if (!result) return false;
-      const message = result.error === undefined ? undefined : errorMessage(result.error);
-      if (message !== undefined) expect(message).toContain('the disk is full');
-      expect(result.stderr).toBe('');
-      // The app keeps running after an error, and a command does not.
-      const outcome = inspect(index % 2 === 0 ? home : new LabHome(home.path));
-      expect(outcome, message).toBe(message === undefined || message.includes('The change is saved') ? 'new' : 'old');
-      if (outcome === 'old' && index % 16 === 0) expectRepeatable(home);
-      outcomes.push(outcome);
-      return true;
-    };
-    while (withHome(image, (home) => failAt(home, outcomes.length)));
-    expect(new Set(outcomes)).toEqual(new Set(['old', 'new']));
-    await annotate(`${outcomes.length} failed operations`);
-  });
+  for (const [condition, staysFull, tier] of [
+    ['stays full', true, name === 'passing a step' ? quickTier : ciTier],
+    ['is full for one operation', false, fullTier(name)],
+  ] as const)
+    it(`is atomic if the disk ${condition}`, tier, async ({ annotate }) => {
+      const { image, inspect, expectRepeatable } = prepare(arrange, act);
+      const outcomes: string[] = [];
+      const failAt = (home: LabHome, index: number): boolean => {
+        const result = fillDiskAt(index, staysFull, () => act(home));
+        if (!result) return false;
+        const message = result.error === undefined ? undefined : errorMessage(result.error);
+        if (message !== undefined) expect(message).toContain('the disk is full');
+        expect(result.stderr).toBe('');
+        // The app keeps running after an error, and a command does not.
+        const outcome = inspect(index % 2 === 0 ? home : new LabHome(home.path));
+        expect(outcome, message).toBe(message === undefined || message.includes('The change is saved') ? 'new' : 'old');
+        if (outcome === 'old' && index % 16 === 0) expectRepeatable(home);
+        outcomes.push(outcome);
+        return true;
+      };
+      while (withHome(image, (home) => failAt(home, outcomes.length)));
+      expect(new Set(outcomes)).toEqual(new Set(['old', 'new']));
+      await annotate(`${outcomes.length} failed operations`);
+    });
 });

@@ -13,6 +13,8 @@ import type { ExamPlan, Lab, Tutorial } from '#practice/labs/index.ts';
 import { Session, type SessionStore } from '#practice/session/labs/index.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
 import { captureDirectory } from './faultyDisk.ts';
+import type { HostState } from '#linux/host/index.ts';
+import { writeFilesToBase } from '#practice/session/userFiles.ts';
 
 const first: Lab = {
   id: 'wl-first',
@@ -22,22 +24,21 @@ const first: Lab = {
   difficulty: 1,
   minutes: 3,
   profile: 'plain',
-  task: 'Create the ConfigMap `answer`.',
+  task: 'Do nothing.',
   hints: [],
   prepare: [],
   given: ['given.txt'],
-  files: { 'given.txt': 'given\n' },
+  files: { 'given.txt': 'given\n', 'step.txt': 'step\n' },
   explanation: '',
-  solution: 'kubectl create configmap answer\n',
+  solution: '',
   wrong: {},
   also: {},
   checks: [],
 };
 
-/** The setup of a step fails if it runs twice. */
 const steps: Tutorial['steps'] = [
   { id: 'one', title: 'One', text: '', explanation: '', checks: [] },
-  { id: 'two', title: 'Two', text: '', explanation: '', checks: [], prepare: ['kubectl create configmap step-two'] },
+  { id: 'two', title: 'Two', text: '', explanation: '', checks: [], given: ['step.txt'] },
 ];
 
 export const scenario: Lab = {
@@ -58,12 +59,22 @@ const exam: ExamPlan = {
   tasks: labs.map(({ id, domain }, i) => ({ n: i + 1, lab: id, weight: 50, minutes: 5, domain })),
 };
 
-const clientOf = (cluster: Cluster) =>
-  cluster.client('test', { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] });
+/** A cluster whose node is empty and runs nothing, which is saved in a few kilobytes. Work in it is a file on `base`. */
+export function createTinyCluster(): ClusterState {
+  const state = bornOnce('plain');
+  const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: [], units: {}, processes: [] });
+  return {
+    ...state,
+    hosts: state.hosts.slice(0, 1).map(strip),
+    base: strip(state.base),
+    pki: { ...state.pki, files: {} },
+    etcd: { ...state.etcd, keys: {} },
+  };
+}
 
-const describeCluster = (state: ClusterState) => ({
-  attempt: state.attempt,
-  configMaps: Object.keys(state.etcd.keys).filter((key) => key.startsWith('/registry/configmaps/default/')),
+const describeCluster = ({ attempt, base, hosts }: ClusterState) => ({
+  attempt,
+  files: [base, ...hosts].flatMap(({ files }) => Object.keys(files).filter((path) => path.endsWith('.txt'))),
 });
 
 export class LabHome {
@@ -83,22 +94,17 @@ export class LabHome {
       drills: () => [],
       pages: () => [],
       skills: () => [],
-      createCluster: bornOnce,
+      createCluster: createTinyCluster,
     };
     this.session = new Session(this.store);
   }
 
   /** Changes the cluster in use with a recorded command. */
-  createConfigMap(name: string): void {
+  changeCluster(name: string): void {
     const { lease } = this;
     withLease(lease, () => {
-      const create = () =>
-        clientOf(lease.cluster).create('configmaps', {
-          apiVersion: 'v1',
-          kind: 'ConfigMap',
-          metadata: { name, namespace: 'default' },
-        });
-      const recorder = recordStep(lease, () => ({ kind: 'command', line: `kubectl create configmap ${name}` }));
+      const create = () => writeFilesToBase(lease.cluster.state.base, { [`${name}.txt`]: name });
+      const recorder = recordStep(lease, () => ({ kind: 'command', line: `echo ${name} > ${name}.txt` }));
       if (recorder) recorder.track(create);
       else create();
       recorder?.end(0);
