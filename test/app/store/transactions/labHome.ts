@@ -11,7 +11,7 @@ import { hasSandboxBackup, loadSandboxBackup } from '#app/store/sandboxBackup.ts
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ExamPlan, Lab, Tutorial } from '#practice/labs/index.ts';
 import { Session, type SessionStore } from '#practice/session/labs/index.ts';
-import { bornOnce } from '../../../practice/labs/learner.ts';
+import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { captureDirectory } from './faultyDisk.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { writeFilesToBase } from '#practice/session/userFiles.ts';
@@ -61,7 +61,7 @@ const exam: ExamPlan = {
 
 /** A cluster whose node is empty and runs nothing, which is saved in a few kilobytes. Work in it is a file on `base`. */
 export function createTinyCluster(): ClusterState {
-  const state = bornOnce('plain');
+  const state = initialClusterState('plain');
   const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: [], units: {}, processes: [] });
   return {
     ...state,
@@ -156,4 +156,4 @@ export class LabHome {
 }
 
 /** The time at which the test clusters were created. */
-export const clusterTime = (): number => new Cluster(bornOnce('plain')).now;
+export const clusterTime = (): number => new Cluster(initialClusterState('plain')).now;
