@@ -38,6 +38,11 @@ const inLab: Action = (home) => {
   home.session.start('wl-first');
   work(home, 'lab', 'wl-first');
 };
+const inSecondAttempt: Action = (home) => {
+  inLab(home);
+  home.session.reset();
+  work(home, 'again', 'wl-first');
+};
 const inScenario: Action = (home) => {
   inSandbox(home);
   home.session.play(scenario);
@@ -70,7 +75,7 @@ const actions: [name: string, arrange: Action, act: Action][] = [
   ['starting another lab', inLab, ({ session }) => session.start('wl-second')],
   ['starting a scenario', inLab, ({ session }) => session.play(scenario)],
   ['resetting a lab', inLab, ({ session }) => session.reset()],
-  ['retrying', inLab, ({ session }) => session.reviews.retry(1, 1)],
+  ['retrying', inSecondAttempt, ({ session }) => session.reviews.retry(1, 1)],
   ['stopping a lab', inLab, ({ session }) => session.stop()],
   ['passing a step', inScenario, ({ session }) => session.check(() => ({ points: 100, passed: true, results: [] }))],
   ['skipping a step', inScenario, ({ session }) => session.skipStep()],

@@ -55,9 +55,9 @@ export function interceptFileOperations(
   let stderr = '';
   const intercept = (name: OperationName, original: () => unknown, args: unknown[]): unknown => {
     const [target, data] = args;
-    if (name === 'writeSync' && target === 2) {
-      stderr += String(data);
-      return Buffer.byteLength(String(data));
+    if (name === 'writeSync' && target === 2 && data instanceof Uint8Array) {
+      stderr += Buffer.from(data).toString();
+      return data.length;
     }
     if (name === 'openSync' && (data ?? 'r') === 'r') return original();
     let finish = original;

@@ -48,7 +48,17 @@ export const scenario: Lab = {
   source: { directory: '/scenario', warnings: [], missing: [] },
 };
 
-const tutorial: Tutorial = { ...first, id: 'tiny', kind: 'tutorial', steps };
+const tutorial: Tutorial = {
+  ...first,
+  id: 'tiny',
+  kind: 'tutorial',
+  order: 1,
+  summary: '',
+  skills: [],
+  drills: [],
+  lab: first.id,
+  steps,
+};
 const labs = [first, { ...first, id: 'wl-second' }];
 
 const exam: ExamPlan = {
@@ -62,7 +72,7 @@ const exam: ExamPlan = {
 /** A cluster whose node is empty and runs nothing, which is saved in a few kilobytes. Work in it is a file on `base`. */
 export function createTinyCluster(): ClusterState {
   const state = initialClusterState('plain');
-  const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: [], units: {}, processes: [] });
+  const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: {}, units: {}, processes: [] });
   return {
     ...state,
     hosts: state.hosts.slice(0, 1).map(strip),
