@@ -72,7 +72,7 @@ const exam: ExamPlan = {
 /** A cluster whose node is empty and runs nothing, which is saved in a few kilobytes. Work in it is a file on `base`. */
 export function createTinyCluster(): ClusterState {
   const state = initialClusterState('plain');
-  const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: {}, units: {}, processes: [] });
+  const strip = (host: HostState): HostState => ({ ...host, files: {}, journal: [], units: {}, processes: {} });
   return {
     ...state,
     hosts: state.hosts.slice(0, 1).map(strip),
