@@ -1,6 +1,7 @@
 // What a lease needs from the cluster that it manages, and how time passes in that cluster.
 import type { SaveOrigin } from '../store/format.ts';
 import type { JsonLines } from '../store/saveFile.ts';
+import type { SnapshotDeadline } from './clock.ts';
 
 /** The store's view of a cluster: a state that can be saved and a clock that can be advanced. */
 export interface LeasedCluster<State> {
@@ -28,14 +29,32 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   unpack(lines: JsonLines): State;
   /** Migrates a state that another version saved. */
   adopt?(state: State, by: SaveOrigin): State;
-  /** Restores the previous cluster if a process died while replacing it. */
-  undo?(put: (state: State) => void): void;
+  /** Returns an action that repairs the lab home, if an earlier release died while replacing the cluster. */
+  findRepair?(): (() => void) | undefined;
   /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
   isGuest?(): boolean;
 }
 
+/** Options for replacing the cluster. */
+export interface ClusterReplaceOptions {
+  end?: SnapshotDeadline | undefined;
+  guest?: boolean;
+}
+
+/** Fast in practice: unchanged lines are the same string instances, so their characters are not compared. */
+export const isSameLines = (lines: JsonLines, others: JsonLines): boolean =>
+  lines.length === others.length && lines.every((line, i) => line === others[i]);
+
+export class ClusterReplacedError extends Error {
+  override name = 'ClusterReplacedError';
+
+  constructor(advice = '') {
+    super(`The connection was closed because the cluster was replaced in another window.${advice && ` ${advice}`}`);
+  }
+}
+
 /** The time covered by one call of `resume`: the cluster ran until `sleepsAt` at most, and then slept until `due`. */
-export interface Interval {
+interface Interval {
   sleepsAt: number;
   due: number;
 }
@@ -48,6 +67,25 @@ export function passInterval(
   if (cluster.sleep && due > sleepsAt) cluster.postponeResyncs?.(due);
   advance(cluster.sleep ? Math.min(due, sleepsAt) : due);
   cluster.sleep?.(due);
+}
+
+/** A saved state that no command has changed since, and the time that has passed in it. */
+export interface UnchangedState {
+  lines: JsonLines;
+  now: number;
+  intervals: Interval[];
+}
+
+/** Recreates the cluster that results from letting the same time pass in the saved state. */
+export function replayIntervals<State extends TimedState, Instance extends LeasedCluster<State>>(
+  life: ClusterLifecycle<State, Instance>,
+  { lines, now, intervals }: UnchangedState,
+): Instance {
+  const state = life.unpack(lines);
+  state.sim.now = now;
+  const replay = life.instantiate(state);
+  for (const interval of intervals) passInterval(replay, interval, (until) => replay.advance(until));
+  return replay;
 }
 
 export interface EventQueueState {
