@@ -94,5 +94,5 @@ for (const [drill, firstTier] of sampleCases(20, readDrills()))
   for (const [name, lab, first, tier] of labVariants(drillToLab(drill)))
     describe(name, first ? firstTier : tier, () => {
       proveDrill(lab);
-      if (first) defineGeneratedProofs(lab.id, () => sharedRunsOf(lab, prepareDrill), typeScript);
+      if (first) defineGeneratedProofs(() => sharedRunsOf(lab, prepareDrill), typeScript);
     });

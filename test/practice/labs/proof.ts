@@ -67,7 +67,7 @@ export function proveDomain(domain: ExamDomain): void {
           else expectProved(lab, proof);
         });
       if (!isFirst || lab.steps) return;
-      defineGeneratedProofs(lab.id, () => sharedRunsOf(lab));
+      defineGeneratedProofs(() => sharedRunsOf(lab));
       it('solution.sh has a review without slips, and can be retried', nextTier(), () => expectCleanReview(lab));
       if (!needsHost(lab)) it('solution.sh in bash', ciTier, () => expectSolvedInBash(lab));
     });
