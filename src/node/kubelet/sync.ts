@@ -121,10 +121,20 @@ function ensurePodRecord(host: HostState, pod: Pod, now: Instant, manifest?: str
   return record;
 }
 
+/** An API server that cannot read its storage counts as unreachable, so that editing its manifest can still fix it. */
+function findApiPod(namespace: string | undefined, name: string, { client }: KubeletContext): Pod | undefined | 'away' {
+  try {
+    return tryApiRequest(() => client.find('pods', name, namespace));
+  } catch (error) {
+    if (error instanceof ApiError && error.status.code === 500) return 'away';
+    throw error;
+  }
+}
+
 function syncPod(host: HostState, key: string, context: KubeletContext): RequeueAt {
   const { namespace, name } = splitKey(key);
   const manifest = findStaticPod(host, key);
-  const found = tryApiRequest(() => context.client.find('pods', name, namespace));
+  const found = findApiPod(namespace, name, context);
   const pod = found === 'away' ? undefined : found;
   const wanted =
     manifest?.pod.metadata.uid ??

@@ -192,6 +192,22 @@ resources:
     expect(it.said('GET', path)).toBe(error);
   });
 
+  test('--encryption-provider-config that makes everything unreadable recovers when the flag is removed', () => {
+    const key = `{name: key1, secret: ${Buffer.alloc(32, 7).toString('base64')}}`;
+    const config = `apiVersion: apiserver.config.k8s.io/v1
+kind: EncryptionConfiguration
+resources: [{resources: ['*.*'], providers: [{aescbc: {keys: [${key}]}}]}]
+`;
+    const file = '/etc/kubernetes/pki/enc.yaml';
+    const it = startWithFlags([`--encryption-provider-config=${file}`], { [file]: config });
+    expect(it.said('GET', '/api/v1/pods')).toMatch(/^500 .*: no matching prefix found$/);
+    const host = hostOf(it);
+    Object.assign(host.files[manifest] ?? {}, { text: host.files[manifest]?.text.replace(/.*--encryption.*\n/, '') });
+    it.cluster.touch(host.name);
+    it.cluster.advance(it.cluster.now + 60_000);
+    expect(it.said('GET', '/api/v1/pods')).toBe('200');
+  });
+
   test('--audit-policy-file and --audit-log-path logs the requests that the policy selects', () => {
     const policy = `apiVersion: audit.k8s.io/v1
 kind: Policy
