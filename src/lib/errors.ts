@@ -1,4 +1,4 @@
-// Narrows caught values, which TypeScript types as unknown, and formats their messages.
+// Catches errors, narrows caught values, which TypeScript types as unknown, and formats their messages.
 import { hasLength } from './tuples.ts';
 
 export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)));
@@ -14,3 +14,25 @@ export const errorCode = (thrown: unknown): string | undefined =>
 /** Formats messages like Kubernetes' aggregate error: a single one as it is, and several in brackets. */
 export const joinErrorMessages = (messages: readonly string[]): string =>
   hasLength(messages, 1) ? messages[0] : `[${messages.join(', ')}]`;
+
+/** Runs a function and rethrows its error with a prefix, like Go's `fmt.Errorf("prefix: %w", err)`. */
+export function withErrorPrefix<T>(
+  prefix: string,
+  run: () => T,
+  ErrorClass: new (message: string) => Error = Error,
+): T {
+  try {
+    return run();
+  } catch (error) {
+    throw new ErrorClass(`${prefix}${errorMessage(error)}`);
+  }
+}
+
+/** Returns the result of a function, or the fallback if it throws. */
+export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fallback {
+  try {
+    return run();
+  } catch {
+    return fallback;
+  }
+}

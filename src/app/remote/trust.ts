@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import tls from 'node:tls';
+import { tryOr } from '#lib/errors.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -31,11 +32,7 @@ function toTrustAnchor(certificate: string): string {
 }
 
 function orEmpty(read: () => string[]): string[] {
-  try {
-    return read();
-  } catch {
-    return [];
-  }
+  return tryOr(() => read(), []);
 }
 
 const readCertificates = (path: string): string[] => orEmpty(() => splitPemCertificates(readFileSync(path, 'latin1')));

@@ -4,6 +4,7 @@ import http, { createServer, type IncomingMessage, ServerResponse } from 'node:h
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { LocalProxyResponse, ProxyService } from '#kubernetes/client/localPortServices.ts';
+import { tryOr } from '#lib/errors.ts';
 import type { ServerContext } from './serverContext.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
@@ -14,11 +15,7 @@ function createServerContext(service: ProxyService, turns: ClusterTurnQueue): Se
   return {
     turns,
     transport: () => {
-      try {
-        return service.transport();
-      } catch {
-        return undefined;
-      }
+      return tryOr(() => service.transport(), undefined);
     },
     sign: (request) => service.prepare(request),
     unreachable: (_, response) => {
@@ -56,11 +53,7 @@ function cleanPath(path: string): string {
 }
 
 function decodePath(path: string): string | undefined {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => decodeURIComponent(path), undefined);
 }
 
 /**

@@ -1,4 +1,5 @@
 // etcdctl txn: reads comparisons and requests line by line and sends them as one transaction.
+import { tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { readLine, type ShellProgram } from '#linux/shell/index.ts';
@@ -79,11 +80,7 @@ const splitArgs = (line: string): string[] =>
 
 /** Parses a request like an etcdctl command line. Returns undefined if it is invalid. */
 function parseRequestCommand(context: CobraContext, typed: readonly string[]): CobraContext | undefined {
-  try {
-    return { ...context, ...parseCobraCommand(context.app, typed) };
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => ({ ...context, ...parseCobraCommand(context.app, typed) }), undefined);
 }
 
 function* parseOperation(context: CobraContext, line: string): ShellProgram<RequestOp> {

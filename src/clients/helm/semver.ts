@@ -1,5 +1,6 @@
 // Semantic versions and constraints as Helm parses them. Parts may be omitted, and a constraint reports why a version
 // does not match. Mirrors Masterminds/semver.
+import { tryOr } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 
 export interface SemanticVersion {
@@ -215,9 +216,5 @@ export class SemverRange {
 
 /** Whether a version satisfies a range. Returns false if either cannot be parsed. */
 export function satisfiesRange(range: string, version: string): boolean {
-  try {
-    return new SemverRange(range).has(parseVersion(version));
-  } catch {
-    return false;
-  }
+  return tryOr(() => new SemverRange(range).has(parseVersion(version)), false);
 }

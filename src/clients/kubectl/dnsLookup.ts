@@ -1,12 +1,9 @@
 // Detects connection failures that are caused by a hostname that does not resolve.
+import { tryOr } from '#lib/errors.ts';
 import type { KubectlEnvironment } from './environment.ts';
 
 function readFileOrEmpty({ files }: KubectlEnvironment, path: string): string {
-  try {
-    return files.readFile(path);
-  } catch {
-    return '';
-  }
+  return tryOr(() => files.readFile(path), '');
 }
 
 /** Falls back to /etc/hosts if the environment has no resolver. */

@@ -1,5 +1,5 @@
 // Selects a Pod of an object, and a container of a Pod. Mirrors upstream's polymorphichelpers, podcmd and podutils.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -87,11 +87,7 @@ export function* waitForPodsOf(
 function selectorText({ mapping, object }: ResourceInfo, before: string, type: string): string {
   const selector = podSelectorOf(formatGroupResource(mapping));
   if (!selector) throw new CommandError(`${before}selector for ${type} not implemented`);
-  try {
-    return selector(object);
-  } catch (error) {
-    throw new CommandError(`${before}${errorMessage(error)}`);
-  }
+  return withErrorPrefix(before, () => selector(object), CommandError);
 }
 
 const defaultContainer = 'kubectl.kubernetes.io/default-container';

@@ -1,4 +1,5 @@
 // Determines whether an API server can use etcd: the address, mutual TLS trust, and whether etcd has a leader.
+import { tryOr } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { hostnameMismatch } from '#lib/pki/certificateVerification.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
@@ -42,11 +43,7 @@ function dialError({ name, ip, port }: Endpoint, host: HostState): string {
 /** Whether the CA signed the certificate. Passes if either one is not configured. */
 function isTrusted(certificate: string | undefined, authority: string | undefined): boolean {
   if (certificate === undefined || authority === undefined) return true;
-  try {
-    return isSignedByCa(certificate, authority);
-  } catch {
-    return false;
-  }
+  return tryOr(() => isSignedByCa(certificate, authority), false);
 }
 
 function findHandshakeError(server: CommandLine, etcd: CommandLine, name: string | undefined): string | undefined {

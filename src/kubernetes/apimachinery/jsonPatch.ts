@@ -1,5 +1,5 @@
 // Applies JSON patches (RFC 6902) with the error messages and leniency of the library that Kubernetes uses.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
@@ -53,12 +53,7 @@ function addAt({ container, key }: PatchLocation, value: Json): void {
   if (!Array.isArray(container)) container[key] = value;
   else if (key === '-') container.push(value);
   else {
-    let index: number;
-    try {
-      index = parseIndex(key);
-    } catch (error) {
-      throw new Error(`value was not a proper array index: '${key}': ${errorMessage(error)}`);
-    }
+    const index = withErrorPrefix(`value was not a proper array index: '${key}': `, () => parseIndex(key));
     const length = container.length + 1;
     if (index >= length || index < -length) throw invalidIndex(key);
     container.splice(index < 0 ? index + length : index, 0, value);
@@ -72,11 +67,7 @@ function removeAt({ container, key }: PatchLocation): void {
 }
 
 function withErrorContext<T>(action: string, path: string, apply: () => T): T {
-  try {
-    return apply();
-  } catch (error) {
-    throw new Error(`error in ${action} for path: '${path}': ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`error in ${action} for path: '${path}': `, () => apply());
 }
 
 function textOf(operation: Json, field: 'path' | 'from'): string {

@@ -1,4 +1,5 @@
 // Evaluates kubectl's JSONPath templates, which have actions in braces. Mirrors k8s.io/client-go/util/jsonpath.
+import { tryOr } from '#lib/errors.ts';
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { type JsonPathNode, parseJsonPathNodes, type JsonPathSlice } from './jsonpathParser.ts';
@@ -186,11 +187,7 @@ export class JsonPath {
   }
 
   private exists(item: Json, path: JsonPathNode[]): boolean {
-    try {
-      return this.evaluateAll([item], path).length > 0;
-    } catch {
-      return false;
-    }
+    return tryOr(() => this.evaluateAll([item], path).length > 0, false);
   }
 }
 

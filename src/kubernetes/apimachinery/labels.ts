@@ -1,4 +1,5 @@
 // Parses, matches and formats label selectors. Mirrors k8s.io/apimachinery/pkg/labels and metav1.LabelSelector.
+import { tryOr } from '#lib/errors.ts';
 import { FieldPath, formatFieldError, invalidValue, type FieldError } from './fieldErrors.ts';
 import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';
@@ -169,11 +170,7 @@ export function toLabelSelector(selector: Selector): Json {
 
 /** Formats a metav1.LabelSelector for table and describe output. */
 export function formatLabelSelector(selector: Json): string {
-  try {
-    return formatSelector(fromLabelSelector(selector)) || '<none>';
-  } catch {
-    return '<error>';
-  }
+  return tryOr(() => formatSelector(fromLabelSelector(selector)) || '<none>', '<error>');
 }
 
 /** `a=1,b=2`, or `<none>`. */

@@ -1,6 +1,6 @@
 // Authenticates ServiceAccount bearer tokens: bound, expiring tokens from the TokenRequest API and legacy tokens stored
 // in Secrets.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { deepCopy, type Json, parseTime } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { notFound } from '../apimachinery/status.ts';
@@ -50,13 +50,11 @@ export function authenticateToken(
 }
 
 function hasKnownIssuer(token: string, issuer: string): boolean {
-  try {
-    return [issuer, legacyIssuer].includes(
-      JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).iss,
-    );
-  } catch {
-    return false;
-  }
+  return tryOr(
+    () =>
+      [issuer, legacyIssuer].includes(JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).iss),
+    false,
+  );
 }
 
 function intersectAudiences(named: readonly string[], targetAudiences: readonly string[]): readonly string[] {

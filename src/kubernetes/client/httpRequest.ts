@@ -1,4 +1,5 @@
 // Converts the headers and the body of an HTTP request from a simulated client, such as curl, for the API server.
+import { tryOr } from '#lib/errors.ts';
 import { parseJson } from '#lib/go/int64.ts';
 import type { WebRequest } from '#lib/wire/index.ts';
 import type { ApiRequest, RequestHeaders } from './index.ts';
@@ -29,9 +30,5 @@ export function parseRequestHeaders(given: WebRequest['headers']): RequestHeader
 
 /** Invalid JSON is passed through as a string, for the API server to reject. */
 export function parseRequestBody(text: string): ApiRequest['body'] {
-  try {
-    return parseJson(text);
-  } catch {
-    return text;
-  }
+  return tryOr(() => parseJson(text), text);
 }

@@ -1,4 +1,5 @@
 // Writes and reads the minimal kubeconfigs that components use: one cluster, one user and one context.
+import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Credential } from './types.ts';
@@ -97,11 +98,7 @@ export function loadCurrentContext(
   path: string | undefined,
   read: (path: string) => string | undefined,
 ): ResolvedKubeconfig | undefined {
-  try {
-    return path === undefined ? undefined : currentIn(read(path) ?? '', read);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => (path === undefined ? undefined : currentIn(read(path) ?? '', read)), undefined);
 }
 
 /** Returns the credential that a kubeconfig's user presents. A certificate takes precedence over a token. */

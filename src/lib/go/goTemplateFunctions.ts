@@ -1,5 +1,5 @@
 // The built-in Go template functions: those of text/template, plus kubectl's exists and base64decode.
-import { errorMessage } from '../errors.ts';
+import { withErrorPrefix } from '../errors.ts';
 import { fromBase64 } from './goBase64.ts';
 import { byCodePoint } from './goFormat.ts';
 import { goFunction } from './goFunctions.ts';
@@ -139,11 +139,7 @@ function exists(item: Json, ...keys: Json[]): boolean {
 }
 
 function base64decode(text: string): string {
-  try {
-    return fromBase64(text).toString();
-  } catch (error) {
-    throw new Error(`base64 decode failed: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('base64 decode failed: ', () => fromBase64(text).toString());
 }
 
 const last = (...args: Json[]): Json => args[args.length - 1];

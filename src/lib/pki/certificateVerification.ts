@@ -1,4 +1,5 @@
 // Verifies a server's certificate as a TLS client does, with the check order and error messages of Go's crypto/x509.
+import { tryOr } from '../errors.ts';
 import { goQuote } from '../go/goFormat.ts';
 import { parseIpAddress } from '../formats/ip.ts';
 import { parseTime } from '../json.ts';
@@ -47,11 +48,7 @@ function findHostnameError({ ips, dnsNames }: Certificate, name: string): string
  * the signature check instead.
  */
 export function hostnameMismatch(certificate: string, name: string): string | undefined {
-  try {
-    return findHostnameError(parseCertificate(certificate), name);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => findHostnameError(parseCertificate(certificate), name), undefined);
 }
 
 function findAuthorityError(served: Certificate, authorities: readonly string[]): string | undefined {

@@ -1,5 +1,6 @@
 // Signs and verifies the RS256 JWTs that the API server issues to ServiceAccounts.
 import { createHash, createHmac, createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
+import { tryOr } from '../errors.ts';
 import { hasLength } from '../tuples.ts';
 
 const encodeSegment = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');
@@ -20,11 +21,7 @@ export function signJwt(claims: Readonly<Record<string, unknown>>, privateKey: s
 
 /** Decodes a token's claims without verifying the signature. Returns undefined if the token is malformed. */
 export function decodeJwtClaims(token: string): Record<string, unknown> | undefined {
-  try {
-    return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()), undefined);
 }
 
 /** Returns the claims if this key signed the token, otherwise undefined. The caller must check the validity period. */

@@ -1,7 +1,7 @@
 // Reads a request body up to the server's size limit and decodes it from JSON, YAML or protobuf.
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { badRequest, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -62,11 +62,7 @@ const unknownFormat = (accepted: readonly string[]) =>
 
 /** Go converts YAML to JSON first, without knowing the kind. */
 function readYaml(text: string): DecodedRequestBody {
-  try {
-    return { value: parseYaml(text), strict: [] };
-  } catch (error) {
-    throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('error converting YAML to JSON: ', () => ({ value: parseYaml(text), strict: [] }));
 }
 
 function readJson(text: string): DecodedRequestBody {
@@ -78,11 +74,7 @@ function readJson(text: string): DecodedRequestBody {
 const isUtf8 = (bytes: Buffer): boolean => Buffer.from(bytes.toString('utf8'), 'utf8').equals(bytes);
 
 function readObject(bytes: Buffer): DecodedRequestBody {
-  try {
-    return readJson(bytes.toString('utf8'));
-  } catch (error) {
-    throw new Error(`couldn't get version/kind; json parse error: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix("couldn't get version/kind; json parse error: ", () => readJson(bytes.toString('utf8')));
 }
 
 const readers: Readonly<Record<string, (bytes: Buffer) => DecodedRequestBody>> = {

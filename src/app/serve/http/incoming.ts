@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { badRequest } from '#kubernetes/apimachinery/status.ts';
 import type { ApiRequest, RequestHeaders } from '#kubernetes/client/index.ts';
+import { tryOr } from '#lib/errors.ts';
 
 export interface HttpRequestTarget {
   /** The path, decoded and then re-encoded by segment, so that `%2F` separates segments like a slash. */
@@ -21,11 +22,10 @@ export function parseRequestTarget(url: string): HttpRequestTarget | undefined {
     query[key] ??= [];
     query[key].push(value);
   }
-  try {
-    return { path: decodeURIComponent(text).split('/').map(encodeURIComponent).join('/') || '/', query };
-  } catch {
-    return undefined;
-  }
+  return tryOr(
+    () => ({ path: decodeURIComponent(text).split('/').map(encodeURIComponent).join('/') || '/', query }),
+    undefined,
+  );
 }
 
 const methods: Readonly<Record<string, ApiRequest['method']>> = {
@@ -70,9 +70,5 @@ export function parseImpersonationHeaders(
 }
 
 function decodeLeniently(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return tryOr(() => decodeURIComponent(text), text);
 }

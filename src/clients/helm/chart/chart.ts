@@ -1,5 +1,5 @@
 // The Chart type, and loading a chart from a directory or an archive.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '../../kubectl/environment.ts';
@@ -41,12 +41,7 @@ export function setSubcharts(chart: Chart, dependencies: readonly Chart[]): void
 
 function decodeChartFile(file: ChartFile, shape: HelmStructShape): Json {
   try {
-    let value: Json;
-    try {
-      value = parseYaml(chartFileText(file));
-    } catch (error) {
-      throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
-    }
+    const value: Json = withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(chartFileText(file)));
     return new HelmStructDecoder().read(value, shape) ?? {};
   } catch (error) {
     throw new Error(`cannot load ${file.name}: ${errorMessage(error)}`);
@@ -64,11 +59,7 @@ function addFileToChart(chart: Chart, file: ChartFile, log: HelmLogger): void {
       chart.lock = decodeChartFile(file, lockShape);
       return;
     case 'values.yaml':
-      try {
-        chart.values = readValues(chartFileText(file));
-      } catch (error) {
-        throw new Error(`cannot load values.yaml: ${errorMessage(error)}`);
-      }
+      chart.values = withErrorPrefix('cannot load values.yaml: ', () => readValues(chartFileText(file)));
       return;
     case 'values.schema.json':
       chart.schema = file.data;
@@ -203,11 +194,7 @@ export function detectChart(
 ): Chart {
   if (isDirectory) {
     const file = `${path}/Chart.yaml`;
-    try {
-      files.readFile(file);
-    } catch (error) {
-      throw new Error(`unable to detect chart at ${file}: ${errorMessage(error)}`);
-    }
+    withErrorPrefix(`unable to detect chart at ${file}: `, () => files.readFile(file));
   }
   return loadChart(files, path, log);
 }

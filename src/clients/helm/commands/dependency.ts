@@ -1,4 +1,5 @@
 // helm dependency: lists, builds and updates a chart's dependencies.
+import { tryOr } from '#lib/errors.ts';
 import { clean } from '../../kubectl/kubeconfig/paths.ts';
 import { atMost, type HelmCall, type HelmCommand } from '../call.ts';
 import { type ChartDependency, loadChart } from '../chart/chart.ts';
@@ -14,11 +15,7 @@ type Files = HelmCall['environment']['files'];
 const chartPathOf = ({ args }: HelmCall): string => clean(args[0] ?? '.');
 
 function readDirOrEmpty(files: Files, directory: string): string[] {
-  try {
-    return files.readDir(directory);
-  } catch {
-    return [];
-  }
+  return tryOr(() => files.readDir(directory), []);
 }
 
 /** Returns the status for a version mismatch, or undefined if the version satisfies the dependency. */

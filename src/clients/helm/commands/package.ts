@@ -1,5 +1,5 @@
 // helm package: packages a chart directory as an archive.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { directoryOf, join } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, type HelmCall, type HelmCommand } from '../call.ts';
 import { packChartArchive } from '../chart/archive.ts';
@@ -17,11 +17,7 @@ function saveChartArchive(
   chart: Chart,
   directory: string,
 ): string {
-  try {
-    checkMetadata(chart.metadata);
-  } catch (error) {
-    throw new Error(`chart validation: ${errorMessage(error)}`);
-  }
+  withErrorPrefix('chart validation: ', () => checkMetadata(chart.metadata));
   const path = join(directory, `${chart.metadata.name}-${chart.metadata.version}.tgz`);
   files.mkdir(directoryOf(path));
   files.writeBytes?.(path, packChartArchive(chart, now()));
@@ -41,11 +37,9 @@ function packageDirectory(call: HelmCall, typed: string): string {
   if (appVersion) chart.metadata.appVersion = appVersion;
   checkDependencies(chart);
   const destination = flags.string('destination');
-  try {
-    return saveChartArchive(call, chart, destination === '.' ? cwd : destination);
-  } catch (error) {
-    throw new Error(`failed to save: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('failed to save: ', () =>
+    saveChartArchive(call, chart, destination === '.' ? cwd : destination),
+  );
 }
 
 export const packageChart: HelmCommand = {

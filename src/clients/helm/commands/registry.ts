@@ -1,5 +1,5 @@
 // helm registry and helm push. Simulated registries are read-only, so every push is rejected.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#kubernetes/apimachinery/index.ts';
 import { toJson } from '#lib/go/json.ts';
@@ -52,11 +52,9 @@ const login: HelmCommand = {
   *run(call) {
     const [host = ''] = call.args;
     const { user, password } = yield* readCredentials(call);
-    try {
-      fetchText(call.environment, `https://${host.replace(/\/.*$/, '')}/v2/`);
-    } catch (error) {
-      throw new Error(`authenticating to ${JSON.stringify(host)}: ${errorMessage(error)}`);
-    }
+    withErrorPrefix(`authenticating to ${JSON.stringify(host)}: `, () =>
+      fetchText(call.environment, `https://${host.replace(/\/.*$/, '')}/v2/`),
+    );
     const config = readRegistryConfig(call);
     saveRegistryConfig(call, {
       ...config,

@@ -1,5 +1,5 @@
 // helm search: searches the configured repositories or Artifact Hub.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Json } from '#lib/json.ts';
@@ -52,11 +52,7 @@ function searchRepositories(call: HelmCall): RepoSearchResult[] {
   const { flags } = call;
   const range = flags.string('version') || (flags.bool('devel') ? '>0.0.0-0' : '>0.0.0');
   const all = listAllChartVersions(call);
-  try {
-    new SemverRange(range);
-  } catch (error) {
-    throw new Error(`an invalid version/constraint format: ${errorMessage(error)}`);
-  }
+  withErrorPrefix('an invalid version/constraint format: ', () => new SemverRange(range));
   const scoreOf = createScorer(call);
   const found = all
     .map((result) => ({ ...result, score: scoreOf(result) }))

@@ -1,5 +1,5 @@
 // helm show: prints a chart's metadata, values, README or CRDs.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
@@ -26,11 +26,9 @@ const parts: Readonly<Record<Part, (chart: Chart) => string[]>> = {
 const joinLines = (texts: readonly string[]): string => texts.map((text) => `${text}\n`).join('');
 
 function queryValues(path: string, { values }: Chart): string {
-  try {
-    return parseJsonPath(path, { allowMissingKeys: true }).execute(values ?? {});
-  } catch (error) {
-    throw new Error(`error parsing jsonpath ${path}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`error parsing jsonpath ${path}: `, () =>
+    parseJsonPath(path, { allowMissingKeys: true }).execute(values ?? {}),
+  );
 }
 
 function formatPart(part: Part, { flags }: HelmCall, chart: Chart): string {

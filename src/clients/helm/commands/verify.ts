@@ -1,5 +1,5 @@
 // helm verify: checks a chart's provenance file. Verification always fails in the simulator.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { exactly, type HelmCommand } from '../call.ts';
 
 export const verify: HelmCommand = {
@@ -10,11 +10,7 @@ export const verify: HelmCommand = {
     if (files.stat(path).directory) throw new Error('unpacked charts cannot be verified');
     if (!/\.tgz$/i.test(path)) throw new Error('chart must be a tgz file');
     const signature = `${path}.prov`;
-    try {
-      files.stat(signature);
-    } catch (error) {
-      throw new Error(`could not load provenance file ${signature}: ${errorMessage(error)}`);
-    }
+    withErrorPrefix(`could not load provenance file ${signature}: `, () => files.stat(signature));
     const keyring = flags.string('keyring');
     try {
       files.stat(keyring);

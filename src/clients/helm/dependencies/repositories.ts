@@ -1,5 +1,5 @@
 // Resolves and downloads chart dependencies from repositories and OCI registries.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { createHash } from 'node:crypto';
 import type { HelmCall } from '../call.ts';
@@ -82,13 +82,9 @@ export class ChartDependencySources {
 
   private indexOf(dependency: ChartDependency): HelmRepositoryIndex {
     const repository = this.find(dependency) ?? createUnmanagedRepository(dependency.repository);
-    try {
-      return readCachedIndex(this.call, repository);
-    } catch (error) {
-      throw new Error(
-        `no cached repository for ${repository.name} found. (try 'helm repo update'): ${errorMessage(error)}`,
-      );
-    }
+    return withErrorPrefix(`no cached repository for ${repository.name} found. (try 'helm repo update'): `, () =>
+      readCachedIndex(this.call, repository),
+    );
   }
 
   private listVersions(dependency: ChartDependency): ChartVersion[] | undefined {

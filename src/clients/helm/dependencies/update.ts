@@ -1,7 +1,7 @@
 // Downloads the dependencies in Chart.yaml into charts/ and records their versions in Chart.lock. Mirrors Helm's
 // pkg/downloader/manager.go.
 import { createHash } from 'node:crypto';
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
@@ -34,12 +34,7 @@ const digestOf = (declared: readonly ChartDependency[], locked: readonly ChartDe
 
 function loadUnpackedChart(call: HelmCall, path: string): Chart {
   const { files } = call.environment;
-  let isDirectory: boolean;
-  try {
-    isDirectory = files.stat(path).directory;
-  } catch (error) {
-    throw new Error(`could not find ${path}: ${errorMessage(error)}`);
-  }
+  const isDirectory = withErrorPrefix(`could not find ${path}: `, () => files.stat(path).directory);
   if (!isDirectory) throw new Error('only unpacked charts can be updated');
   return loadChart(files, path, createLogger(call));
 }
@@ -60,11 +55,10 @@ function findLocalDependencyDir(
 }
 
 function rangeOf({ name, version = '' }: ChartDependency): SemverRange {
-  try {
-    return new SemverRange(version);
-  } catch (error) {
-    throw new Error(`dependency ${goQuote(name)} has an invalid version/constraint format: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `dependency ${goQuote(name)} has an invalid version/constraint format: `,
+    () => new SemverRange(version),
+  );
 }
 
 /** Resolves each version constraint to a concrete version. */

@@ -1,5 +1,5 @@
 // Splits rendered templates into one manifest per object, separates the hooks, and sorts both into install order.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { HelmLogger } from '../chart/chart.ts';
 import { HelmStructDecoder, type HelmStructShape } from '../chart/structDecoder.ts';
@@ -72,11 +72,10 @@ function parseManifestHead(
   source: string,
   text: string,
 ): { apiVersion?: string; kind?: string; metadata?: { name?: string; annotations?: Record<string, string> } } {
-  try {
-    return new HelmStructDecoder().read(readYaml(text), simpleHeadSchema) ?? {};
-  } catch (error) {
-    throw new Error(`YAML parse error on ${source}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `YAML parse error on ${source}: `,
+    () => new HelmStructDecoder().read(readYaml(text), simpleHeadSchema) ?? {},
+  );
 }
 
 /** Splits rendered files into manifests and hooks, each in install order. */

@@ -1,5 +1,5 @@
 // Creates, updates and deletes the objects of a release, using server-side apply or client-side patches.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { createMergePatch, createThreeWayMergePatch, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import { createThreeWayJSONMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
@@ -93,11 +93,9 @@ function patchClientSide(
     : createMergePatch(original, target.object);
   const body = schema ? createThreeWayMergePatch(original, target.object, live, schema) : generic;
   if (Object.keys(body).length === 0) return;
-  try {
-    cluster.patch(target, schema ? 'strategic' : 'merge', body);
-  } catch (error) {
-    throw new Error(`cannot patch ${JSON.stringify(target.name)} with kind ${kind}: ${errorMessage(error)}`);
-  }
+  withErrorPrefix(`cannot patch ${JSON.stringify(target.name)} with kind ${kind}: `, () =>
+    cluster.patch(target, schema ? 'strategic' : 'merge', body),
+  );
 }
 
 function updateResource(
@@ -108,14 +106,12 @@ function updateResource(
   options: HelmApplyOptions,
 ): void {
   if (options.forceReplace) {
-    try {
+    withErrorPrefix('failed to replace object: ', () =>
       cluster.replace(target, {
         ...target.object,
         metadata: { ...target.object.metadata, resourceVersion: live.metadata.resourceVersion },
-      });
-    } catch (error) {
-      throw new Error(`failed to replace object: ${errorMessage(error)}`);
-    }
+      }),
+    );
   } else if (options.serverSide) {
     if (options.takesOverManagers) upgradeFieldManager(cluster, target);
     applyOnServer(cluster, target, options.forceConflicts ?? false);
@@ -167,11 +163,7 @@ export function updateAll(
     const live = cluster.find(target);
     if (!live) {
       created(target);
-      try {
-        createResource(cluster, target, options);
-      } catch (error) {
-        throw new Error(`failed to create resource: ${errorMessage(error)}`);
-      }
+      withErrorPrefix('failed to create resource: ', () => createResource(cluster, target, options));
       continue;
     }
     try {

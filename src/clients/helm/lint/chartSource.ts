@@ -1,5 +1,5 @@
 // Gives the linter uniform access to a chart in a directory or an archive.
-import { errorMessage } from '#lib/errors.ts';
+import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { clean, join } from '../../kubectl/kubeconfig/paths.ts';
 import { unpackChartArchive } from '../chart/archive.ts';
 import type { KubectlFileSystem } from '../call.ts';
@@ -18,25 +18,12 @@ export interface LintChartSource {
 }
 
 function tryOrUndefined<Value>(action: () => Value): Value | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => action(), undefined);
 }
 
 function extractArchive(files: KubectlFileSystem, path: string): ChartFile[] {
-  let archive: Uint8Array;
-  try {
-    archive = readFileBytes(files, path);
-  } catch (error) {
-    throw new Error(`unable to open tarball: ${errorMessage(error)}`);
-  }
-  try {
-    return unpackChartArchive(archive);
-  } catch (error) {
-    throw new Error(`unable to extract tarball: ${errorMessage(error)}`);
-  }
+  const archive = withErrorPrefix('unable to open tarball: ', () => readFileBytes(files, path));
+  return withErrorPrefix('unable to extract tarball: ', () => unpackChartArchive(archive));
 }
 
 export function openChartSource(chartPath: string, { files, cwd, log }: LintOptions): LintChartSource {
@@ -55,11 +42,7 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
     };
   }
   const path = clean(chartPath);
-  try {
-    files.stat(`${path}/Chart.yaml`);
-  } catch (error) {
-    throw new Error(`unable to check Chart.yaml file in chart: ${errorMessage(error)}`);
-  }
+  withErrorPrefix('unable to check Chart.yaml file in chart: ', () => files.stat(`${path}/Chart.yaml`));
   return {
     path: join(cwd, path),
     read: (name) => tryOrUndefined(() => files.readFile(`${path}/${name}`)),

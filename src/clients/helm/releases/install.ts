@@ -1,5 +1,5 @@
 // Installs a chart as a release. Mirrors Helm's pkg/action/install.go.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { byCodePoint, isReason, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { crdsOf, chartFileText } from '../chart/chart.ts';
 import type { Chart, ChartFile } from '../chart/types.ts';
@@ -44,11 +44,7 @@ export interface HelmInstallOptions extends HelmWaitOptions, ReleaseRenderOption
 
 /** Returns the latest revision of a release, or undefined if it cannot be found. */
 function findLastRevision({ releases }: ReleaseContext, name: string): HelmRelease | undefined {
-  try {
-    return releases.last(name);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => releases.last(name), undefined);
 }
 
 /** Throws if the release name is invalid or still in use. */
@@ -227,17 +223,14 @@ function* prepareInstall(
     labels,
   };
   if (dryRun === 'client') return { release, infos: [], adopted: [] };
-  let infos: ResourceInfo[];
-  try {
-    infos = cluster.build(manifest).map((each) => withOwnershipMetadata(each, release));
-  } catch (error) {
-    throw new Error(`unable to build kubernetes objects from release manifest: ${errorMessage(error)}`);
-  }
-  try {
-    return { release, infos, adopted: findAdoptableResources(cluster, infos, release, options.takeOwnership) };
-  } catch (error) {
-    throw new Error(`unable to continue with install: ${errorMessage(error)}`);
-  }
+  const infos = withErrorPrefix('unable to build kubernetes objects from release manifest: ', () =>
+    cluster.build(manifest).map((each) => withOwnershipMetadata(each, release)),
+  );
+  return withErrorPrefix('unable to continue with install: ', () => ({
+    release,
+    infos,
+    adopted: findAdoptableResources(cluster, infos, release, options.takeOwnership),
+  }));
 }
 
 export function* install(

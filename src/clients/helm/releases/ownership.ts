@@ -1,5 +1,5 @@
 // Checks whether a release may adopt objects that already exist in the cluster.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { HelmKubeClient, ResourceInfo } from '../kube/client.ts';
 import type { HelmRelease } from './release.ts';
@@ -42,12 +42,10 @@ export function findAdoptableResources(
     if (info.name && generateName) throw new Error('metadata.name and metadata.generateName cannot both be set');
     if (generateName) return false;
     const description = `${info.mapping.kind} ${JSON.stringify(info.name)} in namespace ${JSON.stringify(info.namespace)}`;
-    let live: Json | undefined;
-    try {
-      live = cluster.find(info);
-    } catch (error) {
-      throw new Error(`could not get information about the resource ${description}: ${errorMessage(error)}`);
-    }
+    const live: Json | undefined = withErrorPrefix(
+      `could not get information about the resource ${description}: `,
+      () => cluster.find(info),
+    );
     const problem = live && !takeOwnership ? validateOwnership(live, release) : undefined;
     if (problem) throw new Error(`${description} exists and cannot be imported into the current release: ${problem}`);
     return live !== undefined;

@@ -1,5 +1,5 @@
 // Stores each release revision in a Secret, or in a ConfigMap if HELM_DRIVER selects that driver.
-import { toError } from '#lib/errors.ts';
+import { toError, tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
@@ -89,11 +89,7 @@ export class ReleaseStorage {
   private select(labelSelector: string): HelmRelease[] {
     const list = this.cluster.factory.request('GET', this.path(), { query: { labelSelector } });
     return list.items.flatMap((item: Json) => {
-      try {
-        return [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})];
-      } catch {
-        return [];
-      }
+      return tryOr(() => [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})], []);
     });
   }
 

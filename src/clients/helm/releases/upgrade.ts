@@ -1,5 +1,5 @@
 // Upgrades a release to a new chart or new values. Mirrors Helm's pkg/action/upgrade.go.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import type { Chart } from '../chart/types.ts';
 import type { Program } from '../call.ts';
@@ -131,11 +131,9 @@ function prepareUpgrade(
 }
 
 function buildCurrentObjects({ cluster }: ReleaseContext, { manifest = '' }: HelmRelease): ResourceInfo[] {
-  try {
-    return cluster.build(manifest);
-  } catch (error) {
-    throw new Error(`unable to build kubernetes objects from current release manifest: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('unable to build kubernetes objects from current release manifest: ', () =>
+    cluster.build(manifest),
+  );
 }
 
 /** Returns the objects to update from, including adopted ones, and the objects to update to. */

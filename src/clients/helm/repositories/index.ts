@@ -1,4 +1,5 @@
 // Parses and searches index.yaml, which lists the charts of a repository and their URLs.
+import { tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
@@ -22,11 +23,7 @@ export interface HelmRepositoryIndex {
 }
 
 function compareNewestFirst(a: ChartVersion, b: ChartVersion): number {
-  try {
-    return compareVersions(parseVersion(b.version), parseVersion(a.version));
-  } catch {
-    return 0;
-  }
+  return tryOr(() => compareVersions(parseVersion(b.version), parseVersion(a.version)), 0);
 }
 
 export const sortIndex = (index: HelmRepositoryIndex): HelmRepositoryIndex => ({
@@ -75,11 +72,7 @@ export function findVersion(
   const unlisted = findUnlistedVersion(versions, version);
   if (unlisted) return unlisted;
   const found = versions.find((each) => {
-    try {
-      return range.has(parseVersion(each.version));
-    } catch {
-      return false;
-    }
+    return tryOr(() => range.has(parseVersion(each.version)), false);
   });
   if (!found)
     throw new Error(versions.length === 0 ? 'no chart version found' : `no chart version found for ${name}-${version}`);

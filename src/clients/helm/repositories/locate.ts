@@ -1,5 +1,5 @@
 // Resolves a chart reference: a local directory or archive, a chart in a repository, or a URL.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { explainMissingChart, isKnownSite } from '#lib/unsimulated/index.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
@@ -57,12 +57,9 @@ function findChartUrlInCache(call: HelmCall, reference: string, version: string)
     throw new Error(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
   const repository = loadRepositories(call).find((each) => each.name === owner);
   if (!repository) throw new Error(`repo ${owner} not found`);
-  let index: ReturnType<typeof readCachedIndex>;
-  try {
-    index = readCachedIndex(call, repository);
-  } catch (error) {
-    throw new Error(`no cached repo found. (try 'helm repo update'): ${errorMessage(error)}`);
-  }
+  const index = withErrorPrefix("no cached repo found. (try 'helm repo update'): ", () =>
+    readCachedIndex(call, repository),
+  );
   try {
     const [url] = findVersion(index, name, version, createFallbackWarning(call, name, version)).urls;
     if (!url) throw new Error(`chart ${JSON.stringify(reference)} has no downloadable URLs`);

@@ -1,5 +1,5 @@
 // Manages the repositories that the user has added: repositories.yaml and the cached copies of their indexes.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
@@ -50,13 +50,10 @@ const cachePathOf = ({ settings }: RepositoryContext, name: string, suffix: 'ind
 
 /** Runs `work` and wraps any error in Helm's message for an invalid or unreachable repository. */
 export function withRepositoryError<Result>(url: string, action: () => Result): Result {
-  try {
-    return action();
-  } catch (error) {
-    throw new Error(
-      `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: ${errorMessage(error)}`,
-    );
-  }
+  return withErrorPrefix(
+    `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: `,
+    () => action(),
+  );
 }
 
 /** Downloads the current index.yaml of a repository. */
@@ -104,11 +101,7 @@ export function updateIndexes(
 export function readCachedIndex(context: RepositoryContext, { name }: HelmRepository): HelmRepositoryIndex {
   const path = cachePathOf(context, name, 'index.yaml');
   const text = context.environment.files.readFile(path);
-  try {
-    return readIndex(text);
-  } catch (error) {
-    throw new Error(`error loading ${path}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`error loading ${path}: `, () => readIndex(text));
 }
 
 export function removeCachedIndex(context: RepositoryContext, name: string): void {

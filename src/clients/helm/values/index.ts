@@ -1,5 +1,5 @@
 // Collects user-supplied values in Helm's order of precedence: values files first, then the --set flags.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import type { ParsedFlags } from '../../cobra/index.ts';
@@ -45,11 +45,7 @@ export function* readUserValues(flags: ParsedFlags, environment: KubectlEnvironm
   let values: HelmValues = {};
   for (const path of flags.list('values')) {
     const text = yield* readValuesSource(path, environment);
-    try {
-      values = mergeValues(values, readValues(text));
-    } catch (error) {
-      throw new Error(`failed to parse ${path}: ${errorMessage(error)}`);
-    }
+    values = withErrorPrefix(`failed to parse ${path}: `, () => mergeValues(values, readValues(text)));
   }
   for (const text of flags.list('set-json')) values = applySetJson(values, text);
   const read = (path: string): Json => readSetFile(environment, path);
@@ -61,11 +57,7 @@ export function* readUserValues(flags: ParsedFlags, environment: KubectlEnvironm
   ];
   for (const [flag, mode] of settings) {
     for (const text of flags.list(flag)) {
-      try {
-        setValues(values, text, mode);
-      } catch (error) {
-        throw new Error(`failed parsing --${flag} data: ${errorMessage(error)}`);
-      }
+      withErrorPrefix(`failed parsing --${flag} data: `, () => setValues(values, text, mode));
     }
   }
   return values;

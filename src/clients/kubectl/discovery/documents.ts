@@ -1,5 +1,6 @@
 // Fetches the server's discovery documents once per command and, if the user has a disk cache, keeps them there for six
 // hours. Mirrors CachedDiscoveryClient.
+import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '../environment.ts';
 
@@ -79,11 +80,7 @@ export class DiscoveryDocuments {
   }
 
   private read(file: string): Json | undefined {
-    try {
-      return JSON.parse(this.cache?.files.readFile(`${this.cache.directory}/${file}`) ?? '');
-    } catch {
-      return undefined;
-    }
+    return tryOr(() => JSON.parse(this.cache?.files.readFile(`${this.cache.directory}/${file}`) ?? ''), undefined);
   }
 
   /** Fetches a document from the server. With a disk cache, fetches all documents to be cached at once. */

@@ -1,6 +1,6 @@
 // Resolves the server, credentials and namespace from the kubeconfig and flag overrides. Mirrors
 // clientcmd.DirectClientConfig.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { splitPemCertificates, type TlsVerifyOptions } from '#lib/pki/certificateVerification.ts';
@@ -299,11 +299,7 @@ export class EffectiveConfig {
 
   private podNamespace(): string | undefined {
     if (!this.environment.env.KUBERNETES_SERVICE_HOST) return undefined;
-    try {
-      return this.environment.files.readFile(`${serviceAccountDirectory}/namespace`).trim();
-    } catch {
-      return undefined;
-    }
+    return tryOr(() => this.environment.files.readFile(`${serviceAccountDirectory}/namespace`).trim(), undefined);
   }
 }
 

@@ -53,8 +53,6 @@ export interface KustomizeTarget {
   origin?: string;
 }
 
-const errorMessageOf = (error: unknown): string => errorMessage(error);
-
 /** Expands a List into its items. */
 const expandList = (document: Json): Json[] =>
   Array.isArray(document?.items) && /List$/.test(document.kind ?? '') ? document.items : [document];
@@ -79,7 +77,7 @@ function parseResources(text: string, file: string): KustomizeResource[] {
   } catch (error) {
     if (error instanceof SeparatorError) throw new CommandError(`invalid document separator: ${error.line}`);
     throw new MalformedYamlError(
-      `accumulating resources from '${file}': MalformedYAMLError: ${errorMessageOf(error).replace('yaml: line 1: ', 'yaml: ')} in File: ${file}`,
+      `accumulating resources from '${file}': MalformedYAMLError: ${errorMessage(error).replace('yaml: line 1: ', 'yaml: ')} in File: ${file}`,
     );
   }
   return documents.flatMap(expandList).map((object) => {
@@ -104,7 +102,7 @@ function withErrorPrefix<T>(prefix: string, run: () => T): T {
     return run();
   } catch (error) {
     if (error instanceof MalformedYamlError) throw error;
-    throw new CommandError(`${prefix}${errorMessageOf(error)}`);
+    throw new CommandError(`${prefix}${errorMessage(error)}`);
   }
 }
 
@@ -149,20 +147,20 @@ function addEntry(target: KustomizeTarget, entry: string, resources: KustomizeRe
   } catch (asFile) {
     if (asFile instanceof MalformedYamlError) throw asFile;
     const at = resolveKustomizePath(target.path, entry);
-    const loaded = withErrorPrefix(`accumulation err='${errorMessageOf(asFile)}': `, () => {
+    const loaded = withErrorPrefix(`accumulation err='${errorMessage(asFile)}': `, () => {
       const base = createChildTarget(target, entry, at);
       const kustomization = withErrorPrefix(`couldn't make target for path '${at}': `, () => loadKustomization(base));
       return { base, kustomization };
     });
     if (loaded.kustomization.kind === 'Component')
       throw new CommandError(
-        `accumulation err='${errorMessageOf(asFile)}': expected kind != 'Component' for path '${at}'`,
+        `accumulation err='${errorMessage(asFile)}': expected kind != 'Component' for path '${at}'`,
       );
     const own: KustomizeResource[] = [];
-    withErrorPrefix(`accumulation err='${errorMessageOf(asFile)}': recursed accumulation of path '${at}': `, () =>
+    withErrorPrefix(`accumulation err='${errorMessage(asFile)}': recursed accumulation of path '${at}': `, () =>
       accumulate(loaded.base, loaded.kustomization, own),
     );
-    withErrorPrefix(`accumulation err='${errorMessageOf(asFile)}': recursed merging from path '${at}': `, () =>
+    withErrorPrefix(`accumulation err='${errorMessage(asFile)}': recursed merging from path '${at}': `, () =>
       append(resources, own),
     );
   }
@@ -186,7 +184,7 @@ function withQuotedError<T>(prefix: string, run: () => T): T {
   try {
     return run();
   } catch (error) {
-    throw new CommandError(`${prefix} ${goQuote(errorMessageOf(error))}`);
+    throw new CommandError(`${prefix} ${goQuote(errorMessage(error))}`);
   }
 }
 
@@ -356,6 +354,6 @@ function withPrefixOnAllErrors(prefix: string, run: () => void): void {
   try {
     run();
   } catch (error) {
-    throw new CommandError(`${prefix}${errorMessageOf(error)}`);
+    throw new CommandError(`${prefix}${errorMessage(error)}`);
   }
 }

@@ -1,4 +1,5 @@
 // File access for kustomize. Paths are absolute, and missing files are reported with Go's error messages.
+import { tryOr } from '#lib/errors.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { clean, join, rootOf } from '../kubeconfig/paths.ts';
@@ -16,11 +17,7 @@ export interface KustomizeEnvironment extends KubectlEnvironment {
 type FileType = 'file' | 'directory' | undefined;
 
 export function fileTypeOf({ files }: KubectlEnvironment, path: string): FileType {
-  try {
-    return files.stat(path).directory ? 'directory' : 'file';
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => (files.stat(path).directory ? 'directory' : 'file'), undefined);
 }
 
 /** Returns the shortest prefix of the path that does not exist, which is the one that an `lstat` error names. */

@@ -1,5 +1,5 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
-import { errorMessage } from '#lib/errors.ts';
+import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlEnvironment } from '../environment.ts';
@@ -65,11 +65,7 @@ function envPairs({ environment, path }: GeneratorDirectory, source: string): Pa
 
 function readSources<T>(subject: string, sources: readonly string[], read: (source: string) => T): T[] {
   return sources.map((source) => {
-    try {
-      return read(source);
-    } catch (error) {
-      throw new CommandError(`loading KV pairs: ${subject}: [${sources.join(' ')}]: ${errorMessage(error)}`);
-    }
+    return withErrorPrefix(`loading KV pairs: ${subject}: [${sources.join(' ')}]: `, () => read(source), CommandError);
   });
 }
 
@@ -79,11 +75,11 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
   const pairs = [
     ...readSources('env source files', envs, (source) => envPairs(directory, source)).flat(),
     ...literals.map((source) => {
-      try {
-        return literalPair(source);
-      } catch (error) {
-        throw new CommandError(`loading KV pairs: literal sources [${literals.join(' ')}]: ${errorMessage(error)}`);
-      }
+      return withErrorPrefix(
+        `loading KV pairs: literal sources [${literals.join(' ')}]: `,
+        () => literalPair(source),
+        CommandError,
+      );
     }),
     ...readSources('file sources', args.files ?? [], (source) => filePair(directory, source)),
   ];
@@ -96,11 +92,7 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
 }
 
 function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), undefined);
 }
 
 const lineLength = 70;

@@ -1,5 +1,5 @@
 // Parses and validates kustomization.yaml, including its deprecated fields.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
@@ -24,12 +24,7 @@ export function readKustomization(
   text: string,
   directory: string,
 ): { kustomization: Kustomization; warnings: string[] } {
-  let read: Json;
-  try {
-    read = parseYaml(text);
-  } catch (error) {
-    throw new CommandError(`invalid Kustomization: ${errorMessage(error)}`);
-  }
+  const read: Json = withErrorPrefix('invalid Kustomization: ', () => parseYaml(text), CommandError);
   if (read === null) throw new CommandError('kustomization.yaml is empty');
   const kustomization: Kustomization = Object.fromEntries(
     Object.entries(readKustomizationFields(read)).filter(([, value]) => value !== null),

@@ -1,5 +1,5 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
@@ -121,11 +121,7 @@ function isPreference(document: Json): boolean {
 }
 
 function tryParseYaml(document: string): Json {
-  try {
-    return parseYaml(document);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => parseYaml(document), undefined);
 }
 
 /** Returns the first Preference document; undefined for an empty file. */
@@ -191,9 +187,5 @@ function stringifyScalars(value: Json): Json {
 
 /** Parses the file without validation, for the commands that view and modify it. */
 export function parseRawPreferences(text: string): Json {
-  try {
-    return stringifyScalars(parseYaml(text) ?? null);
-  } catch (error) {
-    throw new Error(`error parsing kuberc file: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('error parsing kuberc file: ', () => stringifyScalars(parseYaml(text) ?? null));
 }

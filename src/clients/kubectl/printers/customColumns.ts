@@ -1,5 +1,5 @@
 // -o custom-columns: one JSONPath for each column, given inline or in a file.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import type { Json } from '#lib/json.ts';
@@ -52,12 +52,7 @@ function columnsOfFile(text: string): Column[] {
 function readColumns(request: PrintRequest, format: string, argument: string): Column[] {
   if (!argument) throw new CommandError('custom-columns format specified but no custom columns given');
   if (format === 'custom-columns') return columnsOf(argument);
-  let text: string;
-  try {
-    text = request.readFile(argument);
-  } catch (error) {
-    throw new CommandError(`error reading template ${argument}, ${errorMessage(error)}`);
-  }
+  const text = withErrorPrefix(`error reading template ${argument}, `, () => request.readFile(argument), CommandError);
   return columnsOfFile(text);
 }
 

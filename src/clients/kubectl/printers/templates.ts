@@ -1,5 +1,5 @@
 // The jsonpath and go-template output formats, with the template given inline, in --template or in a file.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { CommandError } from '../errors.ts';
 import { type OutputFormatFamily, type PrintRequest, parseTemplateArgument } from './printer.ts';
 import { goTemplatePrinter, jsonPathPrinter } from './templatePrinters.ts';
@@ -8,11 +8,7 @@ import { goTemplatePrinter, jsonPathPrinter } from './templatePrinters.ts';
 function templateText(request: PrintRequest, format: string, argument: string, fileFormats: readonly string[]): string {
   if (!argument) throw new CommandError('template format specified but no template given');
   if (!fileFormats.includes(format)) return argument;
-  try {
-    return request.readFile(argument);
-  } catch (error) {
-    throw new CommandError(`error reading --template ${argument}, ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`error reading --template ${argument}, `, () => request.readFile(argument), CommandError);
 }
 
 const goTemplateNames = ['go-template', 'go-template-file', 'template', 'templatefile'];

@@ -1,5 +1,5 @@
 // Expands a -f argument to file paths.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlEnvironment, FileStat } from '../environment.ts';
 import { CommandError } from '../errors.ts';
@@ -41,11 +41,7 @@ function glob(environment: KubectlEnvironment, pattern: string): string[] {
 }
 
 function namesIn(environment: KubectlEnvironment, directory: string): string[] {
-  try {
-    return environment.files.readDir(directory);
-  } catch {
-    return [];
-  }
+  return tryOr(() => environment.files.readDir(directory), []);
 }
 
 /** Returns the path itself if it exists, and otherwise expands it as a glob. */
@@ -67,12 +63,11 @@ export function listManifestFiles(environment: KubectlEnvironment, path: string,
 
 function filesIn(environment: KubectlEnvironment, directory: string, recursive: boolean): string[] {
   const base = directory === '.' ? '' : `${directory.replace(/^\.\//, '').replace(/\/+$/, '')}/`;
-  let names: string[];
-  try {
-    names = environment.files.readDir(directory);
-  } catch (error) {
-    throw new CommandError(`error reading ${goQuote(directory)}: ${errorMessage(error)}`);
-  }
+  const names = withErrorPrefix(
+    `error reading ${goQuote(directory)}: `,
+    () => environment.files.readDir(directory),
+    CommandError,
+  );
   return names.flatMap((name) => {
     const path = `${base}${name}`;
     const directoryHere = statOf(environment, path)?.directory ?? false;

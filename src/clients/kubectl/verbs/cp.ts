@@ -1,4 +1,5 @@
 // kubectl cp: copies files and directories to or from a container by running tar in it.
+import { tryOr } from '#lib/errors.ts';
 import { packTarFiles, type TarFile, unpackTarFiles } from '#lib/formats/tar.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { type KubectlCall, CommandError, exitError, type FileStat, type Program, type KubectlVerb } from '../call.ts';
@@ -62,11 +63,7 @@ const dirname = (path: string): string => {
 const join = (directory: string, name: string): string => (name === '' ? directory : clean(`${directory}/${name}`));
 
 function stat(call: KubectlCall, path: string): FileStat | undefined {
-  try {
-    return call.environment.files.stat(path);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => call.environment.files.stat(path), undefined);
 }
 
 /** Forwards the command's stderr. If it failed, kubectl exits with its exit code. */

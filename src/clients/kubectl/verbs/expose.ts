@@ -1,5 +1,5 @@
 // kubectl expose: creates a Service for an object's Pods.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
@@ -43,11 +43,11 @@ function requireExposure({ mapping }: ResourceInfo): ExposeStrategy {
 }
 
 function introspectSelector(exposure: ExposeStrategy, object: Json): Labels {
-  try {
-    return exposure.selector(object);
-  } catch (error) {
-    throw new CommandError(`couldn't retrieve selectors via --selector flag or introspection: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    "couldn't retrieve selectors via --selector flag or introspection: ",
+    () => exposure.selector(object),
+    CommandError,
+  );
 }
 
 function parsePort(text: string): number {

@@ -1,5 +1,5 @@
 // kubectl patch: updates fields of an object.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
@@ -23,11 +23,7 @@ const types = ['json', 'merge', 'strategic'];
 type ParsedPatch = { patch: Json } | { error: string };
 
 function readPatch(environment: KubectlCall['environment'], path: string): string {
-  try {
-    return readYamlText(environment, path);
-  } catch (error) {
-    throw new CommandError(`unable to read patch file: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('unable to read patch file: ', () => readYamlText(environment, path), CommandError);
 }
 
 function validateFlags(call: KubectlCall): void {
@@ -48,11 +44,11 @@ function patchOf({ flags, environment }: KubectlCall): ParsedPatch {
   // applied.
   const checked = text.trimStart().startsWith('{') ? checkJson(text) : undefined;
   if (checked && 'error' in checked) return checked;
-  try {
-    return { patch: checked ? parseJson(text.replace(/\p{Surrogate}/gu, '\ufffd')) : parseYaml(text) };
-  } catch (error) {
-    throw new CommandError(`unable to parse ${goQuote(flags.string('patch'))}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `unable to parse ${goQuote(flags.string('patch'))}: `,
+    () => ({ patch: checked ? parseJson(text.replace(/\p{Surrogate}/gu, '\ufffd')) : parseYaml(text) }),
+    CommandError,
+  );
 }
 
 function typeOf(call: KubectlCall): PatchType {

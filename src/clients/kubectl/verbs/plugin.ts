@@ -1,5 +1,5 @@
 // kubectl plugin list: lists the executables on the PATH whose names start with `kubectl-`.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
@@ -22,11 +22,7 @@ function namesIn(call: KubectlCall, directory: string): string[] {
 }
 
 function isExecutable(call: KubectlCall, path: string): boolean {
-  try {
-    return (call.environment.files.stat(path).mode & 0o111) !== 0;
-  } catch {
-    return false;
-  }
+  return tryOr(() => (call.environment.files.stat(path).mode & 0o111) !== 0, false);
 }
 
 /** Returns the built-in command that the leading words match. The remaining words count as its arguments. */

@@ -1,5 +1,6 @@
 // The Kubernetes CEL libraries: lists, strings, regular expressions, quantities and IP addresses.
 import type { Environment } from '@marcbachmann/cel-js';
+import { tryOr } from '#lib/errors.ts';
 import { registerComprehensions } from './celComprehensions.ts';
 import { registerValues } from './celValues.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
@@ -11,11 +12,7 @@ import { parseQuantity, Quantity } from '../quantity.ts';
 export const goMatchesName = 'goMatches';
 
 function succeeds(read: () => unknown): boolean {
-  try {
-    return read() !== undefined;
-  } catch {
-    return false;
-  }
+  return tryOr(() => read() !== undefined, false);
 }
 
 /** https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-quantity-library */

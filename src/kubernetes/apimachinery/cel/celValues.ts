@@ -1,4 +1,5 @@
 // Kubernetes-specific CEL values: IP addresses, CIDRs, URLs, semantic versions, name formats and the authorizer.
+import { tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Environment } from '@marcbachmann/cel-js';
 import {
@@ -191,11 +192,7 @@ function compareSemver({ parts: a }: Semver, { parts: b }: Semver): number {
 }
 
 const isSemver = (text: string): boolean => {
-  try {
-    return semverOf(text) !== undefined;
-  } catch {
-    return false;
-  }
+  return tryOr(() => semverOf(text) !== undefined, false);
 };
 
 const versions = (celEnv: Environment): Environment =>

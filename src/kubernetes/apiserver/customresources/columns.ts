@@ -1,4 +1,5 @@
 // Table columns for custom resources. Each cell is the result of a JSONPath, formatted according to the column type.
+import { tryOr } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { type JsonPath, parseJsonPath } from '../../apimachinery/jsonpath.ts';
 import { type Json, parseTime } from '#lib/json.ts';
@@ -35,11 +36,7 @@ function pathOf(text: string): JsonPath {
 }
 
 function evaluateJsonPath(text: string, object: Json): Json {
-  try {
-    return pathOf(text).findResults(object)[0]?.[0];
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => pathOf(text).findResults(object)[0]?.[0], undefined);
 }
 
 function dateCell(value: Json, now: number): TableRowCell {

@@ -1,5 +1,5 @@
 // Fetches Pod metrics for an HPA and groups the Pods into measured, unready and missing metrics.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
@@ -85,12 +85,9 @@ export function groupPodsByMetrics(
   client: Client,
   now: Instant,
 ): PodMetricGroups {
-  let metrics: Map<string, PodMetricSample>;
-  try {
-    metrics = fetchMetrics(measure, namespace, labelSelector, client);
-  } catch (error) {
-    throw new Error(`unable to get metrics for resource ${measure.resource}: ${errorMessage(error)}`);
-  }
+  const metrics = withErrorPrefix(`unable to get metrics for resource ${measure.resource}: `, () =>
+    fetchMetrics(measure, namespace, labelSelector, client),
+  );
   if (pods.length === 0) throw new Error('no pods returned by selector while calculating replica count');
   const counted: PodMetricGroups = { used: new Map(), unready: [], missing: [] };
   for (const pod of pods) {

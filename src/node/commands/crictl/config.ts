@@ -1,5 +1,5 @@
 // crictl config: reads and writes the configuration file that selects the runtime endpoint.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type CommandCall, FileError } from '#linux/shell/index.ts';
@@ -54,11 +54,7 @@ export function readConfig({ shell }: CommandCall, path: string): CrictlConfig {
 }
 
 function parseConfigYaml(text: string): Record<string, unknown> {
-  try {
-    return parseYaml(text) ?? {};
-  } catch (error) {
-    throw new UrfaveCommandError(`yaml: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('yaml: ', () => parseYaml(text) ?? {}, UrfaveCommandError);
 }
 
 /** Preserves comments and the order of existing lines. */

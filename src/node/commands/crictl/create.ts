@@ -1,6 +1,6 @@
 // crictl runp, create, start and run: create Pod sandboxes and containers from files, bypassing Kubernetes. A kubelet
 // on the host stops them.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { CriContainerConfig, PodSandboxConfig } from '../../runtime/index.ts';
 import { FileError, type ShellProgram } from '#linux/shell/index.ts';
@@ -21,11 +21,7 @@ function readConfigFile<T>({ call }: UrfaveContext, path: string): Partial<T> {
       error.code === 'ENOENT' ? `config at ${path} not found` : `open ${path}: permission denied`,
     );
   }
-  try {
-    return parseYaml(text) ?? {};
-  } catch (error) {
-    throw new UrfaveCommandError(`error converting YAML to JSON: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(text) ?? {}, UrfaveCommandError);
 }
 
 function loadSandboxConfig(context: UrfaveContext, path: string): PodSandboxConfig {

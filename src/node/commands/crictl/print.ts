@@ -1,6 +1,6 @@
 // Formats runtime responses for crictl as tables, JSON, YAML or Go templates.
 import { machineOf } from '../commandEnvironment.ts';
-import { errorMessage } from '#lib/errors.ts';
+import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
@@ -56,12 +56,11 @@ const functions = {
 const templateName = 'tmplExecuteRawJSON';
 
 function renderTemplate(text: string, data: Json): string {
-  let template: ReturnType<typeof parseGoTemplate>;
-  try {
-    template = parseGoTemplate(text, { name: templateName, missingKey: 'error', functions });
-  } catch (error) {
-    throw new UrfaveCommandError(`execute template: failed to generate go-template: ${errorMessage(error)}`);
-  }
+  const template = withErrorPrefix(
+    'execute template: failed to generate go-template: ',
+    () => parseGoTemplate(text, { name: templateName, missingKey: 'error', functions }),
+    UrfaveCommandError,
+  );
   try {
     return template.execute(data);
   } catch (error) {
@@ -110,11 +109,7 @@ export function parseLabelFlags({ flags }: UrfaveContext): CriLabels {
  */
 export function matchesRegexp(pattern: string, text: string): boolean {
   if (pattern === '') return true;
-  try {
-    return goRegexp(pattern).test(text);
-  } catch {
-    return false;
-  }
+  return tryOr(() => goRegexp(pattern).test(text), false);
 }
 
 /** Sorts newest first and applies --last or --latest. */

@@ -1,6 +1,6 @@
 // Builds kubeadm's API client from a kubeconfig. Errors are worded like those of Go's HTTP client.
 import { machineOf } from '../commandEnvironment.ts';
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { credentialFromKubeconfig, currentIn, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { ApiClient, type ApiRequest, type ApiResponse, type Client, type Transport } from '#kubernetes/client/index.ts';
@@ -61,12 +61,7 @@ export const parseCurrentContext = (call: CommandCall, text: string): ResolvedKu
   currentIn(JSON.stringify(decodeConfig(text, 'Config')), (path) => tryReadHostFile(call, path));
 
 export function loadKubeconfig(call: CommandCall, path: string): ResolvedKubeconfig {
-  let text: string;
-  try {
-    text = filesOf(call).readFile(path);
-  } catch (error) {
-    throw new CobraError(`failed to load admin kubeconfig: ${errorMessage(error)}`);
-  }
+  const text = withErrorPrefix('failed to load admin kubeconfig: ', () => filesOf(call).readFile(path), CobraError);
   const current = wrapErrors(`failed to load admin kubeconfig: error loading config file ${JSON.stringify(path)}`, () =>
     parseCurrentContext(call, text),
   );

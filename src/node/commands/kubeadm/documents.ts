@@ -1,5 +1,5 @@
 // Parses kubeadm configuration files, which consist of YAML documents of known kinds.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -176,9 +176,5 @@ export function readConfig(
   path: string,
   context = `unable to read config from ${goQuote(path)} `,
 ): string {
-  try {
-    return filesOf(call).readFile(path);
-  } catch (error) {
-    throw new CobraError(`${context}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`${context}: `, () => filesOf(call).readFile(path), CobraError);
 }

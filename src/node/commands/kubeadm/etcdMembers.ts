@@ -1,4 +1,5 @@
 // kubeadm's etcd membership client: adds a member when a control plane node joins and removes it on reset.
+import { tryOr } from '#lib/errors.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import type { Json } from '#lib/json.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
@@ -90,11 +91,10 @@ function* listMembers(etcd: KubeadmEtcdClient): ShellProgram<EtcdMemberInfo[]> {
 /** Waits until a majority of the members is healthy. */
 export function* waitForEtcdHealth(etcd: KubeadmEtcdClient): ShellProgram<void> {
   const isEndpointHealthy = (endpoint: string): boolean => {
-    try {
-      return !callEndpoint<EtcdStatusResponse>(etcd, endpoint, 'Maintenance/Status', {}).errors?.length;
-    } catch {
-      return false;
-    }
+    return tryOr(
+      () => !callEndpoint<EtcdStatusResponse>(etcd, endpoint, 'Maintenance/Status', {}).errors?.length,
+      false,
+    );
   };
   const isHealthy = (): boolean => etcd.endpoints.filter(isEndpointHealthy).length > etcd.endpoints.length / 2;
   if (!(yield* pollUntil(etcd.call, healthTimeoutMs, isHealthy)))

@@ -1,4 +1,5 @@
 // kubeadm's access to its host: files with Go-style errors, log output, seeded random values and the installed version.
+import { tryOr } from '#lib/errors.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { createKubectlEnvironment } from '../../containers/index.ts';
@@ -25,11 +26,7 @@ export function pathExists(call: CommandCall, path: string): boolean {
 
 /** Returns a file's contents, or undefined if it cannot be read. */
 export function tryReadHostFile(call: CommandCall, path: string): string | undefined {
-  try {
-    return filesOf(call).readFile(path);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => filesOf(call).readFile(path), undefined);
 }
 
 /** Go's error message for a failed DNS lookup. */

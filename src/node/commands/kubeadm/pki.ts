@@ -1,7 +1,7 @@
 // Reads, issues and writes the certificates and keys on a host's disk.
 import { machineOf } from '../commandEnvironment.ts';
 import { createPrivateKey } from 'node:crypto';
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { rsaKeyPairAt, keyCount } from '#lib/pki/rsaKeys.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { parseTime } from '#lib/json.ts';
@@ -37,12 +37,11 @@ export const generateKeysAndSerial = (call: CommandCall, name: string): Certific
 });
 
 function readWith<T>(call: CommandCall, path: string, what: string, parse: (text: string) => T): T {
-  let text: string;
-  try {
-    text = filesOf(call).readFile(path);
-  } catch (error) {
-    throw new CobraError(`couldn't load the ${what} file ${path}: ${errorMessage(error)}`);
-  }
+  const text = withErrorPrefix(
+    `couldn't load the ${what} file ${path}: `,
+    () => filesOf(call).readFile(path),
+    CobraError,
+  );
   return parse(text);
 }
 

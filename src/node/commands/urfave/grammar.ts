@@ -1,5 +1,6 @@
 // Command-line parsing for programs built with urfave/cli (crictl, ctr). Flags precede positional arguments and take
 // one or two dashes.
+import { tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 
@@ -118,11 +119,7 @@ export class UrfaveFlagValues {
 }
 
 function durationOf(text: string): number {
-  try {
-    return parseGoDuration(text);
-  } catch {
-    return Number.NaN;
-  }
+  return tryOr(() => parseGoDuration(text), Number.NaN);
 }
 
 /** Splits `-aq` into `-a -q` if every letter is a known flag. */

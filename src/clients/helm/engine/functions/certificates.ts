@@ -1,6 +1,6 @@
 // Sprig's functions that generate keys and certificates.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { pem, readPem } from '#lib/pki/der.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
@@ -47,11 +47,7 @@ function customPair(certificate: string, key: string): CertificateKeyPair {
   const [cert, privateKey] = [decodeBase64(certificate, 'certificate'), decodeBase64(key, 'private key')];
   if (!readPem(cert, 'CERTIFICATE')) throw new Error('unable to decode certificate');
   parseCertificate(cert);
-  try {
-    publicKeyOf(privateKey);
-  } catch (error) {
-    throw new Error(`error parsing private key: ${errorMessage(error)}`);
-  }
+  withErrorPrefix('error parsing private key: ', () => publicKeyOf(privateKey));
   return pairOf(cert, privateKey);
 }
 

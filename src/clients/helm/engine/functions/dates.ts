@@ -1,4 +1,5 @@
 // Sprig's functions for dates and durations.
+import { tryOr } from '#lib/errors.ts';
 import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, goIntegerOf } from '#lib/go/goValues.ts';
@@ -23,11 +24,7 @@ function formatRoundedDuration(span: number): string {
 }
 
 function parseDurationOrZero(text: string): number {
-  try {
-    return parseGoDuration(text);
-  } catch {
-    return 0;
-  }
+  return tryOr(() => parseGoDuration(text), 0);
 }
 
 /** Go's zero time: January 1 of year 1, UTC. */

@@ -1,5 +1,5 @@
 // Template functions that encode and decode YAML, JSON, TOML, base64 and base32.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { checkJson, jsonKind, findUnmarshalMapError } from '#lib/go/goJson.ts';
@@ -25,11 +25,7 @@ function toPlainJson(value: Json): Json {
 const orEmptyString =
   (write: (value: Json) => string) =>
   (value: Json): string => {
-    try {
-      return write(value);
-    } catch {
-      return '';
-    }
+    return tryOr(() => write(value), '');
   };
 
 /** The output style of go-yaml v3, used by toYamlPretty. */

@@ -1,5 +1,5 @@
 // Sprig's regular expression functions.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
@@ -17,11 +17,7 @@ function mustCompile(pattern: string): GoRegexp {
 }
 
 function matchesPattern(pattern: string, text: string): boolean {
-  try {
-    return goRegexp(pattern).test(text);
-  } catch {
-    return false;
-  }
+  return tryOr(() => goRegexp(pattern).test(text), false);
 }
 
 /** Creates a function and its `must` variant, which differ only in the error message for an invalid pattern. */

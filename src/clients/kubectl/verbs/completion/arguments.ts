@@ -1,4 +1,5 @@
 // Shell completion for command arguments and flag values: resource types, names, containers and contexts.
+import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall } from '../../call.ts';
 import { type RestMapping, buildResourcePath, formatGroupResource } from '../../discovery/mapping.ts';
@@ -13,11 +14,7 @@ const defaultCompletion = toCandidates([], completionDirectives.usual);
 
 /** Returns no candidates if the server is unreachable or denies the request. */
 function emptyOnError<Found>(query: () => Found[]): Found[] {
-  try {
-    return query();
-  } catch {
-    return [];
-  }
+  return tryOr(() => query(), []);
 }
 
 const objectsOf = (call: KubectlCall, type: string): Json[] =>

@@ -1,5 +1,5 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
-import { errorMessage } from '#lib/errors.ts';
+import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
@@ -11,11 +11,7 @@ const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base6
 
 /** Returns the decoded text, or undefined if the bytes are not valid UTF-8. */
 function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), undefined);
 }
 
 function appendHash(call: KubectlCall, object: Json, hash: (object: Json) => string): Json {
@@ -70,11 +66,7 @@ export const secretGeneric: KubectlVerb = defineCreateSubcommand({
 });
 
 function readFor(call: KubectlCall, path: string): string {
-  try {
-    return call.environment.files.readFile(path);
-  } catch (error) {
-    throw new CommandError(`Cannot read file ${path}, ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`Cannot read file ${path}, `, () => call.environment.files.readFile(path), CommandError);
 }
 
 export const secretTls: KubectlVerb = defineCreateSubcommand({

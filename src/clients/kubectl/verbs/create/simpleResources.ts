@@ -1,5 +1,5 @@
 // kubectl create namespace, serviceaccount, quota, poddisruptionbudget, priorityclass.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
@@ -53,11 +53,11 @@ function parseIntOrPercent(flag: string, text: string): number | string {
 }
 
 function selectorOf(text: string): Json {
-  try {
-    return toLabelSelector(parseSelector(text));
-  } catch (error) {
-    throw new CommandError(`couldn't parse the selector string ${goQuote(text)}: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `couldn't parse the selector string ${goQuote(text)}: `,
+    () => toLabelSelector(parseSelector(text)),
+    CommandError,
+  );
 }
 
 export const poddisruptionbudget: KubectlVerb = defineCreateSubcommand({

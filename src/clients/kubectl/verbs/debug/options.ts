@@ -1,5 +1,5 @@
 // Parses and validates the flags of kubectl debug.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -31,12 +31,11 @@ const containerType = 'io.k8s.api.core.v1.Container';
 function loadCustomProfile({ flags, environment }: KubectlCall): Json | undefined {
   const path = flags.string('custom');
   if (!path) return undefined;
-  let text: string;
-  try {
-    text = readYamlText(environment, path);
-  } catch (error) {
-    throw new CommandError(`must pass a container spec json file for custom profile: ${errorMessage(error)}`);
-  }
+  const text = withErrorPrefix(
+    'must pass a container spec json file for custom profile: ',
+    () => readYamlText(environment, path),
+    CommandError,
+  );
   try {
     // Fields that a Container does not have are dropped.
     return decode(parseYaml(text), containerType, getSchemaByName(containerType) ?? {}).value;

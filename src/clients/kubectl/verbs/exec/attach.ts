@@ -1,5 +1,5 @@
 // Attaches to a container and streams its output from now until it exits.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
@@ -16,11 +16,11 @@ export interface AttachTarget {
 }
 
 export function resolveAttachTarget(call: KubectlCall, pod: KubeObject, name: string): AttachTarget {
-  try {
-    return { pod, container: findOrDefaultContainer(call, pod, name, call.flags.bool('quiet')) };
-  } catch (error) {
-    throw new CommandError(`cannot attach to the container: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    'cannot attach to the container: ',
+    () => ({ pod, container: findOrDefaultContainer(call, pod, name, call.flags.bool('quiet')) }),
+    CommandError,
+  );
 }
 
 const notice = [

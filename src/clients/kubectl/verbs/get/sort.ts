@@ -1,4 +1,5 @@
 // --sort-by: sorts table rows and list items by a field, comparing values as kubectl does. Mirrors cmd/get/sorter.go.
+import { tryOr } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
@@ -9,11 +10,7 @@ import { CommandError, FatalLog } from '../../errors.ts';
 import { isList, type ResourcePrinter, type PrintableTable } from '../../printers/index.ts';
 
 function quantityOf(text: string): Quantity | undefined {
-  try {
-    return parseQuantity(text);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => parseQuantity(text), undefined);
 }
 
 /** Compares two strings as quantities if both parse as such, and otherwise by code point. */

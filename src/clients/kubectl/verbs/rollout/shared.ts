@@ -1,6 +1,6 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { toError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -81,11 +81,7 @@ export const readerOf = (call: KubectlCall) => ({
 export type RolloutChange = { patch: Json } | { refusal: string };
 
 function patchOne(call: KubectlCall, info: ResourceInfo, patch: Json, type: PatchType = 'strategic'): Json {
-  try {
-    return patchInfo(call, info, type, patch);
-  } catch (error) {
-    throw new CommandError(`failed to patch: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('failed to patch: ', () => patchInfo(call, info, type, patch), CommandError);
 }
 
 /** Shared by pause, resume and restart: patches each object independently and reports all errors at the end. */

@@ -1,5 +1,5 @@
 // kubectl rollout undo: restores the Pod template of an earlier revision of a workload.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WorkloadRevision, RolloutHandler } from '#kubernetes/apis/rollouts.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
@@ -33,11 +33,7 @@ function rollBack(call: KubectlCall, info: ResourceInfo, rollout: RolloutHandler
   const { type, patch, isCurrent, refusal } = rollout.restoration(object, revision);
   if (refusal) throw new CommandError(refusal);
   if (isCurrent) return `skipped rollback (current template already matches revision ${number})`;
-  try {
-    patchInfo(call, info, type, patch);
-  } catch (error) {
-    throw new CommandError(`failed restoring revision ${number}: ${errorMessage(error)}`);
-  }
+  withErrorPrefix(`failed restoring revision ${number}: `, () => patchInfo(call, info, type, patch), CommandError);
   return 'rolled back';
 }
 

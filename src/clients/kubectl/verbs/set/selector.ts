@@ -1,5 +1,5 @@
 // kubectl set selector: sets the Pod selector of a Service.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { toError, withErrorPrefix } from '#lib/errors.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -14,11 +14,11 @@ import { calculatePatch, findObjects, isLocal } from './shared.ts';
 import { typedPrinter } from '../../typedObjects.ts';
 
 function selectorOf(text: string): Json {
-  try {
-    return toLabelSelector(parseSelector(text));
-  } catch (error) {
-    throw new CommandError(`couldn't parse the selector string "${text}": ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `couldn't parse the selector string "${text}": `,
+    () => toLabelSelector(parseSelector(text)),
+    CommandError,
+  );
 }
 
 const requirementText = ({ key, operator, values }: Json): string => `{${key} ${operator} ${goValue(values ?? [])}}`;

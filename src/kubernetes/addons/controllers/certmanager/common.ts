@@ -1,5 +1,6 @@
 // What cert-manager's controllers share: their context, conditions, Events and the keys in Secrets.
 import { createPublicKey } from 'node:crypto';
+import { tryOr } from '#lib/errors.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
@@ -76,11 +77,7 @@ export const readKeyPair = (secret: Secret | undefined): KeyPair | undefined =>
 
 /** Returns milliseconds, or NaN for an invalid duration. */
 export function parseDuration(text: string | undefined, defaultMs: number): number {
-  try {
-    return text === undefined ? defaultMs : parseGoDuration(text);
-  } catch {
-    return Number.NaN;
-  }
+  return tryOr(() => (text === undefined ? defaultMs : parseGoDuration(text)), Number.NaN);
 }
 
 export const defaultDurationMs = 90 * 24 * 3_600_000;

@@ -1,4 +1,5 @@
 // Converts between autoscaling/v1 and v2. v1 has a single CPU target and stores everything else in annotations.
+import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 
 const roundTripAnnotations = {
@@ -20,11 +21,7 @@ const cpuMetric = (averageUtilization: number): Json => ({
 });
 
 function tryParseJson(text: string | undefined): Json {
-  try {
-    return text === undefined ? undefined : JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => (text === undefined ? undefined : JSON.parse(text)), undefined);
 }
 
 export function toV2(v1: Json): Json {

@@ -1,5 +1,5 @@
 // The output of `kubectl describe certificatesigningrequest`.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { formatLabels } from '../../../apimachinery/labels.ts';
 import type { Describer } from '../../describe/contract.ts';
@@ -43,11 +43,7 @@ function writeNames(out: DescribeWriter, { subject, alternative }: CsrNames): vo
 }
 
 function namesIn(request: string): CsrNames {
-  try {
-    return parseCsrNames(Buffer.from(request, 'base64').toString('latin1'));
-  } catch (error) {
-    throw new Error(`Error parsing CSR: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('Error parsing CSR: ', () => parseCsrNames(Buffer.from(request, 'base64').toString('latin1')));
 }
 
 export const certificateSigningRequestDescriber: Describer<CertificateSigningRequest> = {

@@ -1,4 +1,5 @@
 // The output of `kubectl describe node`.
+import { tryOr } from '#lib/errors.ts';
 import { ApiError, isReason } from '../../../apimachinery/status.ts';
 import { writeConditionsWithProbeTime } from '../../describe/conditions.ts';
 import type { DescribeReader, Describer, EventReference } from '../../describe/contract.ts';
@@ -69,11 +70,7 @@ function listOrNone<R extends string>(
   resource: ResourceName<R>,
   fieldSelector: string,
 ): ObjectOf<R>[] {
-  try {
-    return reader.list<R>(resource, { fieldSelector });
-  } catch {
-    return [];
-  }
+  return tryOr(() => reader.list<R>(resource, { fieldSelector }), []);
 }
 
 /** Returns the node's non-terminated Pods, or undefined if listing them is forbidden. */

@@ -1,4 +1,5 @@
 // Selector and Pod template validation shared by kinds that keep Pods running from a template.
+import { tryOr } from '#lib/errors.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -26,11 +27,7 @@ function validateSelector(at: FieldPath, selector: Json, owner: string): FieldEr
 
 /** Parses a label selector; returns undefined if it is invalid. */
 export function tryParseLabelSelector(selector: Json): Selector | undefined {
-  try {
-    return fromLabelSelector(selector);
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => fromLabelSelector(selector), undefined);
 }
 
 export const selectorMismatchMessage = '`selector` does not match template `labels`';

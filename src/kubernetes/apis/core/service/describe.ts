@@ -1,4 +1,5 @@
 // The output of `kubectl describe service`.
+import { tryOr } from '#lib/errors.ts';
 import { formatLabels } from '../../../apimachinery/labels.ts';
 import type { DescribeReader, Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
@@ -34,11 +35,7 @@ function writePorts(out: DescribeWriter, ports: ServicePort[] = [], slices: read
 
 /** Returns the Service's EndpointSlices, or an empty list if they cannot be read. */
 function slices(reader: DescribeReader, { metadata }: Service): EndpointSlice[] {
-  try {
-    return listServiceEndpointSlices(reader, metadata.namespace, metadata.name);
-  } catch {
-    return [];
-  }
+  return tryOr(() => listServiceEndpointSlices(reader, metadata.namespace, metadata.name), []);
 }
 
 function writeTraffic(out: DescribeWriter, spec: ServiceSpec): void {

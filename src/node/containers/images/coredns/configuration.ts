@@ -1,5 +1,5 @@
 // Builds CoreDNS's runtime configuration from a Corefile: the zones served on each port and their plugin chains.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../../program.ts';
@@ -98,11 +98,9 @@ function buildConfig(file: string, blocks: readonly ServerBlock[], environment: 
         file: environment.file,
         warn: (text) => warnings.push(`[WARNING] ${text}`),
       };
-      try {
-        block.ready.push([name, setup(new CorefileTokenReader([...words], file), site)]);
-      } catch (error) {
-        throw new Error(`plugin/${name}: ${errorMessage(error)}`);
-      }
+      withErrorPrefix(`plugin/${name}: `, () =>
+        block.ready.push([name, setup(new CorefileTokenReader([...words], file), site)]),
+      );
     }
   }
   const zones = all.flatMap(({ places, ready }) => {
