@@ -36,3 +36,7 @@ export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fa
     return fallback;
   }
 }
+
+/** Whether an error is one that the program raises on purpose, as opposed to a bug. */
+export const isExpectedError = (thrown: unknown): thrown is Error =>
+  thrown instanceof Error && ![TypeError, RangeError, ReferenceError].some((bug) => thrown instanceof bug);

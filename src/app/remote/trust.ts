@@ -31,17 +31,14 @@ function toTrustAnchor(certificate: string): string {
   return `-----BEGIN TRUSTED CERTIFICATE-----\n${body}-----END TRUSTED CERTIFICATE-----\n`;
 }
 
-function orEmpty(read: () => string[]): string[] {
-  return tryOr(() => read(), []);
-}
-
-const readCertificates = (path: string): string[] => orEmpty(() => splitPemCertificates(readFileSync(path, 'latin1')));
+const readCertificates = (path: string): string[] =>
+  tryOr(() => splitPemCertificates(readFileSync(path, 'latin1')), []);
 
 function readSystemBundles({ SSL_CERT_FILE, SSL_CERT_DIR }: Environment): string[] {
   const file = SSL_CERT_FILE || bundleFiles.find((path) => readCertificates(path).length > 0);
   const directories = SSL_CERT_DIR ? SSL_CERT_DIR.split(':') : bundleDirectories;
   const paths = directories.flatMap((directory) =>
-    orEmpty(() => readdirSync(directory).map((name) => join(directory, name))),
+    tryOr(() => readdirSync(directory).map((name) => join(directory, name)), []),
   );
   return [...new Set([...(file ? [file] : []), ...paths].flatMap(readCertificates))];
 }

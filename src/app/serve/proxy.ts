@@ -14,9 +14,7 @@ import { handleUpgrade } from './websocket/upgrade.ts';
 function createServerContext(service: ProxyService, turns: ClusterTurnQueue): ServerContext {
   return {
     turns,
-    transport: () => {
-      return tryOr(() => service.transport(), undefined);
-    },
+    transport: () => tryOr(() => service.transport(), undefined),
     sign: (request) => service.prepare(request),
     unreachable: (_, response) => {
       const text = `${service.failed()}\n`;

@@ -1,16 +1,11 @@
 // Formats errors for Helm, which prints an error's raw message where kubectl would reword it.
+import { isExpectedError } from '#lib/errors.ts';
 import { Unreachable } from '../kubectl/errors.ts';
 import { CobraError } from './call.ts';
 
 /** Returns Helm's message for an error. Programming errors such as TypeError are rethrown. */
 export function formatHelmError(thrown: unknown): string {
-  if (
-    !(thrown instanceof Error) ||
-    thrown instanceof TypeError ||
-    thrown instanceof RangeError ||
-    thrown instanceof ReferenceError
-  )
-    throw thrown;
+  if (!isExpectedError(thrown)) throw thrown;
   if (thrown instanceof Unreachable) return `kubernetes cluster unreachable: ${thrown.sentence}`;
   return thrown.message;
 }

@@ -1,5 +1,5 @@
 // kubectl's error types and the formatting of all its error messages. Mirrors cmdutil.CheckErr.
-import { toError, joinErrorMessages } from '#lib/errors.ts';
+import { isExpectedError, toError, joinErrorMessages } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { ApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
 
@@ -166,13 +166,7 @@ function formatNoResourceMatch({ group, version, resource }: NoResourceMatch['re
 
 /** Returns the output and exit status for a thrown error. Programming errors such as TypeError are rethrown. */
 export function explainFailure(thrown: unknown): { text: string; code: number } {
-  if (
-    !(thrown instanceof Error) ||
-    thrown instanceof TypeError ||
-    thrown instanceof RangeError ||
-    thrown instanceof ReferenceError
-  )
-    throw thrown;
+  if (!isExpectedError(thrown)) throw thrown;
   const error = thrown instanceof AggregateError && thrown.errors.length === 1 ? (thrown.errors[0] as Error) : thrown;
   const code = error instanceof CommandError ? (error.options.code ?? 1) : 1;
   const text = formatFailure(error);

@@ -67,7 +67,7 @@ function removeAt({ container, key }: PatchLocation): void {
 }
 
 function withErrorContext<T>(action: string, path: string, apply: () => T): T {
-  return withErrorPrefix(`error in ${action} for path: '${path}': `, () => apply());
+  return withErrorPrefix(`error in ${action} for path: '${path}': `, apply);
 }
 
 function textOf(operation: Json, field: 'path' | 'from'): string {

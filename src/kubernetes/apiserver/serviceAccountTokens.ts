@@ -1,7 +1,8 @@
 // Authenticates ServiceAccount bearer tokens: bound, expiring tokens from the TokenRequest API and legacy tokens stored
 // in Secrets.
-import { errorMessage, tryOr } from '#lib/errors.ts';
+import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, type Json, parseTime } from '#lib/json.ts';
+import { decodeJwtClaims } from '#lib/pki/jwt.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { notFound } from '../apimachinery/status.ts';
 import { verifyJwt } from '#lib/pki/x509.ts';
@@ -50,11 +51,8 @@ export function authenticateToken(
 }
 
 function hasKnownIssuer(token: string, issuer: string): boolean {
-  return tryOr(
-    () =>
-      [issuer, legacyIssuer].includes(JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).iss),
-    false,
-  );
+  const claimed = decodeJwtClaims(token)?.iss;
+  return claimed === issuer || claimed === legacyIssuer;
 }
 
 function intersectAudiences(named: readonly string[], targetAudiences: readonly string[]): readonly string[] {

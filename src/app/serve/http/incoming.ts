@@ -55,7 +55,8 @@ export function parseImpersonationHeaders(
     const [name, value] = [(rawHeaders[i] as string).toLowerCase(), rawHeaders[i + 1] as string];
     if (name === 'impersonate-group') groups.push(value);
     if (!name.startsWith('impersonate-extra-')) continue;
-    const key = decodeLeniently(name.slice('impersonate-extra-'.length));
+    const encodedKey = name.slice('impersonate-extra-'.length);
+    const key = tryOr(() => decodeURIComponent(encodedKey), encodedKey);
     extra[key] = [...(extra[key] ?? []), value];
   }
   const [uid] = splitHeaderValues(headers['impersonate-uid']);
@@ -67,8 +68,4 @@ export function parseImpersonationHeaders(
     return undefined;
   }
   return { user: String(user), groups, ...(uid ? { uid } : {}), ...(Object.keys(extra).length > 0 ? { extra } : {}) };
-}
-
-function decodeLeniently(text: string): string {
-  return tryOr(() => decodeURIComponent(text), text);
 }

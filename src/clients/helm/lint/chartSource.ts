@@ -17,10 +17,6 @@ export interface LintChartSource {
   chart(): Chart;
 }
 
-function tryOrUndefined<Value>(action: () => Value): Value | undefined {
-  return tryOr(() => action(), undefined);
-}
-
 function extractArchive(files: KubectlFileSystem, path: string): ChartFile[] {
   const archive = withErrorPrefix('unable to open tarball: ', () => readFileBytes(files, path));
   return withErrorPrefix('unable to extract tarball: ', () => unpackChartArchive(archive));
@@ -34,7 +30,7 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
       path: join(cwd, chartPath),
       read(name) {
         const file = find(name);
-        return file && tryOrUndefined(() => chartFileText(file));
+        return file && tryOr(() => chartFileText(file), undefined);
       },
       kindOf: (name) =>
         find(name) ? 'file' : inside.some((file) => file.name.startsWith(`${name}/`)) ? 'directory' : undefined,
@@ -45,8 +41,8 @@ export function openChartSource(chartPath: string, { files, cwd, log }: LintOpti
   withErrorPrefix('unable to check Chart.yaml file in chart: ', () => files.stat(`${path}/Chart.yaml`));
   return {
     path: join(cwd, path),
-    read: (name) => tryOrUndefined(() => files.readFile(`${path}/${name}`)),
-    kindOf: (name) => tryOrUndefined(() => (files.stat(`${path}/${name}`).directory ? 'directory' : 'file')),
+    read: (name) => tryOr(() => files.readFile(`${path}/${name}`), undefined),
+    kindOf: (name) => tryOr(() => (files.stat(`${path}/${name}`).directory ? 'directory' : 'file'), undefined),
     chart: () => loadChart(files, path, log),
   };
 }

@@ -88,9 +88,9 @@ export class ReleaseStorage {
 
   private select(labelSelector: string): HelmRelease[] {
     const list = this.cluster.factory.request('GET', this.path(), { query: { labelSelector } });
-    return list.items.flatMap((item: Json) => {
-      return tryOr(() => [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})], []);
-    });
+    return list.items.flatMap((item: Json) =>
+      tryOr(() => [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})], []),
+    );
   }
 
   /** Returns every revision of every release. */

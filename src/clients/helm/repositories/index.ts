@@ -71,9 +71,7 @@ export function findVersion(
   if (exact) return exact;
   const unlisted = findUnlistedVersion(versions, version);
   if (unlisted) return unlisted;
-  const found = versions.find((each) => {
-    return tryOr(() => range.has(parseVersion(each.version)), false);
-  });
+  const found = versions.find((each) => tryOr(() => range.has(parseVersion(each.version)), false));
   if (!found)
     throw new Error(versions.length === 0 ? 'no chart version found' : `no chart version found for ${name}-${version}`);
   if (version && !isRange(version)) onFallback(found);

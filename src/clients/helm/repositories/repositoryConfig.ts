@@ -52,7 +52,7 @@ const cachePathOf = ({ settings }: RepositoryContext, name: string, suffix: 'ind
 export function withRepositoryError<Result>(url: string, action: () => Result): Result {
   return withErrorPrefix(
     `looks like ${JSON.stringify(url)} is not a valid chart repository or cannot be reached: `,
-    () => action(),
+    action,
   );
 }
 

@@ -64,9 +64,9 @@ function envPairs({ environment, path }: GeneratorDirectory, source: string): Pa
 }
 
 function readSources<T>(subject: string, sources: readonly string[], read: (source: string) => T): T[] {
-  return sources.map((source) => {
-    return withErrorPrefix(`loading KV pairs: ${subject}: [${sources.join(' ')}]: `, () => read(source), CommandError);
-  });
+  return sources.map((source) =>
+    withErrorPrefix(`loading KV pairs: ${subject}: [${sources.join(' ')}]: `, () => read(source), CommandError),
+  );
 }
 
 function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<string, Uint8Array> {
@@ -74,13 +74,13 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
   const literals: string[] = args.literals ?? [];
   const pairs = [
     ...readSources('env source files', envs, (source) => envPairs(directory, source)).flat(),
-    ...literals.map((source) => {
-      return withErrorPrefix(
+    ...literals.map((source) =>
+      withErrorPrefix(
         `loading KV pairs: literal sources [${literals.join(' ')}]: `,
         () => literalPair(source),
         CommandError,
-      );
-    }),
+      ),
+    ),
     ...readSources('file sources', args.files ?? [], (source) => filePair(directory, source)),
   ];
   const data = new Map<string, Uint8Array>();

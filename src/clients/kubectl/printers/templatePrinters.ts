@@ -1,5 +1,5 @@
 // The go-template and jsonpath printers.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { goSyntax, goQuote, goValue } from '#lib/go/goFormat.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
@@ -9,8 +9,10 @@ import type { ResourcePrinter } from './printer.ts';
 import { sortedKeys } from './structured.ts';
 
 export function goTemplatePrinter(text: string, allowMissingKeys: boolean): ResourcePrinter {
-  const template = withErrorPrefix(`error parsing template ${text}, `, () =>
-    parseGoTemplate(text, allowMissingKeys ? {} : { missingKey: 'error' }),
+  const template = withErrorPrefix(
+    `error parsing template ${text}, `,
+    () => parseGoTemplate(text, allowMissingKeys ? {} : { missingKey: 'error' }),
+    CommandError,
   );
   return {
     print(object, write) {
@@ -32,16 +34,12 @@ export function goTemplatePrinter(text: string, allowMissingKeys: boolean): Reso
   };
 }
 
-function withErrorPrefix<T>(before: string, action: () => T): T {
-  try {
-    return action();
-  } catch (error) {
-    throw new CommandError(`${before}${errorMessage(error)}`);
-  }
-}
-
 export function jsonPathPrinter(text: string, allowMissingKeys: boolean, asJson: boolean): ResourcePrinter {
-  const path = withErrorPrefix(`error parsing jsonpath ${text}, `, () => parseJsonPath(text, { allowMissingKeys }));
+  const path = withErrorPrefix(
+    `error parsing jsonpath ${text}, `,
+    () => parseJsonPath(text, { allowMissingKeys }),
+    CommandError,
+  );
   return {
     print(object, write) {
       const data = sortedKeys(object);

@@ -191,9 +191,7 @@ function compareSemver({ parts: a }: Semver, { parts: b }: Semver): number {
   return a[3] < b[3] ? -1 : 1;
 }
 
-const isSemver = (text: string): boolean => {
-  return tryOr(() => semverOf(text) !== undefined, false);
-};
+const isSemver = (text: string): boolean => tryOr(() => semverOf(text) !== undefined, false);
 
 const versions = (celEnv: Environment): Environment =>
   celEnv

@@ -90,12 +90,8 @@ function* listMembers(etcd: KubeadmEtcdClient): ShellProgram<EtcdMemberInfo[]> {
 
 /** Waits until a majority of the members is healthy. */
 export function* waitForEtcdHealth(etcd: KubeadmEtcdClient): ShellProgram<void> {
-  const isEndpointHealthy = (endpoint: string): boolean => {
-    return tryOr(
-      () => !callEndpoint<EtcdStatusResponse>(etcd, endpoint, 'Maintenance/Status', {}).errors?.length,
-      false,
-    );
-  };
+  const isEndpointHealthy = (endpoint: string): boolean =>
+    tryOr(() => !callEndpoint<EtcdStatusResponse>(etcd, endpoint, 'Maintenance/Status', {}).errors?.length, false);
   const isHealthy = (): boolean => etcd.endpoints.filter(isEndpointHealthy).length > etcd.endpoints.length / 2;
   if (!(yield* pollUntil(etcd.call, healthTimeoutMs, isHealthy)))
     throw new CobraError('etcd cluster is not healthy: context deadline exceeded');

@@ -92,7 +92,7 @@ export class UrfaveFlagValues {
       );
     if (flag[0] === 'bool' && getOwn(goBooleans, value) === undefined) throw wrong();
     if (flag[0] === 'int' && !/^[-+]?\d+$/.test(value)) throw wrong();
-    if (flag[0] === 'duration' && Number.isNaN(durationOf(value))) throw wrong();
+    if (flag[0] === 'duration' && Number.isNaN(tryOr(() => parseGoDuration(value), Number.NaN))) throw wrong();
     const first = namesOf(flag)[0] as string;
     this.given.set(first, flag[0] === 'list' ? [...(this.given.get(first) ?? []), ...value.split(',')] : [value]);
   }
@@ -116,10 +116,6 @@ export class UrfaveFlagValues {
   int(name: string): number {
     return Number(this.string(name) || 0);
   }
-}
-
-function durationOf(text: string): number {
-  return tryOr(() => parseGoDuration(text), Number.NaN);
 }
 
 /** Splits `-aq` into `-a -q` if every letter is a known flag. */

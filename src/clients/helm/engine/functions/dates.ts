@@ -23,10 +23,6 @@ function formatRoundedDuration(span: number): string {
   return name ? `${Math.floor(size / unit)}${name}` : '0s';
 }
 
-function parseDurationOrZero(text: string): number {
-  return tryOr(() => parseGoDuration(text), 0);
-}
-
 /** Go's zero time: January 1 of year 1, UTC. */
 const zeroTime: GoTime = goTime(-62_135_596_800_000, 'UTC');
 
@@ -80,7 +76,7 @@ export function createDateFunctions({ now, zone }: TemplateFunctionDeps): Readon
           : typeof value === 'bigint'
             ? Number(value / 1_000_000n)
             : typeof value === 'string'
-              ? parseDurationOrZero(value)
+              ? tryOr(() => parseGoDuration(value), 0)
               : 0,
       ),
     ),

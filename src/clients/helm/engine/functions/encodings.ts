@@ -24,9 +24,8 @@ function toPlainJson(value: Json): Json {
 
 const orEmptyString =
   (write: (value: Json) => string) =>
-  (value: Json): string => {
-    return tryOr(() => write(value), '');
-  };
+  (value: Json): string =>
+    tryOr(() => write(value), '');
 
 /** The output style of go-yaml v3, used by toYamlPretty. */
 const pretty: YamlStyle = { listIndent: 2, width: Number.POSITIVE_INFINITY, hasFloats: true };

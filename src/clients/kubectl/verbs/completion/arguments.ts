@@ -14,7 +14,7 @@ const defaultCompletion = toCandidates([], completionDirectives.usual);
 
 /** Returns no candidates if the server is unreachable or denies the request. */
 function emptyOnError<Found>(query: () => Found[]): Found[] {
-  return tryOr(() => query(), []);
+  return tryOr(query, []);
 }
 
 const objectsOf = (call: KubectlCall, type: string): Json[] =>
