@@ -145,3 +145,6 @@ export function invalid(kind: GroupResource, name: string, errors: readonly Fiel
     causes: errors.map(causeOf),
   });
 }
+
+export const isNamespaceTerminating = ({ status }: ApiError): boolean =>
+  status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;

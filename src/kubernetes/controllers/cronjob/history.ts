@@ -2,7 +2,7 @@
 import { deepEqual, parseTime } from '#lib/json.ts';
 import type { CronJob, Job } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
 
 export const cronJobControllerName = 'cronjob-controller';
@@ -11,13 +11,7 @@ export const getJobOutcome = (job: Job): string | undefined =>
   (job.status?.conditions ?? []).find((c) => (c.type === 'Complete' || c.type === 'Failed') && c.status === 'True')
     ?.type;
 
-export const recordCronJobEvent = (
-  cronJob: CronJob,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-  context: ComponentContext,
-): void => tryRecordEvent(context, cronJobControllerName, { involvedObject: cronJob, type, reason, message });
+export const recordCronJobEvent = eventRecorderFor(cronJobControllerName);
 
 export function deleteJob(cronJob: CronJob, job: Job, context: ComponentContext): void {
   ignoreNotFound(() =>

@@ -3,13 +3,13 @@ import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
-import { ApiError } from '../../apimachinery/status.ts';
 import type { DaemonSet, DaemonSetStatus, Node, Pod } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, ignoreNotFound, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
+import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isActive, isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
 import {
   ensureCurrentRevision,
@@ -163,39 +163,14 @@ function cleanUpNodePods(
 }
 
 function createDaemonPod(set: DaemonSet, node: string, hash: string, context: ComponentContext): void {
-  try {
-    const pod = context.client.create(
-      'pods',
-      buildDaemonPod(set, node, hash, set.metadata.annotations?.[generationAnnotation] ?? '1'),
-    );
-    tryRecordEvent(context, source, {
-      involvedObject: set,
-      type: 'Normal',
-      reason: 'SuccessfulCreate',
-      message: `Created pod: ${pod.metadata.name}`,
-    });
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
-    tryRecordEvent(context, source, {
-      involvedObject: set,
-      type: 'Warning',
-      reason: 'FailedCreate',
-      message: `Error creating: ${error.message}`,
-    });
-    throw error;
-  }
+  const generation = set.metadata.annotations?.[generationAnnotation] ?? '1';
+  createOwnedPod(source, set, buildDaemonPod(set, node, hash, generation), context);
 }
 
 function deleteDaemonPod(set: DaemonSet, pod: Pod, context: ComponentContext): void {
   if (pod.metadata.deletionTimestamp) return;
   ignoreNotFound(() => context.client.delete('pods', pod.metadata.name, pod.metadata.namespace));
-  tryRecordEvent(context, source, {
-    involvedObject: set,
-    type: 'Normal',
-    reason: 'SuccessfulDelete',
-    message: `Deleted pod: ${pod.metadata.name}`,
-  });
+  recordPodDeletion(source, set, pod, context);
 }
 
 function writeStatus(

@@ -3,7 +3,7 @@
 import { hashText } from '../../apimachinery/hash.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
-import { ApiError, isReason } from '../../apimachinery/status.ts';
+import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
 import { toCanonicalJson } from '../shared/canonical.ts';
 import { tryRecordEvent } from '../shared/events.ts';
@@ -214,7 +214,7 @@ function handleNameCollision(rollout: DeploymentRollout, draft: NewObject<Replic
 
 function recordCreateFailure(rollout: DeploymentRollout, name: string, error: ApiError): void {
   const { context, deployment } = rollout;
-  if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
+  if (isNamespaceTerminating(error)) return;
   const message = `Failed to create new replica set "${name}": ${error.message}`;
   if (hasProgressDeadline(deployment)) {
     rollout.deployment = context.client.updateStatus('deployments.apps', deployment, (draft) => {

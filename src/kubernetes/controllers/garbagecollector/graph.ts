@@ -1,6 +1,7 @@
 // Owner and dependent relationships, read from the API on every reconcile instead of cached.
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import type { Client } from '../../client/index.ts';
+import { hasFinalizer } from '../shared/finalizers.ts';
 import { type DeletableResource, ownableResources, resourceOfKind } from '../shared/resources.ts';
 
 /** An object and its API resource. */
@@ -42,7 +43,5 @@ export function classifyOwner(client: Client, object: KubeObject, ref: OwnerRefe
 
 export const foregroundFinalizer = 'foregroundDeletion';
 export const orphanFinalizer = 'orphan';
-export const hasFinalizer = (object: KubeObject, name: string): boolean =>
-  object.metadata.finalizers?.includes(name) ?? false;
 export const isWaitingForDependents = (object: KubeObject): boolean =>
   Boolean(object.metadata.deletionTimestamp) && hasFinalizer(object, foregroundFinalizer);

@@ -5,6 +5,7 @@ import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import type { ObjectChange, Client, Component, ComponentContext, PropagationPolicy } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
+import { hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
@@ -12,7 +13,6 @@ import { untilThrottled } from '../shared/throttling.ts';
 import {
   dependentsOf,
   foregroundFinalizer,
-  hasFinalizer,
   type GarbageCollectorItem,
   isWaitingForDependents,
   orphanFinalizer,
@@ -136,7 +136,7 @@ function awaitDependents(owner: GarbageCollectorItem, context: ComponentContext)
     ({ object }) => findOwnerReference(object, uid)?.blockOwnerDeletion,
   );
   if (blocking.length === 0) {
-    removeFinalizer(owner, foregroundFinalizer, client);
+    removeFinalizer(client, owner.at.resource, owner.object, foregroundFinalizer);
     return;
   }
   for (const dependent of untilThrottled(blocking, context))
@@ -153,7 +153,7 @@ function orphanDependents(owner: GarbageCollectorItem, { client, shouldYield }: 
       client,
     );
   }
-  removeFinalizer(owner, orphanFinalizer, client);
+  removeFinalizer(client, owner.at.resource, owner.object, orphanFinalizer);
 }
 
 function setOwnerReferences(
@@ -165,16 +165,6 @@ function setOwnerReferences(
     client.update(at.resource, object, (draft) => {
       if (refs.length > 0) draft.metadata.ownerReferences = [...refs];
       else delete draft.metadata.ownerReferences;
-    }),
-  );
-}
-
-function removeFinalizer({ at, object }: GarbageCollectorItem, finalizer: string, client: Client): void {
-  ignoreNotFound(() =>
-    client.update(at.resource, object, (draft) => {
-      const left = (draft.metadata.finalizers ?? []).filter((f) => f !== finalizer);
-      if (left.length > 0) draft.metadata.finalizers = left;
-      else delete draft.metadata.finalizers;
     }),
   );
 }

@@ -7,7 +7,7 @@ import type { Job, JobCondition, JobStatus, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 import { untilThrottled } from '../shared/throttling.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
@@ -122,13 +122,7 @@ function syncStartTime(object: Job, conditions: JobCondition[], context: Compone
   return object.status?.startTime ?? time;
 }
 
-const recordJobEvent = (
-  involvedObject: Job,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-  context: ComponentContext,
-): void => tryRecordEvent(context, jobControllerName, { involvedObject, type, reason, message });
+const recordJobEvent = eventRecorderFor(jobControllerName);
 
 /** Creates or deletes Pods to reach the desired active count. Returns when to requeue if backoff delays creation. */
 function manageActivePods(

@@ -2,13 +2,12 @@
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
-import { ApiError } from '../../apimachinery/status.ts';
 import type { Job, Pod } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
+import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isReady, type NewPod, podFromTemplate } from '../shared/pods.ts';
 import { indexAnnotation, completionIndexOf } from './indexes.ts';
 import { hasBackoffLimitPerIndex, failureAnnotations, countIndexFailures, finishedAt } from './perIndex.ts';
@@ -24,25 +23,7 @@ export function createPod(job: Job, context: ComponentContext, index?: number, l
   if (index !== undefined) setCompletionIndex(draft, job, index);
   if (hasBackoffLimitPerIndex(job))
     draft.metadata.annotations = { ...draft.metadata.annotations, ...failureAnnotations(job, last) };
-  try {
-    const pod = context.client.create('pods', draft);
-    tryRecordEvent(context, jobControllerName, {
-      involvedObject: job,
-      type: 'Normal',
-      reason: 'SuccessfulCreate',
-      message: `Created pod: ${pod.metadata.name}`,
-    });
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
-    tryRecordEvent(context, jobControllerName, {
-      involvedObject: job,
-      type: 'Warning',
-      reason: 'FailedCreate',
-      message: `Error creating: ${error.message}`,
-    });
-    throw error;
-  }
+  createOwnedPod(jobControllerName, job, draft, context);
 }
 
 function setCompletionIndex(draft: NewPod, job: Job, index: number): void {
@@ -68,13 +49,7 @@ export function deletePod(job: Job, pod: Pod, countsAsFailure: boolean, context:
     context.client.delete('pods', pod.metadata.name, pod.metadata.namespace);
     return true;
   });
-  if (done)
-    tryRecordEvent(context, jobControllerName, {
-      involvedObject: job,
-      type: 'Normal',
-      reason: 'SuccessfulDelete',
-      message: `Deleted pod: ${pod.metadata.name}`,
-    });
+  if (done) recordPodDeletion(jobControllerName, job, pod, context);
 }
 
 /**

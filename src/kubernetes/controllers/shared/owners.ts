@@ -91,8 +91,6 @@ export interface ClaimObjectsOptions<T extends KubeObject> {
   resource: string;
   owner: KubeObject;
   matches(labels: Labels): boolean;
-  /** Additional edit applied to an object when it is adopted. */
-  adopting?(draft: T): void;
   releasing?(draft: T): void;
   /** Additional condition that a matching orphan must meet to be adopted. */
   adoptable?(object: T): boolean;
@@ -105,7 +103,7 @@ export interface ClaimObjectsOptions<T extends KubeObject> {
 export function claimObjects<T extends KubeObject>(
   client: Client,
   candidates: readonly T[],
-  { resource, owner, matches, adopting, releasing, adoptable }: ClaimObjectsOptions<T>,
+  { resource, owner, matches, releasing, adoptable }: ClaimObjectsOptions<T>,
 ): T[] {
   const claimed: T[] = [];
   for (const object of candidates) {
@@ -123,13 +121,7 @@ export function claimObjects<T extends KubeObject>(
     if (owner.metadata.deletionTimestamp || !fits || object.metadata.deletionTimestamp) continue;
     if (adoptable && !adoptable(object)) continue;
     const adopted = ignoreNotFound(() =>
-      setReferences(
-        client,
-        resource,
-        object,
-        [...(object.metadata.ownerReferences ?? []), controllerReference(owner)],
-        adopting,
-      ),
+      setReferences(client, resource, object, [...(object.metadata.ownerReferences ?? []), controllerReference(owner)]),
     );
     if (adopted) claimed.push(adopted);
   }

@@ -16,6 +16,7 @@ import type { RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from './events.ts';
 import { controllerCredential } from './identity.ts';
 import { claimObjects, keysOfOwners } from './owners.ts';
+import { createOwnedPod, recordPodDeletion } from './podControl.ts';
 import {
   conditionOf,
   isActive,
@@ -96,38 +97,14 @@ function manageReplicas(
 }
 
 function createPods(of: ReplicaKind, set: ReplicaOwner, count: number, context: ComponentContext): void {
-  for (let i = 0; i < count && !context.shouldYield?.(); i++) {
-    try {
-      const pod = context.client.create('pods', podFromTemplate(set.spec.template, set, controllerReference(set)));
-      tryRecordEvent(context, of.name, {
-        involvedObject: set,
-        type: 'Normal',
-        reason: 'SuccessfulCreate',
-        message: `Created pod: ${pod.metadata.name}`,
-      });
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
-      tryRecordEvent(context, of.name, {
-        involvedObject: set,
-        type: 'Warning',
-        reason: 'FailedCreate',
-        message: `Error creating: ${error.message}`,
-      });
-      throw error;
-    }
-  }
+  for (let i = 0; i < count && !context.shouldYield?.(); i++)
+    createOwnedPod(of.name, set, podFromTemplate(set.spec.template, set, controllerReference(set)), context);
 }
 
 function deletePod(of: ReplicaKind, set: ReplicaOwner, pod: Pod, context: ComponentContext): void {
   try {
     context.client.delete('pods', pod.metadata.name, pod.metadata.namespace);
-    tryRecordEvent(context, of.name, {
-      involvedObject: set,
-      type: 'Normal',
-      reason: 'SuccessfulDelete',
-      message: `Deleted pod: ${pod.metadata.name}`,
-    });
+    recordPodDeletion(of.name, set, pod, context);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.reason === 'NotFound') return;

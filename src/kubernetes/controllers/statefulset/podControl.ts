@@ -2,23 +2,17 @@
 // pkg/controller/statefulset/stateful_pod_control.go.
 import { deepEqual } from '#lib/json.ts';
 import type { OwnerReference } from '../../apimachinery/object.ts';
-import { ApiError } from '../../apimachinery/status.ts';
+import { ApiError, isNamespaceTerminating } from '../../apimachinery/status.ts';
 import type { PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { ignoreNotFound } from '../shared/owners.ts';
 import { buildClaims, ordinalOf, replicasOf, startOrdinalOf } from './identity.ts';
 
 export const statefulSetControllerName = 'statefulset-controller';
 const claims = 'persistentvolumeclaims';
 
-const recordStatefulSetEvent = (
-  set: StatefulSet,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-  context: ComponentContext,
-): void => tryRecordEvent(context, statefulSetControllerName, { involvedObject: set, type, reason, message });
+const recordStatefulSetEvent = eventRecorderFor(statefulSetControllerName);
 
 export function createPod(set: StatefulSet, draft: NewObject<Pod>, context: ComponentContext): void {
   const { name } = set.metadata;
@@ -34,7 +28,7 @@ export function createPod(set: StatefulSet, draft: NewObject<Pod>, context: Comp
     );
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
+    if (isNamespaceTerminating(error)) return;
     recordStatefulSetEvent(
       set,
       'Warning',
