@@ -1,5 +1,5 @@
 // Reports the limits of the lab's stand-ins for public charts, and finds the versions that their index omits.
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { resolveStandInVersion, standInAnnotations } from '#lib/unsimulated/standIns.ts';
 import type { HelmCall } from './call.ts';
@@ -8,8 +8,6 @@ import type { Chart } from './chart/types.ts';
 
 const isStandIn = ({ annotations }: ChartMetadata): boolean => annotations?.[standInAnnotations.marker] !== undefined;
 
-const isMapping = (value: Json): boolean => value !== null && typeof value === 'object' && !Array.isArray(value);
-
 /** The defaults of a stand-in name every value that it reads. An empty mapping accepts any key. */
 function listIgnoredValues(given: Json, defaults: Json, freeForm: readonly string[], prefix = ''): string[] {
   return Object.entries(given).flatMap(([key, value]) => {
@@ -17,9 +15,9 @@ function listIgnoredValues(given: Json, defaults: Json, freeForm: readonly strin
     // The real chart ignores a key such as `a.b` too.
     if (key.includes('.') || freeForm.includes(path)) return [];
     const own = getOwn<Json>(defaults, key);
-    if (!isMapping(value)) return own === undefined ? [path] : [];
+    if (!isObject(value)) return own === undefined ? [path] : [];
     if (own === undefined) return listIgnoredValues(value, {}, freeForm, `${path}.`);
-    return isMapping(own) && Object.keys(own).length > 0 ? listIgnoredValues(value, own, freeForm, `${path}.`) : [];
+    return isObject(own) && Object.keys(own).length > 0 ? listIgnoredValues(value, own, freeForm, `${path}.`) : [];
   });
 }
 
@@ -33,7 +31,7 @@ export function noteStandInLimits(
   for (const dependency of chart.dependencies) {
     const given = [chart.values, values].map((each) => getOwn<Json>(each ?? {}, dependency.metadata.name));
     // The parent chart reads `enabled` as the condition of the dependency.
-    for (const { enabled: _, ...own } of given.filter(isMapping))
+    for (const { enabled: _, ...own } of given.filter(isObject))
       noteStandInLimits({ environment, path }, dependency, own);
   }
   if (!isStandIn(metadata)) return;

@@ -1,5 +1,6 @@
 // Implements the Client interface with kubectl's requests, for describers and other code that reads objects by resource
 // name.
+import { patchContentTypes } from '#kubernetes/client/patchTypes.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import type { KubeList } from '#kubernetes/apimachinery/object.ts';
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
@@ -7,12 +8,6 @@ import type { ObjectFor, ObjectOf, ResourceName } from '#kubernetes/apis/types.t
 import type { ApiRequest, Client, ClientDeleteOptions, ListOptions, PatchOptions } from '#kubernetes/client/index.ts';
 import { type RestMapping, buildResourcePath } from './discovery/mapping.ts';
 import type { KubectlFactory } from './factoryTypes.ts';
-
-const patchTypes = {
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-} as const;
 
 export const createKubectlClient = (factory: KubectlFactory): Client => new KubectlClient(factory);
 
@@ -98,7 +93,7 @@ class KubectlClient implements Client {
     patch: Json,
     options: PatchOptions = {},
   ): ObjectOf<R> {
-    const headers = { contentType: patchTypes[options.type ?? 'strategic'] };
+    const headers = { contentType: patchContentTypes[options.type ?? 'strategic'] };
     return this.factory.request(
       'PATCH',
       buildResourcePath(this.mapping(resource), namespace, name, options.subresource),

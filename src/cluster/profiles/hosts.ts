@@ -1,5 +1,5 @@
 // Creates the hosts of a new cluster and boots the control plane before any object is written to it.
-import { type Client, ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
 import { lookUpImage } from '#node/containers/index.ts';
 import { kubernetesImageOf, listRequiredImages, pauseImage } from '#node/commands/kubeadm/phases/images.ts';
 import { kubelet } from '#node/kubelet/index.ts';
@@ -135,22 +135,6 @@ function otherHost(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: In
     runtime: hollow ? 'hollow' : 'containerd',
   };
 }
-
-const refuseConnection = (): never => {
-  throw new ConnectionRefusedError();
-};
-const unreachableClient: Client = {
-  get: refuseConnection,
-  find: refuseConnection,
-  list: refuseConnection,
-  listWithMeta: refuseConnection,
-  create: refuseConnection,
-  replace: refuseConnection,
-  update: refuseConnection,
-  updateStatus: refuseConnection,
-  patch: refuseConnection,
-  delete: refuseConnection,
-};
 
 /** Runs a host's kubelet without an API server so that it starts its static Pods, as during `kubeadm init`. */
 function boot(host: HostState, seed: string, now: Instant): void {

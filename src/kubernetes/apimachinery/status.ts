@@ -148,3 +148,6 @@ export function invalid(kind: GroupResource, name: string, errors: readonly Fiel
 
 export const isNamespaceTerminating = ({ status }: ApiError): boolean =>
   status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
+
+/** An unexpected error, such as one from etcd or from connecting to a kubelet. It has no reason. */
+export const genericServerError = (message: string): ApiError => createApiError(500, '', message);

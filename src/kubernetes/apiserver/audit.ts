@@ -6,7 +6,7 @@ import type { ApiRequest, ApiResponse } from '../client/index.ts';
 import { parseAuditPolicy } from '../componentconfig/audit.ts';
 import { seededUuid } from '#lib/sim/index.ts';
 import type { RequestContext } from './context.ts';
-import type { AuthenticatedUser } from './users.ts';
+import { type AuthenticatedUser, toUserInfo } from './users.ts';
 
 type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse';
 
@@ -74,13 +74,6 @@ function covers(rule: Rule, context: RequestContext, verb: string): boolean {
     rule.nonResourceURLs.some((url) => (url.endsWith('*') ? info.path.startsWith(url.slice(0, -1)) : url === info.path))
   );
 }
-
-const userOf = ({ name, uid, groups, extra }: AuthenticatedUser): Json => ({
-  username: name,
-  ...(uid ? { uid } : {}),
-  groups,
-  ...(extra ? { extra } : {}),
-});
 
 const statusOf = ({ code, body }: ApiResponse): Json => {
   if (body?.kind !== 'Status') return { metadata: {}, code };
@@ -153,8 +146,8 @@ export function formatAuditLines(
   const requestFields = {
     requestURI: uriOf(request),
     verb,
-    user: userOf(user),
-    ...(user === context.user ? {} : { impersonatedUser: userOf(context.user) }),
+    user: toUserInfo(user),
+    ...(user === context.user ? {} : { impersonatedUser: toUserInfo(context.user) }),
     sourceIPs: [addressOf(request)],
     userAgent: request.headers?.userAgent ?? 'unknown',
     ...(info.isResource ? { objectRef: objectRef(context, response) } : {}),

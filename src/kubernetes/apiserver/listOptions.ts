@@ -1,7 +1,7 @@
 // Parses and validates the options of list and watch requests (metav1.ListOptions).
 import { type FieldError, forbiddenField, invalidValue, notSupported } from '../apimachinery/fieldErrors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { ApiError, badRequest, createApiError, invalid } from '../apimachinery/status.ts';
+import { ApiError, badRequest, createApiError, genericServerError, invalid } from '../apimachinery/status.ts';
 import { getQueryParam, type ResourceContext } from './context.ts';
 import { parseBooleanParam, parseIntegerParam } from './queryValues.ts';
 
@@ -82,14 +82,7 @@ export function parseResourceVersion(context: ResourceContext, text: string, ver
     throw invalid({ group: context.resource.group, resource: context.resource.resource }, context.info.name ?? '', [
       wrong,
     ]);
-  throw new ApiError({
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Failure',
-    message: errorMessage,
-    code: 500,
-  });
+  throw genericServerError(errorMessage);
 }
 
 /** The error for a requested revision that is newer than the current one. */

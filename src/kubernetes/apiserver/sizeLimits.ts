@@ -1,7 +1,7 @@
 // Size limits for request bodies and stored objects.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { ApiError, createApiError } from '../apimachinery/status.ts';
+import { ApiError, createApiError, genericServerError } from '../apimachinery/status.ts';
 import type { ApiRequest } from '../client/index.ts';
 
 /** The API server's MaxRequestBodyBytes. */
@@ -41,9 +41,6 @@ function estimateProtobufSize(value: Json): number {
   );
 }
 
-const storageError = (message: string): ApiError =>
-  new ApiError({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 });
-
 /**
  * Returns the object to store, dropping managedFields if it is too large with them. Throws etcd's error if it is still
  * too large.
@@ -57,9 +54,9 @@ export function fitToEtcdLimit(object: KubeObject, isCustom: boolean): KubeObjec
   const bare = { ...object, metadata };
   const size = sizeOf(bare);
   if (size > maxGrpcMessageBytes)
-    throw storageError(
+    throw genericServerError(
       `rpc error: code = ResourceExhausted desc = trying to send message larger than max (${size} vs. ${maxGrpcMessageBytes})`,
     );
-  if (size > maxEtcdRequestBytes) throw storageError('etcdserver: request is too large');
+  if (size > maxEtcdRequestBytes) throw genericServerError('etcdserver: request is too large');
   return bare;
 }

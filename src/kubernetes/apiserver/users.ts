@@ -1,4 +1,5 @@
 // The identity of an authenticated user, as the API server sees it.
+import type { Json } from '#lib/json.ts';
 
 export interface AuthenticatedUser {
   name: string;
@@ -16,3 +17,11 @@ export const serviceAccountUser = (namespace: string, name: string): Authenticat
 
 /** The key in `UserInfo.extra` that identifies the credential used to authenticate. */
 export const credentialIdKey = 'authentication.kubernetes.io/credential-id';
+
+/** Converts a user to an authentication.k8s.io UserInfo. */
+export const toUserInfo = ({ name, uid, groups, extra }: AuthenticatedUser): Json => ({
+  username: name,
+  ...(uid ? { uid } : {}),
+  groups,
+  ...(extra ? { extra } : {}),
+});

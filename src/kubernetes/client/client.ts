@@ -4,6 +4,7 @@ import { copyMetadata, copyObject, type KubeList } from '../apimachinery/object.
 import { ApiError, createApiError, notFound, noSuchPath, noSuchResource } from '../apimachinery/status.ts';
 import { findBuiltInByName, formatGroupVersion, type ResourceDefinition } from '../apis/resources.ts';
 import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
+import { patchContentTypes } from './patchTypes.ts';
 import type {
   ApiRequest,
   Client,
@@ -14,12 +15,6 @@ import type {
   Transport,
 } from './types.ts';
 import type { Release } from '#releases/index.ts';
-
-const patchTypes = {
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-} as const;
 
 /** Builds the URL path of a resource collection, an object or a subresource. */
 function buildResourcePath(
@@ -146,7 +141,7 @@ export class ApiClient implements Client {
   ): ObjectOf<R> {
     return this.send('PATCH', this.path(resource, namespace, name, options.subresource), {
       body: patch,
-      headers: { contentType: patchTypes[options.type ?? 'strategic'] },
+      headers: { contentType: patchContentTypes[options.type ?? 'strategic'] },
     });
   }
 

@@ -1,8 +1,9 @@
 // The kubelet API that the API server calls: logs, exec, attach, port forwarding and resource usage.
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { type Client, ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { ApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
+import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
+import type { Client } from '#kubernetes/client/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { Instant, SleepPeriod } from '#lib/sim/index.ts';
 import type { ContainerRequest } from '../containers/index.ts';
@@ -28,23 +29,6 @@ import {
   createPodSyncContext,
 } from './podSyncContext.ts';
 
-/** Used by the fallback API client, on which every request fails as unreachable. */
-const throwConnectionRefused = (): never => {
-  throw new ConnectionRefusedError();
-};
-const unreachableClient: Client = {
-  get: throwConnectionRefused,
-  find: throwConnectionRefused,
-  list: throwConnectionRefused,
-  listWithMeta: throwConnectionRefused,
-  create: throwConnectionRefused,
-  replace: throwConnectionRefused,
-  update: throwConnectionRefused,
-  updateStatus: throwConnectionRefused,
-  patch: throwConnectionRefused,
-  delete: throwConnectionRefused,
-};
-
 export interface KubeletApi {
   containerLogs(pod: Pod, container: string, query: (name: string) => string | undefined): string;
   exec(pod: Pod, container: string, request: ExecRequest): KubeletExecResult;
@@ -58,10 +42,6 @@ export interface KubeletApi {
   /** The current usage of the node and its containers, in nanocores and bytes. Undefined if the scrape fails. */
   usage(scraper: { address: string; authority: string | undefined }, namespace?: string): NodeUsage | undefined;
 }
-
-/** The error that the API server returns when it cannot connect to the kubelet. It has no reason. */
-const connectionError = (message: string): ApiError =>
-  new ApiError({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 });
 
 /** Throws if the kubelet denied the API server access. */
 function throwIfDenied(denial: ApiError | undefined): void {
@@ -101,11 +81,11 @@ function connectToKubelet(
   operation: string,
 ): HostState {
   if (host?.units.kubelet?.active !== 'active')
-    throw connectionError(`${operation}: ${formatDialError(address, 'refused')}`);
+    throw genericServerError(`${operation}: ${formatDialError(address, 'refused')}`);
   const error = caller && findConnectionError(host, caller, caller.dial, now);
   if (!caller || error === undefined) return host;
   logHandshakeError(host, caller.address, error, now);
-  throw connectionError(`${operation}: ${error}`);
+  throw genericServerError(`${operation}: ${error}`);
 }
 
 export function createKubeletApi(found: HostState | undefined, deps: KubeletApiDeps): KubeletApi {

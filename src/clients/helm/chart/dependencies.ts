@@ -1,10 +1,10 @@
 // Processes a chart's dependencies: applies conditions, tags and aliases, and imports values from subcharts.
 import { errorMessage } from '#lib/errors.ts';
 import { goText } from '#lib/go/goPrintf.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, isObject, type Json } from '#lib/json.ts';
 import { satisfiesRange } from '../semver.ts';
 import { coalesceValues, coalesceTables } from '../values/coalesce.ts';
-import { isTable, type HelmValues } from '../values/documents.ts';
+import type { HelmValues } from '../values/documents.ts';
 import { setSubcharts, type ChartDependency, type HelmLogger } from './chart.ts';
 import type { Chart } from './types.ts';
 import { textAfterLast } from '#lib/formats/cut.ts';
@@ -12,7 +12,7 @@ import { textAfterLast } from '#lib/formats/cut.ts';
 /** Returns the mapping at a dotted path. Throws if a segment is not a mapping. */
 const tableAt = (values: HelmValues, path: string): HelmValues =>
   path.split('.').reduce((table: HelmValues, key) => {
-    if (!isTable(table[key])) throw new Error(`${JSON.stringify(key)} is not a table`);
+    if (!isObject(table[key])) throw new Error(`${JSON.stringify(key)} is not a table`);
     return table[key];
   }, values);
 
@@ -20,13 +20,13 @@ const tableAt = (values: HelmValues, path: string): HelmValues =>
 function valueAt(values: HelmValues, path: string): Json {
   const keys = path.split('.').slice(0, -1);
   const last = textAfterLast(path, '.');
-  const table = keys.reduce((inner: Json, key) => (isTable(inner) ? inner[key] : undefined), values);
-  return isTable(table) && !isTable(table[last]) ? table[last] : undefined;
+  const table = keys.reduce((inner: Json, key) => (isObject(inner) ? inner[key] : undefined), values);
+  return isObject(table) && !isObject(table[last]) ? table[last] : undefined;
 }
 
 /** A dependency is enabled if any of its tags is true or none is false. */
 function isEnabledByTags({ tags = [], name }: ChartDependency, values: HelmValues, log: HelmLogger): boolean {
-  if (!isTable(values.tags)) return true;
+  if (!isObject(values.tags)) return true;
   const tagValues = tags.map((tag) => values.tags[tag]).filter((value) => value !== undefined);
   if (tagValues.some((value) => typeof value !== 'boolean'))
     log('WARN', 'returned non-bool value', {

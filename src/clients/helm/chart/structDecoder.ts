@@ -1,8 +1,7 @@
 // Decodes YAML values into Go struct shapes like sigs.k8s.io/yaml, which converts a number to a string where a string
 // is expected.
 import { jsonKind } from '#lib/go/goJson.ts';
-import { getOwn, type Json } from '#lib/json.ts';
-import { isTable } from '../values/documents.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
 
 export interface HelmStructShape {
   /** The Go type and package names, for error messages. */
@@ -40,7 +39,7 @@ export class HelmStructDecoder {
       return 'list' in shape ? this.list(value, shape.list, where, path) : this.struct(value, shape, where, path);
     if (shape === 'any') return value;
     if (shape === 'texts') {
-      if (!isTable(value)) this.fail(value, goTypes.texts as string, where);
+      if (!isObject(value)) this.fail(value, goTypes.texts as string, where);
       return Object.fromEntries(
         Object.entries(value).map(([key, each]) => [key, this.read(each, 'string', where, path) ?? '']),
       );
@@ -58,7 +57,7 @@ export class HelmStructDecoder {
 
   private struct(value: Json, type: HelmStructShape, where: string, path: string): Json {
     const { struct, fields, always = [] } = type;
-    if (!isTable(value)) this.fail(value, typeName(type), where);
+    if (!isObject(value)) this.fail(value, typeName(type), where);
     const read: Record<string, Json> = Object.fromEntries(always.map((key) => [key, '']));
     for (const [key, each] of Object.entries(value)) {
       const shape = getOwn(fields, key);

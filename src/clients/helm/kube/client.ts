@@ -1,7 +1,8 @@
 // The Kubernetes client used by Helm's commands. Mirrors `Client` in Helm's pkg/kube.
+import { patchContentTypes, type PatchType } from '#kubernetes/client/patchTypes.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { isNotFound } from '#kubernetes/apimachinery/index.ts';
-import type { PropagationPolicy, RequestHeaders } from '#kubernetes/client/index.ts';
+import type { PropagationPolicy } from '#kubernetes/client/index.ts';
 import { rawErrorMessageOf } from '../../kubectl/errors.ts';
 import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
 import { buildResourcePath } from '../../kubectl/factory.ts';
@@ -15,13 +16,6 @@ export type { ResourceInfo } from '../../kubectl/resources/types.ts';
 
 /** The field manager name that Helm sends to the API server. */
 export const helmFieldManager = 'helm';
-
-const patchContentTypes = {
-  apply: 'application/apply-patch+yaml',
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-} as const satisfies Record<string, RequestHeaders['contentType']>;
 
 /** Formats the group, version and kind, such as `apps/v1, Kind=Deployment`. */
 export const formatGroupVersionKind = ({ mapping: { group, version, kind } }: Pick<ResourceInfo, 'mapping'>): string =>
@@ -105,12 +99,7 @@ export class HelmKubeClient {
     });
   }
 
-  patch(
-    info: ResourceInfo,
-    type: keyof typeof patchContentTypes,
-    body: Json,
-    query: Record<string, string> = {},
-  ): Json {
+  patch(info: ResourceInfo, type: PatchType, body: Json, query: Record<string, string> = {}): Json {
     return this.factory.request('PATCH', pathOfInfo(info), {
       body,
       query: { fieldManager: helmFieldManager, ...query },

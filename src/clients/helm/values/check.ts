@@ -1,10 +1,10 @@
 // Validates values against the schemas of a chart and its subcharts.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, isObject } from '#lib/json.ts';
 import { goTypeOf } from '#lib/go/goValues.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { chartFileText } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
-import { isTable, type HelmValues } from './documents.ts';
+import type { HelmValues } from './documents.ts';
 import { validateJsonSchema } from './schema.ts';
 
 /** Validates values against one schema. Returns the errors in Helm's format, or undefined if the values are valid. */
@@ -22,7 +22,7 @@ function collectSchemaErrors(chart: Chart, values: HelmValues): string {
     const { name } = each.metadata;
     const given = getOwn(values, name);
     if (given === null || given === undefined) return '';
-    return isTable(given)
+    return isObject(given)
       ? collectSchemaErrors(each, given)
       : `${name}:\ninvalid type for values: expected object (map), got ${goTypeOf(given)}\n`;
   });

@@ -1,17 +1,17 @@
 // Merges the user's values over the defaults of a chart and its subcharts. A null removes a key, and global values
 // propagate to subcharts.
 import { goText } from '#lib/go/goPrintf.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, isObject, type Json } from '#lib/json.ts';
 import type { HelmLogger } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
-import { isTable, type HelmValues } from './documents.ts';
+import type { HelmValues } from './documents.ts';
 
 const joinKeyPath = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
 function dropNulls(values: HelmValues): void {
   for (const [key, value] of Object.entries(values)) {
     if (value === null) delete values[key];
-    else if (isTable(value)) dropNulls(value);
+    else if (isObject(value)) dropNulls(value);
   }
 }
 
@@ -33,10 +33,10 @@ export function coalesceTables(
     const own = above[key];
     if (!Object.hasOwn(above, key)) above[key] = value;
     else if (!keepsNulls && own === null && nonNullKeys.has(key)) delete above[key];
-    else if (isTable(value)) {
-      if (isTable(own)) coalesceTables(own, value, log, keepsNulls, keyPath);
+    else if (isObject(value)) {
+      if (isObject(own)) coalesceTables(own, value, log, keepsNulls, keyPath);
       else log('INFO', `warning: cannot overwrite table with non table for ${keyPath} (${goText(value)})`);
-    } else if (isTable(own) && value !== null)
+    } else if (isObject(own) && value !== null)
       log('INFO', `warning: destination for ${keyPath} is a table. Ignoring non-table value (${goText(value)})`);
   }
   return above;
@@ -54,11 +54,11 @@ function coalesceChartDefaults(
     const given = values[key];
     if (!Object.hasOwn(values, key)) {
       if (!keepsNulls && value === null) continue;
-      if (!keepsNulls && isTable(value)) dropNulls(value);
+      if (!keepsNulls && isObject(value)) dropNulls(value);
       values[key] = value;
     } else if (given === null && !keepsNulls) delete values[key];
-    else if (!isTable(given)) continue;
-    else if (!isTable(value)) {
+    else if (!isObject(given)) continue;
+    else if (!isObject(value)) {
       if (value !== null) log('INFO', `warning: skipped value for ${own}.${key}: Not a table.`);
     } else {
       // Nulls are kept in a subchart's values, because they are resolved when that subchart is coalesced.
@@ -71,20 +71,20 @@ function coalesceChartDefaults(
 
 function coalesceGlobals(values: HelmValues, from: HelmValues, log: HelmLogger, path: string): void {
   const [chartGlobals, given] = [values.global ?? {}, from.global ?? {}];
-  if (!isTable(chartGlobals) || !isTable(given)) {
+  if (!isObject(chartGlobals) || !isObject(given)) {
     log(
       'INFO',
-      `warning: skipping globals because ${isTable(chartGlobals) ? 'source' : 'destination'} global is not a table.`,
+      `warning: skipping globals because ${isObject(chartGlobals) ? 'source' : 'destination'} global is not a table.`,
     );
     return;
   }
   for (const [key, value] of Object.entries(given)) {
     const own = chartGlobals[key];
-    if (!isTable(value)) {
-      if (isTable(own)) log('INFO', `key ${key} is table. Skipping`);
+    if (!isObject(value)) {
+      if (isObject(own)) log('INFO', `key ${key} is table. Skipping`);
       else chartGlobals[key] = value;
     } else if (own === undefined) chartGlobals[key] = { ...value };
-    else if (isTable(own)) chartGlobals[key] = coalesceTables({ ...value }, own, log, true, joinKeyPath(path, key));
+    else if (isObject(own)) chartGlobals[key] = coalesceTables({ ...value }, own, log, true, joinKeyPath(path, key));
     else log('INFO', `Conflict: cannot merge map onto non-map for ${JSON.stringify(key)}. Skipping.`);
   }
   values.global = chartGlobals;
@@ -102,7 +102,7 @@ function coalesceRecursively(
   for (const inner of chart.dependencies) {
     const { name } = inner.metadata;
     values[name] = Object.hasOwn(values, name) ? values[name] : {};
-    if (!isTable(values[name])) throw new Error(`type mismatch on ${name}: ${formatMismatchedValue(values[name])}`);
+    if (!isObject(values[name])) throw new Error(`type mismatch on ${name}: ${formatMismatchedValue(values[name])}`);
     coalesceGlobals(values[name], values, log, own);
     coalesceRecursively(values[name], inner, log, keepsNulls, own);
   }

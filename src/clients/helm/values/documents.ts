@@ -1,20 +1,17 @@
 // Parses values files. Multiple YAML documents in one file are merged in order.
 import { errorMessage } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import { SeparatorError, yamlDocuments } from '#lib/yaml/yaml.ts';
 import { readYamlMapping } from '../yaml.ts';
 
 export type HelmValues = Record<string, Json>;
 
-export const isTable = (value: Json): value is HelmValues =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
-
 /** Returns a deep merge of two maps, in which `above` takes precedence. */
 export function mergeValues(below: HelmValues, above: HelmValues): HelmValues {
   const all = { ...below };
   for (const [key, value] of Object.entries(above))
-    all[key] = isTable(value) && isTable(all[key]) ? mergeValues(all[key], value) : value;
+    all[key] = isObject(value) && isObject(all[key]) ? mergeValues(all[key], value) : value;
   return all;
 }
 

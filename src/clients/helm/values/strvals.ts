@@ -3,8 +3,8 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goTypeOf } from '#lib/go/goValues.ts';
 import { readJson } from '#lib/go/goJson.ts';
-import type { Json } from '#lib/json.ts';
-import { isTable, type HelmValues } from './documents.ts';
+import { isObject, type Json } from '#lib/json.ts';
+import type { HelmValues } from './documents.ts';
 
 const maxIndex = 65_536;
 const maxNestingLevel = 30;
@@ -91,7 +91,7 @@ class SetFlagParser {
     }
     if (depth + 1 > maxNestingLevel)
       throw new Error(`value name nested level is greater than maximum supported nested level of ${maxNestingLevel}`);
-    const inner = this.known(values, key, isTable, 'map[string]interface {}', {});
+    const inner = this.known(values, key, isObject, 'map[string]interface {}', {});
     const isLast = this.name(inner, depth + 1);
     const isEmpty = Object.keys(inner).length === 0;
     if (isEmpty && !isLast) throw new Error(`key map ${goQuote(key)} has no value`);
@@ -136,7 +136,7 @@ class SetFlagParser {
       put(inner);
       return isLast;
     }
-    const inner = isTable(list[index]) ? list[index] : {};
+    const inner = isObject(list[index]) ? list[index] : {};
     if (this.name(inner, depth)) return true;
     put(inner);
     return false;

@@ -1,16 +1,11 @@
 // Resolves names to API resources using discovery. Groups are searched in the server's order of preference until one
 // matches, so most commands need only the core group.
+import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, NoKindMatch, Unreachable } from '../errors.ts';
 import type { DiscoveryDocuments } from './documents.ts';
-import {
-  type MapperLookupOptions,
-  groupVersionOf,
-  type RestMapper,
-  type RestMapping,
-  formatGroupResource,
-} from './mapping.ts';
+import type { MapperLookupOptions, RestMapper, RestMapping } from './mapping.ts';
 import type { Release } from '#releases/index.ts';
 
 interface DiscoveredGroup {
@@ -92,7 +87,7 @@ export class DiscoveryMapper implements RestMapper {
       [...this.groups()].flatMap(({ name: group, versions }) =>
         versions
           .filter((version) => this.documents.at(pathOfVersion(group, version)))
-          .map((version) => groupVersionOf({ group, version })),
+          .map((version) => formatGroupVersion({ group, version })),
       ),
     );
   }

@@ -54,14 +54,6 @@ export interface RestMapper {
   reset(): void;
 }
 
-/** Formats a group version, such as `apps/v1` or `v1`. */
-export const groupVersionOf = ({ group, version }: { group: string; version: string }): string =>
-  group ? `${group}/${version}` : version;
-
-/** Formats a group and resource as in messages and `-o name`, such as `deployments.apps` or `pods`. */
-export const formatGroupResource = ({ group, resource }: { group: string; resource: string }): string =>
-  group ? `${resource}.${group}` : resource;
-
 /** Throws if the text is not usable as a single URL path segment (upstream: path.IsValidPathSegmentName). */
 function validatePathSegment(label: string, text: string): void {
   const problems = isPathSegmentName(text);

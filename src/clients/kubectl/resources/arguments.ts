@@ -1,5 +1,5 @@
 // Parses the arguments `type name`, `type/name` and `type1,type2`. Mirrors Builder.ResourceTypeOrNameArgs.
-import { formatGroupResource } from '../discovery/mapping.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { CommandError } from '../errors.ts';
 import type { RestMapper } from '../factory.ts';
 import { hasAtLeast } from '#lib/tuples.ts';

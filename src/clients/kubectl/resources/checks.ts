@@ -22,11 +22,6 @@ export function kindErrors(document: Json): string[] {
   return errors;
 }
 
-export function splitApiVersionString(apiVersion: string): { group: string; version: string } {
-  const slash = apiVersion.indexOf('/');
-  return { group: slash < 0 ? '' : apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
-}
-
 /** Throws the --validate error if there are any errors. */
 export function throwValidationErrors(errors: readonly string[], source: string): void {
   if (errors.length > 0)

@@ -1,8 +1,9 @@
 // The resource builder: resolves files, types, names and selectors to objects. Mirrors cli-runtime's resource.Builder.
+import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall } from '../call.ts';
-import { groupVersionOf, type RestMapping, formatGroupResource } from '../discovery/mapping.ts';
+import type { RestMapping } from '../discovery/mapping.ts';
 import { aggregateErrors, CommandError, Unreachable } from '../errors.ts';
 import { dnsLookupError } from '../dnsLookup.ts';
 import type { Program } from '#lib/sim/index.ts';
@@ -232,7 +233,7 @@ function typeMappings(
     throw new CommandError('you may only specify a single resource type');
   const found = types.map((type) => context.factory.mapper().forArgument(type));
   // Removes duplicates: a kind may be given by both its short name and its plural.
-  return [...new Map(found.map((mapping) => [`${groupVersionOf(mapping)}/${mapping.kind}`, mapping])).values()];
+  return [...new Map(found.map((mapping) => [`${formatGroupVersion(mapping)}/${mapping.kind}`, mapping])).values()];
 }
 
 function planSelector(

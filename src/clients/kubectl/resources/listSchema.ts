@@ -1,5 +1,6 @@
 // Client-side validation of a List. It can hold any kinds and the server never validates it as a whole, so kubectl
 // checks its items against the OpenAPI schema before sending any. Mirrors kubectl/pkg/validation.
+import { splitGroupVersion } from '#kubernetes/apis/resources.ts';
 import { type Json, isObject } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import {
@@ -9,7 +10,7 @@ import {
   getSchemaByName,
   typeOfKind,
 } from '#kubernetes/apis/schema.ts';
-import { splitApiVersionString, kindErrors } from './checks.ts';
+import { kindErrors } from './checks.ts';
 
 interface ValidationPath {
   /** The path in the object, such as `Pod.spec.containers[0]`. */
@@ -90,7 +91,7 @@ function structErrors(
 function objectErrors(item: Json): string[] {
   const problems = kindErrors(item);
   if (problems.length > 0) return problems;
-  const { group, version } = splitApiVersionString(item.apiVersion);
+  const { group, version } = splitGroupVersion(item.apiVersion);
   const name = typeOfKind(group, version, item.kind);
   return name === undefined || !getSchemaByName(name)
     ? []

@@ -1,8 +1,9 @@
 // kubectl api-resources: lists the resources that the server serves.
+import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
-import { groupVersionOf, type RestMapping, formatGroupResource } from '../discovery/mapping.ts';
+import type { RestMapping } from '../discovery/mapping.ts';
 import { CommandError, usageError } from '../errors.ts';
 import { jsonYamlFormats } from '../printers/index.ts';
 import { alignColumns } from '../printers/tabs.ts';
@@ -50,7 +51,7 @@ function row(mapping: RestMapping, wide: boolean): string {
   const cells = [
     mapping.resource,
     mapping.shortNames.join(','),
-    groupVersionOf(mapping),
+    formatGroupVersion(mapping),
     String(mapping.namespaced),
     mapping.kind,
   ];

@@ -1,10 +1,11 @@
 // kubectl autoscale: creates a HorizontalPodAutoscaler for a scalable object.
+import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
-import { groupVersionOf, type RestMapping } from '../discovery/mapping.ts';
+import type { RestMapping } from '../discovery/mapping.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { withLastApplied } from './lastApplied.ts';
@@ -65,7 +66,7 @@ function buildAutoscaler(call: KubectlCall, { mapping, name }: ResourceInfo, ver
   const { namespace, explicit } = factory.namespace();
   const [min, percent, metrics] = [flags.int('min'), flags.int('cpu-percent'), metricsOf(call)];
   const spec = {
-    scaleTargetRef: { kind: mapping.kind, name, apiVersion: groupVersionOf(mapping) },
+    scaleTargetRef: { kind: mapping.kind, name, apiVersion: formatGroupVersion(mapping) },
     ...(min > 0 ? { minReplicas: min } : {}),
     maxReplicas: flags.int('max'),
     ...(version === 'v2' && metrics.length > 0 ? { metrics } : {}),

@@ -1,10 +1,10 @@
 // kubectl expose: creates a Service for an object's Pods.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
-import { formatGroupResource } from '../discovery/mapping.ts';
 import { getDryRunStrategy, operationPrinter, type ResourcePrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { typedInfo } from '../typedObjects.ts';

@@ -1,4 +1,5 @@
 // kubectl patch: updates fields of an object.
+import type { PatchType } from '#kubernetes/client/patchTypes.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
@@ -15,7 +16,7 @@ import { getDryRunStrategy, operationPrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { readYamlText } from '../textFiles.ts';
 import { changeCausePatch } from './changeCause.ts';
-import { patchInfo, type PatchType } from './write.ts';
+import { patchInfo } from './write.ts';
 
 const types = ['json', 'merge', 'strategic'];
 

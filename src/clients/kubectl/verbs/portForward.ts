@@ -1,4 +1,5 @@
 // kubectl port-forward: forwards local ports to a Pod.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -6,7 +7,6 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
 import type { PortForwardService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult } from '#lib/sim/index.ts';
-import { formatGroupResource } from '../discovery/mapping.ts';
 import { logLine } from '../log.ts';
 import type { ResourceInfo } from '../resources/index.ts';
 import { findSingleResource, findAttachablePod } from './exec/find.ts';

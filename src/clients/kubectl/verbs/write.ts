@@ -1,23 +1,14 @@
 // Helpers for commands that write objects: request paths, and the query parameters for --dry-run, --field-manager and
 // --validate.
+import { patchContentTypes, type PatchType } from '#kubernetes/client/patchTypes.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
-import type { RequestHeaders } from '#kubernetes/client/index.ts';
 import { type KubectlCall, CommandError } from '../call.ts';
 import { type RestMapping, buildResourcePath } from '../factory.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
 import { normalizeObjectResponse, type ResourceInfo } from '../resources/index.ts';
-
-export type PatchType = 'strategic' | 'merge' | 'json' | 'apply';
-
-const contentTypes: Readonly<Record<PatchType, NonNullable<RequestHeaders['contentType']>>> = {
-  strategic: 'application/strategic-merge-patch+json',
-  merge: 'application/merge-patch+json',
-  json: 'application/json-patch+json',
-  apply: 'application/apply-patch+yaml',
-};
 
 /** The API path of the object or of one of its subresources. */
 export function pathOfInfo(info: Pick<ResourceInfo, 'mapping' | 'namespace' | 'name'>, subresource?: string): string {
@@ -78,7 +69,7 @@ export function patchInfo(
   body: Json,
   options: { subresource?: string; query?: Record<string, string> } = {},
 ): Json {
-  const contentType = contentTypes[type];
+  const contentType = patchContentTypes[type];
   try {
     return normalizeObjectResponse(
       call.factory.request('PATCH', pathOfInfo(info, options.subresource), {

@@ -5,6 +5,16 @@ import { rule } from '../objects.ts';
 import { autoscaler, secret } from './extras.ts';
 import type { ChartSource } from './source.ts';
 
+const nodeExporter = {
+  name: 'node-exporter',
+  at: 'nodeExporter',
+  kind: 'DaemonSet',
+  image: 'quay.io/prometheus/node-exporter',
+  tag: 'v1.10.2',
+  port: 9100,
+  enabled: true,
+} as const;
+
 export const prometheus: ChartSource = {
   name: 'prometheus',
   description: 'Prometheus is a monitoring system and time series database.',
@@ -12,18 +22,7 @@ export const prometheus: ChartSource = {
   limit: formatLimitNotice('monitoring with Prometheus', 'The Pods run, but collect no metrics. Use "kubectl top".'),
   versions: ['28.13.0 v3.10.0', '27.47.0 v3.7.3', '25.30.2 v2.55.1', '25.8.0 v2.48.0'],
   rules: [rule([''], ['nodes', 'nodes/metrics', 'services', 'endpoints', 'pods'], ['get', 'list', 'watch'])],
-  parts: [
-    { name: 'server', image: 'quay.io/prometheus/prometheus', port: 9090, servicePort: 80 },
-    {
-      name: 'node-exporter',
-      at: 'nodeExporter',
-      kind: 'DaemonSet',
-      image: 'quay.io/prometheus/node-exporter',
-      tag: 'v1.10.2',
-      port: 9100,
-      enabled: true,
-    },
-  ],
+  parts: [{ name: 'server', image: 'quay.io/prometheus/prometheus', port: 9090, servicePort: 80 }, nodeExporter],
 };
 
 export const kubePrometheusStack: ChartSource = {
@@ -62,15 +61,7 @@ export const kubePrometheusStack: ChartSource = {
       env: { GF_SECURITY_ADMIN_PASSWORD: '{{ .Values.grafana.adminPassword | quote }}' },
       values: { adminPassword: 'prom-operator' },
     },
-    {
-      name: 'node-exporter',
-      at: 'nodeExporter',
-      kind: 'DaemonSet',
-      image: 'quay.io/prometheus/node-exporter',
-      tag: 'v1.10.2',
-      port: 9100,
-      enabled: true,
-    },
+    nodeExporter,
   ],
 };
 

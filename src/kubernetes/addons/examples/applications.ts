@@ -1,4 +1,5 @@
 // Documentation examples for the guestbook, MongoDB, MySQL and WordPress.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   claim,
@@ -7,7 +8,6 @@ import {
   container,
   deployment,
   envFromKey,
-  envValues,
   labeled,
   mounts,
   object,
@@ -60,7 +60,7 @@ export const applicationExamples: DocsExamples = {
   'application/guestbook/redis-follower-service': redisService('follower', { port: 6379 }),
   'application/guestbook/frontend-deployment': deployment('frontend', 3, frontend, [
     container('php-redis', `${samples}/gb-frontend:v5`, {
-      env: envValues({ GET_HOSTS_FROM: 'dns' }),
+      env: envVars({ GET_HOSTS_FROM: 'dns' }),
       ...smallRequests,
       ...withPorts(80),
     }),
@@ -94,7 +94,7 @@ export const applicationExamples: DocsExamples = {
       'mysql',
       undefined,
       { app: 'mysql' },
-      [mysql('9', envValues({ MYSQL_ROOT_PASSWORD: 'password' }))],
+      [mysql('9', envVars({ MYSQL_ROOT_PASSWORD: 'password' }))],
       singleInstance('mysql', 'mysql-pv-claim'),
     ),
   ],
@@ -109,7 +109,7 @@ export const applicationExamples: DocsExamples = {
       [
         mysql('8.0', [
           password('MYSQL_ROOT_PASSWORD'),
-          ...envValues({ MYSQL_DATABASE: 'wordpress', MYSQL_USER: 'wordpress' }),
+          ...envVars({ MYSQL_DATABASE: 'wordpress', MYSQL_USER: 'wordpress' }),
           password('MYSQL_PASSWORD'),
         ]),
       ],
@@ -126,9 +126,9 @@ export const applicationExamples: DocsExamples = {
       [
         container('wordpress', 'wordpress:6.2.1-apache', {
           env: [
-            ...envValues({ WORDPRESS_DB_HOST: 'wordpress-mysql' }),
+            ...envVars({ WORDPRESS_DB_HOST: 'wordpress-mysql' }),
             password('WORDPRESS_DB_PASSWORD'),
-            ...envValues({ WORDPRESS_DB_USER: 'wordpress' }),
+            ...envVars({ WORDPRESS_DB_USER: 'wordpress' }),
           ],
           ports: [{ containerPort: 80, name: 'wordpress' }],
           ...mounts(['wordpress-persistent-storage', '/var/www/html']),

@@ -61,8 +61,6 @@ export const envValueFrom = (name: string, valueFrom: Json): Json => ({ name, va
 export const envFromField = (name: string, fieldPath: string): Json => envValueFrom(name, { fieldRef: { fieldPath } });
 export const envFromKey = (name: string, source: 'configMap' | 'secret', objectName: string, key: string): Json =>
   envValueFrom(name, { [`${source}KeyRef`]: { name: objectName, key } });
-export const envValues = (values: Readonly<Record<string, string>>): Json[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value }));
 export const readOnlyMount = (name: string, mountPath: string): Json => ({ name, mountPath, readOnly: true });
 export const emptyDir = (name: string): Json => ({ name, emptyDir: {} });
 export const hostPath = (name: string, path: string): Json => ({ name, hostPath: { path } });

@@ -1,11 +1,11 @@
 // Documentation examples for environment variables and the downward API.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   container,
   emptyDir,
   envFromField,
   envValueFrom,
-  envValues,
   mounts,
   pod,
   withResources,
@@ -116,7 +116,7 @@ export const environmentExamples: DocsExamples = {
         `echo -en '\\n'; ${['UNCHANGED_REFERENCE', 'SERVICE_ADDRESS', 'ESCAPED_REFERENCE'].map((name) => `printf ${name}=$${name}'\\n';`).join(' ')}`,
         30,
       ),
-      env: envValues({
+      env: envVars({
         SERVICE_PORT: '80',
         SERVICE_IP: '172.17.0.1',
         UNCHANGED_REFERENCE: address,

@@ -1,9 +1,9 @@
 // Documentation examples for Jobs and CronJobs.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   container,
   emptyDir,
-  envValues,
   job,
   labeled,
   mounts,
@@ -183,13 +183,13 @@ export const jobExamples: DocsExamples = {
   'application/job/rabbitmq/job': queueJob(
     'job-wq-1',
     container('c', 'gcr.io/<project>/job-wq-1', {
-      env: envValues({ BROKER_URL: 'amqp://guest:guest@rabbitmq-service:5672', QUEUE: 'job1' }),
+      env: envVars({ BROKER_URL: 'amqp://guest:guest@rabbitmq-service:5672', QUEUE: 'job1' }),
     }),
     { completions: 8 },
   ),
   'application/job/redis/redis-pod': pod(
     'redis-master',
-    [container('master', 'redis', { env: envValues({ MASTER: 'true' }), ...withPorts(6379) })],
+    [container('master', 'redis', { env: envVars({ MASTER: 'true' }), ...withPorts(6379) })],
     labeled({ app: 'redis' }),
   ),
   'application/job/redis/redis-service': service('redis', { app: 'redis' }, [{ port: 6379, targetPort: 6379 }]),

@@ -1,11 +1,11 @@
 // Documentation examples for logging, sidecar containers and node agents.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   config,
   container,
   deployment,
   emptyDir,
-  envValues,
   hostPath,
   job,
   labeled,
@@ -105,7 +105,7 @@ export const loggingExamples: DocsExamples = {
   'admin/logging/two-files-counter-pod-agent-sidecar': twoFiles(
     [
       container('count-agent', 'registry.k8s.io/fluentd-gcp:1.30', {
-        env: envValues({ FLUENTD_ARGS: '-c /etc/fluentd-config/fluentd.conf' }),
+        env: envVars({ FLUENTD_ARGS: '-c /etc/fluentd-config/fluentd.conf' }),
         ...mounts(['varlog', '/var/log'], ['config-volume', '/etc/fluentd-config']),
       }),
     ],

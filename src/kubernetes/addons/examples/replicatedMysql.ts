@@ -1,11 +1,11 @@
 // Documentation examples for a replicated MySQL StatefulSet. Its replicas start empty and replicate everything from the
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   claimSpec,
   config,
   container,
   emptyDir,
-  envValues,
   labeled,
   mounts,
   service,
@@ -45,7 +45,7 @@ const initContainers = [
 
 const containers = [
   container('mysql', 'mysql:5.7', {
-    env: envValues({ MYSQL_ALLOW_EMPTY_PASSWORD: '1' }),
+    env: envVars({ MYSQL_ALLOW_EMPTY_PASSWORD: '1' }),
     ports: [{ name: 'mysql', containerPort: 3306 }],
     ...dataMounts,
     ...withResources({ cpu: '500m', memory: '1Gi' }),

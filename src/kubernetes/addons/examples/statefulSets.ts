@@ -1,10 +1,10 @@
 // Documentation examples for StatefulSets and disruption budgets.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   claimSpec,
   container,
   envFromField,
-  envValues,
   labeled,
   mounts,
   object,
@@ -78,7 +78,7 @@ const cassandra = container('cassandra', 'gcr.io/google-samples/cassandra:v13', 
   securityContext: { capabilities: { add: ['IPC_LOCK'] } },
   lifecycle: { preStop: { exec: withShellCommand('nodetool drain') } },
   env: [
-    ...envValues({
+    ...envVars({
       MAX_HEAP_SIZE: '512M',
       HEAP_NEWSIZE: '100M',
       CASSANDRA_SEEDS: 'cassandra-0.cassandra.default.svc.cluster.local',

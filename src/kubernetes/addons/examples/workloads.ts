@@ -1,9 +1,9 @@
 // Documentation examples for Deployments, ReplicaSets and their autoscalers.
+import { envVars } from '../objects.ts';
 import {
   type DocsExamples,
   container,
   deployment,
-  envValues,
   labeled,
   object,
   pod,
@@ -31,7 +31,7 @@ const canaryTrack = (track: string, replicas: number, version: number) =>
     [
       container('canary-demo', `gcr.io/google-samples/hello-app:${version}.0`, {
         ...withPorts(8080),
-        env: envValues({ VERSION: `v${version}` }),
+        env: envVars({ VERSION: `v${version}` }),
       }),
     ],
     labeled({ ...canaryApp, track }),

@@ -73,7 +73,7 @@ export function requireRollingUpdate(object: Json): void {
 }
 
 /** Returns the ControllerRevision patch that matches the workload's current template. */
-const dataOf = (object: KubeObject): Json => ({
+export const dataOf = (object: KubeObject): Json => ({
   spec: { template: { ...deepCopy(object.spec.template), $patch: 'replace' } },
 });
 

@@ -12,9 +12,8 @@ import {
 } from '../../apimachinery/fieldErrors.ts';
 import { isValidLabelValue } from '../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
-import { validateDns1123Subdomain, validateWithNameRule } from '../support/checks.ts';
+import { validateDns1123Subdomain, validateQualifiedName, validateWithNameRule } from '../support/checks.ts';
 import { validateEach } from '../validation/each.ts';
-import { validateLabelKey } from '../validation/labels.ts';
 
 const maxCounts = { selectors: 32, config: 32 };
 const maxLengths = { expression: 10 * 1024, parameters: 10 * 1024, driver: 63 };
@@ -87,7 +86,7 @@ export const validateTaintEffect = (at: FieldPath, effect: string): FieldError[]
   effects.includes(effect) ? [] : [notSupported(at, effect, effects)];
 
 export function validateDeviceToleration(at: FieldPath, { key, operator, value, effect }: Json): FieldError[] {
-  const errors = key ? validateLabelKey(at.child('key'), key) : [];
+  const errors = key ? validateQualifiedName(at.child('key'), key) : [];
   if (!operator) errors.push(required(at.child('operator')));
   else if (!operators.includes(operator)) errors.push(notSupported(at.child('operator'), operator, operators));
   else if (operator === 'Exists' && value)

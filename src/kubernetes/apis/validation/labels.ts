@@ -3,7 +3,7 @@ import type { FieldError } from '../../apimachinery/fieldErrors.ts';
 import { type FieldPath, forbiddenField, invalidValue, required, tooLong } from '../../apimachinery/fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from '../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
-import { validateImmutableField, validateWithNameRule } from '../support/checks.ts';
+import { validateImmutableField, validateQualifiedName, validateWithNameRule } from '../support/checks.ts';
 
 const annotationsLimit = 256 * 1024;
 
@@ -12,14 +12,12 @@ export function sortedEntries<T>(map: Record<string, T> | undefined | null): [st
   return Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
-export const validateLabelKey = (at: FieldPath, value: string): FieldError[] =>
-  validateWithNameRule(isQualifiedName, at, value);
 export const validateLabelValue = (at: FieldPath, value: string): FieldError[] =>
   validateWithNameRule(isValidLabelValue, at, value);
 
 export function validateLabels(at: FieldPath, labels: Record<string, string> | undefined): FieldError[] {
   return sortedEntries(labels).flatMap(([key, value]) => [
-    ...validateLabelKey(at, key),
+    ...validateQualifiedName(at, key),
     ...validateLabelValue(at, value),
   ]);
 }
@@ -46,7 +44,7 @@ function validateRequirement(at: FieldPath, requirement: Json): FieldError[] {
         forbiddenField(at.child('values'), "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"),
       );
   } else errors.push(invalidValue(at.child('operator'), requirement.operator ?? '', 'not a valid selector operator'));
-  errors.push(...validateLabelKey(at.child('key'), requirement.key ?? ''));
+  errors.push(...validateQualifiedName(at.child('key'), requirement.key ?? ''));
   values.forEach((value, i) => errors.push(...validateLabelValue(at.child('values').index(i), value)));
   return errors;
 }

@@ -69,33 +69,17 @@ const quantity = (amounts: Amounts | undefined, name: string): Quantity | undefi
 /** Returns the messages for all violations of one limit, in upstream's order: minimum, maximum, ratio. */
 function violations(limit: LimitRangeItem, typedResources: TypedResources): string[] {
   const out: string[] = [];
-  const addViolation = (bound: 'minimum' | 'maximum', name: string, text: string): number =>
-    out.push(`${bound} ${name} usage per ${limit.type} is ${text}`);
   for (const name of Object.keys(limit.min ?? {}).sort()) out.push(...belowMinimum(limit, typedResources, name));
   for (const name of Object.keys(limit.max ?? {}).sort()) {
     const bound = parseQuantity(limit.max![name]!);
     const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
-    if (limit.type === 'PersistentVolumeClaim') {
-      if (requested && requested.compare(bound) > 0)
-        addViolation(
-          'maximum',
-          name,
-          `${canonicalizeQuantity(limit.max![name]!)}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`,
-        );
-    } else if (!limitValue)
-      addViolation('maximum', name, `${canonicalizeQuantity(limit.max![name]!)}. No limit is specified`);
-    else if (limitValue.compare(bound) > 0)
-      addViolation(
-        'maximum',
-        name,
-        `${canonicalizeQuantity(limit.max![name]!)}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`,
-      );
+    const head = `maximum ${name} usage per ${limit.type} is ${canonicalizeQuantity(limit.max![name]!)}`;
+    const hasLimits = limit.type !== 'PersistentVolumeClaim';
+    if (hasLimits && !limitValue) out.push(`${head}. No limit is specified`);
+    else if (hasLimits && limitValue && limitValue.compare(bound) > 0)
+      out.push(`${head}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`);
     else if (requested && requested.compare(bound) > 0)
-      addViolation(
-        'maximum',
-        name,
-        `${canonicalizeQuantity(limit.max![name]!)}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`,
-      );
+      out.push(`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`);
   }
   for (const name of Object.keys(limit.maxLimitRequestRatio ?? {}).sort())
     out.push(...aboveRatio(limit, typedResources, name));

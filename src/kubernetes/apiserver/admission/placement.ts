@@ -1,7 +1,7 @@
 // Admission plugins that affect Pod placement based on namespace annotations, extended resource requests or
 // anti-affinity. All are disabled by default.
 import { deepEqual } from '#lib/json.ts';
-import { ApiError, forbidden } from '../../apimachinery/status.ts';
+import { forbidden, genericServerError } from '../../apimachinery/status.ts';
 import type { Container, Pod, Toleration } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor, isWrite } from './types.ts';
 
@@ -71,7 +71,7 @@ function readNamespaceTolerations(request: AdmissionRequest, name: string): Tole
 function throwTolerationConflict(): never {
   const message =
     'pod tolerations (possibly merged with namespace default tolerations) conflict with its namespace whitelist';
-  throw new ApiError({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 });
+  throw genericServerError(message);
 }
 
 export const podTolerationRestriction: AdmissionPlugin = {

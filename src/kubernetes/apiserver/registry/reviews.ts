@@ -4,7 +4,7 @@ import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { badRequest, invalid } from '../../apimachinery/status.ts';
-import type { AuthenticatedUser } from '../users.ts';
+import { type AuthenticatedUser, toUserInfo } from '../users.ts';
 import type { AuthorizationAttributes } from '../authorization/types.ts';
 import { iterateRbacGrants } from '../authorization/rbac.ts';
 import type { ResourceContext } from '../context.ts';
@@ -104,15 +104,8 @@ export const accessReview: RegistryHooks = {
     evaluateAccessReview(context, review, { name: review.spec.user ?? '', groups: review.spec.groups ?? [] }),
 };
 
-const userStatus = ({ name, uid, groups, extra }: AuthenticatedUser): Json => ({
-  username: name,
-  ...(uid ? { uid } : {}),
-  groups,
-  ...(extra ? { extra } : {}),
-});
-
 export const selfReview: RegistryHooks = {
-  toResponse: (context, review) => ({ ...review, status: { userInfo: userStatus(context.user) } }),
+  toResponse: (context, review) => ({ ...review, status: { userInfo: toUserInfo(context.user) } }),
 };
 
 export const tokenReview: RegistryHooks = {
@@ -126,7 +119,7 @@ export const tokenReview: RegistryHooks = {
         context.now,
         audiences?.length ? audiences : undefined,
       );
-      return { ...review, status: { authenticated: true, user: userStatus(user), audiences: validAudiences } };
+      return { ...review, status: { authenticated: true, user: toUserInfo(user), audiences: validAudiences } };
     } catch (error) {
       return { ...review, status: { user: {}, error: errorMessage(error) } };
     }

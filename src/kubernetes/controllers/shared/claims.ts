@@ -1,14 +1,10 @@
 // Shared helpers for PVCs, PersistentVolumes and StorageClasses.
 import { parseTime } from '#lib/json.ts';
+import { defaultClassAnnotations } from '../../apis/core/persistentvolumeclaim/binding.ts';
 import type { StorageClass } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 
 export * from '../../apis/core/persistentvolumeclaim/binding.ts';
-
-const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 
 /** Returns the default StorageClass, or the newest if several are marked as default. */
 export function findDefaultStorageClass(client: Client): StorageClass | undefined {

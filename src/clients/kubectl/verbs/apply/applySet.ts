@@ -1,12 +1,12 @@
 // --applyset (alpha, enabled by KUBECTL_APPLYSET): a parent object tracks which objects were applied together, so that
 // those removed from the files can be pruned.
 import { createHash } from 'node:crypto';
+import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
 import { type KubectlCall, CommandError } from '../../call.ts';
-import { groupVersionOf } from '../../discovery/mapping.ts';
 import { aggregateErrors } from '../../errors.ts';
 import { type RestMapping, buildResourcePath } from '../../factory.ts';
 import { clientVersionOf } from '../../environment.ts';
@@ -230,7 +230,7 @@ export class ApplySet {
     };
     const { mapping, name, namespace } = this;
     const metadata = { name, ...(namespace ? { namespace } : {}), labels: { [idLabel]: this.id }, annotations };
-    const body = { kind: mapping.kind, apiVersion: groupVersionOf(mapping), metadata };
+    const body = { kind: mapping.kind, apiVersion: formatGroupVersion(mapping), metadata };
     const send = (force: boolean): Json =>
       patchInfo(this.call, { mapping, name, namespace } as ResourceInfo, 'apply', body, {
         query: { ...writeQuery(this.call), fieldManager: manager, force: String(force) },

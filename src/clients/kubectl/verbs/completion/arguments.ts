@@ -1,8 +1,9 @@
 // Shell completion for command arguments and flag values: resource types, names, containers and contexts.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall } from '../../call.ts';
-import { type RestMapping, buildResourcePath, formatGroupResource } from '../../discovery/mapping.ts';
+import { type RestMapping, buildResourcePath } from '../../discovery/mapping.ts';
 import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
 import { type CompletionCandidates, completionDirectives, toCandidates } from './result.ts';
 import { hasLength } from '#lib/tuples.ts';

@@ -1,4 +1,5 @@
 // kubectl debug: runs a debugging container in a Pod, in a copy of a Pod, or on a node.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -6,7 +7,6 @@ import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../../resources/index.ts';
 import { waitAndAttach } from './attach.ts';
 import { buildDebugPodCopy, type GeneratedDebugPod, buildNodeDebugPod, withEphemeralContainer } from './generate.ts';

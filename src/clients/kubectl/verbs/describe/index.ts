@@ -1,4 +1,5 @@
 // kubectl describe: prints human-readable details of resources.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import type { DescribeContext, Describer } from '#kubernetes/apis/describe/contract.ts';
 import { describeObject } from '#kubernetes/apis/describe/object.ts';
@@ -6,7 +7,7 @@ import { describerFor } from '#kubernetes/apis/describers.ts';
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
-import { type RestMapping, buildResourcePath, formatGroupResource } from '../../discovery/mapping.ts';
+import { type RestMapping, buildResourcePath } from '../../discovery/mapping.ts';
 import {
   buildResources,
   fileOptionsOf,

@@ -1,5 +1,6 @@
 // kubectl diff: shows the changes that apply would make as a unified diff. Exits with 1 if there are differences.
 import { createTwoFilesPatch } from 'diff';
+import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
@@ -7,7 +8,6 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import { wallTime } from '#lib/go/timeZone.ts';
 import type { SubprocessResult } from '#lib/sim/index.ts';
 import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
-import { groupVersionOf } from '../../discovery/mapping.ts';
 import type { RestMapping } from '../../factory.ts';
 import { logLine } from '../../log.ts';
 import { sortedKeys } from '../../printers/index.ts';
@@ -126,7 +126,7 @@ function warnOfChanges({ environment }: KubectlCall, { mapping, name }: Resource
       'W',
       environment.now(),
       'diff.go:723',
-      `Object (${groupVersionOf(mapping)}, Kind=${mapping.kind}: ${name}) keeps changing, diffing without lock`,
+      `Object (${formatGroupVersion(mapping)}, Kind=${mapping.kind}: ${name}) keeps changing, diffing without lock`,
     ),
   );
 }

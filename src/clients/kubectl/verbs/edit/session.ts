@@ -1,12 +1,12 @@
 // The edit loop: opens the editor, tries to save the result, and reopens invalid input until it succeeds or the user
 // gives up.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { EditorResult } from '#lib/sim/index.ts';
 import { type KubectlCall, CommandError, exitError, type Program } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { fieldValidation } from '../write.ts';
 import {

@@ -1,5 +1,5 @@
 // kubectl events: lists Events, oldest first.
-import { humanDuration } from '#lib/go/duration.ts';
+import { formatTimeSince } from '#kubernetes/apis/support/columns.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
@@ -55,15 +55,13 @@ const lastSeen = (event: Json): number => {
   return time ? parseTime(time) : Number.NEGATIVE_INFINITY;
 };
 
-function since(time: string | null | undefined, now: number): string {
-  const at = parseTime(time);
-  return Number.isNaN(at) ? '<unknown>' : humanDuration(now - at);
-}
-
 function interval(event: Json, now: number): string {
-  const first = since(event.eventTime || event.firstTimestamp, now);
-  if (event.series) return `${since(event.series.lastObservedTime, now)} (x${event.series.count} over ${first})`;
-  return (event.count ?? 0) > 1 ? `${since(event.lastTimestamp, now)} (x${event.count} over ${first})` : first;
+  const first = formatTimeSince(event.eventTime || event.firstTimestamp, now);
+  if (event.series)
+    return `${formatTimeSince(event.series.lastObservedTime, now)} (x${event.series.count} over ${first})`;
+  return (event.count ?? 0) > 1
+    ? `${formatTimeSince(event.lastTimestamp, now)} (x${event.count} over ${first})`
+    : first;
 }
 
 /** The human-readable Event table. Headers are printed once. */

@@ -1,8 +1,9 @@
 // Parses the argument of kubectl explain, a resource and a field path, as a JSONPath. Mirrors
 // explain.SplitAndParseResourceRequest.
 import { parseJsonPathNodes } from '#kubernetes/apimachinery/jsonpathParser.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import type { KubectlCall } from '../../call.ts';
-import { type RestMapping, formatGroupResource } from '../../discovery/mapping.ts';
+import type { RestMapping } from '../../discovery/mapping.ts';
 import { CommandError, NoResourceMatch } from '../../errors.ts';
 
 export interface ExplainTarget {

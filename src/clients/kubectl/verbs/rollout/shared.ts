@@ -1,5 +1,7 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import type { PatchType } from '#kubernetes/client/patchTypes.ts';
 import { toError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -8,7 +10,6 @@ import { podSpecPath } from '#kubernetes/apis/podSpecs.ts';
 import { type RolloutHandler, rolloutOf } from '#kubernetes/apis/rollouts.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
 import { type RestMapping, buildResourcePath } from '../../factory.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import {
   buildResources,
   fileOptionsOf,
@@ -16,7 +17,7 @@ import {
   type ResourceInfo,
   type ResourceResult,
 } from '../../resources/index.ts';
-import { type PatchType, patchInfo, pathOfInfo } from '../write.ts';
+import { patchInfo, pathOfInfo } from '../write.ts';
 
 export function requireResource(call: KubectlCall): void {
   if (call.args.length === 0 && !hasFiles(fileOptionsOf(call)))

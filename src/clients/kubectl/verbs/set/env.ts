@@ -1,10 +1,10 @@
 // kubectl set env: updates the environment variables of containers, or prints them with --list.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
 import { variableSources } from '#kubernetes/apis/settable.ts';
 import { type KubectlCall, CommandError, type Program, readInput, type KubectlVerb } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { listVariables } from './envList.ts';

@@ -1,4 +1,5 @@
 // kubectl set selector: sets the Pod selector of a Service.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { toError, withErrorPrefix } from '#lib/errors.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { goValue } from '#lib/go/goFormat.ts';
@@ -6,7 +7,6 @@ import type { Json } from '#lib/json.ts';
 import { selectorPaths } from '#kubernetes/apis/settable.ts';
 import { ensurePodSpec } from '#kubernetes/apis/podSpecs.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { patchInfo } from '../write.ts';

@@ -1,12 +1,12 @@
 // Helpers shared by the `kubectl set` subcommands: find the objects, modify a copy of each, then send the patch or
 // print the copy.
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { ensurePodSpec, podSpecPath } from '#kubernetes/apis/podSpecs.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import { getDryRunStrategy, type ResourcePrinter } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, localResourceErrorMessage } from '../../resources/index.ts';
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';

@@ -10,7 +10,7 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
 
 /** The position of a schema, which determines its required fields. */
 type SchemaLevel = 'root' | 'items' | 'properties';
@@ -22,14 +22,12 @@ const levelText: Readonly<Record<SchemaLevel, string>> = {
 };
 const intOrString = [{ type: 'integer' }, { type: 'string' }];
 
-const isSchema = (value: Json): value is Record<string, Json> =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
 const propertiesOf = (schema: Json): [string, Json][] => Object.entries(schema?.properties ?? {});
 
 /** The fields forbidden inside allOf, anyOf, oneOf and not. */
 const nestedRules: readonly (readonly [field: string, isSet: (value: Json) => boolean, detail: string])[] = [
   ['type', Boolean, 'must be empty to be structural'],
-  ['additionalProperties', isSchema, 'must be undefined to be structural'],
+  ['additionalProperties', isObject, 'must be undefined to be structural'],
   ['default', (value) => value !== undefined && value !== null, 'must be undefined to be structural'],
   ['title', Boolean, 'must be empty to be structural'],
   ['description', Boolean, 'must be empty to be structural'],
@@ -44,7 +42,7 @@ const nestedRules: readonly (readonly [field: string, isSet: (value: Json) => bo
 ];
 
 function nested(at: FieldPath, schema: Json, skipsAnyOf = false): FieldError[] {
-  if (!isSchema(schema)) return [];
+  if (!isObject(schema)) return [];
   const inner = propertiesOf(schema).flatMap(([name, value]) => nested(at.child('properties').key(name), value));
   const own = nestedRules
     .filter(([field, isSet]) => isSet(schema[field]))
@@ -142,7 +140,7 @@ function identityErrors(at: FieldPath, schema: Json, level: SchemaLevel): FieldE
 }
 
 function invariants(at: FieldPath, schema: Json, level: SchemaLevel): FieldError[] {
-  if (!isSchema(schema)) return [];
+  if (!isObject(schema)) return [];
   const { additionalProperties } = schema;
   const errors = schema.type === 'array' && !schema.items ? [required(at.child('items'), 'must be specified')] : [];
   errors.push(...invariants(at.child('items'), schema.items, 'items'));
@@ -174,8 +172,8 @@ function invariants(at: FieldPath, schema: Json, level: SchemaLevel): FieldError
 
 /** Every field constrained inside a junctor must also be declared outside it. */
 function completeness(at: FieldPath, schema: Json, conditionAt: FieldPath, condition: Json): FieldError[] {
-  if (!isSchema(condition)) return [];
-  if (!isSchema(schema)) return [required(at, `because it is defined in ${conditionAt}`)];
+  if (!isObject(condition)) return [];
+  if (!isObject(schema)) return [required(at, `because it is defined in ${conditionAt}`)];
   const fields = condition === schema ? [] : propertiesOf(condition);
   const inner = fields.flatMap(([name, value]) =>
     completeness(

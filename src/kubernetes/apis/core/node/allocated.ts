@@ -4,11 +4,11 @@ import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import { podResources } from '../../quota.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { NodeStatus, Pod } from '../../types.ts';
+import { isHugePages } from '../pod/resources.ts';
 
 type Amounts = ReadonlyMap<string, Quantity>;
 
 const zero = Quantity.of(0);
-const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const standardResources = ['cpu', 'memory', 'ephemeral-storage'];
 /** CPU is compared in millicores, all other resources in whole units. */
 const sizeOf = (name: string, amount: Quantity): number => (name === 'cpu' ? amount.milliValue() : amount.value());

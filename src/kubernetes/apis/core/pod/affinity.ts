@@ -8,9 +8,9 @@ import {
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
-import { validateWithNameRule } from '../../support/checks.ts';
+import { validateQualifiedName, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
-import { validateLabelKey, validateLabelValue, validateLabelSelector } from '../../validation/labels.ts';
+import { validateLabelValue, validateLabelSelector } from '../../validation/labels.ts';
 
 const requiredField = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferredField = 'preferredDuringSchedulingIgnoredDuringExecution';
@@ -39,7 +39,11 @@ function validateValueCount(at: FieldPath, { operator, values = [] }: Json): Fie
 
 function validateExpression(at: FieldPath, expression: Json, anyValues: boolean): FieldError[] {
   const values = anyValues ? [] : validateEach(at.child('values'), expression.values, validateLabelValue);
-  return [...validateValueCount(at, expression), ...validateLabelKey(at.child('key'), expression.key ?? ''), ...values];
+  return [
+    ...validateValueCount(at, expression),
+    ...validateQualifiedName(at.child('key'), expression.key ?? ''),
+    ...values,
+  ];
 }
 
 function validateField(at: FieldPath, { key, operator, values = [] }: Json): FieldError[] {
@@ -71,7 +75,7 @@ function validateTerm(at: FieldPath, term: Json, anyValues: boolean): FieldError
 }
 
 /** Validates a core.NodeSelector, a type that PersistentVolumes also use. */
-function validateNodeSelector(at: FieldPath, selector: Json): FieldError[] {
+export function validateNodeSelector(at: FieldPath, selector: Json): FieldError[] {
   const terms = at.child('nodeSelectorTerms');
   if (!selector.nodeSelectorTerms?.length) return [required(terms, 'must have at least one node selector term')];
   return validateEach(terms, selector.nodeSelectorTerms, (item, term) => validateTerm(item, term, false));
@@ -93,7 +97,7 @@ function validateNodeAffinity(at: FieldPath, affinity: Json): FieldError[] {
 const keyList = (at: FieldPath, keys: readonly string[] | undefined, selector: Json): FieldError[] => {
   if (!keys?.length) return [];
   return selector
-    ? validateEach(at, keys, validateLabelKey)
+    ? validateEach(at, keys, validateQualifiedName)
     : [forbiddenField(at, 'must not be specified when labelSelector is not set')];
 };
 
@@ -130,7 +134,7 @@ function validatePodTerm(at: FieldPath, term: Json): FieldError[] {
     ),
     ...validateMatchLabelKeys(at, term ?? {}),
     ...(topologyKey ? [] : [required(at.child('topologyKey'), 'can not be empty')]),
-    ...validateLabelKey(at.child('topologyKey'), topologyKey),
+    ...validateQualifiedName(at.child('topologyKey'), topologyKey),
   ];
 }
 

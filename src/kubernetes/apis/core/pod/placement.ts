@@ -9,9 +9,9 @@ import {
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
-import { validateWithNameRule } from '../../support/checks.ts';
+import { validateQualifiedName, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
-import { validateLabelKey, validateLabelSelector } from '../../validation/labels.ts';
+import { validateLabelSelector } from '../../validation/labels.ts';
 import { validateMatchLabelKeys } from './affinity.ts';
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
@@ -30,7 +30,7 @@ function validateOperator(at: FieldPath, toleration: Json): FieldError[] {
 
 function validateToleration(at: FieldPath, toleration: Json): FieldError[] {
   const { key = '', operator = '', effect = '', tolerationSeconds } = toleration;
-  const errors = key ? validateLabelKey(at.child('key'), key) : [];
+  const errors = key ? validateQualifiedName(at.child('key'), key) : [];
   if (!key && operator !== 'Exists')
     errors.push(
       invalidValue(

@@ -1,9 +1,14 @@
 // Validates a DeviceTaintRule. Mirrors pkg/apis/resource/validation.
 import type { Json } from '#lib/json.ts';
 import { type FieldError, FieldPath } from '../../../apimachinery/fieldErrors.ts';
-import { validateDns1123Label, validateDns1123Subdomain, validateRequiredString } from '../../support/checks.ts';
+import {
+  validateDns1123Label,
+  validateDns1123Subdomain,
+  validateQualifiedName,
+  validateRequiredString,
+} from '../../support/checks.ts';
 import { validateIfSet } from '../../validation/each.ts';
-import { validateLabelKey, validateLabelValue } from '../../validation/labels.ts';
+import { validateLabelValue } from '../../validation/labels.ts';
 import { validateTaintEffect, validateDeviceDriverName } from '../selectors.ts';
 
 const selectorPath = FieldPath.root('spec').child('deviceSelector');
@@ -20,7 +25,7 @@ export function validateDeviceTaintRule({ spec: { deviceSelector = {}, taint } }
     ...validateIfSet(selectorPath.child('driver'), deviceSelector.driver, validateDeviceDriverName),
     ...validateIfSet(selectorPath.child('pool'), deviceSelector.pool, validatePoolName),
     ...validateIfSet(selectorPath.child('device'), deviceSelector.device, validateDns1123Label),
-    ...validateLabelKey(taintPath.child('key'), taint.key),
+    ...validateQualifiedName(taintPath.child('key'), taint.key),
     ...validateLabelValue(taintPath.child('value'), taint.value ?? ''),
     ...(taint.effect ? validateTaintEffect(effectPath, taint.effect) : validateRequiredString(effectPath, '')),
   ];

@@ -3,10 +3,9 @@ import { duplicate, type FieldError, FieldPath, invalidValue, required } from '.
 import { deepEqual, type Json } from '#lib/json.ts';
 import { validateCsiDriverName } from '../../validation/volumeSources.ts';
 import type { Kind } from '../../kind.ts';
-import { validateNonNegative } from '../../support/checks.ts';
+import { validateNonNegative, validateQualifiedName } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
-import { validateLabelKey } from '../../validation/labels.ts';
 import type { CSINode } from '../../types.ts';
 
 const maxNodeIdLength = 256;
@@ -22,7 +21,7 @@ function topologyKeys(at: FieldPath, keys: readonly string[]): FieldError[] {
   return keys.flatMap((key, i) => [
     ...(key ? [] : [required(at)]),
     ...(keys.indexOf(key) < i ? [duplicate(at, key)] : []),
-    ...validateLabelKey(at, key),
+    ...validateQualifiedName(at, key),
   ]);
 }
 

@@ -1,15 +1,11 @@
 // StorageClass: defines how volumes are provisioned for PersistentVolumeClaims.
 import type { Json } from '#lib/json.ts';
+import { defaultClassAnnotations } from '../../core/persistentvolumeclaim/binding.ts';
 import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf, formatNameWithDefault } from '../../support/columns.ts';
 import type { StorageClass } from '../../types.ts';
 import { topologyWarnings, validateStorageClass, validateStorageClassUpdate } from './validation.ts';
 import { findNewest } from '../../../apimachinery/object.ts';
-
-const defaultAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 
 const settingCells = (object: StorageClass, now: number): TableRowCell[] => [
   object.provisioner ?? '',
@@ -22,7 +18,7 @@ const settingCells = (object: StorageClass, now: number): TableRowCell[] => [
 /** Like upstream, it marks no default outside a list, so `get storageclass NAME` never shows `(default)`. */
 function effectiveDefaultRow(object: StorageClass, { now, list = [] }: TableContext): TableRowCell[] {
   const defaults = list.filter(({ metadata }) =>
-    defaultAnnotations.some((key) => metadata.annotations?.[key] === 'true'),
+    defaultClassAnnotations.some((key) => metadata.annotations?.[key] === 'true'),
   );
   const { name } = object.metadata;
   return [findNewest(defaults)?.metadata.name === name ? `${name} (default)` : name, ...settingCells(object, now)];
@@ -39,5 +35,5 @@ export const storageClass: Kind<StorageClass> = {
   validateUpdate: validateStorageClassUpdate,
   validateUpdateOnly: true,
   warnings: topologyWarnings,
-  row: (object, { now }) => [formatNameWithDefault(object, ...defaultAnnotations), ...settingCells(object, now)],
+  row: (object, { now }) => [formatNameWithDefault(object, ...defaultClassAnnotations), ...settingCells(object, now)],
 };

@@ -9,9 +9,8 @@ import {
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName } from '../../../apimachinery/names.ts';
 import { deepEqual, getOwn, type Json } from '#lib/json.ts';
-import { validateImmutableField } from '../../support/checks.ts';
+import { validateImmutableField, validateQualifiedName } from '../../support/checks.ts';
 import { betaNodeLabels } from '../../support/nodeLabels.ts';
-import { validateLabelKey } from '../../validation/labels.ts';
 
 const maxSizes = { parameters: 512, bytes: 256 * 1024 };
 
@@ -55,7 +54,7 @@ function topologyTerm(at: FieldPath, term: Json): FieldError[] {
     values.forEach((value, j) => {
       if (values.indexOf(value) < j) errors.push(duplicate(where.child('values').index(j), value));
     });
-    errors.push(...validateLabelKey(where.child('key'), e.key ?? ''));
+    errors.push(...validateQualifiedName(where.child('key'), e.key ?? ''));
     if (seen.has(e.key)) errors.push(duplicate(where.child('key'), e.key));
     seen.add(e.key);
     return errors;
