@@ -2,6 +2,7 @@
 // registries.
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { nodeCredential } from './components.ts';
 import type { ClusterState } from './state.ts';
@@ -15,7 +16,6 @@ import {
 import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { type ImageRegistryLookup, createContainerRuntime } from '#node/runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 export interface HostRuntimeDeps {
   server: ApiServer;

@@ -3,12 +3,12 @@ import { klogTime } from '#lib/go/klog.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { detachedSignature } from '#lib/pki/x509.ts';
+import { textAfterLast, textBefore } from '#lib/strings.ts';
 import { createProfilePki } from './profiles/index.ts';
 import { profiles } from './profiles/names.ts';
 import { type CertificateReplacer, createCertificateReplacer } from './certificates.ts';
 import type { ClusterState } from './state.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { textBefore, textAfterLast } from '#lib/formats/cut.ts';
 
 const hour = 3_600_000;
 /** Timestamps within this window around the build time belong to the cluster and are shifted. */

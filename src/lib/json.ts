@@ -76,3 +76,11 @@ export function withoutNulls<Value extends Json>(value: Value): Value {
     Object.entries(value).flatMap(([name, field]) => (field === null ? [] : [[name, withoutNulls(field)]])),
   ) as Value;
 }
+
+/** Serializes to single-line JSON with sorted keys, as Go does for maps. */
+export const toSortedJson = (value: unknown): string =>
+  JSON.stringify(value, (_, inner) =>
+    inner && typeof inner === 'object' && !Array.isArray(inner)
+      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : inner,
+  );

@@ -2,9 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import type { Credential } from '#kubernetes/client/index.ts';
-
-const derToPem = (der: Buffer): string =>
-  `-----BEGIN CERTIFICATE-----\n${(der.toString('base64').match(/.{1,64}/g) ?? []).join('\n')}\n-----END CERTIFICATE-----\n`;
+import { pem } from '#lib/pki/der.ts';
 
 /** Client certificates by socket, cached because every request on a connection needs one. */
 const certificates = new WeakMap<object, string | undefined>();
@@ -12,7 +10,7 @@ const certificates = new WeakMap<object, string | undefined>();
 function certificateOf(socket: TLSSocket): string | undefined {
   if (!certificates.has(socket)) {
     const { raw } = socket.getPeerCertificate();
-    certificates.set(socket, raw ? derToPem(raw) : undefined);
+    certificates.set(socket, raw ? pem('CERTIFICATE', raw) : undefined);
   }
   return certificates.get(socket);
 }

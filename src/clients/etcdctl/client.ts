@@ -2,14 +2,8 @@
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import {
-  type CommandCall,
-  FileError,
-  type ConnectResult,
-  readLine,
-  type ShellProgram,
-  networkEnvironmentOf,
-} from '#linux/shell/index.ts';
+import { dialErrorMessages } from '#lib/wire/index.ts';
+import { type CommandCall, FileError, readLine, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
 import { type CobraContext, CobraError } from '../cobra/index.ts';
@@ -127,12 +121,6 @@ function parseEndpoint(endpoint: string): {
 type SendRpc = (path: string, request: object) => { reply: EtcdReply<object> } | { dialError: string };
 type DialResult = { send: SendRpc } | { dialError: string; after?: number };
 
-const failures: Readonly<Record<Exclude<ConnectResult['outcome'], 'open'>, string>> = {
-  refused: 'connect: connection refused',
-  timeout: 'i/o timeout',
-  unreachable: 'connect: no route to host',
-};
-
 /** Verifies the server's certificate and returns the TLS handshake error, if any. */
 function tlsHandshakeError(
   { context: { call } }: EtcdctlClient,
@@ -157,7 +145,9 @@ function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult
     return { dialError: `transport: Error while dialing: dial tcp: lookup ${host}: no such host` };
   const reached = network.connect(call, { host, address, port });
   if (reached.outcome !== 'open')
-    return { dialError: `transport: Error while dialing: dial tcp ${address}:${port}: ${failures[reached.outcome]}` };
+    return {
+      dialError: `transport: Error while dialing: dial tcp ${address}:${port}: ${dialErrorMessages[reached.outcome]}`,
+    };
   const secrets =
     scheme === 'https'
       ? (client.secrets ?? { certificate: undefined, authorities: '', isUnverified: false })

@@ -1,6 +1,6 @@
 // Formats etcdctl's usage text.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignTabbedText } from '#lib/go/tabwriter.ts';
 import {
   subcommandsOf,
   type CommandFact,
@@ -50,7 +50,10 @@ export const createUsageFormatter =
       `OPTIONS:\n${own.map(flagLine).join('')}`,
       global.length > 0 && `GLOBAL OPTIONS:\n${global.map(flagLine).join('')}`,
     ];
-    const writer = new TabWriter({ minwidth: 0, tabwidth: 8, padding: 1, flags: { padsWithTabs: true } });
-    writer.write(`${parts.filter(Boolean).join('\n')}\n`);
-    return writer.flush();
+    return alignTabbedText(`${parts.filter(Boolean).join('\n')}\n`, {
+      minwidth: 0,
+      tabwidth: 8,
+      padding: 1,
+      flags: { padsWithTabs: true },
+    });
   };

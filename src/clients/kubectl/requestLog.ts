@@ -1,5 +1,5 @@
 // Request logging for -v=6 and above. Mirrors client-go's debuggingRoundTripper and rest.Request.
-import { goQuote } from '#lib/go/goFormat.ts';
+import { goQueryEscape, goQuote } from '#lib/go/goFormat.ts';
 import { fnv32a } from '#kubernetes/apimachinery/hash.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
@@ -26,16 +26,10 @@ const table =
 const discovery =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
 
-/** Escapes a query component as Go does: spaces become plus signs. */
-const escapeQuery = (text: string): string =>
-  encodeURIComponent(text)
-    .replace(/%20/g, '+')
-    .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
-
 export function buildRequestUrl(server: string, path: string, query: ApiRequest['query'] = {}): string {
   const pairs = Object.entries(query)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([key, value]) => [value].flat().map((each) => `${escapeQuery(key)}=${escapeQuery(each)}`));
+    .flatMap(([key, value]) => [value].flat().map((each) => `${goQueryEscape(key)}=${goQueryEscape(each)}`));
   return `${server}${path}${pairs.length > 0 ? `?${pairs.join('&')}` : ''}`;
 }
 

@@ -4,13 +4,13 @@ import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { parseServiceRanges } from '#kubernetes/apis/networking/servicecidr/ranges.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { textAfterLast, textBefore } from '#lib/strings.ts';
 import { getIndexedIp } from '#node/commands/kubeadm/phases/certificates.ts';
 import { controlPlanesOf } from './configuration.ts';
 import type { Pki } from './pki.ts';
 import type { ProfileNode, ClusterProfile } from './profile.ts';
 import { withRbacChanges } from './releaseRbac.ts';
 import type { Release } from '#releases/index.ts';
-import { textBefore, textAfterLast } from '#lib/formats/cut.ts';
 
 const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 

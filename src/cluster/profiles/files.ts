@@ -10,12 +10,6 @@ export const createDirectoryEntry = (mode = 0o755, owner = 'root'): HostFile => 
   owner,
   directory: true,
 });
-export const createSymlinkEntry = (target: string): HostFile => ({
-  text: '',
-  mode: 0o777,
-  owner: 'root',
-  link: target,
-});
 
 /** A file that only root can read, for keys, kubeconfigs and manifests. */
 export const createPrivateFile = (text: string): HostFile => createFileEntry(text, 0o600);

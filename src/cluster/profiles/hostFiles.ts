@@ -1,4 +1,5 @@
 // The files that kubeadm, the kubelet and the system packages create on a node.
+import { symlinkFile } from '#linux/host/disk/tree.ts';
 import { filesOfKubelet, formatCertificateTimestamp } from '#node/kubelet/rootDirectory.ts';
 import type { HostFile } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -15,13 +16,7 @@ import {
   peerURL,
 } from '#node/commands/kubeadm/phases/manifests.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
-import {
-  type HostFileMap,
-  createFileEntry,
-  createDirectoryEntry,
-  createSymlinkEntry,
-  createPrivateFile,
-} from './files.ts';
+import { type HostFileMap, createFileEntry, createDirectoryEntry, createPrivateFile } from './files.ts';
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
 import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
@@ -124,7 +119,7 @@ function buildKubeletFiles(profile: ClusterProfile, node: ProfileNode, pki: Pki,
     [`${own}/instance-config.yaml`]: createFileEntry(`containerRuntimeEndpoint: "${endpoint}"\n`),
     [`${own}/kubeadm-flags.env`]: createFileEntry('KUBELET_KUBEADM_ARGS=""\n'),
     [pem]: createPrivateFile(pki.files[`/nodes/${node.name}.pem`] ?? ''),
-    [current]: createSymlinkEntry(pem),
+    [current]: symlinkFile(pem),
     [`${own}/pki/kubelet.crt`]: createFileEntry(
       ['kubelet.crt', 'kubelet-ca.crt'].map((name) => pki.files[`/nodes/${node.name}/${name}`]).join(''),
     ),

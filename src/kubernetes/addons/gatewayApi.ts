@@ -1,7 +1,7 @@
 // The Gateway API CRDs only. The Gateway controller is a separate add-on.
+import { textBefore } from '#lib/strings.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import definitions from './facts/gatewayApi.json' with { type: 'json' };
-import { textBefore } from '#lib/formats/cut.ts';
 
 /** The minor version in which each kind joined the standard channel, if later than v1.0. */
 const since: Readonly<Record<string, number>> = {

@@ -2,6 +2,7 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
 
 interface PatchLocation {
@@ -33,14 +34,9 @@ function resolvePath(document: Json, path: string): PatchLocation | undefined {
 const invalidIndex = (key: string): Error =>
   new Error(`Unable to access invalid index: ${key}: invalid index referenced`);
 
-function parseIndex(key: string): number {
-  if (!/^[+-]?\d+$/.test(key)) throw new Error(`strconv.Atoi: parsing ${goQuote(key)}: invalid syntax`);
-  return Number(key);
-}
-
 /** Converts a key to a list index. Negative indexes count from the end. */
 function position(key: string, length: number): number {
-  const index = parseIndex(key);
+  const index = atoi(key);
   if (index >= length || index < -length) throw invalidIndex(key);
   return index < 0 ? index + length : index;
 }
@@ -53,7 +49,7 @@ function addAt({ container, key }: PatchLocation, value: Json): void {
   if (!Array.isArray(container)) container[key] = value;
   else if (key === '-') container.push(value);
   else {
-    const index = withErrorPrefix(`value was not a proper array index: '${key}': `, () => parseIndex(key));
+    const index = withErrorPrefix(`value was not a proper array index: '${key}': `, () => atoi(key));
     const length = container.length + 1;
     if (index >= length || index < -length) throw invalidIndex(key);
     container.splice(index < 0 ? index + length : index, 0, value);

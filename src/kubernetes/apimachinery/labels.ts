@@ -1,5 +1,6 @@
 // Parses, matches and formats label selectors. Mirrors k8s.io/apimachinery/pkg/labels and metav1.LabelSelector.
 import { tryOr } from '#lib/errors.ts';
+import { compareText } from '#lib/strings.ts';
 import { FieldPath, formatFieldError, invalidValue, type FieldError } from './fieldErrors.ts';
 import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';
@@ -39,7 +40,7 @@ export class Selector {
     requirements: readonly LabelRequirement[],
     private readonly nothing = false,
   ) {
-    this.requirements = [...requirements].sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
+    this.requirements = [...requirements].sort((a, b) => compareText(a.key, b.key));
   }
 
   matches(labels: Labels | undefined): boolean {

@@ -1,4 +1,5 @@
 // The context passed to every stage of request handling: the request, the user and the API server's shared state.
+import { textBefore } from '#lib/strings.ts';
 import type { Connection, WebResponse, WebRequest } from '#lib/wire/index.ts';
 import type { ResourceDefinition } from '../apis/resources.ts';
 import type { Json } from '#lib/json.ts';
@@ -13,7 +14,6 @@ import { queryValue, type RequestInfo } from './route.ts';
 import type { Storage } from './storage.ts';
 import type { FieldSet } from './fieldSets.ts';
 import type { Release } from '#releases/index.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 /** A user's request that the API server rejected. */
 export interface RejectedRequest {

@@ -1,10 +1,10 @@
 // Writes and reads the minimal kubeconfigs that components use: one cluster, one user and one context.
 import { tryOr } from '#lib/errors.ts';
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Credential } from './types.ts';
 
-const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const decodeBase64 = (text: string | undefined): string | undefined =>
   text === undefined ? undefined : Buffer.from(text, 'base64').toString();
 
@@ -25,7 +25,7 @@ export const formatClusterEntry = (
   { server, authority }: Pick<KubeconfigSpec, 'server' | 'authority'>,
   name: string,
 ): string => `- cluster:
-${authority ? `    certificate-authority-data: ${base64(authority)}\n` : ''}    server: ${server}
+${authority ? `    certificate-authority-data: ${encodeBase64(authority)}\n` : ''}    server: ${server}
   name: ${name}
 `;
 
@@ -33,7 +33,10 @@ function credentialLines(credential: KubeconfigSpec['credential']): Record<strin
   if ('token' in credential) return { token: credential.token };
   if ('files' in credential) return { 'client-certificate': credential.files, 'client-key': credential.files };
   const { certificate, key } = credential;
-  return { ...(certificate ? { 'client-certificate-data': base64(certificate) } : {}), 'client-key-data': base64(key) };
+  return {
+    ...(certificate ? { 'client-certificate-data': encodeBase64(certificate) } : {}),
+    'client-key-data': encodeBase64(key),
+  };
 }
 
 export function formatKubeconfig(spec: KubeconfigSpec): string {

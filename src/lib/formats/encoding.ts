@@ -1,4 +1,5 @@
 // Decodes user files as UTF-8, or as UTF-16 if they start with its byte-order mark.
+import { tryOr } from '../errors.ts';
 
 function decoderFor([first, second]: Uint8Array): InstanceType<typeof TextDecoder> {
   if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le');
@@ -47,4 +48,9 @@ export function findEncodingError(text: string): string | undefined {
   return code < (minCodePointByLength[length] as number)
     ? 'invalid length of a UTF-8 sequence'
     : 'invalid Unicode character';
+}
+
+/** Returns undefined if the bytes are not valid UTF-8. */
+export function tryDecodeUtf8(bytes: Uint8Array): string | undefined {
+  return tryOr(() => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), undefined);
 }

@@ -1,5 +1,5 @@
 // IP addresses and prefixes as integers: parsing, canonical formatting and containment checks.
-import { textAfterLast } from './cut.ts';
+import { textAfterLast } from '../strings.ts';
 
 export interface IpAddress {
   family: 4 | 6;

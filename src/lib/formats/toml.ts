@@ -1,6 +1,6 @@
 // A TOML parser. The caller supplies the error messages, to match the TOML library of the simulated program.
 import { getOwn } from '../json.ts';
-import { textAfterLast } from './cut.ts';
+import { textAfterLast } from '../strings.ts';
 
 export type TomlTable = { [key: string]: unknown };
 

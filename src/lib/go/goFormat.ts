@@ -73,3 +73,9 @@ export function goQuote(text: string): string {
   });
   return `"${body}"`;
 }
+
+/** Escapes a query component as Go does: spaces become plus signs. */
+export const goQueryEscape = (text: string): string =>
+  encodeURIComponent(text)
+    .replace(/%20/g, '+')
+    .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);

@@ -1,7 +1,7 @@
 // The built-in Go template functions: those of text/template, plus kubectl's exists and base64decode.
 import { withErrorPrefix } from '../errors.ts';
 import { fromBase64 } from './goBase64.ts';
-import { byCodePoint } from './goFormat.ts';
+import { byCodePoint, goQueryEscape } from './goFormat.ts';
 import { goFunction } from './goFunctions.ts';
 import { goSprint, goSprintf, goSprintln, goText } from './goPrintf.ts';
 import {
@@ -121,11 +121,6 @@ const js = (text: string): string =>
     (char) => jsCodes[char] ?? `\\u${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
   );
 
-const urlquery = (text: string): string =>
-  encodeURIComponent(text)
-    .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
-    .replaceAll('%20', '+');
-
 /** Whether the path of keys and indexes leads to a non-nil value. */
 function exists(item: Json, ...keys: Json[]): boolean {
   let value = item;
@@ -161,7 +156,7 @@ export const builtinTemplateFunctions: Readonly<Record<string, GoFunction>> = {
   println: goFunction('...any', (...args) => goSprintln(args)),
   html: goFunction('...any', (...args) => html(goSprint(args))),
   js: goFunction('...any', (...args) => js(goSprint(args))),
-  urlquery: goFunction('...any', (...args) => urlquery(goSprint(args))),
+  urlquery: goFunction('...any', (...args) => goQueryEscape(goSprint(args))),
   eq: goFunction('value ...value', equalsAny),
   ne: goFunction('value value', (a, b) => !equals(a, b)),
   lt: goFunction('value value', (a, b) => compare(a, b) < 0),

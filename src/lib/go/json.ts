@@ -2,18 +2,11 @@
 import { byCodePoint } from './goFormat.ts';
 import type { Json } from '../json.ts';
 
-const markup: Record<string, string> = {
-  '<': '\\u003c',
-  '>': '\\u003e',
-  '&': '\\u0026',
-  '\u2028': '\\u2028',
-  '\u2029': '\\u2029',
-  '\x7f': '\x7f',
-};
+/** Escapes the characters of JSON text that are special in HTML, as encoding/json does. */
+export const escapeJsonForHtml = (json: string): string =>
+  json.replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** Encodes a string as encoding/json does. */
-const jsonString = (text: string): string =>
-  JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => markup[char] ?? char);
+const jsonString = (text: string): string => escapeJsonForHtml(JSON.stringify(text));
 
 /** Encodes a number as encoding/json does. */
 function jsonNumber(value: number): string {

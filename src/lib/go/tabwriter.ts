@@ -10,8 +10,6 @@ export interface TabWriterOptions {
   flags?: {
     /** A column stays at least as wide as it was before the last flush (kubectl get -w). */
     rememberWidths?: boolean;
-    /** Columns whose cells are all empty have zero width. */
-    discardEmptyColumns?: boolean;
     /** Pads cells with tabs instead of spaces. */
     padsWithTabs?: boolean;
   };
@@ -81,12 +79,20 @@ export class TabWriter {
 
   private width(cells: number[], column: number): number {
     const { minwidth, padding, flags } = this.options;
-    const widest = Math.max(...cells);
-    if (flags?.discardEmptyColumns && widest === 0) return 0;
-    const width = Math.max(minwidth, widest + padding);
+    const width = Math.max(minwidth, Math.max(...cells) + padding);
     if (!flags?.rememberWidths) return width;
     const remembered = Math.max(width, this.remembered[column] ?? 0);
     this.remembered[column] = remembered;
     return remembered;
   }
 }
+
+/** Aligns a single block of text. */
+export function alignTabbedText(text: string, options: TabWriterOptions): string {
+  const writer = new TabWriter(options);
+  writer.write(text);
+  return writer.flush();
+}
+
+export const alignRows = (rows: readonly (readonly string[])[], options: TabWriterOptions): string =>
+  alignTabbedText(rows.map((row) => `${row.join('\t')}\n`).join(''), options);

@@ -55,3 +55,6 @@ export function seededUuid(...key: RandomKey): string {
   const hex = Array.from(b, (x) => x.toString(16).padStart(2, '0')).join('');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
+
+/** Returns 64 hexadecimal digits, the form of a container ID. */
+export const seededHex = (...key: RandomKey): string => Buffer.from(seededBytes(32, ...key)).toString('hex');

@@ -34,3 +34,6 @@ export interface DnsMessage {
   /** Response time in milliseconds, set when the server was delayed by waiting for other servers. */
   took?: number;
 }
+
+/** The index of a response code is its number. */
+export const dnsResponseCodes: readonly string[] = ['NOERROR', 'FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'];

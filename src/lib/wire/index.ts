@@ -78,3 +78,10 @@ export interface NetworkClient {
   /** The API errors that keep the client's ServiceAccount from watching Services. */
   watchErrors?(): readonly string[];
 }
+
+/** Go's description of each way in which a TCP connection can fail. */
+export const dialErrorMessages = {
+  refused: 'connect: connection refused',
+  timeout: 'i/o timeout',
+  unreachable: 'connect: no route to host',
+} as const;

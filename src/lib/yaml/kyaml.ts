@@ -2,30 +2,13 @@
 // of lists of objects are cuddled.
 import { byCodePoint } from '../go/goFormat.ts';
 import type { Json } from '../json.ts';
-import { needsQuotes } from './yamlScalars.ts';
+import { doubleQuotedEscapes, needsQuotes } from './yamlScalars.ts';
 
 const fold = '\\\n';
 const pad = (level: number): string => '  '.repeat(level);
 
-const escapes: Record<string, string> = {
-  '"': '\\"',
-  '\\': '\\\\',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\f': '\\f',
-  '\r': '\\r',
-  '\t': '\\t',
-  '\v': '\\v',
-  '\0': '\\0',
-  '\x1b': '\\e',
-  '\u0085': '\\N',
-  '\u00a0': '\\_',
-  '\u2028': '\\L',
-  '\u2029': '\\P',
-};
-
 function escaped(char: string): string {
-  const known = escapes[char];
+  const known = doubleQuotedEscapes[char];
   if (known) return known;
   if (/[ \p{L}\p{M}\p{N}\p{P}\p{S}]/u.test(char)) return char;
   const code = char.codePointAt(0) as number;
@@ -79,7 +62,7 @@ function keyText(key: string): string {
     /^[\p{L}\p{N}_]([\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u.test(key) &&
     !yamlWords.has(key.toLowerCase()) &&
     !needsQuotes(key);
-  return isPlain ? key : `"${[...key].map((char) => (char === '\n' ? '\\n' : escaped(char))).join('')}"`;
+  return isPlain ? key : `"${escapedText(key)}"`;
 }
 
 const isCollection = (value: Json): boolean => value !== null && typeof value === 'object';

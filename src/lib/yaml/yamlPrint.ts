@@ -2,7 +2,7 @@
 // column 80.
 import { goFloat } from '../go/goFormat.ts';
 import type { Json } from '../json.ts';
-import { needsQuotes } from './yamlScalars.ts';
+import { doubleQuotedEscapes, needsQuotes } from './yamlScalars.ts';
 
 const longestSimpleKey = 128;
 
@@ -115,31 +115,13 @@ function foldLines(
   return out;
 }
 
-const doubleEscapes: Record<string, string> = {
-  '\0': '\\0',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\t': '\\t',
-  '\n': '\\n',
-  '\v': '\\v',
-  '\f': '\\f',
-  '\r': '\\r',
-  '\x1b': '\\e',
-  '"': '\\"',
-  '\\': '\\\\',
-  '\u0085': '\\N',
-  '\u00a0': '\\_',
-  '\u2028': '\\L',
-  '\u2029': '\\P',
-};
-
 function escaped(char: string): string {
   const isPlain = isPrintable(char) && char !== '"' && char !== '\\' && !isBreak(char);
   return isPlain ? char : toEscapeSequence(char);
 }
 
 function toEscapeSequence(char: string): string {
-  const known = doubleEscapes[char];
+  const known = doubleQuotedEscapes[char];
   if (known) return known;
   const code = char.codePointAt(0) as number;
   const [letter, width] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];

@@ -59,3 +59,22 @@ export const resolveStrictly = (text: string): ReturnType<typeof resolvePlain> =
 /** Whether a string would be parsed as a different value if left unquoted. */
 export const needsQuotes = (text: string): boolean =>
   typeof resolvePlain(text) !== 'string' || isTimestamp(text) || sexagesimal.test(text);
+
+/** The short escape sequences of a double-quoted scalar. */
+export const doubleQuotedEscapes: Record<string, string> = {
+  '\0': '\\0',
+  '\x07': '\\a',
+  '\b': '\\b',
+  '\t': '\\t',
+  '\n': '\\n',
+  '\v': '\\v',
+  '\f': '\\f',
+  '\r': '\\r',
+  '\x1b': '\\e',
+  '"': '\\"',
+  '\\': '\\\\',
+  '\u0085': '\\N',
+  '\u00a0': '\\_',
+  '\u2028': '\\L',
+  '\u2029': '\\P',
+};

@@ -11,6 +11,7 @@ import {
   type ShellProgram,
   defineTool,
 } from '#linux/shell/index.ts';
+import { baseNameOf } from '#linux/shell/tools/pathHelpers.ts';
 import { type HostMachine, getUserAccount, machineOf } from './commandEnvironment.ts';
 import { connectOverSsh } from './logins.ts';
 
@@ -28,7 +29,6 @@ interface CopyOptions {
   quiet: boolean;
 }
 
-const basename = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
 const childLocation = (location: ScpLocation, name: string): ScpLocation => ({
   ...location,
   shown: `${location.shown.replace(/\/$/, '')}/${name}`,
@@ -102,7 +102,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
   const own = machine.user === 'root' || machine.files.stat(path)?.owner === machine.user;
   if (own && (isNew || keep)) machine.files.chmod(path, info.mode & (keep ? 0o777 : 0o755));
   if (keep) machine.files.touch(path, info.at);
-  if (!quiet) call.out.push(formatProgressMeter(basename(from.path), info.size, machine.columns));
+  if (!quiet) call.out.push(formatProgressMeter(baseNameOf(from.path), info.size, machine.columns));
   return true;
 }
 
@@ -146,7 +146,7 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
 function copySource(copyOptions: CopyOptions, from: ScpLocation, target: ScpLocation, recursive: boolean): boolean {
   const { call } = copyOptions;
   const info = tryStat(from);
-  const to = tryStat(target)?.directory ? childLocation(target, basename(from.path)) : target;
+  const to = tryStat(target)?.directory ? childLocation(target, baseNameOf(from.path)) : target;
   if (!info)
     return (
       printToolError(

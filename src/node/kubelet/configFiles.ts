@@ -1,4 +1,5 @@
 // The files of read-only volumes: ConfigMaps, Secrets, the downward API, ServiceAccount tokens and images.
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type {
   ConfigMap,
@@ -17,8 +18,6 @@ import { readTrustAnchors } from './trustBundles.ts';
 
 export const isConfigVolume = (volume: Volume): boolean =>
   Boolean(volume.configMap || volume.secret || volume.downwardAPI || volume.projected || volume.image);
-
-const decode = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
 
 /** A volume, or one of the sources of a projected volume. */
 export type FileSource = Pick<Volume, 'configMap' | 'downwardAPI' | 'image' | 'projected'> &
@@ -45,8 +44,8 @@ function filesOfObject(
     ifReachable(() => sync.context.client.find(resource, name, sync.pod.metadata.namespace));
   const texts: Record<string, () => string> = {};
   for (const [key, value] of Object.entries(object?.data ?? {}))
-    texts[key] = () => (resource === 'secrets' ? decode(value) : value);
-  for (const [key, value] of Object.entries(object?.binaryData ?? {})) texts[key] = () => decode(value);
+    texts[key] = () => (resource === 'secrets' ? decodeBase64(value) : value);
+  for (const [key, value] of Object.entries(object?.binaryData ?? {})) texts[key] = () => decodeBase64(value);
   const wanted = items
     ? items.map(({ key, path }) => ({ key, path }))
     : Object.keys(texts).map((key) => ({ key, path: key }));

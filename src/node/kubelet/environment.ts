@@ -1,4 +1,5 @@
 // Builds a container's environment from literal values, ConfigMaps, Secrets, Pod fields and Services.
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type {
@@ -30,8 +31,6 @@ function configOf(
   return found;
 }
 
-const decode = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
-
 function keyOf(
   sync: PodSyncContext,
   resource: 'configmaps' | 'secrets',
@@ -43,7 +42,7 @@ function keyOf(
     throw new ContainerConfigError(
       `couldn't find key ${ref.key} in ${resource === 'secrets' ? 'Secret' : 'ConfigMap'} ${sync.pod.metadata.namespace}/${ref.name}`,
     );
-  return value === undefined ? undefined : resource === 'secrets' ? decode(value) : value;
+  return value === undefined ? undefined : resource === 'secrets' ? decodeBase64(value) : value;
 }
 
 const formatDownwardMap = (map: Record<string, string> = {}): string =>
@@ -124,7 +123,8 @@ export function buildContainerEnv(sync: PodSyncContext, container: Container): R
     const ref = from.configMapRef ?? from.secretRef!;
     const object = configOf(sync, resource, ref.name!, ref.optional);
     for (const key in object?.data ?? {})
-      env[`${from.prefix ?? ''}${key}`] = resource === 'secrets' ? decode(object!.data![key]!) : object!.data![key]!;
+      env[`${from.prefix ?? ''}${key}`] =
+        resource === 'secrets' ? decodeBase64(object!.data![key]!) : object!.data![key]!;
   }
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom

@@ -19,7 +19,7 @@ import {
   processesOf,
   sendSignal,
 } from '#linux/host/index.ts';
-import { seededBytes } from '#lib/sim/index.ts';
+import { seededHex } from '#lib/sim/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
 import { resumeProbes } from './probes.ts';
@@ -60,9 +60,6 @@ const horizon = 24 * 3600_000;
 const lookaheadMs = 60_000;
 /** The poll interval for a streaming command, which grows the longer the command has run. */
 const pollIntervalAfter = (lasted: number): number => (lasted < 60_000 ? 1_000 : lasted < 600_000 ? 10_000 : 300_000);
-
-const hex = (...key: readonly (string | number)[]): string =>
-  Array.from(seededBytes(32, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
 
 function runningContainer(
   sync: PodSyncContext | undefined,
@@ -117,7 +114,7 @@ export function execIn(
   });
   if ('startError' in result)
     throw internalError(
-      `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${hex('exec', record.uid, now, ...command)}": ${result.startError}`,
+      `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${seededHex('exec', record.uid, now, ...command)}": ${result.startError}`,
     );
   const isNew = ({ at }: { at: number }): boolean => since === undefined || at > since.shown;
   const changes = result.changes.filter(isNew);

@@ -4,10 +4,9 @@ import { getOwn, type Json } from '#lib/json.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { isStartFailure } from '../containers/index.ts';
 import type { ContainerSlot, HostPod, HostState } from '#linux/host/index.ts';
-import { seededUuid } from '#lib/sim/index.ts';
+import { seededHex, seededUuid } from '#lib/sim/index.ts';
 import { recordProgramOutcome } from './containerWorker.ts';
 import { setUpPodNetwork } from './podNetwork.ts';
-import { hexId } from './podWorker.ts';
 import { prepareRun } from './programs.ts';
 import { buildContainerConfig, buildSandboxConfig } from './runtimeConfig.ts';
 import { type KubeletContext, type PodSyncContext, createPodSyncContext } from './podSyncContext.ts';
@@ -43,7 +42,7 @@ export function createManualSandbox(host: HostState, context: KubeletContext, co
     since: {},
   };
   const network = setUpPodNetwork(host, context);
-  const id = hexId(seed, 'sandbox', uid, now);
+  const id = seededHex(seed, 'sandbox', uid, now);
   const sync = syncContextFor(host, context, record, config, []);
   sync.runtime.runPodSandbox(record, {
     id,

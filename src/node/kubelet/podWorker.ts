@@ -3,7 +3,7 @@ import { getOwn } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer, findRestartAction } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import type { Sandbox } from '#linux/host/index.ts';
-import { afterAwakeTime, seededBytes } from '#lib/sim/index.ts';
+import { afterAwakeTime, seededHex } from '#lib/sim/index.ts';
 import { advanceContainer, finalizeExitedRun } from './containerWorker.ts';
 import { enforceStorageLimits } from './eviction.ts';
 import { setUpPodNetwork } from './podNetwork.ts';
@@ -25,9 +25,6 @@ import {
   type PodSyncContext,
 } from './podSyncContext.ts';
 import { pickDuration } from './timing.ts';
-
-export const hexId = (...key: readonly (string | number)[]): string =>
-  Array.from(seededBytes(32, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
 
 /** Brings the Pod to its desired state at the current time. Requeue times are added to `sync.requeueTimes`. */
 export function advancePod(sync: PodSyncContext): void {
@@ -90,7 +87,7 @@ function ensureSandbox(sync: PodSyncContext): boolean {
   const { record, host, now, context, spec } = sync;
   if (!record.sandbox) {
     const network = spec.hostNetwork ? { ip: host.facts.address } : setUpPodNetwork(host, context);
-    const id = hexId(context.seed, 'sandbox', record.uid, now);
+    const id = seededHex(context.seed, 'sandbox', record.uid, now);
     const errorMessage =
       findSandboxError(sync, id) ??
       ('ip' in network
@@ -107,7 +104,7 @@ function ensureSandbox(sync: PodSyncContext): boolean {
     }
     if (Object.keys(record.containers).length > 0) resetForNewSandbox(sync);
     sync.runtime.runPodSandbox(record, {
-      id: hexId(context.seed, 'sandbox', record.uid, ...(record.sandboxes ? [record.sandboxes] : [])),
+      id: seededHex(context.seed, 'sandbox', record.uid, ...(record.sandboxes ? [record.sandboxes] : [])),
       readyAt:
         now + pickDuration(host.runtime === 'hollow' ? [900, 1400] : [500, 900], context.seed, 'sandbox', record.uid),
       ip: network.ip,

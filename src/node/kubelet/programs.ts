@@ -25,7 +25,7 @@ import {
   reservedPids,
   nodeNameOf,
 } from '#linux/host/index.ts';
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
+import { type Instant, seededHex } from '#lib/sim/index.ts';
 import { expandEnvReferences } from './environment.ts';
 import { hostnameOf, kubeletFiles } from './kubeletFiles.ts';
 import { buildContainerMountTable } from './mountTable.ts';
@@ -47,9 +47,6 @@ import { effectiveLimits } from './runtimeConfig.ts';
 const sysctlDirectory = '/proc/sys/';
 /** The path at which a container sees its cgroup. */
 const cgroupDirectory = '/sys/fs/cgroup/';
-
-const hex = (...key: readonly (string | number)[]): string =>
-  Array.from(seededBytes(32, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
 
 /** The start parameters for a container's program, or for a command that is exec'd in the container. */
 export function buildProgramStart(
@@ -287,7 +284,14 @@ export function prepareRun(
     expanded(container.command),
     expanded(container.args),
   );
-  let run: ContainerRun = { id: hex(...key), image, imageID, argv, env: withRuntimeEnv(sync, env), startedAt: now };
+  let run: ContainerRun = {
+    id: seededHex(...key),
+    image,
+    imageID,
+    argv,
+    env: withRuntimeEnv(sync, env),
+    startedAt: now,
+  };
   if (host.runtime === 'hollow') return { run, started: undefined };
   const fixed = snapshotSubPathFiles(sync, container);
   const pid = nextPid(host, reservedPids.container);

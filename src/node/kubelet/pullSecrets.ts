@@ -1,4 +1,5 @@
 // Reads registry credentials from a Pod's imagePullSecrets.
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
 import type { Secret } from '#kubernetes/apis/types.ts';
 import type { RegistryCredentials } from '../containers/index.ts';
@@ -10,10 +11,8 @@ const secretFormats: Readonly<Record<string, { key: string; in: (file: Json) => 
   'kubernetes.io/dockercfg': { key: '.dockercfg', in: (file) => file },
 };
 
-const decode = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
-
 function loginOf(server: string, { username, password, auth }: Json): RegistryCredentials {
-  const [user, ...rest] = auth ? decode(auth).split(':') : [username ?? '', password ?? ''];
+  const [user, ...rest] = auth ? decodeBase64(auth).split(':') : [username ?? '', password ?? ''];
   return { server, user, password: rest.join(':') };
 }
 
@@ -22,7 +21,7 @@ function loginsIn({ type, data }: Secret): RegistryCredentials[] {
   const format = secretFormats[type ?? ''];
   const text = format && data?.[format.key];
   if (!text) return [];
-  const entries = Object.entries<Json>(format.in(JSON.parse(decode(text))) ?? {});
+  const entries = Object.entries<Json>(format.in(JSON.parse(decodeBase64(text))) ?? {});
   return entries.map(([server, entry]) => loginOf(server, entry));
 }
 

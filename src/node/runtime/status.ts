@@ -1,4 +1,5 @@
 // containerd's CRI status: readiness conditions, configuration and loaded CNI plugins.
+import { toSortedJson } from '#lib/json.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { cniConfigDirectory, getActiveCniConfigPath } from './cni.ts';
@@ -7,14 +8,6 @@ import containerd from './containerd.json' with { type: 'json' };
 import type { RuntimeCondition, RuntimeService } from './cri.ts';
 
 type Plugin = Record<string, unknown> & { type?: string };
-
-/** Serializes to single-line JSON with sorted keys, as Go does for maps. */
-const toSortedJson = (value: unknown): string =>
-  JSON.stringify(value, (_, inner) =>
-    inner && typeof inner === 'object' && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
-  );
 
 const networkOf = ({ type, ipam, capabilities }: Plugin): object => ({
   ...(capabilities ? { capabilities } : {}),

@@ -1,5 +1,6 @@
 // cka-lab play DIRECTORY: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
 import type { Command } from 'commander';
+import { joinLines } from '#lib/strings.ts';
 import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
 import { type Lab, printable, type Session, SessionError } from '#practice/session/labs/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
@@ -9,7 +10,7 @@ import { writeOut } from '../../system/stdio.ts';
 import { formatPreflight } from '../../ui/text/setup.ts';
 import { taskJson, toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
-import { formatCourse, joinLines } from '../text/stepText.ts';
+import { formatCourse } from '../text/stepText.ts';
 import { openAppAt } from './open.ts';
 import { confirmDiscard, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';

@@ -1,4 +1,5 @@
 // The pages of a lab that has steps, as `play`, `task`, `check` and `skip` print them.
+import { joinLines } from '#lib/strings.ts';
 import type { Course } from '#practice/scenarios/course.ts';
 import { type LabScore, type OpenLab, printable } from '#practice/session/labs/index.ts';
 import { checkScriptsOf, labPageAt, parsePage, renderPage, type SetupReport } from '#practice/session/labs/steps.ts';
@@ -8,8 +9,6 @@ import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatCheckLimits, formatSetupProblems } from '../../ui/text/setup.ts';
 import { renderStepScore } from '../../ui/text/stepScore.ts';
 import type { OutputStyle } from './outputStyle.ts';
-
-export const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
 /** Returns the Markdown of a page, in which the sections that `hint` has not shown are folded. */
 export function pageMarkdown({ lab, steps, hintsShown }: OpenLab, page = steps?.page ?? 0, unfoldsAll = false): string {

@@ -2,12 +2,12 @@
 import { errorMessage } from '#lib/errors.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { deepCopy, isObject, type Json } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import { satisfiesRange } from '../semver.ts';
 import { coalesceValues, coalesceTables } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/documents.ts';
 import { setSubcharts, type ChartDependency, type HelmLogger } from './chart.ts';
 import type { Chart } from './types.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 
 /** Returns the mapping at a dotted path. Throws if a segment is not a mapping. */
 const tableAt = (values: HelmValues, path: string): HelmValues =>

@@ -1,15 +1,13 @@
 // helm rollback: rolls a release back to an earlier revision.
-import { goQuote } from '#kubernetes/apimachinery/index.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import { atLeast, type HelmCommand } from '../call.ts';
 import { parseDryRunFlag, checkExclusiveFlags } from '../releases/options.ts';
 import { rollback as rollBackRelease } from '../releases/rollback.ts';
 import { parseWaitOptions, connectReleaseContext } from '../releases/releaseContext.ts';
 
-function parseRevision(text: string): number {
-  if (!/^[+-]?\d+$/.test(text))
-    throw new Error(`could not convert revision to a number: strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`);
-  return Number(text);
-}
+const parseRevision = (text: string): number =>
+  withErrorPrefix('could not convert revision to a number: ', () => atoi(text));
 
 export const rollback: HelmCommand = {
   path: 'rollback',

@@ -1,5 +1,5 @@
 // Parses flags that several release commands share.
-import { parseBool } from '../../kubectl/grammar/values.ts';
+import { parseBool } from '#lib/go/strconv.ts';
 import type { HelmCall } from '../call.ts';
 import { log } from '../log.ts';
 import type { ReleaseRenderOptions, HelmDryRunMode } from './rendering.ts';

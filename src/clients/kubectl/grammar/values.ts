@@ -1,5 +1,5 @@
 // Parses flag values like Go's strconv and encoding/csv, with their error messages.
-import { getOwn } from '#lib/json.ts';
+import { parseBool } from '#lib/go/strconv.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { FlagDefinition } from './flagTypes.ts';
@@ -7,17 +7,6 @@ import type { FlagDefinition } from './flagTypes.ts';
 export type FlagValue = string | number | boolean | readonly string[];
 
 const quoted = goQuote;
-
-const booleans: Readonly<Record<string, boolean>> = {
-  ...{ '1': true, t: true, T: true, true: true, TRUE: true, True: true },
-  ...{ '0': false, f: false, F: false, false: false, FALSE: false, False: false },
-};
-
-export function parseBool(text: string): boolean {
-  const value = getOwn(booleans, text);
-  if (value === undefined) throw new Error(`strconv.ParseBool: parsing ${quoted(text)}: invalid syntax`);
-  return value;
-}
 
 const digitsOf: Readonly<Record<string, RegExp>> = { '0x': /^[0-9a-f]+$/i, '0b': /^[01]+$/, '0o': /^[0-7]+$/ };
 

@@ -3,10 +3,10 @@
 import { errorMessage } from '#lib/errors.ts';
 import { checkJson, jsonKind } from '#lib/go/goJson.ts';
 import { type Json, isObject } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
 import type { TransformerConfig } from './configurations.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 
 type Definitions = Readonly<Record<string, Json>>;
 

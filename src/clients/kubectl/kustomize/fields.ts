@@ -3,8 +3,8 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { type Json, isObject } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import { CommandError } from '../errors.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 
 interface Struct {
   struct: string;

@@ -1,12 +1,13 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
-import { tryOr, withErrorPrefix } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { resolveKustomizePath, loadFile, loadBytes } from './files.ts';
 import { newResource, type KustomizeResource } from './resource.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 import { hasLength } from '#lib/tuples.ts';
 
 type Pair = [key: string, value: Uint8Array];
@@ -91,10 +92,6 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
   return data;
 }
 
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  return tryOr(() => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), undefined);
-}
-
 const lineLength = 70;
 
 /** Encodes as base64 in newline-terminated lines of 70 characters. Shorter output has no newline. */
@@ -107,7 +104,7 @@ function configMapData(pairs: ReadonlyMap<string, Uint8Array>): Json {
   const data: Record<string, string> = {};
   const binaryData: Record<string, string> = {};
   for (const [key, bytes] of pairs) {
-    const text = decodeUtf8(bytes);
+    const text = tryDecodeUtf8(bytes);
     if (text === undefined) binaryData[key] = base64(bytes);
     else data[key] = text;
   }

@@ -1,4 +1,5 @@
 // kustomize's legacy output order: dependencies first, webhook configurations last.
+import { compareText } from '#lib/strings.ts';
 import { idOf, type KustomizeResource, type ResourceId } from './resource.ts';
 
 const first = [
@@ -41,7 +42,6 @@ function rankOf(kind: string, { orderFirst = first, orderLast = last }: LegacySo
 const kindKey = ({ group, version, kind }: ResourceId): string =>
   [group || '~G', version || '~V', kind || '~K'].join('_');
 const idKey = (id: ResourceId): string => [kindKey(id), id.namespace || '~X', id.name || '~N'].join('|');
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 export function sortInLegacyOrder(
   resources: readonly KustomizeResource[],
@@ -50,7 +50,9 @@ export function sortInLegacyOrder(
   return [...resources].sort((left, right) => {
     const [a, b] = [idOf(left), idOf(right)];
     return (
-      rankOf(a.kind, lists) - rankOf(b.kind, lists) || compare(kindKey(a), kindKey(b)) || compare(idKey(a), idKey(b))
+      rankOf(a.kind, lists) - rankOf(b.kind, lists) ||
+      compareText(kindKey(a), kindKey(b)) ||
+      compareText(idKey(a), idKey(b))
     );
   });
 }

@@ -2,7 +2,6 @@
 // get.
 export { customColumnsFormats } from './customColumns.ts';
 export {
-  parseGoBoolean,
   type DryRunStrategy,
   dryRunDeprecationWarning,
   getDryRunStrategy,

@@ -1,4 +1,5 @@
 // Output of commands that modify objects: `deployment.apps/web created (dry run)`, or the object in the -o format.
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 import type { KubectlCall } from '../call.ts';
 import { CommandError } from '../errors.ts';
 import { choosePrinter, type ResourcePrinter, type PrintRequest } from './printer.ts';
@@ -6,12 +7,6 @@ import { jsonYamlFormats, nameFormats } from './structured.ts';
 import { templateFormats } from './templates.ts';
 
 export type DryRunStrategy = 'none' | 'client' | 'server';
-
-/** Parses a boolean like Go's strconv.ParseBool; undefined for other strings. */
-export function parseGoBoolean(text: string): boolean | undefined {
-  if (/^(1|t|T|true|TRUE|True)$/.test(text)) return true;
-  return /^(0|f|F|false|FALSE|False)$/.test(text) ? false : undefined;
-}
 
 /** The value of --dry-run when the flag is given without one. */
 const bareFlagValue = 'unchanged';

@@ -1,5 +1,5 @@
 // Column alignment for tables: turns tab-separated cells into aligned lines.
-import { TabWriter, tableOptions } from '#lib/go/tabwriter.ts';
+import { alignTabbedText, TabWriter, tableOptions } from '#lib/go/tabwriter.ts';
 import type { PrinterWrite } from './printer.ts';
 
 export interface ColumnWriter {
@@ -24,7 +24,5 @@ export function columnWriter(write: PrinterWrite): ColumnWriter {
 
 /** Aligns a single block of text, independently of other output. */
 export function alignColumns(text: string): string {
-  const writer = new TabWriter(tableOptions);
-  writer.write(text);
-  return writer.flush();
+  return alignTabbedText(text, tableOptions);
 }

@@ -2,6 +2,7 @@
 import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { KubectlCall } from '../call.ts';
 import type { RestMapping } from '../discovery/mapping.ts';
 import { aggregateErrors, CommandError, Unreachable } from '../errors.ts';
@@ -14,8 +15,7 @@ import { buildKustomization } from '../kustomize/index.ts';
 import { type ResourceVisitPlan, VisitorResult } from './result.ts';
 import type { ResourceBuilderContext } from './infos.ts';
 import { readManifestInput } from '../textFiles.ts';
-import { fileSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
-import { textBefore } from '#lib/formats/cut.ts';
+import { fileSource, lazyTextSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
 
 export type {
   FilenameOptions,
@@ -148,22 +148,12 @@ function urlSource(context: ResourceBuilderContext, options: ResourceBuilderOpti
   };
 }
 
-function kustomizeSource(
+const kustomizeSource = (
   context: ResourceBuilderContext,
   options: ResourceBuilderOptions,
   directory: string,
-): ResourceSource {
-  return function* () {
-    let text: string;
-    try {
-      text = buildKustomization(context.environment, directory);
-    } catch (error) {
-      yield { error: toError(error) };
-      return;
-    }
-    yield* textSource(context, options, text, directory)();
-  };
-}
+): ResourceSource =>
+  lazyTextSource(context, options, () => buildKustomization(context.environment, directory), directory);
 
 /** Chooses between files, selectors and names, and rejects invalid combinations. Mirrors Builder.visitorResult. */
 function planVisit(

@@ -14,23 +14,31 @@ import { readManifestText } from '../textFiles.ts';
 /** One file, stream, name or selector. More items may follow an error. */
 export type ResourceSource = () => Iterable<ResourceSourceItem>;
 
-/** Yields the documents of a file. */
-export function fileSource(
+/** Yields the documents of the text that `read` returns, or the error that it throws. */
+export function lazyTextSource(
   context: ResourceBuilderContext,
   options: ResourceBuilderOptions,
-  path: string,
+  read: () => string,
+  source: string,
 ): ResourceSource {
   return function* () {
     let text: string;
     try {
-      text = readManifestText(context.environment, path);
+      text = read();
     } catch (error) {
       yield { error: toError(error) };
       return;
     }
-    yield* readDocumentInfos(context, options, text, path);
+    yield* readDocumentInfos(context, options, text, source);
   };
 }
+
+/** Yields the documents of a file. */
+export const fileSource = (
+  context: ResourceBuilderContext,
+  options: ResourceBuilderOptions,
+  path: string,
+): ResourceSource => lazyTextSource(context, options, () => readManifestText(context.environment, path), path);
 
 /** Yields the documents of text that has already been read: stdin, a URL or a kustomization. */
 export const textSource =

@@ -1,7 +1,7 @@
 // kubectl expose: creates a Service for an object's Pods.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
 import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
@@ -50,16 +50,11 @@ function introspectSelector(exposure: ExposeStrategy, object: Json): Labels {
   );
 }
 
-function parsePort(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) throw new CommandError(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`);
-  return Number(text);
-}
-
 /** Builds one port per number, or one per protocol if the object uses several for that number. */
 function portsOf(call: KubectlCall, numbers: readonly string[], known: readonly ExposedPort[]): Json[] {
   const requested = call.flags.string('protocol');
   return numbers.flatMap((text, i): Json[] => {
-    const port = parsePort(text);
+    const port = atoi(text, CommandError);
     const several = numbers.length > 1 ? { name: `port-${i + 1}` } : {};
     const protocols = known.filter((each) => String(each.port) === text).map(({ protocol }) => protocol);
     if (requested || protocols.length < 2) return [{ ...several, protocol: requested || protocols[0] || 'TCP', port }];

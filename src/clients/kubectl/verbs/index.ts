@@ -1,5 +1,6 @@
 // Maps each kubectl command, named as in commands.json, to its implementation.
 import { getOwn } from '#lib/json.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { KubectlVerb } from '../call.ts';
 import { alpha } from './alpha.ts';
 import { annotate } from './annotate/index.ts';
@@ -47,7 +48,6 @@ import { taint } from './taint.ts';
 import { topNode, topPod } from './top/index.ts';
 import { version } from './version.ts';
 import { wait } from './wait/index.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 const verbs: Readonly<Record<string, () => KubectlVerb>> = {
   __complete: () => complete,

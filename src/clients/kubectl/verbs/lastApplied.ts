@@ -1,20 +1,12 @@
 // The annotation in which `kubectl apply` stores the last applied configuration.
+import { escapeJsonForHtml } from '#lib/go/json.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { parseJson, stringifyJson } from '#lib/go/int64.ts';
 import { sortedKeys } from '../printers/index.ts';
 
 export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** Go's JSON encoder escapes HTML special characters. */
-const escapes: Readonly<Record<string, string>> = {
-  '<': '\\u003c',
-  '>': '\\u003e',
-  '&': '\\u0026',
-  '\u2028': '\\u2028',
-  '\u2029': '\\u2029',
-};
-export const compactJson = (value: Json): string =>
-  stringifyJson(value).replace(/[<>&\u2028\u2029]/g, (char) => escapes[char] ?? char);
+export const compactJson = (value: Json): string => escapeJsonForHtml(stringifyJson(value));
 
 /** Serializes an object for the annotation: without the annotation itself, and with a trailing newline. */
 function lastAppliedText(object: Json): string {

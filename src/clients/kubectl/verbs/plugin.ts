@@ -1,11 +1,11 @@
 // kubectl plugin list: lists the executables on the PATH whose names start with `kubectl-`.
 import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
 import { type KubectlCommandFact, commandPath, findChild, rootCommand } from '../grammar/commands.ts';
 import { splitPathList } from '../kubeconfig/paths.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 
 function namesIn(call: KubectlCall, directory: string): string[] {
   const { files } = call.environment;

@@ -2,6 +2,7 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { toCompactJson, toJson } from '#lib/go/json.ts';
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
 import { badRequest } from '#kubernetes/apimachinery/status.ts';
 import { parseJson } from '#lib/go/int64.ts';
@@ -10,7 +11,6 @@ import type { WatchCursor } from '#kubernetes/client/index.ts';
 import { watchDeadline, readWatchChunk } from '#kubernetes/client/watchStream.ts';
 import { streamDeadline } from '../requestTimeout.ts';
 import { type KubectlCall, CommandError, type Program, readInput } from '../call.ts';
-import { parseGoBoolean } from '../printers/index.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 

@@ -2,6 +2,7 @@
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
 import { buildResourcePath } from '../factory.ts';
@@ -121,11 +122,6 @@ function parseAnnotations(list: readonly string[]): Record<string, string> {
   return Object.fromEntries(list.map((text) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)]));
 }
 
-function parsePort(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) throw new CommandError(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`);
-  return Number(text);
-}
-
 function containerOf(call: KubectlCall, { name, image }: RunOptions): Json {
   const { flags } = call;
   const rest = call.args.slice(1);
@@ -135,7 +131,7 @@ function containerOf(call: KubectlCall, { name, image }: RunOptions): Json {
     name,
     image,
     ...(rest.length > 0 ? { [flags.bool('command') ? 'command' : 'args']: rest } : {}),
-    ...(flags.string('port') ? { ports: [{ containerPort: parsePort(flags.string('port')) }] } : {}),
+    ...(flags.string('port') ? { ports: [{ containerPort: atoi(flags.string('port'), CommandError) }] } : {}),
     ...(env.length > 0 ? { env } : {}),
     resources: {},
     ...(policy ? { imagePullPolicy: policy } : {}),
@@ -164,7 +160,7 @@ function podOf(call: KubectlCall, runOptions: RunOptions): Json {
 
 function serviceOf(call: KubectlCall, pod: Json): Json {
   const { name, labels } = pod.metadata;
-  const port = parsePort(call.flags.string('port'));
+  const port = atoi(call.flags.string('port'), CommandError);
   return {
     kind: 'Service',
     apiVersion: 'v1',

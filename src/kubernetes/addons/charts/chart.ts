@@ -1,12 +1,12 @@
 // Generates a complete Helm chart from a short description. Each component gets a workload, a Service and values, named
 // as in the real chart.
 import type { Json } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import { resolveStandInVersion, standInAnnotations, type StandInVersion } from '#lib/unsimulated/standIns.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ChartComponent, type ChartSource, servicePortsOf, valuesKeyOf } from './source.ts';
 import { account, helpers, roles, service, workload, wrapInCondition } from './templates.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 
 /** Shallow-merges `values` into the mapping at `path`, creating it if necessary. */
 function mergeAtPath(all: Record<string, Json>, path: readonly string[], values: Json): void {

@@ -1,4 +1,5 @@
 // Documentation examples for Secrets and ServiceAccount tokens.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import {
   type DocsExamples,
   container,
@@ -12,7 +13,6 @@ import {
 
 const secretFrom = (name: string, source: string, key: string) => envFromKey(name, 'secret', source, key);
 const secret = (name: string, type: string, rest: object) => object('v1', 'Secret', name, { type, ...rest });
-const encode = (text: string) => Buffer.from(text).toString('base64');
 const tokenSecret = (name: string, account: string, rest: object = {}) =>
   secret(name, 'kubernetes.io/service-account-token', {
     metadata: { annotations: { 'kubernetes.io/service-account.name': account } },
@@ -66,23 +66,23 @@ export const secretExamples: DocsExamples = {
   }),
   'secret/bootstrap-token-secret-literal': bootstrapSecret({ stringData: bootstrapToken }),
   'secret/bootstrap-token-secret-base64': bootstrapSecret({
-    data: Object.fromEntries(Object.entries(bootstrapToken).map(([key, value]) => [key, encode(value)])),
+    data: Object.fromEntries(Object.entries(bootstrapToken).map(([key, value]) => [key, encodeBase64(value)])),
   }),
   'secret/dockercfg-secret': secret('secret-dockercfg', 'kubernetes.io/dockercfg', {
-    data: { '.dockercfg': encode('{"auths":{"https://example/v1/":{"auth":"opensesame"}}}\n') },
+    data: { '.dockercfg': encodeBase64('{"auths":{"https://example/v1/":{"auth":"opensesame"}}}\n') },
   }),
   'secret/ssh-auth-secret': secret('secret-ssh-auth', 'kubernetes.io/ssh-auth', {
-    data: { 'ssh-privatekey': encode('Pouring6%Emoticon%Scuba') },
+    data: { 'ssh-privatekey': encodeBase64('Pouring6%Emoticon%Scuba') },
   }),
   'secret/tls-auth-secret': secret('secret-tls', 'kubernetes.io/tls', {
     data: { 'tls.crt': 'REPLACE_WITH_BASE64_CERT', 'tls.key': 'REPLACE_WITH_BASE64_KEY' },
   }),
   'secret/serviceaccount-token-secret': tokenSecret('secret-sa-sample', 'sa-name', {
-    data: { extra: encode('bar\n') },
+    data: { extra: encodeBase64('bar\n') },
   }),
   'secret/serviceaccount/mysecretname': tokenSecret('mysecretname', 'myserviceaccount'),
   'secret/dotfile-secret': [
-    object('v1', 'Secret', 'dotfile-secret', { data: { '.secret-file': encode('value-2\r\n\r\n') } }),
+    object('v1', 'Secret', 'dotfile-secret', { data: { '.secret-file': encodeBase64('value-2\r\n\r\n') } }),
     pod(
       'secret-dotfiles-pod',
       [

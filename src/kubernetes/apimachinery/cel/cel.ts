@@ -2,6 +2,7 @@
 // messages.
 import { Environment } from '@marcbachmann/cel-js';
 import { errorMessage } from '#lib/errors.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { CelNode } from './celCheckContext.ts';
 import { checkCel } from './celCheck.ts';
 import { estimateCelCost } from './celCost.ts';
@@ -16,7 +17,6 @@ import type { CelSizeBounds } from './celSizes.ts';
 import { type CelType, formatCelType } from './celTypes.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { Quantity } from '../quantity.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 export type CelVariables = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,5 @@
 // Strict validation of IP address and CIDR fields, as required for new values.
+import { textBefore } from '#lib/strings.ts';
 import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import {
   type IpAddress,
@@ -9,7 +10,6 @@ import {
   prefixContains,
   formatIpPrefix,
 } from '#lib/formats/ip.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 /** Strips the leading zeros that legacy parsers accept in IPv4 octets. */
 const stripLeadingZeros = (text: string): string => text.replace(/(^|[.:])0+(?=\d+(\.|$|\/))/g, '$1');

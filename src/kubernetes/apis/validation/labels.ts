@@ -1,4 +1,5 @@
 // Validates labels, annotations and label selectors. Mirrors apimachinery's metav1 validation.
+import { compareText } from '#lib/strings.ts';
 import type { FieldError } from '../../apimachinery/fieldErrors.ts';
 import { type FieldPath, forbiddenField, invalidValue, required, tooLong } from '../../apimachinery/fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from '../../apimachinery/names.ts';
@@ -9,7 +10,7 @@ const annotationsLimit = 256 * 1024;
 
 /** Go maps are unordered, so the API server sorts keys before it reports errors for them. */
 export function sortedEntries<T>(map: Record<string, T> | undefined | null): [string, T][] {
-  return Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  return Object.entries(map ?? {}).sort(([a], [b]) => compareText(a, b));
 }
 
 export const validateLabelValue = (at: FieldPath, value: string): FieldError[] =>

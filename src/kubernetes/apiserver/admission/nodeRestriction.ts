@@ -1,10 +1,10 @@
 // The NodeRestriction admission plugin: limits a kubelet to modifying its Node, its Lease and CSINode, and the Pods
 // bound to it (--enable-admission-plugins=NodeRestriction).
 import { deepEqual } from '#lib/json.ts';
+import { textBefore } from '#lib/strings.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isWrite, createAdmissionReader, isRequestFor } from './types.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 const throwForbidden = (request: AdmissionRequest, reason: string): never => {
   throw forbidden(request.resource, request.name, reason);

@@ -1,8 +1,8 @@
 // The OpenAPI operations at each path of a resource. Clients read them to find out which parameters and patch types the
 // server supports.
+import { textBefore } from '#lib/strings.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import { deleteOptionsType, listTypeNameOf, patchType, statusType, typeNameForGvk } from './schemas.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 /** An operation, independent of the OpenAPI version. */
 export interface OpenApiOperation {

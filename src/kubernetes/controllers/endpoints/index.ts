@@ -1,5 +1,6 @@
 // Endpoints controller: maintains the Endpoints object of every Service that has a selector.
 import { deepEqual } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { EndpointAddress, EndpointSubset, Pod, Service } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
@@ -121,7 +122,7 @@ function buildSubset({ ports, addresses }: { ports: ResolvedEndpointPort[]; addr
     addresses
       .filter((a) => a.ready === ready)
       .map((a) => a.address)
-      .sort((a, b) => (a.ip < b.ip ? -1 : a.ip > b.ip ? 1 : 0));
+      .sort((a, b) => compareText(a.ip, b.ip));
   const ready = of(true);
   const notReady = of(false);
   return {

@@ -1,5 +1,6 @@
 // Populates ServiceAccount token Secrets and deletes them with their ServiceAccount. Mirrors
 // pkg/controller/serviceaccount/tokens_controller.go.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { isReason } from '../../apimachinery/status.ts';
 import { signJwt } from '#lib/pki/x509.ts';
@@ -75,8 +76,6 @@ function accountOf({ metadata }: Secret, { client }: ComponentContext): ServiceA
   return account && (!uid || uid === account.metadata.uid) ? account : undefined;
 }
 
-const base64 = (text: string): string => Buffer.from(text).toString('base64');
-
 function generateToken(secret: Secret, account: ServiceAccount, key: string): string {
   const { name, namespace, uid } = account.metadata;
   const claims = {
@@ -101,9 +100,9 @@ function populateSecret(
       const data = draft.data ?? {};
       draft.data = {
         ...data,
-        ...(rootCA === undefined ? {} : { 'ca.crt': base64(rootCA) }),
-        namespace: data.namespace || base64(account.metadata.namespace ?? ''),
-        token: data.token || base64(generateToken(secret, account, key)),
+        ...(rootCA === undefined ? {} : { 'ca.crt': encodeBase64(rootCA) }),
+        namespace: data.namespace || encodeBase64(account.metadata.namespace ?? ''),
+        token: data.token || encodeBase64(generateToken(secret, account, key)),
       };
       draft.metadata.annotations = {
         ...draft.metadata.annotations,

@@ -5,6 +5,7 @@ import { compileGlob } from '../patterns.ts';
 import { formatHumanSize } from './ls.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import { reportUsageError, defineSyncTool } from './tool.ts';
+import { sizeUnits } from './truncate.ts';
 
 interface UsageEntry {
   shown: string;
@@ -79,20 +80,11 @@ const optionSpecs = [
   'si',
   'B|block-size=',
 ];
-const units: Readonly<Record<string, number>> = {
-  '': 1,
-  K: 1024,
-  M: 1024 ** 2,
-  G: 1024 ** 3,
-  KB: 1000,
-  MB: 1e6,
-  GB: 1e9,
-};
 
 /** Parses a size such as `1M` or `-4K`. Returns undefined if it is invalid. */
 function parseSize(text: string): number | undefined {
   const [size, count, suffix = ''] = /^(-?\d*)([KMG]?B?)$/i.exec(text) ?? [];
-  return size ? Number(count || 1) * (units[suffix.toUpperCase()] ?? 1) : undefined;
+  return size ? Number(count || 1) * (sizeUnits[suffix.toUpperCase()] ?? 1) : undefined;
 }
 
 function validateOptions(call: CommandCall, options: ToolOptions): number | undefined {

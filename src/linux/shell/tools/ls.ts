@@ -1,6 +1,7 @@
 // The `ls` command, in column and long formats.
 import { padTwoDigits, shortMonthNames } from '#lib/formats/calendar.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import { compareText } from '#lib/strings.ts';
 import { accountIdOf } from '../accounts.ts';
 import { type CommandCall, FileError, type FileInfo } from '../machine.ts';
 import { compileGlob, resolveShellPath } from '../patterns.ts';
@@ -211,8 +212,7 @@ function sortEntries(call: CommandCall, entries: LsEntry[], options: ToolOptions
   if (options.has('U') || by === 'none') return entries;
   entries.sort(byName);
   const ending = (name: string): string => /.\.[^.]*$/.exec(name)?.[0].slice(1) ?? '';
-  if (options.has('X') || by === 'extension')
-    entries.sort((a, b) => (ending(a.name) < ending(b.name) ? -1 : ending(a.name) > ending(b.name) ? 1 : 0));
+  if (options.has('X') || by === 'extension') entries.sort((a, b) => compareText(ending(a.name), ending(b.name)));
   if (options.has('v') || by === 'version') entries.sort((a, b) => compareVersionStrings(a.name, b.name));
   if (options.has('t') || by === 'time') entries.sort((a, b) => b.info.at - a.info.at);
   if (options.has('S') || by === 'size') entries.sort((a, b) => b.info.size - a.info.size);

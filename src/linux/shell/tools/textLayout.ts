@@ -1,5 +1,6 @@
 // Commands that combine, reformat or split lines: paste, comm, nl, fold, expand, unexpand, split, shuf.
 import { seededInt } from '#lib/sim/index.ts';
+import { joinLines } from '#lib/strings.ts';
 import { expandEscapes } from '../escapes.ts';
 import { compilePosixRegex } from '../regexp/index.ts';
 import { readAll, write } from '../streams.ts';
@@ -16,8 +17,6 @@ import {
   defineTool,
   withDirectoryMessage,
 } from './tool.ts';
-
-const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
 export const paste = defineTool(['d|delimiters=', 's|serial', 'z|zero-terminated'], function* (call, options) {
   // `\0` means an empty delimiter.

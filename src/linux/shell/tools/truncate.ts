@@ -3,7 +3,7 @@ import type { ShellCommand } from '../machine.ts';
 import { printToolError } from './options.ts';
 import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
 
-const units: Readonly<Record<string, number>> = {
+export const sizeUnits: Readonly<Record<string, number>> = {
   '': 1,
   K: 1024,
   M: 1024 ** 2,
@@ -35,7 +35,7 @@ export const truncate: ShellCommand = defineSyncTool(
       const found = files.stat(path);
       if (!found && options.has('c')) continue;
       const amount = size
-        ? Number(size[2]) * (units[(size[3] as string).toUpperCase()] ?? 1)
+        ? Number(size[2]) * (sizeUnits[(size[3] as string).toUpperCase()] ?? 1)
         : (files.stat(call.shell.resolve(reference as string))?.size ?? 0);
       const length =
         size?.[1] === '+'

@@ -1,10 +1,11 @@
 // crictl config: reads and writes the configuration file that selects the runtime endpoint.
 import { withErrorPrefix } from '#lib/errors.ts';
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type CommandCall, FileError } from '#linux/shell/index.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError, goBooleans } from '../urfave/index.ts';
+import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { clearScreen, formatCrictlTable } from './print.ts';
 import { withErrorContext } from './errors.ts';
 
@@ -26,7 +27,7 @@ function parseOptionValue(name: string, text: string): Value {
   if (kind === 'number' && !/^[-+]?\d+$/.test(text))
     throw new UrfaveCommandError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
   if (kind !== 'boolean') return kind === 'number' ? Number(text) : text;
-  const value = getOwn(goBooleans, text);
+  const value = parseGoBoolean(text);
   if (value === undefined)
     throw new UrfaveCommandError(`strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`);
   return value;

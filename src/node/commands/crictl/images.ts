@@ -1,4 +1,5 @@
 // crictl images, inspecti, pull, rmi and imagefsinfo.
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import type { AuthConfig, FilesystemUsage, CriImage, ImageService } from '../../runtime/index.ts';
 import { readLine, type ShellProgram } from '#linux/shell/index.ts';
@@ -99,8 +100,6 @@ export const inspecti: UrfaveAction = (context) => {
   ];
   call.out.push(`${shown.flatMap(({ status }) => lines(status)).join('\n')}\n`);
 };
-
-const decodeBase64 = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
 
 /** Reads registry credentials from the flags, and prompts for the password with --username. */
 export function* readRegistryCredentials({ call, flags }: UrfaveContext): ShellProgram<AuthConfig | undefined> {

@@ -5,7 +5,7 @@ import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
 import type { Json } from '#lib/json.ts';
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignRows } from '#lib/go/tabwriter.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
 import { type CriVerboseInfo, nanosecondsToInstant, type CriLabels, type Nanoseconds } from '../../runtime/index.ts';
 import { humanDuration } from '../goUnits.ts';
@@ -18,9 +18,7 @@ export const formatTimeAgo = ({ call }: UrfaveContext, at: Nanoseconds): string 
   `${humanDuration(machineOf(call).now() - nanosecondsToInstant(at))} ago`;
 
 export function formatCrictlTable(rows: readonly (readonly string[])[], minwidth = 20): string {
-  const writer = new TabWriter({ minwidth, tabwidth: 1, padding: 3 });
-  writer.write(rows.map((row) => `${row.join('\t')}\n`).join(''));
-  return writer.flush();
+  return alignRows(rows, { minwidth, tabwidth: 1, padding: 3 });
 }
 
 export const clearScreen = '\x1b[2J\x1b[H';

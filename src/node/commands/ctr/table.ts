@@ -1,5 +1,5 @@
 // Formats tables as ctr prints them.
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignTabbedText } from '#lib/go/tabwriter.ts';
 
 /** Most tables end every row with a tab; with `endsRows` false, only the header does. */
 export function formatCtrTable(
@@ -7,7 +7,8 @@ export function formatCtrTable(
   [heading = [], ...rows]: readonly (readonly string[])[],
   endsRows = true,
 ): string {
-  const writer = new TabWriter({ minwidth: padding, tabwidth: 8, padding });
-  writer.write(`${heading.join('\t')}\t\n${rows.map((row) => `${row.join('\t')}${endsRows ? '\t' : ''}\n`).join('')}`);
-  return writer.flush();
+  return alignTabbedText(
+    `${heading.join('\t')}\t\n${rows.map((row) => `${row.join('\t')}${endsRows ? '\t' : ''}\n`).join('')}`,
+    { minwidth: padding, tabwidth: 8, padding },
+  );
 }

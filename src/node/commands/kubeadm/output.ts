@@ -1,6 +1,6 @@
 // Handles kubeadm's -o output formats.
 import type { Json } from '#lib/json.ts';
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignRows } from '#lib/go/tabwriter.ts';
 import { type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { CommandError } from '#clients/kubectl/errors.ts';
 import {
@@ -52,7 +52,5 @@ export function createKubeadmPrinter({ call, flags }: CobraContext, textOf: (val
 }
 
 export function formatKubeadmTable(rows: readonly (readonly string[])[]): string {
-  const writer = new TabWriter({ minwidth: 10, tabwidth: 4, padding: 3 });
-  writer.write(rows.map((row) => `${row.join('\t')}\n`).join(''));
-  return writer.flush();
+  return alignRows(rows, { minwidth: 10, tabwidth: 4, padding: 3 });
 }

@@ -1,6 +1,6 @@
 // nerdctl ps, inspect, exec, logs, stop, kill and rm.
 import { machineOf } from '../commandEnvironment.ts';
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignRows } from '#lib/go/tabwriter.ts';
 import { parseContainerLog, readFile } from '#linux/host/index.ts';
 import {
   stopContainerOrSandbox,
@@ -20,9 +20,7 @@ import {
 } from './context.ts';
 
 export function formatNerdctlTable(rows: readonly (readonly string[])[]): string {
-  const writer = new TabWriter({ minwidth: 4, tabwidth: 8, padding: 4 });
-  writer.write(rows.map((row) => `${row.join('\t')}\n`).join(''));
-  return writer.flush();
+  return alignRows(rows, { minwidth: 4, tabwidth: 8, padding: 4 });
 }
 
 function statusOf({ call }: NerdctlContext, { container, isRunning }: ContainerdContainer): string {

@@ -1,6 +1,7 @@
 // The read-only systemctl subcommands: is-active, is-enabled, is-failed, cat, list-units, list-unit-files and
 // list-timers.
 import { getOwn } from '#lib/json.ts';
+import { joinLines } from '#lib/strings.ts';
 import {
   dropInsOf,
   unitFileNameOf,
@@ -17,10 +18,8 @@ import { type SystemctlContext, printPaged, type SystemctlVerb } from './context
 import { loadedDefinition } from './changes.ts';
 import { type ListedUnit, otherUnits, swapUnits } from './otherUnits.ts';
 
-const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
-
 function* printUnlessQuiet(context: SystemctlContext, lines: readonly string[]) {
-  if (!context.options.has('quiet')) yield* write(context.call.out, linesOf(lines));
+  if (!context.options.has('quiet')) yield* write(context.call.out, joinLines(lines));
 }
 
 const isKnown = (host: HostState, unit: string): boolean =>
@@ -140,7 +139,7 @@ const listUnits: SystemctlVerb = function* (context) {
   const lines = options.has('plain') || options.has('no-legend') ? table.map((line) => line.slice(2)) : table;
   yield* printPaged(
     context,
-    linesOf(options.has('no-legend') ? lines.slice(1) : [...lines, ...formatFooter(context, shown.length, wanted)]),
+    joinLines(options.has('no-legend') ? lines.slice(1) : [...lines, ...formatFooter(context, shown.length, wanted)]),
   );
   return 0;
 };
@@ -156,7 +155,7 @@ const listUnitFiles: SystemctlVerb = function* (context) {
   const lines = alignColumns([['UNIT FILE', 'STATE', 'PRESET'], ...rows]);
   yield* printPaged(
     context,
-    linesOf(options.has('no-legend') ? lines.slice(1) : [...lines, '', `${rows.length} unit files listed.`]),
+    joinLines(options.has('no-legend') ? lines.slice(1) : [...lines, '', `${rows.length} unit files listed.`]),
   );
   return 0;
 };
@@ -169,7 +168,8 @@ const listTimers: SystemctlVerb = function* (context) {
     '0 timers listed.',
     ...(options.has('all') ? [] : ['Pass --all to see loaded but inactive timers, too.']),
   ];
-  if (!options.has('no-legend')) yield* printPaged(context, linesOf(['NEXT LEFT LAST PASSED UNIT ACTIVATES', ...foot]));
+  if (!options.has('no-legend'))
+    yield* printPaged(context, joinLines(['NEXT LEFT LAST PASSED UNIT ACTIVATES', ...foot]));
   return 0;
 };
 

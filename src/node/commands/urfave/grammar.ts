@@ -1,7 +1,7 @@
 // Command-line parsing for programs built with urfave/cli (crictl, ctr). Flags precede positional arguments and take
 // one or two dashes.
 import { tryOr } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 
 /** A tuple of the value type, the help line (the flag's names precede the tab) and the default value. */
@@ -51,22 +51,6 @@ const variableOf = ([, text = '']: UrfaveFlag): string | undefined => /\[\$(\w+)
 export const isNamed = ({ name, aliases = [] }: UrfaveCommandSpec, word: string): boolean =>
   name === word || aliases.includes(word);
 
-/** The strings accepted by Go's strconv.ParseBool. */
-export const goBooleans: Readonly<Record<string, boolean>> = {
-  '1': true,
-  t: true,
-  T: true,
-  true: true,
-  TRUE: true,
-  True: true,
-  '0': false,
-  f: false,
-  F: false,
-  false: false,
-  FALSE: false,
-  False: false,
-};
-
 /** Parsed flag values, keyed by each flag's first name. */
 export class UrfaveFlagValues {
   private readonly given = new Map<string, string[]>();
@@ -90,7 +74,7 @@ export class UrfaveFlagValues {
       new UrfaveUsageError(
         `invalid ${flag[0] === 'bool' ? 'boolean ' : ''}value ${JSON.stringify(value)} for ${flag[0] === 'bool' ? '' : 'flag '}-${name}: parse error`,
       );
-    if (flag[0] === 'bool' && getOwn(goBooleans, value) === undefined) throw wrong();
+    if (flag[0] === 'bool' && parseGoBoolean(value) === undefined) throw wrong();
     if (flag[0] === 'int' && !/^[-+]?\d+$/.test(value)) throw wrong();
     if (flag[0] === 'duration' && Number.isNaN(tryOr(() => parseGoDuration(value), Number.NaN))) throw wrong();
     const first = namesOf(flag)[0] as string;
@@ -110,7 +94,7 @@ export class UrfaveFlagValues {
   }
 
   bool(name: string): boolean {
-    return getOwn(goBooleans, this.string(name)) ?? false;
+    return parseGoBoolean(this.string(name)) ?? false;
   }
 
   int(name: string): number {

@@ -1,5 +1,5 @@
 // Renders help text for programs built with urfave/cli.
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignTabbedText } from '#lib/go/tabwriter.ts';
 import {
   type UrfaveAppSpec,
   type UrfaveCommandSpec,
@@ -25,9 +25,7 @@ const flagList = (title: string, flags: readonly UrfaveFlag[]): string =>
   `\n\n${title}:${flags.map(([, text = '']) => `\n   ${indentContinuation(text, 6)}`).join('')}`;
 
 function alignTabs(text: string): string {
-  const writer = new TabWriter({ minwidth: 1, tabwidth: 8, padding: 2 });
-  writer.write(`${text}\n`);
-  return writer.flush();
+  return alignTabbedText(`${text}\n`, { minwidth: 1, tabwidth: 8, padding: 2 });
 }
 
 export const formatAppHelp = (app: UrfaveAppSpec): string =>

@@ -14,7 +14,7 @@ import {
 } from './grammar.ts';
 import { formatAppHelp, formatCommandHelp } from './help.ts';
 
-export { type UrfaveAppSpec, goBooleans } from './grammar.ts';
+export type { UrfaveAppSpec } from './grammar.ts';
 
 /** A command error, which the program formats and prints in its `fail` hook. */
 export class UrfaveCommandError extends Error {}

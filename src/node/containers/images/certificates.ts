@@ -51,5 +51,3 @@ export function generateSelfSignedCerts({
   });
   return { ca, cert, key: leaf.privateKey };
 }
-
-export const base64 = (text: string): string => Buffer.from(text).toString('base64');

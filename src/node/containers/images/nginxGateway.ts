@@ -1,4 +1,5 @@
 // The NGINX Gateway Fabric images: the controller, and the nginx data plane created for each Gateway.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { getOwn } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
@@ -8,7 +9,7 @@ import type { ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { nativeCommand } from '../shell/native.ts';
 import { worldOf } from '../shell/tools/common.ts';
-import { base64, generateSelfSignedCerts } from './certificates.ts';
+import { generateSelfSignedCerts } from './certificates.ts';
 import { type Image, releaseTags, type ProgramFactory, resolveImageVersion } from './image.ts';
 import { createInClusterClient } from './kubectl/connect.ts';
 import { type ProxyBehavior, type ProxyRequestContext, createProxyHandlers } from './proxy/index.ts';
@@ -83,7 +84,7 @@ const generateCerts: ShellCommand = syncCommand((call) => {
       validityMs: 3 * year,
       key: [...world.start.key, name],
     });
-    const data = { 'ca.crt': base64(ca), 'tls.crt': base64(cert), 'tls.key': base64(key) };
+    const data = { 'ca.crt': encodeBase64(ca), 'tls.crt': encodeBase64(cert), 'tls.key': encodeBase64(key) };
     try {
       if (!client?.find('secrets', name, namespace))
         client?.create('secrets', {

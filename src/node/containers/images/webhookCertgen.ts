@@ -3,10 +3,11 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Client } from '#kubernetes/client/index.ts';
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { worldOf } from '../shell/tools/common.ts';
-import { base64, generateSelfSignedCerts } from './certificates.ts';
+import { generateSelfSignedCerts } from './certificates.ts';
 import type { Image } from './image.ts';
 import { createInClusterClient } from './kubectl/connect.ts';
 
@@ -23,7 +24,7 @@ function generateSecretData(
     at,
     key,
   });
-  return Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, base64(text)]));
+  return Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, encodeBase64(text)]));
 }
 
 type Flags = ReadonlyMap<string, string>;

@@ -1,5 +1,6 @@
 // kubectl auth can-i: checks whether the current user, or the one given with --as, may perform an action.
 import type { Json } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
 import { exitError, Unreachable } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
@@ -126,9 +127,7 @@ function listAll(call: KubectlCall): number {
   };
   const { status } = factory.request('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', { body });
   const rules = compactRules([...status.resourceRules, ...status.nonResourceRules].flatMap(breakdownRule));
-  rules.sort((a, b) =>
-    formatPolicyRule(a) < formatPolicyRule(b) ? -1 : formatPolicyRule(a) > formatPolicyRule(b) ? 1 : 0,
-  );
+  rules.sort((a, b) => compareText(formatPolicyRule(a), formatPolicyRule(b)));
   const writer = columnWriter(call.environment.stdout);
   if (!flags.bool('no-headers')) writer.write('Resources\tNon-Resource URLs\tResource Names\tVerbs\n');
   for (const rule of rules)

@@ -19,8 +19,6 @@ const isList = ({ type }: FlagDefinition): boolean => ['slice', 'array', 'map', 
 interface ParsedPrefix {
   found: ResolvedKubectlCommand;
   parsed: ParsedKubectlArguments;
-  /** `--` has appeared, so no more flags follow. */
-  dashed: boolean;
 }
 
 /** Returns no candidates for an invalid command line or configuration, or an unreachable server. */
@@ -38,19 +36,19 @@ function search(call: KubectlCall, before: readonly string[], current: string): 
   const dashed = before.includes('--');
   const flag = dashed ? undefined : findPendingFlag(before, current);
   if (flag) {
-    const prefix = parsePrefix(call, flag.before, dashed);
+    const prefix = parsePrefix(call, flag.before);
     const definition = definitionOf(prefix.found, flag.name);
     if (flag.joined || !definition.alone)
       return completeFlagValue(callFor(call, prefix.parsed), prefix.found.command.command, definition.name, flag.text);
   }
-  const prefix = parsePrefix(call, before, dashed);
+  const prefix = parsePrefix(call, before);
   if (!dashed && current.startsWith('-')) return flagNames(prefix, current);
   return nouns(call, prefix, current);
 }
 
-function parsePrefix(call: KubectlCall, before: readonly string[], dashed: boolean): ParsedPrefix {
+function parsePrefix(call: KubectlCall, before: readonly string[]): ParsedPrefix {
   const found = findCommand(before, clientReleaseOf(call.environment));
-  return { found, parsed: parseFlags(found.args, found.flags), dashed };
+  return { found, parsed: parseFlags(found.args, found.flags) };
 }
 
 /** Builds a call whose requests honor the flags entered so far. */

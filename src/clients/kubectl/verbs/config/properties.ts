@@ -1,9 +1,9 @@
 // kubectl config set and unset: modify one value by its property path.
 import { goQuote } from '#lib/go/goFormat.ts';
+import { parseBool } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
-import { parseBool } from '../../grammar/values.ts';
 import type { KubeconfigModel } from '../../kubeconfig/config.ts';
 import { changeConfig, requireArgs } from './access.ts';
 import { parsePropertyPath, type PropertyPath } from './path.ts';

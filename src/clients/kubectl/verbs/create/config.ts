@@ -1,18 +1,13 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
-import { tryOr, withErrorPrefix } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { encodeBase64 } from '#lib/formats/base64.ts';
+import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
 import { configMapHash, secretHash } from './hash.ts';
 import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
 import { addFileSources, type KeyValueData, collectKeyValueData } from './sources.ts';
-
-const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
-
-/** Returns the decoded text, or undefined if the bytes are not valid UTF-8. */
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  return tryOr(() => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), undefined);
-}
 
 function appendHash(call: KubectlCall, object: Json, hash: (object: Json) => string): Json {
   return call.flags.bool('append-hash')
@@ -28,8 +23,8 @@ export const configmap: KubectlVerb = defineCreateSubcommand({
     const data: Record<string, string> = {};
     const binaryData: Record<string, string> = {};
     for (const [key, bytes] of collectKeyValueData(call, { kind: 'ConfigMap', name })) {
-      const text = decodeUtf8(bytes);
-      if (text === undefined) binaryData[key] = base64(bytes);
+      const text = tryDecodeUtf8(bytes);
+      if (text === undefined) binaryData[key] = encodeBase64(bytes);
       else data[key] = text;
     }
     const object = {
@@ -44,7 +39,7 @@ export const configmap: KubectlVerb = defineCreateSubcommand({
 });
 
 function secretOf(call: KubectlCall, name: string, type: string, data: KeyValueData): Json {
-  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, base64(bytes)]));
+  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, encodeBase64(bytes)]));
   const object = {
     kind: 'Secret',
     apiVersion: 'v1',

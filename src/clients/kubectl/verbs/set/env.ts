@@ -4,6 +4,7 @@ import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
 import { variableSources } from '#kubernetes/apis/settable.ts';
+import { textBefore } from '#lib/strings.ts';
 import { type KubectlCall, CommandError, type Program, readInput, type KubectlVerb } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
@@ -18,7 +19,6 @@ import {
   noResourcesError,
   selectedContainers,
 } from './shared.ts';
-import { textBefore } from '#lib/formats/cut.ts';
 
 interface EnvChanges {
   set: Json[];

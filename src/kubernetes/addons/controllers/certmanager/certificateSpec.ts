@@ -1,8 +1,9 @@
 // Interprets the spec of a Certificate: its validity, its signing request, its renewal time and its unsimulated fields.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import { type Certificate, createCertificateRequest, type KeyPair } from '#lib/pki/x509.ts';
-import { defaultDurationMs, encodeBase64, parseDuration } from './common.ts';
+import { defaultDurationMs, parseDuration } from './common.ts';
 
 /** The attributes of a subject with their object identifiers, in the order in which Go encodes them. */
 const attributeTypes = {

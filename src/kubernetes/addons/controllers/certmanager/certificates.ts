@@ -1,5 +1,6 @@
 // Issues and renews Certificates. As upstream, each step is one write: a temporary key, a CertificateRequest, and then
 // the Secret.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
@@ -11,7 +12,6 @@ import { buildRequestSpec, renewalTimeOf, validateCertificateSpec } from './cert
 import {
   type CertManagerContext,
   decodeBase64,
-  encodeBase64,
   findCondition,
   findSecret,
   readKeyPair,

@@ -51,7 +51,6 @@ export const recordNormalEvent = (
   [reason, message]: readonly [string, string],
 ): void => recordEvent(context, `cert-manager-${controller}`, { involvedObject, type: 'Normal', reason, message });
 
-export const encodeBase64 = (text: string): string => Buffer.from(text).toString('base64');
 export const decodeBase64 = (text = ''): string => Buffer.from(text, 'base64').toString();
 
 export const findSecret = (

@@ -1,5 +1,6 @@
 // Checks Issuers and ClusterIssuers, and signs the CertificateRequests that refer to them.
 import { errorMessage } from '#lib/errors.ts';
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { readSubjectAttributes } from '#lib/pki/subject.ts';
 import { issueCertificate, parseCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
@@ -11,7 +12,6 @@ import {
   type CertManagerContext,
   decodeBase64,
   defaultDurationMs,
-  encodeBase64,
   findCondition,
   findSecret,
   parseDuration,

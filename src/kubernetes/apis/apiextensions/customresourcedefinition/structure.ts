@@ -1,6 +1,7 @@
 // Checks that a schema is structural: every field has a type, and allOf, anyOf, oneOf and not only constrain fields
 // that are declared outside them.
 import { errorMessage } from '#lib/errors.ts';
+import { compareText } from '#lib/strings.ts';
 import {
   type FieldError,
   formatFieldError,
@@ -199,6 +200,6 @@ export function structuralErrors(at: FieldPath, schema: Json): FieldError[] {
   const errors = [...invariants(at, schema, 'root'), ...completeness(at, schema, at, schema)];
   return errors
     .map((error) => ({ error, text: formatFieldError(error) }))
-    .sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0))
+    .sort((a, b) => compareText(a.text, b.text))
     .map(({ error }) => error);
 }

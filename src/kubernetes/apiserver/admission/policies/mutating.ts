@@ -1,5 +1,6 @@
 // The MutatingAdmissionPolicy admission plugin: applies the CEL mutations of bound policies to requests.
 import { errorMessage } from '#lib/errors.ts';
+import { compareText } from '#lib/strings.ts';
 import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
@@ -103,9 +104,7 @@ function invocationsOf(request: AdmissionRequest): Invocation[] {
     const policy = find('mutatingadmissionpolicies.admissionregistration.k8s.io', binding.spec.policyName!);
     return policy ? [{ policy, binding }] : [];
   });
-  return pairs.sort((a, b) =>
-    a.policy.metadata.name < b.policy.metadata.name ? -1 : a.policy.metadata.name > b.policy.metadata.name ? 1 : 0,
-  );
+  return pairs.sort((a, b) => compareText(a.policy.metadata.name, b.policy.metadata.name));
 }
 
 export const mutatingAdmissionPolicy: AdmissionPlugin = {

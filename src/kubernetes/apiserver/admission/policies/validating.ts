@@ -1,4 +1,5 @@
 // The ValidatingAdmissionPolicy admission plugin: checks requests against the CEL validations of bound policies.
+import { compareText } from '#lib/strings.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import { type ApiError, forbidden } from '../../../apimachinery/status.ts';
 import type {
@@ -168,9 +169,7 @@ function listBoundPolicies(
     const policy = find('validatingadmissionpolicies.admissionregistration.k8s.io', binding.spec.policyName);
     return policy ? [{ policy, binding }] : [];
   });
-  return pairs.sort((a, b) =>
-    a.policy.metadata.name < b.policy.metadata.name ? -1 : a.policy.metadata.name > b.policy.metadata.name ? 1 : 0,
-  );
+  return pairs.sort((a, b) => compareText(a.policy.metadata.name, b.policy.metadata.name));
 }
 
 export const validatingAdmissionPolicy: AdmissionPlugin = {

@@ -7,7 +7,7 @@ import { createApiError, internalError, type StatusReason } from '../../../apima
 import type { MutatingWebhook, ServiceReference, ValidatingWebhook } from '../../../apis/types.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { seededUuid } from '#lib/sim/index.ts';
-import type { PortListener } from '#lib/wire/index.ts';
+import { dialErrorMessages, type PortListener } from '#lib/wire/index.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader } from '../types.ts';
 import { matchesConditions } from './evaluation.ts';
 import { matchesAdmissionRequest } from './matching.ts';
@@ -23,12 +23,6 @@ function addressOf({ clientConfig: { service, url }, timeoutSeconds = 10 }: Webh
   const [, origin = '', path = ''] = /^(https:\/\/[^/?#]*)([^?#]*)/.exec(given) ?? [];
   return { origin, path: `/${path.split('/').filter(Boolean).join('/')}?timeout=${timeoutSeconds}s` };
 }
-
-const dialErrorMessages = {
-  refused: 'connect: connection refused',
-  timeout: 'i/o timeout',
-  unreachable: 'connect: no route to host',
-} as const;
 
 /** Connects to the webhook and returns its listener, or an error message. */
 function connectToWebhook(

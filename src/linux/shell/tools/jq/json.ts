@@ -5,6 +5,7 @@ import {
   isNumber,
   isObject,
   JqError,
+  jsonEscapes,
   parseNumberLiteral,
   formatJqNumber,
   sortedKeys,
@@ -14,16 +15,6 @@ import {
 /** Invalid JSON input. */
 export class JqJsonError extends Error {}
 
-const escapes: Readonly<Record<string, string>> = {
-  '"': '"',
-  '\\': '\\',
-  '/': '/',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-};
 const word = /[^\s[\]{}:,"]+/y;
 const plainText = /[^"\\]*/y;
 const maxDepth = 10_000;
@@ -122,7 +113,7 @@ export class JqJsonReader {
         if (!/^[0-9a-fA-F]{4}$/.test(code)) this.fail('Invalid escape');
         out += String.fromCharCode(Number.parseInt(code, 16));
         this.at += 4;
-      } else out += escapes[letter] ?? this.fail('Invalid escape');
+      } else out += jsonEscapes[letter] ?? this.fail('Invalid escape');
     }
   }
 

@@ -1,4 +1,5 @@
 // The jq lexer. Strings may contain interpolated expressions: `"\(.name)"`.
+import { jsonEscapes } from './values.ts';
 
 export interface JqToken {
   kind: 'name' | 'field' | 'variable' | 'format' | 'number' | 'string' | 'operator' | 'keyword' | 'end';
@@ -29,16 +30,6 @@ const name = /[A-Za-z_]\w*(?:::[A-Za-z_]\w*)*/y;
 const variableName = new RegExp(`\\$${name.source}`, 'y');
 const field = /\.[A-Za-z_]\w*/y;
 const operator = /\?\/\/=?|\/\/=|\|=|\+=|-=|\*=|\/=|%=|==|!=|<=|>=|\/\/|\.\.|[-.[\]{}()|,:;=<>+*/%?$]/y;
-const escapes: Readonly<Record<string, string>> = {
-  '"': '"',
-  '\\': '\\',
-  '/': '/',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-};
 
 export class JqLexer {
   private at = 0;
@@ -128,7 +119,7 @@ export class JqLexer {
       else if (next === 'u') {
         add(String.fromCharCode(Number.parseInt(this.text.slice(this.at, this.at + 4), 16)));
         this.at += 4;
-      } else if (escapes[next] !== undefined) add(escapes[next]);
+      } else if (jsonEscapes[next] !== undefined) add(jsonEscapes[next]);
       else
         throw new JqSyntaxError(
           'syntax error, unexpected INVALID_CHARACTER, expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END',

@@ -119,3 +119,15 @@ export function compare(a: JqValue, b: JqValue): number {
   }
   return 0;
 }
+
+/** The character that each letter after a backslash stands for in a string. */
+export const jsonEscapes: Readonly<Record<string, string>> = {
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+};

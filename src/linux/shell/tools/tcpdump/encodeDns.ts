@@ -1,5 +1,5 @@
 // Encodes DNS queries and responses in wire format.
-import type { DnsMessage, ResourceRecord, DnsResponseCode } from '#lib/wire/dns.ts';
+import { type DnsMessage, dnsResponseCodes, type ResourceRecord } from '#lib/wire/dns.ts';
 import { encodeIPv4Address, encodeIPv6Address, u16, u32, u8 } from './bytes.ts';
 
 export const dnsRecordTypes: Readonly<Record<string, number>> = {
@@ -15,14 +15,6 @@ export const dnsRecordTypes: Readonly<Record<string, number>> = {
   SRV: 33,
   ANY: 255,
 };
-const dnsResponseCodes: readonly DnsResponseCode[] = [
-  'NOERROR',
-  'FORMERR',
-  'SERVFAIL',
-  'NXDOMAIN',
-  'NOTIMP',
-  'REFUSED',
-];
 
 const classIN = 1;
 export const optRecordType = 41;

@@ -1,5 +1,6 @@
 // Builds the static Pod manifests of a control plane node.
 import type { Json } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import {
   type KubeadmArg,
@@ -27,8 +28,6 @@ const loopback = ({ advertiseAddress }: KubeadmApiEndpoint): string =>
 const clientURL = (address: string): string => `https://${bracketIpv6(address)}:2379`;
 export const peerURL = (address: string): string => `https://${bracketIpv6(address)}:2380`;
 
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-
 /**
  * Builds the command-line flags, sorted by name. User-supplied arguments replace defaults of the same name and may be
  * repeated.
@@ -40,7 +39,7 @@ function buildArguments(defaults: Readonly<Record<string, string>>, overrides: r
     ...overrides.map(({ name, value }): [string, string] => [name, value]),
   ];
   return all
-    .sort(([a, valueA], [b, valueB]) => compare(a, b) || compare(valueA, valueB))
+    .sort(([a, valueA], [b, valueB]) => compareText(a, b) || compareText(valueA, valueB))
     .map(([name, value]) => `--${name}=${value}`);
 }
 
@@ -217,7 +216,7 @@ function mountsOf(
     ...(component === 'kube-scheduler' ? [] : directories),
     ...(file ? [{ name: 'kubeconfig', path: `${kubernetesDirectory}/${file}`, type: 'FileOrCreate' }] : []),
     ...overrides,
-  ].sort((a, b) => compare(a.name, b.name));
+  ].sort((a, b) => compareText(a.name, b.name));
 }
 
 const portOf = (config: InitConfiguration, component: ControlPlaneComponentName): number =>

@@ -1,14 +1,8 @@
 // Downloads for kubectl and helm, over the same network as curl on that host or in that container.
-import type { Download } from '#lib/wire/index.ts';
+import { dialErrorMessages, type Download } from '#lib/wire/index.ts';
 import { type CommandCall, fetchHttpUrl, getRedirectTarget, parseUrl } from '#linux/shell/index.ts';
 
 const maxRedirects = 10;
-
-const dialErrors = {
-  refused: 'connect: connection refused',
-  timeout: 'i/o timeout',
-  unreachable: 'connect: no route to host',
-} as const;
 
 /** Returns undefined if the hostname does not resolve. The callers cannot wait, so a timeout is reported at once. */
 export function fetchOverNetwork(call: CommandCall, address: string): Download | undefined {
@@ -20,7 +14,8 @@ export function fetchOverNetwork(call: CommandCall, address: string): Download |
     while (!step.done) step = request.next();
     const result = step.value;
     if (result.sort === 'unresolved') return undefined;
-    if (result.sort === 'failed') return failure(`dial tcp ${result.address}:${url.port}: ${dialErrors[result.why]}`);
+    if (result.sort === 'failed')
+      return failure(`dial tcp ${result.address}:${url.port}: ${dialErrorMessages[result.why]}`);
     if (result.sort === 'mute') return failure('EOF');
     if (result.sort === 'untrusted')
       return failure('tls: failed to verify certificate: x509: certificate signed by unknown authority');

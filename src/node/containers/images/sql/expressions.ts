@@ -1,5 +1,6 @@
 // Parses SQL expressions into functions that evaluate them for a row.
 import { getOwn } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 import { formatDateTimeSeconds, formatDateTimeMs } from '../timestamps.ts';
 import { type SqlTokenReader, SqlError } from './tokens.ts';
 
@@ -54,7 +55,7 @@ const aggregateFunctions: Readonly<Record<string, (values: readonly SqlValue[]) 
 export const compareSqlValues = (a: SqlValue, b: SqlValue): number => {
   const [x, y] = [Number(a), Number(b)];
   if (a !== null && b !== null && a !== '' && b !== '' && !Number.isNaN(x) && !Number.isNaN(y)) return x - y;
-  return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0;
+  return compareText(String(a), String(b));
 };
 
 const operators: Readonly<Record<string, (a: SqlValue, b: SqlValue) => SqlValue>> = {

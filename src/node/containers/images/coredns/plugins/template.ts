@@ -2,7 +2,7 @@
 import { errorMessage } from '#lib/errors.ts';
 import { parseGoTemplate, type GoTemplate } from '#lib/go/goTemplate.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
-import type { ResourceRecord, DnsResponseCode } from '#lib/wire/dns.ts';
+import { dnsResponseCodes, type ResourceRecord, type DnsResponseCode } from '#lib/wire/dns.ts';
 import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup, ServerBlockContext } from '../plugin.ts';
 import { isWithinZone, queryTypes, parseFallthroughZones, toFqdn, zoneFor, zonesFrom } from '../zones.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
@@ -17,15 +17,6 @@ interface Template {
   status: DnsResponseCode;
   fallthroughZones: readonly string[];
 }
-
-const statuses: readonly string[] = [
-  'NOERROR',
-  'FORMERR',
-  'SERVFAIL',
-  'NXDOMAIN',
-  'NOTIMP',
-  'REFUSED',
-] satisfies DnsResponseCode[];
 
 function compileTemplates(reader: CorefileTokenReader, texts: readonly string[]): GoTemplate[] {
   if (texts.length === 0) throw reader.argumentError();
@@ -74,7 +65,7 @@ function parseTemplateBlock(reader: CorefileTokenReader, site: ServerBlockContex
       template[property].push(...compileTemplates(reader, reader.rest()));
     else if (property === 'rcode') {
       const [status = ''] = reader.rest();
-      if (!statuses.includes(status)) throw reader.error(`unknown rcode ${status}`);
+      if (!dnsResponseCodes.includes(status)) throw reader.error(`unknown rcode ${status}`);
       template.status = status as DnsResponseCode;
     } else if (/^(upstream|ederror)$/.test(property)) reader.rest();
     else throw reader.argumentError();
