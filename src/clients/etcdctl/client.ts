@@ -3,9 +3,10 @@ import { formatGoDuration } from '#lib/go/duration.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { dialErrorMessages } from '#lib/wire/index.ts';
-import { type CommandCall, FileError, readLine, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
+import { type CommandCall, readLine, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type CobraContext, CobraError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
 import { log, readEnvironment, clientVersionOf } from './settings.ts';
@@ -36,12 +37,10 @@ interface Login {
 }
 
 function readFile({ call }: CobraContext, path: string): string {
-  try {
-    return call.shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw badArguments(`open ${path}: ${error.message.toLowerCase()}`);
-  }
+  return mapFileError(
+    () => call.shell.readFile(path),
+    (error) => badArguments(`open ${path}: ${error.message.toLowerCase()}`),
+  );
 }
 
 /** Loads a certificate and checks that it matches its key. Throws Go's error message otherwise. */

@@ -1,6 +1,7 @@
 // etcdutl commands that operate on a database file: snapshot status, hashkv, defrag and migrate.
 import { type BoltDatabaseHeader, parseDatabaseFile } from '#linux/host/index.ts';
-import { byteLength, FileError, type ShellProgram, systemOf } from '#linux/shell/index.ts';
+import { byteLength, type ShellProgram, systemOf } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
@@ -38,12 +39,10 @@ export function logDatabaseOpen(context: Pick<CobraContext, 'call'>, path: strin
 }
 
 export function readText({ call }: Pick<CobraContext, 'call'>, path: string, operation = 'open'): string {
-  try {
-    return call.shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new CobraError(`${operation} ${path}: ${error.message.toLowerCase()}`);
-  }
+  return mapFileError(
+    () => call.shell.readFile(path),
+    (error) => new CobraError(`${operation} ${path}: ${error.message.toLowerCase()}`),
+  );
 }
 
 /** Parses a database file and checks its integrity. A truncated file fails the check. */

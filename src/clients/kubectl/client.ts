@@ -3,7 +3,7 @@
 import { patchContentTypes } from '#kubernetes/client/patchTypes.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import type { KubeList } from '#kubernetes/apimachinery/object.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
+import { ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { ObjectFor, ObjectOf, ResourceName } from '#kubernetes/apis/types.ts';
 import type { ApiRequest, Client, ClientDeleteOptions, ListOptions, PatchOptions } from '#kubernetes/client/index.ts';
 import { type RestMapping, buildResourcePath } from './discovery/mapping.ts';
@@ -30,12 +30,7 @@ class KubectlClient implements Client {
   }
 
   find<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R> | undefined {
-    try {
-      return this.get<R>(resource, name, namespace);
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    return ignoreNotFound(() => this.get<R>(resource, name, namespace));
   }
 
   list<R extends string>(resource: ResourceName<R>, options: ListOptions = {}): ObjectOf<R>[] {

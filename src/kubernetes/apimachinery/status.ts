@@ -69,6 +69,18 @@ export const isReason = (error: unknown, reason: StatusReason): boolean =>
   error instanceof ApiError && error.reason === reason;
 export const isNotFound = (error: unknown): boolean => isReason(error, 'NotFound');
 
+/** Runs an API call and returns undefined if it fails for the given reason. */
+export function ignoreApiError<T>(reason: StatusReason, call: () => T): T | undefined {
+  try {
+    return call();
+  } catch (error) {
+    if (isReason(error, reason)) return undefined;
+    throw error;
+  }
+}
+
+export const ignoreNotFound = <T>(call: () => T): T | undefined => ignoreApiError('NotFound', call);
+
 export function createApiError(
   code: number,
   reason: StatusReason,

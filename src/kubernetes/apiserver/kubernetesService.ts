@@ -2,7 +2,7 @@
 // upstream's kubernetesservice controller.
 import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
 import type { Json } from '#lib/json.ts';
-import { isReason } from '../apimachinery/status.ts';
+import { ignoreApiError } from '../apimachinery/status.ts';
 import { parseServiceRanges } from '../apis/networking/servicecidr/ranges.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../client/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
@@ -33,11 +33,7 @@ function ensure(client: Client, resource: string, make: () => Json | undefined):
   if (client.find(resource, name, namespace)) return;
   const object = make();
   if (!object) return;
-  try {
-    client.create(resource, object as never);
-  } catch (error) {
-    if (!isReason(error, 'AlreadyExists')) throw error;
-  }
+  ignoreApiError('AlreadyExists', () => client.create(resource, object as never));
 }
 
 /** The addresses of the live API servers. `until` is the earliest time at which one of them may expire. */

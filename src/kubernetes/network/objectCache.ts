@@ -2,7 +2,7 @@
 import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { StoredObject } from '../apimachinery/object.ts';
-import { isReason } from '../apimachinery/status.ts';
+import { ignoreApiError } from '../apimachinery/status.ts';
 import type { Client } from '../client/index.ts';
 
 /** Reads cluster objects even while the API server is down, because network rules outlive it. */
@@ -54,12 +54,7 @@ export class NetworkObjectCache {
 
   /** Objects that the API server cannot decrypt have no effect on the network. */
   private listReadable(resource: string): StoredObject[] {
-    try {
-      return this.source.client.list(resource);
-    } catch (error) {
-      if (isReason(error, 'InternalError')) return [];
-      throw error;
-    }
+    return ignoreApiError('InternalError', () => this.source.client.list(resource)) ?? [];
   }
 
   services(): StoredObject[] {

@@ -4,13 +4,13 @@ import {
   type CommandCall,
   type ShellCommand,
   printToolError,
-  FileError,
   type FileInfo,
   resolveShellPath,
   type ToolOptions,
   type ShellProgram,
   defineTool,
 } from '#linux/shell/index.ts';
+import { ignoreFileError } from '#linux/shell/tools/fileErrors.ts';
 import { baseNameOf } from '#linux/shell/tools/pathHelpers.ts';
 import { type HostMachine, getUserAccount, machineOf } from './commandEnvironment.ts';
 import { connectOverSsh } from './logins.ts';
@@ -37,12 +37,7 @@ const childLocation = (location: ScpLocation, name: string): ScpLocation => ({
 
 /** Returns undefined if stat fails, including when a path component is a file. */
 function tryStat({ machine, path }: ScpLocation): FileInfo | undefined {
-  try {
-    return machine.files.stat(path);
-  } catch (error) {
-    if (error instanceof FileError) return undefined;
-    throw error;
-  }
+  return ignoreFileError(() => machine.files.stat(path));
 }
 
 /** Parses a local path or `[user@]host:path`. A colon after a slash is part of a file name. */

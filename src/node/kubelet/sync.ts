@@ -3,7 +3,7 @@ import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { splitKey } from '#kubernetes/apimachinery/object.ts';
-import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
+import { ApiError, ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { removePodLogs, type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
@@ -228,19 +228,12 @@ function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): Requeue
 function writeStatus(sync: PodSyncContext, { client }: ComponentContext): Pod | undefined {
   const status = generatePodStatus(sync);
   if (deepEqual(status, sync.pod.status)) return sync.pod;
-  try {
-    return client.replace('pods', { ...sync.pod, status }, 'status');
-  } catch (error) {
-    if (isReason(error, 'NotFound')) return undefined;
-    throw error;
-  }
+  return ignoreNotFound(() => client.replace('pods', { ...sync.pod, status }, 'status'));
 }
 
 function deletePodObject(pod: Pod, { client }: ComponentContext): void {
   const { name, namespace, uid } = pod.metadata;
-  try {
-    client.delete('pods', name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) });
-  } catch (error) {
-    if (!isReason(error, 'NotFound')) throw error;
-  }
+  ignoreNotFound(() =>
+    client.delete('pods', name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) }),
+  );
 }

@@ -1,7 +1,7 @@
 // The Kubernetes client used by Helm's commands. Mirrors `Client` in Helm's pkg/kube.
 import { patchContentTypes, type PatchType } from '#kubernetes/client/patchTypes.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { isNotFound } from '#kubernetes/apimachinery/index.ts';
+import { ignoreNotFound } from '#kubernetes/apimachinery/index.ts';
 import type { PropagationPolicy } from '#kubernetes/client/index.ts';
 import { rawErrorMessageOf } from '../../kubectl/errors.ts';
 import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
@@ -73,16 +73,13 @@ export class HelmKubeClient {
 
   /** Returns the live object, or undefined if it does not exist. */
   find(info: ResourceInfo, accept: 'json' | 'table' = 'json'): Json | undefined {
-    try {
-      return this.factory.request(
+    return ignoreNotFound(() =>
+      this.factory.request(
         'GET',
         pathOfInfo(info),
         accept === 'table' ? { query: { includeObject: 'Object' }, headers: { accept } } : {},
-      );
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+      ),
+    );
   }
 
   create(info: ResourceInfo): Json {

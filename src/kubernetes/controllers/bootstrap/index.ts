@@ -3,10 +3,10 @@
 import { parseTime } from '#lib/json.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { detachedSignature } from '#lib/pki/x509.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Secret } from '../../apis/types.ts';
 import { type Client, type Component, watchResource } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 
 const type = 'bootstrap.kubernetes.io/token';
 const system = 'kube-system';

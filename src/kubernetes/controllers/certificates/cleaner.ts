@@ -1,10 +1,10 @@
 // Deletes CertificateSigningRequests one hour after they are approved, denied or failed, or after a day pending.
 import { parseTime } from '#lib/json.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { CertificateSigningRequest } from '../../apis/types.ts';
 import type { Component } from '../../client/index.ts';
 import { afterAwakeTime, type SleepHistory } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 
 const resource = 'certificatesigningrequests.certificates.k8s.io';
 const hour = 3_600_000;

@@ -1,9 +1,9 @@
 // Tracks a CronJob's active Jobs and enforces its history limits.
 import { deepEqual, parseTime } from '#lib/json.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { CronJob, Job } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 
 export const cronJobControllerName = 'cronjob-controller';
 

@@ -1,4 +1,5 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
@@ -8,7 +9,7 @@ import { type ObjectChange, type Component, type ComponentContext, watchResource
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { claimObjects, ignoreNotFound, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
+import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isActive, isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
 import {

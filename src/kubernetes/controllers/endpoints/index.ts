@@ -2,6 +2,7 @@
 import { deepEqual } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { EndpointAddress, EndpointSubset, Pod, Service } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
@@ -20,7 +21,6 @@ import {
   targetReference,
 } from '../shared/endpointPorts.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { isReady } from '../shared/pods.ts';
 
 const managedBy = 'endpoints.kubernetes.io/managed-by';

@@ -2,12 +2,12 @@
 // pkg/controller/garbagecollector.
 import { deepEqual } from '#lib/json.ts';
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { ObjectChange, Client, Component, ComponentContext, PropagationPolicy } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 import { untilThrottled } from '../shared/throttling.ts';
 import {

@@ -1,4 +1,5 @@
 // Creates and deletes a Job's Pods, and computes the backoff after failures.
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
@@ -6,7 +7,6 @@ import type { Job, Pod } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isReady, type NewPod, podFromTemplate } from '../shared/pods.ts';
 import { indexAnnotation, completionIndexOf } from './indexes.ts';

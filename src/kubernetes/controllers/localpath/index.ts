@@ -1,7 +1,7 @@
 // Rancher's local-path provisioner: creates a hostPath PersistentVolume on the selected node for a PVC, and deletes it
 // once released.
 import { splitKey } from '../../apimachinery/object.ts';
-import { internalError, isReason } from '../../apimachinery/status.ts';
+import { ignoreApiError, ignoreNotFound, internalError } from '../../apimachinery/status.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, NewObject } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
@@ -13,7 +13,6 @@ import {
   selectedNodeAnnotation,
 } from '../shared/claims.ts';
 import { tryRecordEvent } from '../shared/events.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 
 const provisioner = 'rancher.io/local-path';
 const root = '/opt/local-path-provisioner';
@@ -75,11 +74,7 @@ function provision(namespace: string | undefined, name: string, context: Compone
     throw internalError(message);
   }
   const volume = buildVolume(claim, storageClass, node);
-  try {
-    client.create('persistentvolumes', volume);
-  } catch (error) {
-    if (!isReason(error, 'AlreadyExists')) throw error;
-  }
+  ignoreApiError('AlreadyExists', () => client.create('persistentvolumes', volume));
   recordEvent('ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);
   return undefined;
 }

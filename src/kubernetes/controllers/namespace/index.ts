@@ -2,12 +2,11 @@
 // conditions, and then finalizes it. Mirrors pkg/controller/namespace.
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
-import { ApiError } from '../../apimachinery/status.ts';
+import { ApiError, ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Namespace, NamespaceCondition } from '../../apis/types.ts';
 import { type Client, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { type DeletableResource, allResources, watchEverything } from '../shared/resources.ts';
 
 const apiServices = 'apiservices.apiregistration.k8s.io';

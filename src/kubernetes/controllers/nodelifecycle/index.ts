@@ -2,6 +2,7 @@
 // pkg/controller/nodelifecycle.
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { formatTime } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Lease, Node, Taint } from '../../apis/types.ts';
 import {
   type ObjectChange,
@@ -13,7 +14,6 @@ import {
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { conditionOf, isReady } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 

@@ -1,9 +1,9 @@
 // The Recycle reclaim policy: a recycler Pod empties the volume so that it can be bound again.
 import { parseQuantity } from '../../apimachinery/quantity.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { PersistentVolume, Pod, NewObject } from '../../apis/types.ts';
 import type { ObjectChange, ComponentContext } from '../../client/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { setVolumePhase } from './bind.ts';
 import { pvControllerName } from './claim.ts';
 

@@ -1,10 +1,10 @@
 // Syncs one PersistentVolume: updates its phase and reclaims it once released. Mirrors syncVolume in
 // pkg/controller/volume/persistentvolume/pv_controller.go.
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { PersistentVolume } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { boundByControllerAnnotation, provisionedByAnnotation } from '../shared/claims.ts';
 import { tryRecordEvent } from '../shared/events.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { pvcResource, setVolumePhase, pvResource } from './bind.ts';
 import { pvControllerName } from './claim.ts';
 import { recycleVolume } from './recycle.ts';

@@ -1,5 +1,6 @@
 // Pod garbage collector: deletes Pods of deleted nodes, terminated Pods beyond a threshold, and terminating Pods that
 // are unscheduled or on an out-of-service node. Mirrors pkg/controller/podgc.
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
 import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
@@ -13,7 +14,6 @@ import {
 } from '../../client/index.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { conditionOf } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 

@@ -5,7 +5,7 @@ import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import { matchesQuotaScopes, resourceForQuotaName, hasQuotaUsageChanged, computeQuotaUsage } from '../../apis/quota.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
-import { isNotFound } from '../../apimachinery/status.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 
@@ -56,12 +56,7 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
 
 /** Lists a resource, treating an unknown one as empty, since a quota can name a resource that is not served. */
 function listIfServed(client: Client, counted: string, namespace: string | undefined): readonly KubeObject[] {
-  try {
-    return client.list(counted, { namespace });
-  } catch (error) {
-    if (isNotFound(error)) return [];
-    throw error;
-  }
+  return ignoreNotFound(() => client.list(counted, { namespace })) ?? [];
 }
 
 function sameAmounts(a: Record<string, string> | undefined, b: Record<string, string>): boolean {

@@ -1,5 +1,5 @@
 // Ensures that every Namespace has a `default` ServiceAccount.
-import { isReason } from '../../apimachinery/status.ts';
+import { ignoreApiError } from '../../apimachinery/status.ts';
 import { type Component, watchResource } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
@@ -15,15 +15,13 @@ export const serviceAccount: Component = {
   reconcile(name, { client }) {
     const namespace = client.find('namespaces', name);
     if (namespace?.status?.phase !== 'Active' || client.find('serviceaccounts', 'default', name)) return undefined;
-    try {
+    ignoreApiError('AlreadyExists', () =>
       client.create('serviceaccounts', {
         apiVersion: 'v1',
         kind: 'ServiceAccount',
         metadata: { name: 'default', namespace: name },
-      });
-    } catch (error) {
-      if (!isReason(error, 'AlreadyExists')) throw error;
-    }
+      }),
+    );
     return undefined;
   },
 };

@@ -2,7 +2,7 @@
 // pkg/controller/serviceaccount/tokens_controller.go.
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
-import { isReason } from '../../apimachinery/status.ts';
+import { ignoreNotFound, isReason } from '../../apimachinery/status.ts';
 import { signJwt } from '#lib/pki/x509.ts';
 import type { Secret, ServiceAccount } from '../../apis/types.ts';
 import {
@@ -12,7 +12,6 @@ import {
   commandLineOf,
   watchResource,
 } from '../../client/index.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 
 const type = 'kubernetes.io/service-account-token';
 const names = { account: 'kubernetes.io/service-account.name', uid: 'kubernetes.io/service-account.uid' };

@@ -1,9 +1,9 @@
 // Reconciles a Service's EndpointSlices with the desired endpoints, changing as few slices as possible.
 import { deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { DiscoveryEndpointPort, Endpoint, EndpointSlice, Endpoints, Service } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import { ignoreNotFound } from './owners.ts';
 
 export const serviceNameLabel = 'kubernetes.io/service-name';
 export const managedByLabel = 'endpointslice.kubernetes.io/managed-by';

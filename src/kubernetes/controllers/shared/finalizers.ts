@@ -1,7 +1,8 @@
 // Adding and removing finalizers.
 import type { KubeObject } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Client } from '../../client/index.ts';
-import { ignoreNotFound, patchMetadata } from './owners.ts';
+import { patchMetadata } from './owners.ts';
 
 export const hasFinalizer = (object: KubeObject, finalizer: string): boolean =>
   object.metadata.finalizers?.includes(finalizer) ?? false;

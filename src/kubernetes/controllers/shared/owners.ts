@@ -8,7 +8,7 @@ import {
   keyOf,
   type OwnerReference,
 } from '../../apimachinery/object.ts';
-import { isNotFound } from '../../apimachinery/status.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { ObjectOf, ResourceName } from '../../apis/types.ts';
 import type { ObjectChange, Client, ComponentContext } from '../../client/index.ts';
 
@@ -126,14 +126,4 @@ export function claimObjects<T extends KubeObject>(
     if (adopted) claimed.push(adopted);
   }
   return claimed;
-}
-
-/** Runs an API call and returns undefined if the object is not found. */
-export function ignoreNotFound<T>(call: () => T): T | undefined {
-  try {
-    return call();
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
 }

@@ -2,11 +2,10 @@
 // pkg/controller/statefulset/stateful_pod_control.go.
 import { deepEqual } from '#lib/json.ts';
 import type { OwnerReference } from '../../apimachinery/object.ts';
-import { ApiError, isNamespaceTerminating } from '../../apimachinery/status.ts';
+import { ApiError, ignoreNotFound, isNamespaceTerminating } from '../../apimachinery/status.ts';
 import type { PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { buildClaims, ordinalOf, replicasOf, startOrdinalOf } from './identity.ts';
 
 export const statefulSetControllerName = 'statefulset-controller';

@@ -2,12 +2,12 @@
 // Mirrors pkg/controller/tainteviction.
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { noExecuteTaints, secondsTolerated } from '../shared/taints.ts';
 
 const name = 'taint-eviction-controller';

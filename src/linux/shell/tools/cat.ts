@@ -1,10 +1,10 @@
 // The `cat` command: concatenates files, optionally numbering lines or showing nonprinting characters.
 import type { CommandCall } from '../machine.ts';
 import { toBytes } from '../bytes.ts';
-import { type InputSource, write } from '../streams.ts';
+import { write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { tryFileOperation, defineTool } from './tool.ts';
+import { openOperand, defineTool } from './tool.ts';
 
 /** Passes each file to `show` in turn. Stdin is streamed as it arrives. */
 function* streamFiles(
@@ -14,15 +14,8 @@ function* streamFiles(
 ): ShellProgram<number> {
   let status = 0;
   for (const name of words.length > 0 ? words : ['-']) {
-    let source: InputSource | undefined = name === '-' ? call.input : undefined;
-    const exists = tryFileOperation(
-      call,
-      () => {
-        source ??= call.shell.open(name);
-      },
-      (reason) => `${name}: ${reason}`,
-    );
-    if (!exists || !source) {
+    const source = openOperand(call, name);
+    if (!source) {
       status = 1;
       continue;
     }

@@ -13,7 +13,7 @@ import {
   failWith,
   type Amount,
 } from './headTail.ts';
-import { isDirectory, tryFileOperation, splitIntoLines, defineTool } from './tool.ts';
+import { isDirectory, openOperand, splitIntoLines, defineTool } from './tool.ts';
 
 /** Copies the start of a source, reading no more than necessary. */
 function* headOf(input: InputSource, out: OutputSink, { bytes, count }: Amount): ShellProgram<void> {
@@ -73,15 +73,8 @@ const standardHead = defineTool(headOptions, function* (call, options) {
   let status = 0;
   let isFirst = true;
   for (const name of words.length > 0 ? words : ['-']) {
-    let source: InputSource | undefined = name === '-' ? call.input : undefined;
-    const exists = tryFileOperation(
-      call,
-      () => {
-        source ??= call.shell.open(name);
-      },
-      (reason) => cannotRead(name, reason),
-    );
-    if (!exists) status = 1;
+    const source = openOperand(call, name, (reason) => cannotRead(name, reason));
+    if (!source) status = 1;
     if (!source && !isDirectory(call, name)) continue;
     if (titled) yield* write(call.out, titleOf(name, isFirst));
     isFirst = false;

@@ -1,6 +1,6 @@
 // Helpers for GNU-style commands: option parsing, input files and standard error messages.
 import { type CommandCall, type ShellCommand, FileError } from '../machine.ts';
-import { readAll } from '../streams.ts';
+import { type InputSource, readAll } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { procpsUsageOf } from './help/index.ts';
 import {
@@ -144,3 +144,18 @@ export const reportExtraOperand = (call: CommandCall, word: string): number =>
 
 export const isDirectory = ({ shell }: CommandCall, name: string): boolean =>
   shell.machine.files.stat(shell.resolve(name))?.directory === true;
+
+/** Opens an operand, where `-` is standard input. Prints an error and returns undefined if it cannot be opened. */
+export function openOperand(
+  call: CommandCall,
+  name: string,
+  formatError = (reason: string) => `${name}: ${reason}`,
+): InputSource | undefined {
+  try {
+    return name === '-' ? call.input : call.shell.open(name);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    printToolError(call, formatError(error.message));
+    return undefined;
+  }
+}

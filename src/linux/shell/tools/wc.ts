@@ -3,7 +3,7 @@ import type { ShellCommand } from '../machine.ts';
 import { byteLength, characterCount } from '../bytes.ts';
 import type { InputSource } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
-import { isDirectory, tryFileOperation, defineTool } from './tool.ts';
+import { isDirectory, openOperand, defineTool } from './tool.ts';
 
 type Counts = Record<'l' | 'w' | 'c' | 'm' | 'L', number>;
 
@@ -38,15 +38,8 @@ export const wc: ShellCommand = defineTool(
     const all: { name: string; counts: Counts }[] = [];
     let status = 0;
     for (const name of options.words.length > 0 ? options.words : ['-']) {
-      let source: InputSource | undefined = name === '-' ? call.input : undefined;
-      const exists = tryFileOperation(
-        call,
-        () => {
-          source ??= call.shell.open(name);
-        },
-        (reason) => `${name}: ${reason}`,
-      );
-      if (!exists) status = 1;
+      const source = openOperand(call, name);
+      if (!source) status = 1;
       if (source) all.push({ name, counts: yield* countStream(source, wanted) });
       // A directory is listed with zero counts.
       else if (isDirectory(call, name)) all.push({ name, counts: { l: 0, w: 0, c: 0, m: 0, L: 0 } });

@@ -4,7 +4,8 @@ import { parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type { DistinguishedNameAttributes, KeyUsage } from '#lib/pki/x509.ts';
-import { type CommandCall, FileError, readAll, type ShellProgram } from '#linux/shell/index.ts';
+import { type CommandCall, readAll, type ShellProgram } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type OpensslSubject, subjectFromAttributes } from '../openssl/names.ts';
 
 /** An error that cfssl prints as it is. */
@@ -34,12 +35,10 @@ export function parseGoFlags(args: readonly string[], valued: string, switches: 
 export function* readInput(call: CommandCall, path: string | undefined): ShellProgram<string> {
   if (path === undefined) throw new CfsslError('not enough arguments are supplied --- please refer to the usage');
   if (path === '-') return yield* readAll(call.input);
-  try {
-    return call.shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new CfsslError(`open ${path}: ${error.message.toLowerCase()}`);
-  }
+  return mapFileError(
+    () => call.shell.readFile(path),
+    (error) => new CfsslError(`open ${path}: ${error.message.toLowerCase()}`),
+  );
 }
 
 export function parseJsonObject(text: string, formatError = (cause: string) => cause): Json {

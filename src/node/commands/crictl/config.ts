@@ -3,7 +3,8 @@ import { withErrorPrefix } from '#lib/errors.ts';
 import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { type CommandCall, FileError } from '#linux/shell/index.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { clearScreen, formatCrictlTable } from './print.ts';
@@ -35,15 +36,13 @@ function parseOptionValue(name: string, text: string): Value {
 
 /** Reads the configuration file. One unknown or invalid option rejects the whole file. */
 export function readConfig({ shell }: CommandCall, path: string): CrictlConfig {
-  let text: string;
-  try {
-    text = shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new UrfaveCommandError(
-      `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
-    );
-  }
+  const text = mapFileError(
+    () => shell.readFile(path),
+    (error) =>
+      new UrfaveCommandError(
+        `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
+      ),
+  );
   const config: CrictlConfig = { ...defaults };
   for (const [name, value] of Object.entries(parseConfigYaml(text))) {
     if (getOwn(defaults, name) === undefined) throw new UrfaveCommandError(`Config option '${name}' is not valid`);

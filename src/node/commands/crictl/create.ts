@@ -2,8 +2,9 @@
 // on the host stops them.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import type { CriContainerConfig, PodSandboxConfig } from '../../runtime/index.ts';
-import { FileError, type ShellProgram } from '#linux/shell/index.ts';
+import type { ShellProgram } from '#linux/shell/index.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getImageService, getRuntimeService } from './connect.ts';
@@ -12,15 +13,13 @@ import { readRegistryCredentials, pullImage } from './images.ts';
 import { withErrorContext } from './errors.ts';
 
 function readConfigFile<T>({ call }: UrfaveContext, path: string): Partial<T> {
-  let text: string;
-  try {
-    text = call.shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new UrfaveCommandError(
-      error.code === 'ENOENT' ? `config at ${path} not found` : `open ${path}: permission denied`,
-    );
-  }
+  const text = mapFileError(
+    () => call.shell.readFile(path),
+    (error) =>
+      new UrfaveCommandError(
+        error.code === 'ENOENT' ? `config at ${path} not found` : `open ${path}: permission denied`,
+      ),
+  );
   return withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(text) ?? {}, UrfaveCommandError);
 }
 

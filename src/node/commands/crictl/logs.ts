@@ -1,9 +1,10 @@
 // crictl logs: reads the log file that the runtime reports for a container. Lines have the format `TIME stdout F text`.
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { CriContainerStatus } from '../../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { FileError, type ShellProgram } from '#linux/shell/index.ts';
+import type { ShellProgram } from '#linux/shell/index.ts';
 import { writeLogrusLine } from '../logrus.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
@@ -55,14 +56,13 @@ class LogWriter {
 }
 
 function readLogFile({ call }: UrfaveContext, path: string): string {
-  try {
-    return machineOf(call).files.read(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new UrfaveCommandError(
-      `failed to try resolving symlinks in path ${JSON.stringify(path)}: lstat ${path}: no such file or directory`,
-    );
-  }
+  return mapFileError(
+    () => machineOf(call).files.read(path),
+    (error) =>
+      new UrfaveCommandError(
+        `failed to try resolving symlinks in path ${JSON.stringify(path)}: lstat ${path}: no such file or directory`,
+      ),
+  );
 }
 
 /** Returns the log path of the previous attempt, which is in the same directory as the current log. */

@@ -1,10 +1,11 @@
 // ctr images export and import: image archives for hosts without registry access. A simulated archive holds only image
 // names and sizes, not layers.
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { packTar, TarError, unpackTar } from '#lib/formats/tar.ts';
 import { addImage, imagesIn } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
-import { FileError, readAll, type ShellProgram } from '#linux/shell/index.ts';
+import { readAll, type ShellProgram } from '#linux/shell/index.ts';
 import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { connect, namespaceOf } from './connect.ts';
 import { digestOf, findReference, formatImageProgress } from './images.ts';
@@ -72,14 +73,13 @@ function parseArchiveManifests(bytes: string): Manifest[] {
 function* readArchive({ call, args }: UrfaveContext): ShellProgram<string> {
   const [path = ''] = args;
   if (path === '-') return yield* readAll(call.input);
-  try {
-    return call.shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new UrfaveCommandError(
-      `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
-    );
-  }
+  return mapFileError(
+    () => call.shell.readFile(path),
+    (error) =>
+      new UrfaveCommandError(
+        `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
+      ),
+  );
 }
 
 export const importImages: UrfaveAction = function* (context) {

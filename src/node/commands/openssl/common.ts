@@ -13,6 +13,7 @@ import {
   toBytes,
   write,
 } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { cannotOpenError, cannotReadError, fopenError, OpensslError } from './errors.ts';
 
 export interface OpensslOptions {
@@ -97,12 +98,10 @@ export const toOutputFormat = (text: string, options: OpensslOptions): string =>
 /** Reads a file or stdin, converting DER to PEM. `what` names the expected content. */
 export function* readOpensslInput(call: CommandCall, path: string | undefined, what: string): ShellProgram<string> {
   if (path === undefined || path === '-') return asPem(yield* readAll(call.input), what);
-  try {
-    return asPem(call.shell.readFile(path), what);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw cannotOpenError(what, path, error.message);
-  }
+  return mapFileError(
+    () => asPem(call.shell.readFile(path), what),
+    (error) => cannotOpenError(what, path, error.message),
+  );
 }
 
 const asPkcs8 = (pem: string): string => createPrivateKey(pem).export({ format: 'pem', type: 'pkcs8' }).toString();

@@ -5,13 +5,13 @@ import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import {
   type CommandCall,
   type ShellCommand,
-  FileError,
   fromBytes,
   readAll,
   type ShellProgram,
   toBytes,
   write,
 } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { sClient } from './sClient.ts';
 import { parseOpensslOptions, writeOpensslOutput, readOpensslInput } from './common.ts';
 import { OpensslError, formatOpensslError } from './errors.ts';
@@ -23,15 +23,13 @@ import { readCertificate } from './x509Text.ts';
 
 function loadCaFile(call: CommandCall, path: string | undefined): string[] {
   if (path === undefined) return [];
-  let found: string[];
-  try {
-    found = splitPemCertificates(call.shell.readFile(path));
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new OpensslError(
-      `Error loading file ${path}\n@:error:80000002:system library:BIO_new_file:${error.message}:../crypto/bio/bss_file.c:67:calling fopen(${path}, r)\n@:error:10000080:BIO routines:BIO_new_file:no such file:../crypto/bio/bss_file.c:75:\n@:error:05880002:x509 certificate routines:X509_load_cert_crl_file_ex:system lib:../crypto/x509/by_file.c:229:`,
-    );
-  }
+  const found = mapFileError(
+    () => splitPemCertificates(call.shell.readFile(path)),
+    (error) =>
+      new OpensslError(
+        `Error loading file ${path}\n@:error:80000002:system library:BIO_new_file:${error.message}:../crypto/bio/bss_file.c:67:calling fopen(${path}, r)\n@:error:10000080:BIO routines:BIO_new_file:no such file:../crypto/bio/bss_file.c:75:\n@:error:05880002:x509 certificate routines:X509_load_cert_crl_file_ex:system lib:../crypto/x509/by_file.c:229:`,
+      ),
+  );
   if (found.length > 0) return found;
   throw new OpensslError(
     `Error loading file ${path}\n@:error:05800088:x509 certificate routines:X509_load_cert_crl_file_ex:no certificate or crl found:../crypto/x509/by_file.c:252:`,

@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import {
   type CommandCall,
-  FileError,
   splitIntoLines,
   readAll,
   readLine,
@@ -10,6 +9,7 @@ import {
   toBytes,
   write,
 } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { md5Crypt } from '../../containers/images/htpasswd.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { fopenError, OpensslError } from './errors.ts';
@@ -88,12 +88,10 @@ function* promptForPassword({ input, err }: CommandCall): ShellProgram<string> {
 /** Reads passwords, one per line, from a file or stdin. */
 function* readPasswords({ input, shell }: CommandCall, path: string | undefined): ShellProgram<string> {
   if (path === undefined) return yield* readAll(input);
-  try {
-    return shell.readFile(path);
-  } catch (error) {
-    if (error instanceof FileError) throw fopenError(path, 'r', error.message);
-    throw error;
-  }
+  return mapFileError(
+    () => shell.readFile(path),
+    (error) => fopenError(path, 'r', error.message),
+  );
 }
 
 export function* passwd(call: CommandCall): ShellProgram<void> {

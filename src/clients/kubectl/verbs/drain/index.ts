@@ -3,7 +3,7 @@ import { toError, joinErrorMessages } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
+import { ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
@@ -29,14 +29,12 @@ export const uncordon = cordoning('uncordon', false);
 function* deleteAll(call: KubectlCall, pods: readonly KubeObject[], timeout: number): Program<void> {
   const isDryRun = getDryRunStrategy(call) === 'server';
   for (const pod of pods) {
-    try {
+    ignoreNotFound(() =>
       call.factory.request('DELETE', podPath(pod), {
         body: { kind: 'DeleteOptions', apiVersion: 'v1', ...deleteOptions(call) },
         query: isDryRun ? { dryRun: 'All' } : {},
-      });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      }),
+    );
   }
   if (isDryRun) return;
   const end = call.environment.now() + timeout;

@@ -3,7 +3,7 @@
 import { parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import { controllerReference, formatTime, type KubeObject, type ObjectMeta } from '../../../apimachinery/object.ts';
-import { isReason } from '../../../apimachinery/status.ts';
+import { ignoreApiError } from '../../../apimachinery/status.ts';
 import type { Client } from '../../../client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { readKubeadmPodSubnet } from './agent.ts';
@@ -69,14 +69,12 @@ const listOperatorComponents = (client: Client, version: string): readonly Opera
 function createIfMissing(client: Client, owner: KubeObject, object: KubeObject): void {
   const resource = resources[object.kind] as string;
   if (client.find(resource, object.metadata.name, object.metadata.namespace)) return;
-  try {
+  ignoreApiError('AlreadyExists', () =>
     client.create(resource, {
       ...object,
       metadata: { ...object.metadata, ownerReferences: [controllerReference(owner)] },
-    });
-  } catch (error) {
-    if (!isReason(error, 'AlreadyExists')) throw error;
-  }
+    }),
+  );
 }
 
 function readReplicaCounts(

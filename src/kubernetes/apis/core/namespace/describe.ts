@@ -1,6 +1,6 @@
 // The output of `kubectl describe namespace`, including ResourceQuotas and LimitRanges.
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { isNotFound } from '../../../apimachinery/status.ts';
+import { ignoreNotFound } from '../../../apimachinery/status.ts';
 import { writeConditionsWithTransitionTime } from '../../describe/conditions.ts';
 import type { DescribeReader, Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
@@ -45,12 +45,7 @@ function listIfServed<R extends string>(
   resource: ResourceName<R>,
   namespace: string,
 ): ObjectOf<R>[] | undefined {
-  try {
-    return reader.list<R>(resource, { namespace });
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
+  return ignoreNotFound(() => reader.list<R>(resource, { namespace }));
 }
 
 export const namespaceDescriber: Describer<Namespace> = {

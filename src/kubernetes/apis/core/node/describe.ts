@@ -1,6 +1,6 @@
 // The output of `kubectl describe node`.
 import { tryOr } from '#lib/errors.ts';
-import { ApiError, isReason } from '../../../apimachinery/status.ts';
+import { ApiError, ignoreApiError } from '../../../apimachinery/status.ts';
 import { writeConditionsWithProbeTime } from '../../describe/conditions.ts';
 import type { DescribeReader, Describer, EventReference } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
@@ -75,12 +75,9 @@ function listOrNone<R extends string>(
 
 /** Returns the node's non-terminated Pods, or undefined if listing them is forbidden. */
 function podsOn(reader: DescribeReader, name: string): Pod[] | undefined {
-  try {
-    return reader.list('pods', { fieldSelector: `spec.nodeName=${name},status.phase!=Failed,status.phase!=Succeeded` });
-  } catch (error) {
-    if (isReason(error, 'Forbidden')) return undefined;
-    throw error;
-  }
+  return ignoreApiError('Forbidden', () =>
+    reader.list('pods', { fieldSelector: `spec.nodeName=${name},status.phase!=Failed,status.phase!=Succeeded` }),
+  );
 }
 
 function writeSystem(out: DescribeWriter, { spec = {}, status = {} }: Node): void {

@@ -1,5 +1,5 @@
 // Input for awk: the file operands and the sources of `getline`.
-import { FileError } from '../../machine.ts';
+import { ignoreFileError, mapFileError } from '../fileErrors.ts';
 import { AwkError } from './lexer.ts';
 import { AwkRecordReader } from './records.ts';
 import type { AwkExpression } from './ast.ts';
@@ -45,12 +45,7 @@ export class AwkInput {
   private *open(from: 'file' | 'command', name: string): ShellProgram<AwkRecordReader | undefined> {
     if (from === 'command') return AwkRecordReader.of(yield* this.awk.outputs.outputOf(name));
     if (name === '-' || name === '/dev/stdin') return new AwkRecordReader(this.awk.call.input);
-    try {
-      return this.awk.outputs.opened(name);
-    } catch (error) {
-      if (error instanceof FileError) return undefined;
-      throw error;
-    }
+    return ignoreFileError(() => this.awk.outputs.opened(name));
   }
 
   /** Implements `close()` for an input or output file or command. */
@@ -95,12 +90,10 @@ export class AwkInput {
   }
 
   private named(name: string): AwkRecordReader {
-    try {
-      return this.awk.outputs.opened(name);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      throw new AwkError(`${error.code === 'EISDIR' ? 'read error' : `cannot open ${name}`} (${error.message})`);
-    }
+    return mapFileError(
+      () => this.awk.outputs.opened(name),
+      (error) => new AwkError(`${error.code === 'EISDIR' ? 'read error' : `cannot open ${name}`} (${error.message})`),
+    );
   }
 
   private begin(name: string, records: AwkRecordReader): void {

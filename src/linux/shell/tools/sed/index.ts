@@ -3,6 +3,7 @@ import { type CommandCall, FileError } from '../../machine.ts';
 import { isPatternError } from '../../regexp/index.ts';
 import { LineReader, BufferedWriter, TextSource } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
+import { ignoreFileError } from '../fileErrors.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { usage } from './help.ts';
 import { defineTool } from '../tool.ts';
@@ -102,12 +103,7 @@ class SedFileStream implements SedIo {
   }
 
   file(path: string): string | undefined {
-    try {
-      return this.call.shell.readFile(path);
-    } catch (error) {
-      if (error instanceof FileError) return undefined;
-      throw error;
-    }
+    return ignoreFileError(() => this.call.shell.readFile(path));
   }
 
   lineOf(path: string): string | undefined {

@@ -1,6 +1,7 @@
 // curl's exit codes and error messages.
-import { type CommandCall, FileError } from '../../../machine.ts';
+import type { CommandCall } from '../../../machine.ts';
 import { networkEnvironmentOf } from '../../../networkEnvironment.ts';
+import { mapFileError } from '../../fileErrors.ts';
 import type { HttpFetchResult, ParsedHttpUrl } from '../request.ts';
 
 export class Failure extends Error {
@@ -13,11 +14,10 @@ export class Failure extends Error {
 }
 
 export function readFile({ shell }: CommandCall, path: string, failure: Failure): string {
-  try {
-    return shell.readFile(path);
-  } catch (error) {
-    throw error instanceof FileError ? failure : error;
-  }
+  return mapFileError(
+    () => shell.readFile(path),
+    () => failure,
+  );
 }
 
 /** curl 8.12 reworded several messages. */
