@@ -1,6 +1,6 @@
 // The cluster's certificates: finds the API server's serving certificate, and renews expired certificates in every file
 // that contains them.
-import { parseTime } from '#lib/json.ts';
+import { mapValues, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { ClusterState } from './state.ts';
@@ -91,7 +91,7 @@ export function renewExpiredCertificates(
   state.pki = {
     ...pki,
     ca: renewed(pki.ca),
-    files: Object.fromEntries(Object.entries(pki.files).map(([path, text]) => [path, renewed(text)])),
+    files: mapValues(pki.files, (text) => renewed(text)),
   };
   for (const host of hosts) {
     for (const [path, file] of Object.entries(host.files)) {

@@ -84,3 +84,9 @@ export const toSortedJson = (value: unknown): string =>
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
       : inner,
   );
+
+export const mapValues = <Value = Json, Result = Json>(
+  record: Readonly<Record<string, Value>>,
+  convert: (value: Value, key: string) => Result,
+): Record<string, Result> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value, key)]));

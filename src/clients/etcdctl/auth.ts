@@ -9,12 +9,11 @@ import type {
   UserGetResponse,
   UserListResponse,
 } from '#lib/wire/etcd.ts';
-import type { CobraAction, CobraContext } from '../cobra/index.ts';
+import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { promptPassword, createEtcdClient, invokeEtcdRpc, tryEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
 import { toByteString, getPrefixRangeEnd, getOutputOptions, formatOutput } from './kv.ts';
 import { headerFields, formatJsonLine, fromByteString } from './print.ts';
-import { CobraError } from '../cobra/index.ts';
 
 interface RpcCommandSpec<Result> {
   method: string;

@@ -1,14 +1,14 @@
 // Parses YAML as Helm does: every number is a float64.
 import { errorMessage } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 
 function convertBigIntsToFloats(value: Json): Json {
   if (typeof value === 'bigint') return Number(value);
   if (Array.isArray(value)) return value.map(convertBigIntsToFloats);
   if (value === null || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, convertBigIntsToFloats(each)]));
+  return mapValues(value, (each) => convertBigIntsToFloats(each));
 }
 
 /** Parses the first document as JSON. Throws errors with the messages of sigs.k8s.io/yaml. */

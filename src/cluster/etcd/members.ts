@@ -1,7 +1,6 @@
 // The lifecycle of etcd members. Each opens its data directory on start. Once members of one cluster reach a quorum,
 // they share a single database, ClusterState.etcd. Until then, each waits with its local data.
-import type { ActiveEtcdMember } from '../state.ts';
-import { allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
+import { type ActiveEtcdMember, allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
 import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
 import { emptyEtcd, type EtcdState } from '#kubernetes/etcd/index.ts';
 import { databaseSize } from '#kubernetes/etcd/server/index.ts';

@@ -1,4 +1,5 @@
 // The files that kubeadm, the kubelet and the system packages create on a node.
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { symlinkFile } from '#linux/host/disk/tree.ts';
 import { filesOfKubelet, formatCertificateTimestamp } from '#node/kubelet/rootDirectory.ts';
 import type { HostFile } from '#linux/host/index.ts';
@@ -12,7 +13,6 @@ import {
   buildEtcdManifest,
   staticPodManifestDirectory,
   buildControlPlaneManifest,
-  serializeStaticPod,
   peerURL,
 } from '#node/commands/kubeadm/phases/manifests.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
@@ -156,7 +156,7 @@ function manifestsOf(profile: ClusterProfile, node: ProfileNode): HostFileMap {
   return Object.fromEntries(
     Object.entries(pods).map(([name, pod]) => [
       `${staticPodManifestDirectory}/${name}.yaml`,
-      createPrivateFile(serializeStaticPod(pod)),
+      createPrivateFile(toYaml(pod)),
     ]),
   );
 }

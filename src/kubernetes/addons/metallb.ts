@@ -188,6 +188,12 @@ const speakerPod = (version: string): Json => ({
   })),
 });
 
+const readConfigurationRule = rule(
+  [group],
+  ['bfdprofiles', 'bgpadvertisements', 'bgppeers', 'communities', 'ipaddresspools', 'l2advertisements'],
+  ['get', 'list', 'watch'],
+);
+
 export const metallb = (version = 'v0.15.3'): KubeObject[] => [
   namespaceObject(
     namespace,
@@ -205,11 +211,7 @@ export const metallb = (version = 'v0.15.3'): KubeObject[] => [
       rule([''], ['nodes'], ['list']),
       rule([''], ['services/status'], ['update']),
       rule([''], ['events'], ['create', 'patch']),
-      rule(
-        [group],
-        ['bfdprofiles', 'bgpadvertisements', 'bgppeers', 'communities', 'ipaddresspools', 'l2advertisements'],
-        ['get', 'list', 'watch'],
-      ),
+      readConfigurationRule,
       rule([group], ['ipaddresspools/status'], ['update']),
     ],
     labels,
@@ -220,11 +222,7 @@ export const metallb = (version = 'v0.15.3'): KubeObject[] => [
       rule([''], ['services', 'endpoints', 'nodes', 'namespaces'], ['get', 'list', 'watch']),
       rule(['discovery.k8s.io'], ['endpointslices'], ['get', 'list', 'watch']),
       rule([''], ['events'], ['create', 'patch']),
-      rule(
-        [group],
-        ['bfdprofiles', 'bgpadvertisements', 'bgppeers', 'communities', 'ipaddresspools', 'l2advertisements'],
-        ['get', 'list', 'watch'],
-      ),
+      readConfigurationRule,
     ],
     labels,
   ),

@@ -62,6 +62,16 @@ const read = ['get', 'list', 'watch'];
 const manageVerbs = ['create', 'update', 'delete', 'list', 'get', 'watch'];
 const statuses = (...kinds: string[]): string[] => kinds.map((kind) => `${kind}/status`);
 
+const newerGatewayResources = ['grpcroutes', 'backendtlspolicies', 'listenersets', 'tlsroutes'];
+const policyResources = [
+  'clientsettingspolicies',
+  'observabilitypolicies',
+  'upstreamsettingspolicies',
+  'authenticationfilters',
+  'proxysettingspolicies',
+  'ratelimitpolicies',
+];
+
 const rules = [
   rule([''], ['namespaces', 'pods'], read),
   rule([''], ['nodes'], ['list']),
@@ -75,58 +85,14 @@ const rules = [
   rule(['discovery.k8s.io'], ['endpointslices'], ['list', 'watch']),
   rule(
     ['gateway.networking.k8s.io'],
-    [
-      'gatewayclasses',
-      'gateways',
-      'httproutes',
-      'referencegrants',
-      'grpcroutes',
-      'backendtlspolicies',
-      'listenersets',
-      'tlsroutes',
-    ],
+    ['gatewayclasses', 'gateways', 'httproutes', 'referencegrants', ...newerGatewayResources],
     ['list', 'watch'],
   ),
-  rule(
-    ['gateway.networking.k8s.io'],
-    statuses(
-      'httproutes',
-      'gateways',
-      'gatewayclasses',
-      'grpcroutes',
-      'backendtlspolicies',
-      'listenersets',
-      'tlsroutes',
-    ),
-    ['update'],
-  ),
-  rule(
-    [group],
-    [
-      'nginxgateways',
-      'nginxproxies',
-      'clientsettingspolicies',
-      'observabilitypolicies',
-      'upstreamsettingspolicies',
-      'authenticationfilters',
-      'proxysettingspolicies',
-      'ratelimitpolicies',
-    ],
-    read,
-  ),
-  rule(
-    [group],
-    statuses(
-      'nginxgateways',
-      'clientsettingspolicies',
-      'observabilitypolicies',
-      'upstreamsettingspolicies',
-      'authenticationfilters',
-      'proxysettingspolicies',
-      'ratelimitpolicies',
-    ),
-    ['update'],
-  ),
+  rule(['gateway.networking.k8s.io'], statuses('httproutes', 'gateways', 'gatewayclasses', ...newerGatewayResources), [
+    'update',
+  ]),
+  rule([group], ['nginxgateways', 'nginxproxies', ...policyResources], read),
+  rule([group], statuses('nginxgateways', ...policyResources), ['update']),
   rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'update']),
 ];
 

@@ -1,6 +1,5 @@
 // Validators for names, label values, ports and addresses, with the messages of
 // k8s.io/apimachinery/pkg/util/validation. Each returns a list of errors, which is empty for a valid value.
-import { parseIpAddress } from '#lib/formats/ip.ts';
 import { hasLength } from '#lib/tuples.ts';
 
 export type NameRule = (value: string) => string[];
@@ -174,9 +173,6 @@ export function isValidPortName(port: string): string[] {
   if (port !== '' && (port.startsWith('-') || port.endsWith('-'))) errors.push('must not begin or end with a hyphen');
   return errors;
 }
-
-export const isValidIP = (value: string): string[] =>
-  parseIpAddress(value) ? [] : ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
 
 /** Validates a name that is used as a URL path segment, such as an RBAC role name. */
 export function isPathSegmentName(name: string): string[] {

@@ -1,9 +1,7 @@
 // Creates the strategic merge patches that kubectl apply and kubectl edit send.
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, getOwn, isObject } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
-import { patchDirectives } from './strategicMerge.ts';
-import type { SchemaLookup } from './strategicMerge.ts';
+import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
+import { patchDirectives, type SchemaLookup } from './strategicMerge.ts';
 import { indexOfElement, sortByOrder, sameElement } from './strategicOrder.ts';
 
 /** The three versions of a value: previously desired, now desired, and live. */

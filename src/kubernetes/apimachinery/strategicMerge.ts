@@ -1,7 +1,6 @@
 // Applies strategic merge patches: merges lists by key and honors directives such as $patch and $setElementOrder.
 import { goValue } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, getOwn, isObject } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { indexOfElement, orderMerged, sameElement } from './strategicOrder.ts';
 
 /** The patch metadata of a type. */

@@ -1,6 +1,5 @@
 // Orders a merged list: elements named in the patch follow the patch's order, and the others keep their live positions.
-import { deepEqual, isObject } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
 
 /** Whether two elements are the same: by merge key, or by value in lists of scalars. */
 export const sameElement = (a: Json, b: Json, mergeKey: string | undefined): boolean =>

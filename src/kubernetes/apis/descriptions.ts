@@ -1,4 +1,5 @@
 // The upstream OpenAPI descriptions of API types and fields, as extracted by descriptions.mjs.
+import { mapValues } from '#lib/json.ts';
 import described from './facts/descriptions.json' with { type: 'json' };
 import { type OpenApiSchema, getSchemaByName } from './schema.ts';
 import { mergePatch } from '../apimachinery/jsonMerge.ts';
@@ -23,7 +24,7 @@ function withDescription(schema: OpenApiSchema, description: string | undefined)
 function descriptionsOf(name: string, { apiChanges }: Release): Record<string, string | undefined> {
   const [texts, types] = described as unknown as DescriptionTable;
   const [own, fields] = types[name] ?? [-1, {}];
-  const recorded = Object.fromEntries(Object.entries({ ...fields, '': own }).map(([field, i]) => [field, texts[i]]));
+  const recorded = mapValues({ ...fields, '': own }, (i) => texts[i]);
   return apiChanges.reduce((all, { descriptions }) => mergePatch(all, descriptions[name] ?? {}), recorded);
 }
 

@@ -1,7 +1,7 @@
 // Computes the ResourceQuota usage of objects. The admission plugin and the quota controller share this table of
 // evaluators.
 import { isPodTerminal } from './core/pod/phase.ts';
-import { getOwn, deepEqual, type Json } from '#lib/json.ts';
+import { getOwn, deepEqual, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../apimachinery/quantity.ts';
 
@@ -187,7 +187,7 @@ export const hasQuotaUsageChanged = (resource: string, old: Json, object: Json):
   !deepEqual(formatQuotaUsage(computeQuotaUsage(resource, old)), formatQuotaUsage(computeQuotaUsage(resource, object)));
 
 export const formatQuotaUsage = (usage: QuotaUsage): Record<string, string> =>
-  Object.fromEntries(Object.entries(usage).map(([name, value]) => [name, value.toString()]));
+  mapValues(usage, (value) => value.toString());
 
 const perContainer = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
 

@@ -1,7 +1,6 @@
 // A log that attributes recent etcd revisions to the requests that wrote them, for observers. The written content is in
 // etcd's history.
-import type { RejectedRequest } from './context.ts';
-import type { RequestContext, WriteRecord } from './context.ts';
+import type { RejectedRequest, RequestContext, WriteRecord } from './context.ts';
 import type { ApiResponse } from '../client/index.ts';
 import type { AuthenticatedUser } from './users.ts';
 

@@ -3,7 +3,7 @@
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import { ConfigFileError, parseWith } from './errors.ts';
 
@@ -82,9 +82,7 @@ class Unmarshaler {
         this.readValue(item, type.slice(2), { ...at, path: `${at.path}[${i}]` }),
       );
     if (type.startsWith(mapPrefix))
-      return Object.fromEntries(
-        Object.entries(value).map(([key, item]) => [key, this.readValue(item, type.slice(mapPrefix.length), at)]),
-      );
+      return mapValues(value, (item) => this.readValue(item, type.slice(mapPrefix.length), at));
     return kind === 'object' ? this.readStruct(value, structName(type), at) : value;
   }
 }

@@ -2,4 +2,4 @@
 
 export const encodeBase64 = (data: string | Uint8Array): string => Buffer.from(data).toString('base64');
 
-export const decodeBase64 = (text: string): string => Buffer.from(text, 'base64').toString();
+export const decodeBase64 = (text = ''): string => Buffer.from(text, 'base64').toString();

@@ -1,7 +1,6 @@
 // Go templates (text/template), used by `-o go-template` and Helm charts.
-import type { GoTemplateOptions } from './goValues.ts';
+import { type GoTemplateOptions, convertIntegersToInt64 } from './goValues.ts';
 import { GoTemplates } from './goTemplateRun.ts';
-import { convertIntegersToInt64 } from './goValues.ts';
 import type { Json } from '../json.ts';
 
 export { GoTemplateError, isStackOverflow } from './goTemplateErrors.ts';

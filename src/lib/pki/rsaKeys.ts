@@ -1,5 +1,6 @@
 // Builds RSA keys from precomputed primes, because generating primes is slow. The keys protect only simulated systems.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { mapValues } from '../json.ts';
 import { modularInverse } from './modular.ts';
 import primes from './primes.json' with { type: 'json' };
 import type { KeyPair } from './x509.ts';
@@ -29,7 +30,7 @@ export function rsaKeyPairAt(choice: number): KeyPair {
   const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: modularInverse(q, p) };
   const jwk = {
     kty: 'RSA',
-    ...Object.fromEntries(Object.entries(parts).map(([name, value]) => [name, encoded(value)])),
+    ...mapValues(parts, (value) => encoded(value)),
   };
   const key = createPrivateKey({ key: jwk, format: 'jwk' });
   return {

@@ -2,6 +2,7 @@
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { runRemoteSession } from '#clients/kubectl/index.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
+import { mapValues } from '#lib/json.ts';
 import {
   isCriAvailable,
   listRuntimeContainers,
@@ -148,9 +149,7 @@ export function removeContainerOrSandbox(
 
 /** Wraps actions so that a runtime RPC error without added context becomes the program's error. */
 export const withRpcErrorHandling = (actions: Readonly<Record<string, UrfaveAction>>): Record<string, UrfaveAction> =>
-  Object.fromEntries(
-    Object.entries(actions).map(([name, action]) => [name, (context) => runWithRpcErrorHandling(action, context)]),
-  );
+  mapValues(actions, (action) => (context) => runWithRpcErrorHandling(action, context));
 
 function* runWithRpcErrorHandling(action: UrfaveAction, context: UrfaveContext): ShellProgram<void> {
   try {

@@ -1,5 +1,6 @@
 // Parses TOML for containerd's configuration, with the error messages of its TOML library.
 import { isTomlTable, parseToml as parse, type TomlTable, type TomlErrorMessages } from '#lib/formats/toml.ts';
+import { mapValues } from '#lib/json.ts';
 
 export { type TomlTable, TomlError } from '#lib/formats/toml.ts';
 
@@ -22,11 +23,9 @@ const errorMessages: TomlErrorMessages = {
   noTable: (_, key) => `key ${key} should be a table, not a value`,
 };
 
-const words = Object.fromEntries(
-  Object.entries(errorMessages).map(([fault, format]) => [
-    fault,
-    (found: string, about: string) => `toml: ${format(found, about)}`,
-  ]),
+const words = mapValues(
+  errorMessages,
+  (format) => (found: string, about: string) => `toml: ${format(found, about)}`,
 ) as TomlErrorMessages;
 
 export const parseToml = (text: string): TomlTable => parse(text, { words, whole: Number });

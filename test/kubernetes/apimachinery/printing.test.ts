@@ -4,7 +4,7 @@ import { formatGoDuration, humanDuration, parseGoDuration, shortHumanDuration } 
 import { hashText } from '#kubernetes/apimachinery/hash.ts';
 import { scaledValue } from '#kubernetes/apimachinery/intOrString.ts';
 import { toKyaml } from '#lib/yaml/kyaml.ts';
-import { isDNS1123Label, isQualifiedName, isValidIP, isValidPortName } from '#kubernetes/apimachinery/names.ts';
+import { isDNS1123Label, isQualifiedName, isValidPortName } from '#kubernetes/apimachinery/names.ts';
 import { TabWriter, tableOptions } from '#lib/go/tabwriter.ts';
 import { parseYaml, parseYamlDocuments, toJson, toYaml } from '#lib/yaml/yaml.ts';
 

@@ -1,7 +1,7 @@
 // Decodes YAML values into Go struct shapes like sigs.k8s.io/yaml, which converts a number to a string where a string
 // is expected.
 import { jsonKind } from '#lib/go/goJson.ts';
-import { getOwn, isObject, type Json } from '#lib/json.ts';
+import { getOwn, isObject, type Json, mapValues } from '#lib/json.ts';
 
 export interface HelmStructShape {
   /** The Go type and package names, for error messages. */
@@ -40,9 +40,7 @@ export class HelmStructDecoder {
     if (shape === 'any') return value;
     if (shape === 'texts') {
       if (!isObject(value)) this.fail(value, goTypes.texts as string, where);
-      return Object.fromEntries(
-        Object.entries(value).map(([key, each]) => [key, this.read(each, 'string', where, path) ?? '']),
-      );
+      return mapValues(value, (each) => this.read(each, 'string', where, path) ?? '');
     }
     if (shape === 'bool' ? typeof value === 'boolean' : typeof value !== 'object')
       return shape === 'bool' ? value : String(value);

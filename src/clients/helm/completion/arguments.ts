@@ -102,6 +102,9 @@ const noCompletion: Completer = () => noCandidates;
 const anyFile: Completer = () => fileCompletion;
 const release = byPosition(releases);
 
+const installArguments: Completer = (call, current) =>
+  (call.flags.bool('generate-name') ? byPosition(charts(true)) : byPosition(noCompletion, charts(true)))(call, current);
+
 const byCommand: Readonly<Record<string, Completer>> = {
   ...Object.fromEntries(
     ['all', 'hooks', 'manifest', 'metadata', 'notes', 'values'].map((subject) => [`get ${subject}`, release]),
@@ -116,16 +119,8 @@ const byCommand: Readonly<Record<string, Completer>> = {
   uninstall: releases,
   rollback: byPosition(releases, revisions),
   upgrade: byPosition(releases, charts(true)),
-  install: (call, current) =>
-    (call.flags.bool('generate-name') ? byPosition(charts(true)) : byPosition(noCompletion, charts(true)))(
-      call,
-      current,
-    ),
-  template: (call, current) =>
-    (call.flags.bool('generate-name') ? byPosition(charts(true)) : byPosition(noCompletion, charts(true)))(
-      call,
-      current,
-    ),
+  install: installArguments,
+  template: installArguments,
   pull: byPosition(charts(false)),
   'repo remove': repositoryNames,
   'repo update': repositoryNames,

@@ -1,7 +1,6 @@
 // Parses and searches index.yaml, which lists the charts of a repository and their URLs.
 import { tryOr } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import type { ChartMetadata } from '../chart/metadata.ts';
 import { compareVersions, parseVersion, SemverRange } from '../semver.ts';

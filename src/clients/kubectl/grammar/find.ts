@@ -1,7 +1,6 @@
 // Finds the command in an argument list, skipping flags and their values as Cobra does.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { childrenOf, commandPath, findChild, rootCommand } from './commands.ts';
-import type { KubectlCommandFact } from './commands.ts';
+import { childrenOf, commandPath, findChild, rootCommand, type KubectlCommandFact } from './commands.ts';
 import { FlagSet } from './flagTypes.ts';
 import { CommandError, UnknownCommand } from '../errors.ts';
 import { suggestionsFor } from './suggest.ts';

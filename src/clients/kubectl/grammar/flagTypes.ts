@@ -1,7 +1,6 @@
 // Determines the type of each flag. The recorded data has only defaults, so the tables here cover flags whose type
 // cannot be inferred from the default.
-import type { KubectlCommandFact, KubectlFlagFact } from './commands.ts';
-import { globalFlags } from './commands.ts';
+import { type KubectlCommandFact, type KubectlFlagFact, globalFlags } from './commands.ts';
 import { getOwn } from '#lib/json.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 

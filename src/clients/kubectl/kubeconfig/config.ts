@@ -87,8 +87,6 @@ export const emptyConfig = (): KubeconfigModel => ({
   currentContext: '',
 });
 
-export const copyConfig = (config: KubeconfigModel): KubeconfigModel => structuredClone(config);
-
 function cleanEntry(section: KubeconfigSection, raw: Json): Record<string, Json> {
   const value: Record<string, Json> = {};
   for (const field of Object.keys(kubeconfigFields[section]))

@@ -2,7 +2,7 @@
 // case-insensitive.
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { type Json, isObject } from '#lib/json.ts';
+import { type Json, isObject, mapValues } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import { CommandError } from '../errors.ts';
 
@@ -25,9 +25,7 @@ interface Field {
 }
 
 function struct(name: string, own: Readonly<Record<string, Shape>>, ...embedded: readonly Struct[]): Struct {
-  const fields: Record<string, Field> = Object.fromEntries(
-    Object.entries(own).map(([field, shape]) => [field, { shape, via: '' }]),
-  );
+  const fields: Record<string, Field> = mapValues(own, (shape) => ({ shape, via: '' }));
   for (const part of embedded)
     for (const [field, { shape, via }] of Object.entries(part.fields))
       fields[field] ??= { shape, via: `${part.struct.split('.').at(-1)}.${via}` };
@@ -190,8 +188,7 @@ function decodeValue(value: Json, of: Shape, at: FieldLocation): Json {
     return value.map((item) => decodeValue(item, of.list, at));
   }
   if (!isObject(value)) throw wrong();
-  if ('map' in of)
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decodeValue(item, of.map, at)]));
+  if ('map' in of) return mapValues(value, (item) => decodeValue(item, of.map, at));
   return decodeStruct(value, of, at.path);
 }
 

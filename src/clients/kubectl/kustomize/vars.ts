@@ -1,7 +1,7 @@
 // `vars`: substitutes field values for $(NAME) in the strings of other objects. Superseded by `replacements`, but still
 // supported.
 import { goValue } from '#lib/go/goFormat.ts';
-import { type Json, isObject } from '#lib/json.ts';
+import { type Json, isObject, mapValues } from '#lib/json.ts';
 import { splitGroupVersion } from '#kubernetes/apis/resources.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
@@ -155,10 +155,7 @@ class Replacer {
   replace(found: Json): Json {
     if (typeof found === 'string') return this.expanded(found);
     if (Array.isArray(found)) return found.map((item) => this.replace(item));
-    if (isObject(found))
-      return Object.fromEntries(
-        Object.entries(found).map(([key, value]) => [key, typeof value === 'string' ? this.expanded(value) : value]),
-      );
+    if (isObject(found)) return mapValues(found, (value) => (typeof value === 'string' ? this.expanded(value) : value));
     return found;
   }
 }

@@ -1,7 +1,7 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
 import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { readYamlText } from '../textFiles.ts';
@@ -182,7 +182,7 @@ export function readPreferences(
 function stringifyScalars(value: Json): Json {
   if (Array.isArray(value)) return value.map(stringifyScalars);
   if (value === null || typeof value !== 'object') return value === null ? null : String(value);
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, stringifyScalars(each)]));
+  return mapValues(value, (each) => stringifyScalars(each));
 }
 
 /** Parses the file without validation, for the commands that view and modify it. */

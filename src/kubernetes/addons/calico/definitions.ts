@@ -1,6 +1,6 @@
 // The CustomResourceDefinitions of Calico and the Tigera operator.
 import { getDescribedSchema } from '../../apis/descriptions.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { freeFormSchema, buildCrd as definitionOf, type CrdOptions } from '../definitions.ts';
 
@@ -72,9 +72,7 @@ function inlineSchema(schema: Json): Json {
     ...(format ? { format } : {}),
     ...(rest.oneOf ? { 'x-kubernetes-int-or-string': true } : { type }),
     ...(rest.required ? { required: rest.required } : {}),
-    ...(properties
-      ? { properties: Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, inlineSchema(each)])) }
-      : {}),
+    ...(properties ? { properties: mapValues(properties, (each) => inlineSchema(each)) } : {}),
     ...(items ? { items: inlineSchema(items) } : {}),
     ...(additionalProperties ? { additionalProperties: inlineSchema(additionalProperties) } : {}),
   };

@@ -1,5 +1,6 @@
 // Documentation examples for Secrets and ServiceAccount tokens.
 import { encodeBase64 } from '#lib/formats/base64.ts';
+import { mapValues } from '#lib/json.ts';
 import {
   type DocsExamples,
   container,
@@ -66,7 +67,7 @@ export const secretExamples: DocsExamples = {
   }),
   'secret/bootstrap-token-secret-literal': bootstrapSecret({ stringData: bootstrapToken }),
   'secret/bootstrap-token-secret-base64': bootstrapSecret({
-    data: Object.fromEntries(Object.entries(bootstrapToken).map(([key, value]) => [key, encodeBase64(value)])),
+    data: mapValues(bootstrapToken, (value) => encodeBase64(value)),
   }),
   'secret/dockercfg-secret': secret('secret-dockercfg', 'kubernetes.io/dockercfg', {
     data: { '.dockercfg': encodeBase64('{"auths":{"https://example/v1/":{"auth":"opensesame"}}}\n') },

@@ -61,6 +61,11 @@ http {
 }
 `;
 
+const taskContainer = container('task-pv-container', 'nginx', {
+  ports: [{ containerPort: 80, name: 'http-server' }],
+  ...mounts(['task-pv-storage', '/usr/share/nginx/html']),
+});
+
 export const storageExamples: DocsExamples = {
   'pods/storage/pv-volume': object('v1', 'PersistentVolume', 'task-pv-volume', {
     metadata: { labels: { type: 'local' } },
@@ -72,18 +77,9 @@ export const storageExamples: DocsExamples = {
     },
   }),
   'pods/storage/pv-claim': claim('task-pv-claim', 'manual', '3Gi'),
-  'pods/storage/pv-pod': pod(
-    'task-pv-pod',
-    [
-      container('task-pv-container', 'nginx', {
-        ports: [{ containerPort: 80, name: 'http-server' }],
-        ...mounts(['task-pv-storage', '/usr/share/nginx/html']),
-      }),
-    ],
-    {
-      volumes: [{ name: 'task-pv-storage', persistentVolumeClaim: { claimName: 'task-pv-claim' } }],
-    },
-  ),
+  'pods/storage/pv-pod': pod('task-pv-pod', [taskContainer], {
+    volumes: [{ name: 'task-pv-storage', persistentVolumeClaim: { claimName: 'task-pv-claim' } }],
+  }),
   'pods/storage/redis': pod('redis', [container('redis', 'redis', mounts(['redis-storage', '/data/redis']))], {
     volumes: [{ name: 'redis-storage', emptyDir: {} }],
   }),
@@ -168,19 +164,10 @@ export const storageExamples: DocsExamples = {
     ...delayedBinding,
     parameters: { guaranteedReadWriteLatency: 'true' },
   }),
-  'storage/storageclass/pod-volume-binding': pod(
-    'task-pv-pod',
-    [
-      container('task-pv-container', 'nginx', {
-        ports: [{ containerPort: 80, name: 'http-server' }],
-        ...mounts(['task-pv-storage', '/usr/share/nginx/html']),
-      }),
-    ],
-    {
-      nodeSelector: { 'kubernetes.io/hostname': 'kube-01' },
-      volumes: [claimVolume('task-pv-storage', 'task-pv-claim')],
-    },
-  ),
+  'storage/storageclass/pod-volume-binding': pod('task-pv-pod', [taskContainer], {
+    nodeSelector: { 'kubernetes.io/hostname': 'kube-01' },
+    volumes: [claimVolume('task-pv-storage', 'task-pv-claim')],
+  }),
   'storage/storageclass/storageclass-local': storageClass(
     'local-storage',
     'kubernetes.io/no-provisioner',

@@ -117,7 +117,6 @@ const optionalMap =
     return flat ? type : optionalType(type);
   };
 
-const toList = (type: CelType): CelType => listType(type);
 const toMap = (type: CelType, names: Readonly<Record<string, CelType>>): CelType =>
   mapType(Object.values(names)[0] ?? dynType, type);
 
@@ -135,10 +134,10 @@ export const macros: Readonly<Record<string, Macro>> = {
     checkPredicate(checker, node, rest[0] as CelNode, listType(first));
     return listType(first);
   }),
-  '.map/2': mapped(1, false, toList),
-  '.map/3': mapped(1, true, toList),
-  '.transformList/3': mapped(2, false, toList),
-  '.transformList/4': mapped(2, true, toList),
+  '.map/2': mapped(1, false, listType),
+  '.map/3': mapped(1, true, listType),
+  '.transformList/3': mapped(2, false, listType),
+  '.transformList/4': mapped(2, true, listType),
   '.transformMap/3': mapped(2, false, toMap),
   '.transformMap/4': mapped(2, true, toMap),
   '.optMap/2': optionalMap(false),

@@ -1,8 +1,7 @@
 // Table cell formatters shared by several kinds.
 import { humanDuration } from '#lib/go/duration.ts';
 import { parseTime } from '#lib/json.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
-import type { ObjectMeta } from '../../apimachinery/object.ts';
+import type { KubeObject, ObjectMeta } from '../../apimachinery/object.ts';
 
 /** Formats the time elapsed since a timestamp, such as `15m`, or `<unknown>` if it is missing. */
 export function formatTimeSince(time: string | null | undefined, now: number): string {

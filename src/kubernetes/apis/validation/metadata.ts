@@ -1,6 +1,5 @@
 // Validates the metadata of every kind on create and update. Mirrors apimachinery's ObjectMeta validation.
-import type { FieldError } from '../../apimachinery/fieldErrors.ts';
-import { FieldPath, forbiddenField, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
+import { type FieldError, FieldPath, forbiddenField, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
 import {
   isDNS1035Label,
   isDNS1123Label,

@@ -1,7 +1,7 @@
 // Builds the OpenAPI definitions of custom resources. Mirrors the OpenAPI builder of apiextensions-apiserver.
 import { getDescribedSchema } from '../../apis/descriptions.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 const unknownFields = 'x-kubernetes-preserve-unknown-fields';
@@ -17,7 +17,7 @@ const commonProperties = (): Json => {
 };
 
 const mapProperties = (properties: Json, change: (schema: Json) => Json): Json =>
-  Object.fromEntries(Object.entries(properties).map(([name, schema]) => [name, change(schema)]));
+  mapValues(properties, (schema) => change(schema));
 
 /**
  * Removes constructs that OpenAPI v2 cannot express or kubectl cannot parse, so that client-side validation errs toward

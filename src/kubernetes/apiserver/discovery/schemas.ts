@@ -1,6 +1,6 @@
 // Collects the schemas that an OpenAPI document needs for a set of resources, with references in that document's
 // format.
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
 import { typeOfKind } from '../../apis/schema.ts';
@@ -30,12 +30,7 @@ function convertSchema(value: Json, dialect: OpenApiDialect, found: (name: strin
     if (key === 'default') out.default = value.default;
     // A property can have any name, including `default` and `$ref`.
     else if (key === 'properties')
-      out.properties = Object.fromEntries(
-        Object.entries(value.properties as Json).map(([name, property]) => [
-          name,
-          convertSchema(property, dialect, found),
-        ]),
-      );
+      out.properties = mapValues(value.properties as Json, (property) => convertSchema(property, dialect, found));
     else if (key !== '$ref') out[key] = convertSchema(value[key], dialect, found);
   }
   // OpenAPI v2 has no oneOf, so Quantity and IntOrString become strings.

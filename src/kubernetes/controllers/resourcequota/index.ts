@@ -1,9 +1,8 @@
 // ResourceQuota controller: recalculates each quota's `status.used`.
-import { deepEqual } from '#lib/json.ts';
-import { keyOf, splitKey } from '../../apimachinery/object.ts';
+import { deepEqual, mapValues } from '#lib/json.ts';
+import { keyOf, splitKey, type KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import { matchesQuotaScopes, resourceForQuotaName, hasQuotaUsageChanged, computeQuotaUsage } from '../../apis/quota.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { controllerCredential } from '../shared/identity.ts';
@@ -46,7 +45,7 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
   }
   const status = {
     hard,
-    used: Object.fromEntries(Object.entries(used).map(([each, amount]) => [each, amount.toString()])),
+    used: mapValues(used, (amount) => amount.toString()),
   };
   if (sameAmounts(quota.status?.used, status.used) && sameAmounts(quota.status?.hard, hard)) return;
   client.updateStatus(resource, quota, (draft) => {
@@ -61,6 +60,6 @@ function listIfServed(client: Client, counted: string, namespace: string | undef
 
 function sameAmounts(a: Record<string, string> | undefined, b: Record<string, string>): boolean {
   const plain = (list: Record<string, string> | undefined): Record<string, string> =>
-    Object.fromEntries(Object.entries(list ?? {}).map(([name, value]) => [name, String(parseQuantity(value).nanos)]));
+    mapValues(list ?? {}, (value) => String(parseQuantity(value).nanos));
   return deepEqual(plain(a), plain(b));
 }

@@ -1,7 +1,7 @@
 // Pod helpers for controllers: whether a Pod is active, ready or available, and building a Pod from a template.
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
-import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
+import { conditionOf, type KubeObject, type OwnerReference } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
 import type { Pod, PodTemplateSpec } from '../../apis/types.ts';
 
@@ -10,10 +10,6 @@ export const isActive = (pod: Pod): boolean => !isPodTerminal(pod) && !pod.metad
 /** Whether a Pod is being deleted and has not reached a terminal phase. */
 export const isPodTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isPodTerminal(pod);
 
-export const conditionOf = <C extends { type: string }>(
-  object: { status?: { conditions?: C[] } },
-  type: string,
-): C | undefined => object.status?.conditions?.find((c) => c.type === type);
 export const isReady = (pod: Pod): boolean => conditionOf(pod, 'Ready')?.status === 'True';
 
 /** The current time and the calling controller's suspended periods. */

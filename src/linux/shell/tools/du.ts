@@ -1,7 +1,6 @@
 // The `du` command: reports disk usage.
 import type { CommandCall } from '../machine.ts';
-import { resolveShellPath } from '../patterns.ts';
-import { compileGlob } from '../patterns.ts';
+import { resolveShellPath, compileGlob } from '../patterns.ts';
 import { formatHumanSize } from './ls.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import { reportUsageError, defineSyncTool } from './tool.ts';

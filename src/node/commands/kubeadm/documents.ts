@@ -2,7 +2,7 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { strictDecodingError } from '#kubernetes/componentconfig/structs.ts';
@@ -88,12 +88,7 @@ function migrateExtraArgs(value: Json): Json {
     Object.keys(map)
       .sort()
       .map((name) => ({ name, value: String(map[name]) }));
-  return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [
-      name,
-      isMap(name, inner) ? argumentsOf(inner) : migrateExtraArgs(inner),
-    ]),
-  );
+  return mapValues(value, (inner, name) => (isMap(name, inner) ? argumentsOf(inner) : migrateExtraArgs(inner)));
 }
 
 const gvkText = ({ group, version, kind }: ReturnType<typeof parseGroupVersionKind>): string =>

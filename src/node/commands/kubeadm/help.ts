@@ -1,5 +1,6 @@
 // Builds the description of a command for kubeadm's help.
 import { subcommandsOf, type CommandFact, type CobraFacts, commandNameOf } from '#clients/cobra/grammar.ts';
+import { mapValues } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 
 export interface KubeadmFacts extends CobraFacts {
@@ -38,7 +39,7 @@ export function describeFlags({ flags }: CobraFacts, { tools: { kubeadm } }: Rel
   const targets = kubeadm.addOnPatchTargets.map((target) => `"${target}"`);
   const fill = (usage: string): string =>
     usage.replace('FEATURE_GATES', gates.join('\n')).replace('ADD_ON_TARGETS', targets.join(', '));
-  return Object.fromEntries(Object.entries(flags).map(([key, flag]) => [key, { ...flag, usage: fill(flag.usage) }]));
+  return mapValues(flags, (flag) => ({ ...flag, usage: fill(flag.usage) }));
 }
 
 export const createCommandDescriber =

@@ -1,8 +1,7 @@
 // kubeadm config images: lists and pre-pulls the images that a cluster needs.
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import type { CobraAction } from '#clients/cobra/index.ts';
-import { type CobraContext, CobraError } from '#clients/cobra/index.ts';
+import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { listRequiredImages } from './phases/images.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';

@@ -1,4 +1,5 @@
 // The kubeadm init phases that write files: certificates, kubeconfigs and control plane manifests.
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
@@ -20,7 +21,6 @@ import {
   buildEtcdManifest,
   staticPodManifestDirectory,
   buildControlPlaneManifest,
-  serializeStaticPod,
 } from './phases/manifests.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
@@ -168,7 +168,7 @@ export function writeManifest(
     program,
     buildControlPlaneManifest(program, config, (path) => pathExists(call, path)),
   );
-  writeFileWithParents(call, `${directories.manifests}/${program}.yaml`, serializeStaticPod(pod));
+  writeFileWithParents(call, `${directories.manifests}/${program}.yaml`, toYaml(pod));
 }
 
 /** `members` lists the existing members of the etcd cluster. */
@@ -181,7 +181,7 @@ export function writeEtcdManifest(
   writeFileWithParents(
     call,
     path,
-    serializeStaticPod(patches.apply('etcd', buildEtcdManifest(config, getInstalledVersion(call), members))),
+    toYaml(patches.apply('etcd', buildEtcdManifest(config, getInstalledVersion(call), members))),
   );
   if (isDry) printDryRunFile(call, path, `${staticPodManifestDirectory}/etcd.yaml`);
 }

@@ -1,5 +1,6 @@
 // The additional phases of kubeadm join for a control plane node.
 import { createDecipheriv } from 'node:crypto';
+import { mapValues } from '#lib/json.ts';
 import { kubeadmCertificates, type CertificateSpec } from './phases/certificates.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { kubeconfigs } from './phases/kubeconfigs.ts';
@@ -110,9 +111,7 @@ function* downloadCertificates(data: JoinData, { cluster }: InitConfiguration): 
       `error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. ${advice}`,
     );
   }
-  const texts = Object.fromEntries(
-    Object.entries(secret.data ?? {}).map(([name, text]) => [name, text && decryptAesGcm(text, key)]),
-  );
+  const texts = mapValues(secret.data ?? {}, (text) => text && decryptAesGcm(text, key));
   printLines(call, `[download-certs] Saving the certificates to the folder: ${goQuote(cluster.certificatesDir)}`);
   for (const name of sharedCertificateFiles) {
     const path = `${cluster.certificatesDir}/${name}`;

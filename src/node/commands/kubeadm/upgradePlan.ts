@@ -2,12 +2,12 @@
 import { createTwoFilesPatch } from 'diff';
 import type { Json } from '#lib/json.ts';
 import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { etcdImage, dnsImage } from './phases/images.ts';
 import {
   controlPlaneComponentNames,
   staticPodManifestDirectory,
   buildControlPlaneManifest,
-  serializeStaticPod,
 } from './phases/manifests.ts';
 import { isOlder, type KubeadmVersion, parseKubeadmVersion, formatKubeadmVersion } from './phases/versions.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
@@ -190,7 +190,7 @@ const diff: CobraAction = (context) => {
   controlPlaneComponentNames.forEach((program, i) => {
     const [path, fresh] = [
       paths[i] as string,
-      serializeStaticPod(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory))),
+      toYaml(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory))),
     ];
     const old = tryReadHostFile(call, path) ?? '';
     if (old !== fresh)

@@ -1,5 +1,5 @@
 // Simulated package repositories. Kubernetes has one per minor version, and a host knows only those in its apt sources.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, mapValues } from '#lib/json.ts';
 import { aptListsDirectory, debianList, fileAt, kubernetesList, makeDirectory, removeFile } from '#linux/host/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { debianPackages } from './debian.ts';
@@ -23,7 +23,7 @@ const listPatches = (machine: HostMachine, release: Release): readonly number[] 
 const kubernetesPackages = ['kubeadm', 'kubectl', 'kubelet'];
 
 export const packageDescriptions: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(Object.entries(debianPackages).map(([name, { description }]) => [name, description])),
+  ...mapValues(debianPackages, ({ description }) => description),
   'cri-tools': 'Command-line utility for interacting with a container runtime',
   kubeadm: 'Command-line utility for administering a Kubernetes cluster',
   kubectl: 'Command-line utility for interacting with a Kubernetes cluster',

@@ -1,5 +1,5 @@
 // agnhost, the Kubernetes end-to-end test image, which bundles many small servers.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, mapValues } from '#lib/json.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ContainerStartContext } from '../program.ts';
@@ -49,9 +49,7 @@ function handleNetexecRequest({ start, port, path, at, request }: ServerImageReq
     case '/header':
       return of('key')
         ? page(headerOf(request, of('key')) ?? '', `/header?key=${of('key')}`)
-        : page(
-            JSON.stringify(Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, [value]]))),
-          );
+        : page(JSON.stringify(mapValues(request.headers, (value) => [value])));
     case '/redirect':
       return {
         ...page('', `/redirect?location=${of('location')}&code=${of('code')}`, Number(of('code')) || 302),

@@ -10,6 +10,9 @@ const line = ({ at }: ContainerStartContext, more: object): { text: string; stre
   stream: 'stderr',
 });
 
+const startupLine = (start: ContainerStartContext, caller: string, msg: string) =>
+  line(start, { branch: 'HEAD', caller, commit: 'v0.15.3', goversion: 'gc / go1.24.4 / amd64', level: 'info', msg });
+
 const common = { system: 'scratch', stopsIn: 100, startsIn: 200 } as const;
 
 export const metallbController = defineServerImage({
@@ -19,16 +22,7 @@ export const metallbController = defineServerImage({
   ports: [7472, 9443],
   component: 'metallb-controller',
   idle: [2, 24],
-  log: (start) => [
-    line(start, {
-      branch: 'HEAD',
-      caller: 'main.go:178',
-      commit: 'v0.15.3',
-      goversion: 'gc / go1.24.4 / amd64',
-      level: 'info',
-      msg: 'MetalLB controller starting',
-    }),
-  ],
+  log: (start) => [startupLine(start, 'main.go:178', 'MetalLB controller starting')],
   answer: () => 'ok',
 });
 
@@ -38,15 +32,6 @@ export const metallbSpeaker = defineServerImage({
   program: '/speaker',
   ports: [7472, 7946],
   idle: [4, 22],
-  log: (start) => [
-    line(start, {
-      branch: 'HEAD',
-      caller: 'main.go:107',
-      commit: 'v0.15.3',
-      goversion: 'gc / go1.24.4 / amd64',
-      level: 'info',
-      msg: 'MetalLB speaker starting',
-    }),
-  ],
+  log: (start) => [startupLine(start, 'main.go:107', 'MetalLB speaker starting')],
   answer: () => 'ok',
 });

@@ -1,8 +1,7 @@
 // Images of the Pod network add-ons other than flannel: Calico and Weave Net.
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { failWithMessage, printLines, worldOf } from '../shell/tools/common.ts';
-import type { Image, ProgramFactory } from './image.ts';
-import { releaseTags } from './image.ts';
+import { type Image, type ProgramFactory, releaseTags } from './image.ts';
 import { defineServerImage, createServerProgram } from './server.ts';
 import { formatDateTimeMs } from './timestamps.ts';
 

@@ -4,6 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
+import { mapValues } from '#lib/json.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { worldOf } from '../shell/tools/common.ts';
@@ -24,7 +25,7 @@ function generateSecretData(
     at,
     key,
   });
-  return Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, encodeBase64(text)]));
+  return mapValues(secrets, (text) => encodeBase64(text));
 }
 
 type Flags = ReadonlyMap<string, string>;

@@ -5,7 +5,7 @@ import { fromBase64 } from '#lib/go/goBase64.ts';
 import { checkJson, jsonKind, findUnmarshalMapError } from '#lib/go/goJson.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, GoInt, isList, isMap, taggedGoTypeOf } from '#lib/go/goValues.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
 import { toStyledYaml, type YamlStyle } from '#lib/yaml/yamlPrint.ts';
 import { readYaml, readYamlMapping } from '../../yaml.ts';
@@ -19,7 +19,7 @@ function toPlainJson(value: Json): Json {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
   if (isList(value)) return value.map(toPlainJson);
   if (!isMap(value) && taggedGoTypeOf(value)?.text) return taggedGoTypeOf(value)?.text?.(value);
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, toPlainJson(each)]));
+  return mapValues(value, (each) => toPlainJson(each));
 }
 
 const orEmptyString =

@@ -12,7 +12,7 @@ import {
   withGoType,
   taggedGoTypeOf,
 } from '#lib/go/goValues.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 
 /** Whether two values have the same Go type and equal contents, like reflect.DeepEqual. */
 export function isGoDeepEqual(a: Json, b: Json): boolean {
@@ -30,9 +30,7 @@ export function isGoDeepEqual(a: Json, b: Json): boolean {
 /** Deep-copies maps and lists, preserving their Go types. */
 function deepCopyGoValue(value: Json): Json {
   if (!isMap(value) && !Array.isArray(value)) return value;
-  const copy = Array.isArray(value)
-    ? value.map(deepCopyGoValue)
-    : Object.fromEntries(Object.entries(value).map(([key, each]) => [key, deepCopyGoValue(each)]));
+  const copy = Array.isArray(value) ? value.map(deepCopyGoValue) : mapValues(value, (each) => deepCopyGoValue(each));
   const type = taggedGoTypeOf(value);
   return type ? withGoType(copy, type) : copy;
 }

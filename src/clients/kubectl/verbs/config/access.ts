@@ -4,7 +4,7 @@ import { CommandError } from '../../errors.ts';
 import { lookupCommand } from '../../grammar/commands.ts';
 import { FlagSet } from '../../grammar/flagTypes.ts';
 import { helpText } from '../../help/index.ts';
-import { type KubeconfigModel, copyConfig } from '../../kubeconfig/config.ts';
+import type { KubeconfigModel } from '../../kubeconfig/config.ts';
 import { loadRawConfig, type LoadingRules, loadingRules } from '../../kubeconfig/load.ts';
 import { modifyConfig } from '../../kubeconfig/modify.ts';
 
@@ -26,7 +26,7 @@ export function changeConfig<T>(
 ): T {
   const rules = loadingRulesOf(call);
   const before = loadRawConfig(call.environment, rules);
-  const after = copyConfig(before);
+  const after = structuredClone(before);
   const result = change(after);
   modifyConfig(call.environment, rules, before, after, paths);
   return result;

@@ -4,7 +4,6 @@ import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import {
   type KubeconfigModel,
-  copyConfig,
   type KubeconfigEntry,
   type KubeconfigSection,
   encodeKubeconfig,
@@ -81,7 +80,7 @@ function load(call: KubectlCall): KubeconfigModel {
 function viewConfig(call: KubectlCall): number {
   const { args, flags } = call;
   if (args.length > 0) throw new CommandError(`unexpected arguments: [${args.join(' ')}]`);
-  const config = copyConfig(load(call));
+  const config = structuredClone(load(call));
   if (flags.bool('minify')) {
     config.currentContext = flags.string('context') || config.currentContext;
     minify(config);

@@ -1,5 +1,6 @@
 // Waits until deleted objects are gone. An object that was recreated under the same name counts as gone.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
 import { buildResourcePath } from '../../factory.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
@@ -13,13 +14,8 @@ export interface DeletedObject {
 const aWeek = 168 * 3600 * 1000;
 
 function isGone(call: KubectlCall, { info, uid }: DeletedObject): boolean {
-  const { code, body } = call.factory.response(
-    'GET',
-    buildResourcePath(info.mapping, info.namespace || undefined, info.name),
-  );
-  if (code === 404) return true;
-  if (code >= 400) throw new ApiError(body);
-  return uid !== undefined && body.metadata.uid !== uid;
+  const current = fetchCurrent(call, info);
+  return current === undefined || (uid !== undefined && current.metadata.uid !== uid);
 }
 
 /** `timeout` is in milliseconds; 0 waits up to a week. */
@@ -34,4 +30,15 @@ export function* waitUntilGone(call: KubectlCall, deleted: readonly DeletedObjec
       yield { for: 'change', until: end };
     }
   }
+}
+
+/** Fetches the current object, or undefined if it does not exist. */
+export function fetchCurrent(call: KubectlCall, info: ResourceInfo): Json | undefined {
+  const { code, body } = call.factory.response(
+    'GET',
+    buildResourcePath(info.mapping, info.namespace || undefined, info.name),
+  );
+  if (code === 404) return undefined;
+  if (code >= 400) throw new ApiError(body);
+  return body;
 }

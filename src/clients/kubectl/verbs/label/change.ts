@@ -51,7 +51,7 @@ interface MetadataMapOptions {
 }
 
 /** Splits the arguments into resources, which must come first, and key-value changes. */
-function splitArguments(args: readonly string[], word: string): { resources: string[]; pairs: string[] } {
+export function splitArguments(args: readonly string[], word: string): { resources: string[]; pairs: string[] } {
   const resources: string[] = [];
   const pairs: string[] = [];
   for (const arg of args) {

@@ -4,6 +4,7 @@ import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import { fileOptionsOf, hasFiles, type ResourceInfo } from '../../resources/index.ts';
+import { splitArguments } from '../label/change.ts';
 import {
   allWithSelectorError,
   changePodSpec,
@@ -21,14 +22,7 @@ interface SetImageArgs {
 
 /** Parses the arguments: resources first, then `container=image` pairs. */
 function readArguments(args: readonly string[]): SetImageArgs {
-  const resources: string[] = [];
-  const pairs: string[] = [];
-  for (const arg of args) {
-    const isPair = arg.indexOf('=') > 0 || (arg.endsWith('-') && arg !== '-');
-    if (isPair) pairs.push(arg);
-    else if (pairs.length > 0) throw new CommandError(`all resources must be specified before image changes: ${arg}`);
-    else resources.push(arg);
-  }
+  const { resources, pairs } = splitArguments(args, 'image');
   const wrong = pairs.filter((pair) => pair.indexOf('=') <= 0);
   if (wrong.length > 0) throw new CommandError(`invalid image format: ${wrong.join(', ')}`);
   return {

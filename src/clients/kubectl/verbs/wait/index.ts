@@ -1,10 +1,9 @@
 // kubectl wait: waits until objects are created, are deleted, or meet the --for condition.
 import { toError } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { ApiError, isNotFound } from '#kubernetes/apimachinery/status.ts';
+import { isNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
 import { CommandError, withoutErrors } from '../../errors.ts';
-import { buildResourcePath } from '../../factory.ts';
 import { objectPrinter, type ResourcePrinter } from '../../printers/index.ts';
 import {
   buildResources,
@@ -12,6 +11,7 @@ import {
   type ResourceInfo,
   type ResourceBuilderOptions,
 } from '../../resources/index.ts';
+import { fetchCurrent } from '../delete/wait.ts';
 import { type WaitCondition, parseCondition } from './conditions.ts';
 
 const aWeek = 168 * 3_600_000;
@@ -45,17 +45,6 @@ function resourceOptions(call: KubectlCall): ResourceBuilderOptions {
     flatten: true,
     latest: true,
   };
-}
-
-/** Fetches the current object, or undefined if it does not exist. */
-function fetchCurrent({ call }: WaitContext, info: ResourceInfo): Json | undefined {
-  const { code, body } = call.factory.response(
-    'GET',
-    buildResourcePath(info.mapping, info.namespace || undefined, info.name),
-  );
-  if (code === 404) return undefined;
-  if (code >= 400) throw new ApiError(body);
-  return body;
 }
 
 const nameOf = (info: ResourceInfo): string => `${info.mapping.resource}/${info.name}`;
@@ -97,7 +86,7 @@ function* waitFor(waiting: WaitContext, condition: WaitCondition, info: Resource
     if (condition.kind === 'create') return info.object;
     if (waiting.call.flags.bool('local'))
       return condition.kind === 'met' && !condition.met(info.object) ? undefined : info.object;
-    const now = fetchCurrent(waiting, info);
+    const now = fetchCurrent(waiting.call, info);
     if (condition.kind === 'delete') return isGone(info, now) ? info.object : undefined;
     return now !== undefined && condition.met(now) ? now : undefined;
   };

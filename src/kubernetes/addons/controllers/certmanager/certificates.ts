@@ -1,6 +1,6 @@
 // Issues and renews Certificates. As upstream, each step is one write: a temporary key, a CertificateRequest, and then
 // the Secret.
-import { encodeBase64 } from '#lib/formats/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/formats/base64.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
@@ -11,7 +11,6 @@ import type { Secret } from '../../../apis/types.ts';
 import { buildRequestSpec, renewalTimeOf, validateCertificateSpec } from './certificateSpec.ts';
 import {
   type CertManagerContext,
-  decodeBase64,
   findCondition,
   findSecret,
   readKeyPair,

@@ -1,6 +1,7 @@
 // What cert-manager's controllers share: their context, conditions, Events and the keys in Secrets.
 import { createPublicKey } from 'node:crypto';
 import { tryOr } from '#lib/errors.ts';
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
@@ -50,8 +51,6 @@ export const recordNormalEvent = (
   involvedObject: KubeObject,
   [reason, message]: readonly [string, string],
 ): void => recordEvent(context, `cert-manager-${controller}`, { involvedObject, type: 'Normal', reason, message });
-
-export const decodeBase64 = (text = ''): string => Buffer.from(text, 'base64').toString();
 
 export const findSecret = (
   { cache }: CertManagerContext,

@@ -1,6 +1,6 @@
 // Checks Issuers and ClusterIssuers, and signs the CertificateRequests that refer to them.
 import { errorMessage } from '#lib/errors.ts';
-import { encodeBase64 } from '#lib/formats/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/formats/base64.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { readSubjectAttributes } from '#lib/pki/subject.ts';
 import { issueCertificate, parseCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
@@ -10,7 +10,6 @@ import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { Secret } from '../../../apis/types.ts';
 import {
   type CertManagerContext,
-  decodeBase64,
   defaultDurationMs,
   findCondition,
   findSecret,

@@ -30,28 +30,21 @@ export function resolveSchemaField(path: string, schema: Json, withBrackets = tr
   for (let i = 0; i < tokens.length; i++) {
     const token = tokens[i];
     const next = tokens[i + 1];
+    if (token !== '[' && token !== '.') return `expected [ or . but got: ${token}`;
+    if (token === '[' && !withBrackets) return 'array notation is not allowed';
+    if (next === undefined) return 'unexpected end of JSON path';
     if (token === '[') {
-      if (!withBrackets) return 'array notation is not allowed';
-      if (next === undefined) return 'unexpected end of JSON path';
       if (!/^'.*'$/s.test(next)) return `expected single quoted string but got ${next}`;
       if (tokens[i + 2] === undefined) return 'unexpected end of JSON path';
       if (tokens[i + 2] !== ']') return `expected ] but got ${tokens[i + 2]}`;
-      const name = unescaped(next.slice(1, -1));
-      const named = at?.properties !== undefined;
-      at = named ? at.properties[name] : at?.additionalProperties;
-      if (!at || at === true) return 'does not refer to a valid field';
-      text += named ? `.${name}` : `[${name}]`;
-      root ||= name;
-      i += 2;
-    } else if (token === '.') {
-      if (next === undefined) return 'unexpected end of JSON path';
-      const named = at?.properties !== undefined;
-      at = named ? at.properties[next] : at?.additionalProperties;
-      if (!at || at === true) return 'does not refer to a valid field';
-      text += named ? `.${next}` : `[${next}]`;
-      root ||= next;
-      i += 1;
-    } else return `expected [ or . but got: ${token}`;
+    }
+    const name = token === '[' ? unescaped(next.slice(1, -1)) : next;
+    const named = at?.properties !== undefined;
+    at = named ? at.properties[name] : at?.additionalProperties;
+    if (!at || at === true) return 'does not refer to a valid field';
+    text += named ? `.${name}` : `[${name}]`;
+    root ||= name;
+    i += token === '[' ? 2 : 1;
   }
   return { schema: at, root, text: text.replace(/^\./, '') };
 }

@@ -92,7 +92,7 @@ interface SpecValidationOptions {
   skipPods?: boolean;
 }
 
-function validateSpec(
+export function validateStatefulSet(
   { spec }: Json,
   { isUpdate = false, skipPods = false }: SpecValidationOptions = {},
 ): FieldError[] {
@@ -132,8 +132,6 @@ function validateSpec(
   ];
 }
 
-export const validateStatefulSet = (set: Json): FieldError[] => validateSpec(set);
-
 const mutable = [
   'replicas',
   'ordinals',
@@ -147,7 +145,10 @@ const immutableFields = (spec: Json): Json =>
   Object.fromEntries(Object.entries(spec).filter(([field]) => !mutable.includes(field)));
 
 export function validateStatefulSetUpdate(set: Json, old: Json): FieldError[] {
-  const errors = validateSpec(set, { isUpdate: true, skipPods: validateSpec(old, { isUpdate: true }).length > 0 });
+  const errors = validateStatefulSet(set, {
+    isUpdate: true,
+    skipPods: validateStatefulSet(old, { isUpdate: true }).length > 0,
+  });
   if (deepEqual(immutableFields(set.spec), immutableFields(old.spec))) return errors;
   const names = `${mutable
     .slice(0, -1)

@@ -72,25 +72,11 @@ function reservePath(at: FieldPath, usedPaths: UsedPaths, path: string | undefin
 }
 
 function validateToken(at: FieldPath, volume: FieldPath, token: Json): FieldError[] {
-  const errors: FieldError[] = [];
-  if (token.expirationSeconds < 600)
-    errors.push(
-      invalidValue(
-        at.child('expirationSeconds'),
-        token.expirationSeconds,
-        'may not specify a duration less than 10 minutes',
-      ),
-    );
-  if (token.expirationSeconds > 2 ** 32)
-    errors.push(
-      invalidValue(
-        at.child('expirationSeconds'),
-        token.expirationSeconds,
-        'may not specify a duration larger than 2^32 seconds',
-      ),
-    );
+  const seconds = token.expirationSeconds;
+  const invalid = (detail: string): FieldError[] => [invalidValue(at.child('expirationSeconds'), seconds, detail)];
   return [
-    ...errors,
+    ...(seconds < 600 ? invalid('may not specify a duration less than 10 minutes') : []),
+    ...(seconds > 2 ** 32 ? invalid('may not specify a duration larger than 2^32 seconds') : []),
     ...(token.path ? validateNonReservedPath(volume.child('path'), token.path) : [required(volume.child('path'))]),
   ];
 }

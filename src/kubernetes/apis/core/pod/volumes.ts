@@ -11,8 +11,7 @@ import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateWithNameRule, validateOptionalOneOf } from '../../support/checks.ts';
-import type { FieldValidator } from '../../validation/each.ts';
-import { validateEach } from '../../validation/each.ts';
+import { type FieldValidator, validateEach } from '../../validation/each.ts';
 import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
 import {
   combineValidators,

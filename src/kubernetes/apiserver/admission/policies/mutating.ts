@@ -2,7 +2,7 @@
 import { errorMessage } from '#lib/errors.ts';
 import { compareText } from '#lib/strings.ts';
 import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import { applySchemaDefaults, decode } from '../../../apis/decode.ts';
 import { type ApiError, forbidden } from '../../../apimachinery/status.ts';
@@ -42,7 +42,7 @@ function toJson(value: unknown): Json {
   if (value instanceof Date) return value.toISOString().replace(/\.000Z$/, 'Z');
   if (Array.isArray(value)) return value.map(toJson);
   if (value === null || typeof value !== 'object') return value as Json;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, toJson(member)]));
+  return mapValues(value, (member) => toJson(member));
 }
 
 /** If a JSON Patch `test` operation fails, the object is returned unchanged. */

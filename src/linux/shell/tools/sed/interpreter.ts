@@ -3,8 +3,7 @@ import { textBefore } from '#lib/strings.ts';
 import type { CompiledRegex } from '../../regexp/index.ts';
 import { yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import type { SedAddress, SedInstruction } from './script.ts';
-import { SedError } from './script.ts';
+import { type SedAddress, type SedInstruction, SedError } from './script.ts';
 import { expandSedReplacement } from './replacement.ts';
 
 /** The input and output of a sed script. */

@@ -1,7 +1,6 @@
 // Builds the static Pod manifests of a control plane node.
 import type { Json } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import {
   type KubeadmArg,
   bracketIpv6,
@@ -366,5 +365,3 @@ export function buildEtcdManifest(
   pod.spec.volumes.reverse();
   return pod;
 }
-
-export const serializeStaticPod = (pod: Json): string => toYaml(pod);

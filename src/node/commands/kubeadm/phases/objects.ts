@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatClusterEntry } from '#kubernetes/client/kubeconfig.ts';
+import { mapValues } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { serializeKubeletConfiguration } from './componentConfigs.ts';
 import {
@@ -216,6 +217,6 @@ export function buildBootstrapTokenSecret(
     kind: 'Secret',
     metadata: { name: tokenSecretName(id), namespace: kubeSystemNamespace },
     type: 'bootstrap.kubernetes.io/token',
-    data: Object.fromEntries(Object.entries(data).map(([key, text]) => [key, Buffer.from(text).toString('base64')])),
+    data: mapValues(data, (text) => Buffer.from(text).toString('base64')),
   };
 }

@@ -1,5 +1,5 @@
 // Parses pcap filter expressions such as `tcp and (port 80 or host 10.244.1.5)`.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, mapValues } from '#lib/json.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
 import { isIPv4Literal } from '../../../resolver.ts';
 import { encodeIPv4Address } from '../bytes.ts';
@@ -24,11 +24,11 @@ const families: Readonly<Record<string, CaptureFilter>> = {
   ip: ({ ip }) => ip !== undefined,
   ip6: ({ etherType }) => etherType === ipv6,
   arp: ({ etherType }) => etherType === arp,
-  ...Object.fromEntries(
-    Object.entries(ipProtocolNumbers).map(([name, number]): [string, CaptureFilter] => [
-      name,
-      ({ ip }) => ip?.protocol === number,
-    ]),
+  ...mapValues(
+    ipProtocolNumbers,
+    (number) =>
+      ({ ip }) =>
+        ip?.protocol === number,
   ),
 };
 
