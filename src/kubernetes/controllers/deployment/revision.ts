@@ -5,7 +5,7 @@ import { deepCopy, deepEqual } from '#lib/json.ts';
 import { conditionOf, controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
-import { toCanonicalJson } from '../shared/canonical.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
 import { hasProgressDeadline, type DeploymentConditionUpdate, setCondition } from './conditions.ts';

@@ -1,14 +1,13 @@
 // Manages the ControllerRevisions that store the template history of a DaemonSet or StatefulSet.
-import { deepEqual } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
-import { ignoreNotFound, isReason } from '../../apimachinery/status.ts';
-import { dataOf } from '../../apis/apps/rollout.ts';
+import { isReason } from '../../apimachinery/status.ts';
 import type { ControllerRevision, DaemonSet, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import { toCanonicalJson } from './canonical.ts';
-import { claimObjects } from './owners.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import { claimObjects, ignoreNotFound } from './owners.ts';
 
 type RevisionOwner = DaemonSet | StatefulSet;
 
@@ -19,6 +18,11 @@ export interface ControllerRevisionOptions {
   /** The label that holds a ControllerRevision's hash. */
   hashLabel: string;
 }
+
+/** Returns a revision's data: a patch that restores the owner's template. */
+const dataOf = (owner: RevisionOwner): Json => ({
+  spec: { template: { ...deepCopy(owner.spec.template), $patch: 'replace' } },
+});
 
 const byRevision = (a: ControllerRevision, b: ControllerRevision): number =>
   a.revision - b.revision || (a.metadata.name < b.metadata.name ? -1 : 1);
