@@ -188,30 +188,3 @@ export const hasQuotaUsageChanged = (resource: string, old: Json, object: Json):
 
 export const formatQuotaUsage = (usage: QuotaUsage): Record<string, string> =>
   mapValues(usage, (value) => value.toString());
-
-const perContainer = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
-
-/**
- * Returns the error message for a Pod whose containers lack a request or limit that the quota requires: `must specify
- * limits.memory for: c`.
- */
-export function findMissingResourcesError(hard: readonly string[], pod: Json): string | undefined {
-  const missing: string[] = [];
-  for (const name of hard.filter((each) => perContainer.includes(each)).sort()) {
-    const [which, resource] = name.startsWith('limits.')
-      ? ['limits', name.slice(7)]
-      : ['requests', name.replace('requests.', '')];
-    if (pod.spec.resources?.[which]?.[resource] !== undefined) continue;
-    const containers = [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])].filter(
-      (c: Json) => c.resources?.[which]?.[resource] === undefined,
-    );
-    if (containers.length > 0)
-      missing.push(
-        `${name} for: ${containers
-          .map((c: Json) => c.name)
-          .sort()
-          .join(',')}`,
-      );
-  }
-  return missing.length > 0 ? `must specify ${missing.join('; ')}` : undefined;
-}

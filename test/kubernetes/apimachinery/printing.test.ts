@@ -109,9 +109,6 @@ test('validates names, hashes strings and scales percentages', () => {
     'must not contain consecutive hyphens',
     'must not begin or end with a hyphen',
   ]);
-  expect([isValidIP('::1'), isValidIP('1.2.3.4'), isValidIP('1.2.3')].map((errors) => errors.length)).toEqual([
-    0, 0, 1,
-  ]);
   expect(hashText('')).toMatch(/^[bcdfghjklmnpqrstvwxz2456789]{10}$/);
   expect([scaledValue('25%', 10, true), scaledValue('25%', 10, false), scaledValue(3, 10, true)]).toEqual([3, 2, 3]);
 });

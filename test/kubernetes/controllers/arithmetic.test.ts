@@ -1,10 +1,11 @@
 // Tests the pure calculations of controllers: rollout sizes, volume matching, schedules, indexes, quotas and port
 // order.
 import { describe, expect, test } from 'vitest';
+import { formatMissingResources } from '#kubernetes/apiserver/admission/resourceQuota.ts';
 import type { Json } from '#lib/json.ts';
 import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
 import type { Deployment, PersistentVolume, PersistentVolumeClaim, ReplicaSet } from '#kubernetes/apis/types.ts';
-import { formatQuotaUsage, findMissingResourcesError, computeQuotaUsage } from '#kubernetes/apis/quota.ts';
+import { formatQuotaUsage, computeQuotaUsage } from '#kubernetes/apis/quota.ts';
 import { getMissedSchedules, createCronJobSchedule } from '#kubernetes/controllers/cronjob/schedule.ts';
 import {
   resolveFenceposts,
@@ -194,8 +195,8 @@ describe('quotas', () => {
     expect(formatQuotaUsage(computeQuotaUsage('deployments.apps', {}))).toEqual({ 'count/deployments.apps': '1' });
   });
   test('reports the resources that containers do not specify', () => {
-    expect(findMissingResourcesError(['pods', 'requests.cpu', 'limits.memory', 'memory'], pod)).toBe(
-      'must specify limits.memory for: a; memory for: c',
+    expect(formatMissingResources(pod, ['limits.memory', 'memory', 'pods', 'requests.cpu'])).toBe(
+      'limits.memory for: a; memory for: c',
     );
   });
 });

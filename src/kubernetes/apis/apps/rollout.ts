@@ -73,7 +73,7 @@ export function requireRollingUpdate(object: Json): void {
 }
 
 /** Returns the ControllerRevision patch that matches the workload's current template. */
-export const dataOf = (object: KubeObject): Json => ({
+export const revisionDataOf = (object: KubeObject): Json => ({
   spec: { template: { ...deepCopy(object.spec.template), $patch: 'replace' } },
 });
 
@@ -101,6 +101,6 @@ export const controllerRevisionHistory = {
   },
   restoration(object: KubeObject, revision: WorkloadRevision): RollbackPlan {
     const patch = { spec: { template: { ...revision.template, $patch: 'replace' } } };
-    return { type: 'strategic', patch, isCurrent: deepEqual(patch, dataOf(object)) };
+    return { type: 'strategic', patch, isCurrent: deepEqual(patch, revisionDataOf(object)) };
   },
 };

@@ -2,7 +2,6 @@
 // reference.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { containersOf } from '../admission/podSecurity/checks.ts';
 import type { AuthorizationAttributes, RequestAuthorizer, AuthorizerObjectLister } from './types.ts';
 
 const nodePrefix = 'system:node:';
@@ -50,6 +49,11 @@ const isNode = ({ user }: AuthorizationAttributes): boolean =>
 
 const volumesOf = (pod: KubeObject): Json[] =>
   (pod.spec.volumes ?? []).flatMap((volume: Json) => [volume, ...(volume.projected?.sources ?? [])]);
+const containersOf = ({ spec }: KubeObject): Json[] => [
+  ...(spec.initContainers ?? []),
+  ...(spec.containers ?? []),
+  ...(spec.ephemeralContainers ?? []),
+];
 
 /** Returns the names of the Secrets or ConfigMaps that the Pod's containers reference in env and envFrom. */
 const envReferenceNames = (pod: KubeObject, keyRef: string, ref: string): (string | undefined)[] =>

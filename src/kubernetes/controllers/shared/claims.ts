@@ -1,6 +1,6 @@
 // Shared helpers for PVCs, PersistentVolumes and StorageClasses.
 import { parseTime } from '#lib/json.ts';
-import { defaultClassAnnotations } from '../../apis/core/persistentvolumeclaim/binding.ts';
+import { defaultClassAnnotations } from '../../apis/storage/storageclass/index.ts';
 import type { StorageClass } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 

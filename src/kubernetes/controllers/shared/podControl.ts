@@ -4,14 +4,10 @@ import { ApiError, isNamespaceTerminating } from '../../apimachinery/status.ts';
 import type { Pod } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from './events.ts';
+import type { NewPod } from './pods.ts';
 
 /** Rethrows an API error after recording it, unless the Namespace is terminating. */
-export function createOwnedPod(
-  component: string,
-  owner: KubeObject,
-  draft: KubeObject,
-  context: ComponentContext,
-): void {
+export function createOwnedPod(component: string, owner: KubeObject, draft: NewPod, context: ComponentContext): void {
   const record = eventRecorderFor(component);
   try {
     const pod = context.client.create('pods', draft);

@@ -1,9 +1,10 @@
 // Manages the ControllerRevisions that store the template history of a DaemonSet or StatefulSet.
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { isReason } from '../../apimachinery/status.ts';
+import { revisionDataOf } from '../../apis/apps/rollout.ts';
 import type { ControllerRevision, DaemonSet, StatefulSet, NewObject } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
@@ -18,11 +19,6 @@ export interface ControllerRevisionOptions {
   /** The label that holds a ControllerRevision's hash. */
   hashLabel: string;
 }
-
-/** Returns a revision's data: a patch that restores the owner's template. */
-const dataOf = (owner: RevisionOwner): Json => ({
-  spec: { template: { ...deepCopy(owner.spec.template), $patch: 'replace' } },
-});
 
 const byRevision = (a: ControllerRevision, b: ControllerRevision): number =>
   a.revision - b.revision || (a.metadata.name < b.metadata.name ? -1 : 1);
@@ -46,7 +42,7 @@ export function ensureCurrentRevision(
   { hashLabel }: ControllerRevisionOptions,
   onCollision: (count: number) => void,
 ): ControllerRevision {
-  const data = dataOf(owner);
+  const data = revisionDataOf(owner);
   const highest = revisions.at(-1)?.revision ?? 0;
   const same = revisions.filter((r) => deepEqual(r.data, data)).at(-1);
   if (same) {

@@ -58,7 +58,7 @@ class LogWriter {
 function readLogFile({ call }: UrfaveContext, path: string): string {
   return mapFileError(
     () => machineOf(call).files.read(path),
-    (error) =>
+    () =>
       new UrfaveCommandError(
         `failed to try resolving symlinks in path ${JSON.stringify(path)}: lstat ${path}: no such file or directory`,
       ),

@@ -35,8 +35,3 @@ export const claimReference = ({ metadata }: KubeObject): Record<string, unknown
   apiVersion: 'v1',
   resourceVersion: metadata.resourceVersion,
 });
-
-export const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];

@@ -1,11 +1,15 @@
 // StorageClass: defines how volumes are provisioned for PersistentVolumeClaims.
 import type { Json } from '#lib/json.ts';
-import { defaultClassAnnotations } from '../../core/persistentvolumeclaim/binding.ts';
 import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf, formatNameWithDefault } from '../../support/columns.ts';
 import type { StorageClass } from '../../types.ts';
 import { topologyWarnings, validateStorageClass, validateStorageClassUpdate } from './validation.ts';
 import { findNewest } from '../../../apimachinery/object.ts';
+
+export const defaultClassAnnotations = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+];
 
 const settingCells = (object: StorageClass, now: number): TableRowCell[] => [
   object.provisioner ?? '',
