@@ -8,8 +8,10 @@ import { claimNameOf } from '../../apis/core/pod/claims.ts';
 import type { PersistentVolume, Pod } from '../../apis/types.ts';
 import { type Client, type Component, watchResource } from '../../client/index.ts';
 import { afterAwakeTime, earliest } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
+
+const recordEvent = eventRecorderFor('attachdetach-controller');
 
 const attachments = 'volumeattachments.storage.k8s.io';
 
@@ -83,13 +85,10 @@ export const attachDetach: Component = {
       const waited = now - parseTime(metadata.creationTimestamp);
       const since = waited % (attachTimeoutMs + retryDelayMs);
       const reason = `timed out waiting for external-attacher of ${driver} CSI driver to attach volume ${volumeHandle}`;
-      if (since === attachTimeoutMs)
-        tryRecordEvent(context, 'attachdetach-controller', {
-          involvedObject: pod,
-          type: 'Warning',
-          reason: 'FailedAttachVolume',
-          message: `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${reason}`,
-        });
+      if (since === attachTimeoutMs) {
+        const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${reason}`;
+        recordEvent(pod, 'Warning', 'FailedAttachVolume', message, context);
+      }
       return afterAwakeTime(
         context,
         now,

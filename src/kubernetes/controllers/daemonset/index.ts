@@ -7,7 +7,7 @@ import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { DaemonSet, DaemonSetStatus, Node, Pod } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
@@ -25,6 +25,7 @@ import { getTargetNodeName, getDaemonPlacement, buildDaemonPod } from './placeme
 import { planUpdate } from './update.ts';
 
 const source = 'daemonset-controller';
+const recordEvent = eventRecorderFor(source);
 const generationAnnotation = 'deprecated.daemonset.template.generation';
 const revisionOptions = { hashLabel: revisionLabel };
 
@@ -143,12 +144,13 @@ function cleanUpNodePods(
       return false;
     }
     const message = `Found ${failed ? 'failed' : 'succeeded'} daemon pod ${keyOf(pod)} on node ${node}, will try to ${failed ? 'kill' : 'delete'} it`;
-    tryRecordEvent(context, source, {
-      involvedObject: set,
-      type: failed ? 'Warning' : 'Normal',
-      reason: failed ? 'FailedDaemonPod' : 'SucceededDaemonPod',
+    recordEvent(
+      set,
+      failed ? 'Warning' : 'Normal',
+      failed ? 'FailedDaemonPod' : 'SucceededDaemonPod',
       message,
-    });
+      context,
+    );
     deleteDaemonPod(set, pod, context);
   }
   const active = pods.filter((pod) => isActive(pod));

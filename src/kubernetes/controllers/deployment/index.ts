@@ -5,7 +5,7 @@ import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { hasProgressDeadline, setCondition } from './conditions.ts';
@@ -14,6 +14,8 @@ import { deploymentControllerName, DeploymentRollout } from './rollout.ts';
 import { desiredReplicasAnnotation, isRolling, computeProportionalSizes, replicasOf } from './replicaCounts.ts';
 import { writeReplicaCounts } from './status.ts';
 import { cleanUpOldReplicaSets, rolloutRecreate, rolloutRolling } from './strategies.ts';
+
+const recordEvent = eventRecorderFor(deploymentControllerName);
 
 const deployments: OwnerKind<'deployments.apps'> = {
   resource: 'deployments.apps',
@@ -49,12 +51,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   if (!object) return undefined;
   if (selectsEverything(object)) {
     const message = 'This deployment is selecting all pods. A non-empty selector is required.';
-    tryRecordEvent(context, deploymentControllerName, {
-      involvedObject: object,
-      type: 'Warning',
-      reason: 'SelectingAll',
-      message,
-    });
+    recordEvent(object, 'Warning', 'SelectingAll', message, context);
     return undefined;
   }
   const rollout = new DeploymentRollout(context, object);

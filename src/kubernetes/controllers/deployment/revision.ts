@@ -6,7 +6,7 @@ import { conditionOf, controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
 import { hasProgressDeadline, type DeploymentConditionUpdate, setCondition } from './conditions.ts';
 import { deploymentControllerName, type DeploymentRollout } from './rollout.ts';
@@ -18,6 +18,8 @@ import {
   computeNewReplicaSetSize,
   replicasOf,
 } from './replicaCounts.ts';
+
+const recordEvent = eventRecorderFor(deploymentControllerName);
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision';
 const historyAnnotation = 'deployment.kubernetes.io/revision-history';
@@ -140,12 +142,8 @@ function createNewReplicaSet(rollout: DeploymentRollout, revision: number): void
   rollout.remember(set);
   rollout.newUid = set.metadata.uid;
   if (replicasOf(set) > 0) {
-    tryRecordEvent(context, deploymentControllerName, {
-      involvedObject: deployment,
-      type: 'Normal',
-      reason: 'ScalingReplicaSet',
-      message: `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`,
-    });
+    const message = `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`;
+    recordEvent(deployment, 'Normal', 'ScalingReplicaSet', message, context);
   }
   const created: DeploymentConditionUpdate = {
     type: 'Progressing',
@@ -226,10 +224,5 @@ function recordCreateFailure(rollout: DeploymentRollout, name: string, error: Ap
       draft.status = { ...draft.status, conditions: setCondition(draft.status?.conditions ?? [], failed, context.now) };
     });
   }
-  tryRecordEvent(context, deploymentControllerName, {
-    involvedObject: deployment,
-    type: 'Warning',
-    reason: 'ReplicaSetCreateError',
-    message,
-  });
+  recordEvent(deployment, 'Warning', 'ReplicaSetCreateError', message, context);
 }

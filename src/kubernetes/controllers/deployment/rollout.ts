@@ -3,11 +3,12 @@ import { controllerOf } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { claimObjects } from '../shared/owners.ts';
 import { desiredReplicasAnnotation, maxReplicasAnnotation, maxSurge, replicasOf } from './replicaCounts.ts';
 
 export const deploymentControllerName = 'deployment-controller';
+const recordEvent = eventRecorderFor(deploymentControllerName);
 
 export class DeploymentRollout {
   /** The Deployment as last written. */
@@ -70,12 +71,7 @@ export class DeploymentRollout {
     );
     if (size === before) return false;
     const message = `Scaled ${size > before ? 'up' : 'down'} replica set ${set.metadata.name} from ${before} to ${size}`;
-    tryRecordEvent(context, deploymentControllerName, {
-      involvedObject: deployment,
-      type: 'Normal',
-      reason: 'ScalingReplicaSet',
-      message,
-    });
+    recordEvent(deployment, 'Normal', 'ScalingReplicaSet', message, context);
     return true;
   }
 

@@ -22,13 +22,14 @@ import {
   watchResource,
 } from '../../client/index.ts';
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { isReady } from '../shared/pods.ts';
 import { resourceOfKind } from '../shared/resources.ts';
 import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
 
 const source = 'controllermanager';
+const recordEvent = eventRecorderFor(source);
 const resource = 'poddisruptionbudgets.policy';
 /** How long a Pod counts as disrupted after its eviction was granted, even if it has not been deleted yet. */
 const deletionTimeoutMs = 120_000;
@@ -101,19 +102,14 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
 /** Records the NoPods Event, unless the status already shows no Pods. */
 function recordNoPodsEvent(budget: PodDisruptionBudget, context: ComponentContext): void {
   if (budget.status?.observedGeneration === budget.metadata.generation && budget.status?.expectedPods === 0) return;
-  tryRecordEvent(context, source, {
-    involvedObject: budget,
-    type: 'Normal',
-    reason: 'NoPods',
-    message: 'No matching pods found',
-  });
+  recordEvent(budget, 'Normal', 'NoPods', 'No matching pods found', context);
 }
 
 /** Warns about Pods without a controller, which have no replica count to base the budget on. */
 function recordUnmanagedPodsEvent(budget: PodDisruptionBudget, context: ComponentContext): void {
   const hint = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
   const message = `Pods selected by this PodDisruptionBudget (selector: ${formatGoLabelSelector(budget.spec.selector!)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ${hint}`;
-  tryRecordEvent(context, source, { involvedObject: budget, type: 'Warning', reason: 'UnmanagedPods', message });
+  recordEvent(budget, 'Warning', 'UnmanagedPods', message, context);
 }
 
 /** Returns the expected number of Pods and the number that must be healthy. */

@@ -5,8 +5,10 @@ import { internalError } from '../../apimachinery/status.ts';
 import { claimNameOf, checkEphemeralClaimOwner } from '../../apis/core/pod/claims.ts';
 import type { PersistentVolumeClaim, Pod, Volume } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
+
+const recordEvent = eventRecorderFor('ephemeral_volume');
 
 const claims = 'persistentvolumeclaims';
 const ephemeralVolumesOf = (pod: Pod): Volume[] => (pod.spec.volumes ?? []).filter((volume) => volume.ephemeral);
@@ -44,12 +46,7 @@ function ensureClaim(pod: Pod, volume: Volume, context: ComponentContext): void 
   const claim = client.find(claims, name, pod.metadata.namespace);
   const reason = claim ? checkEphemeralClaimOwner(pod, volume, claim) : undefined;
   if (reason) {
-    tryRecordEvent(context, 'ephemeral_volume', {
-      involvedObject: pod,
-      type: 'Warning',
-      reason: 'FailedBinding',
-      message: `ephemeral volume ${volume.name}: ${reason}`,
-    });
+    recordEvent(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${reason}`, context);
     throw internalError(reason);
   }
   if (claim) return;

@@ -5,7 +5,7 @@ import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { ObjectChange, Client, Component, ComponentContext, PropagationPolicy } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
@@ -21,6 +21,7 @@ import {
 } from './graph.ts';
 
 const name = 'garbage-collector-controller';
+const recordEvent = eventRecorderFor(name);
 
 export const garbageCollector: Component = {
   name,
@@ -120,12 +121,7 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
 function warnOnInvalidOwnerScope(object: KubeObject, ref: OwnerReference, context: ComponentContext): void {
   if (object.metadata.namespace || !resourceOfKind(context.client, ref)?.namespaced) return;
   const message = `ownerRef [${ref.apiVersion}/${ref.kind}, namespace: , name: ${ref.name}, uid: ${ref.uid}] does not exist in namespace ""`;
-  tryRecordEvent(context, name, {
-    involvedObject: object,
-    type: 'Warning',
-    reason: 'OwnerRefInvalidNamespace',
-    message,
-  });
+  recordEvent(object, 'Warning', 'OwnerRefInvalidNamespace', message, context);
 }
 
 /** Foreground deletion: keeps the owner until its blocking dependents are gone. */

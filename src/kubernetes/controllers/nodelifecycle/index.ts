@@ -12,7 +12,7 @@ import {
   watchResource,
 } from '../../client/index.ts';
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { isReady } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
@@ -23,6 +23,7 @@ const getGracePeriod = (context: ComponentContext): number =>
   commandLineOf(context).duration('node-monitor-grace-period', defaultGracePeriodMs);
 const leaseNamespace = 'kube-node-lease';
 const source = 'node-controller';
+const recordEvent = eventRecorderFor(source);
 
 export const nodeLifecycle: Component = {
   name: 'node-lifecycle-controller',
@@ -86,12 +87,8 @@ function recordRegisteredNode(node: Node, context: ComponentContext): RequeueAt 
   if (context.now - parseTime(node.metadata.creationTimestamp) > getGracePeriod(context)) return undefined;
   const selector = `involvedObject.kind=Node,involvedObject.name=${node.metadata.name},reason=RegisteredNode`;
   if (context.client.list('events', { namespace: 'default', fieldSelector: selector }).length > 0) return undefined;
-  tryRecordEvent(context, source, {
-    involvedObject: node,
-    type: 'Normal',
-    reason: 'RegisteredNode',
-    message: `Node ${node.metadata.name} event: Registered Node ${node.metadata.name} in Controller`,
-  });
+  const message = `Node ${node.metadata.name} event: Registered Node ${node.metadata.name} in Controller`;
+  recordEvent(node, 'Normal', 'RegisteredNode', message, context);
   return undefined;
 }
 
@@ -127,12 +124,7 @@ function markUnknown(node: Node, context: ComponentContext): Node {
     draft.status = { ...draft.status, conditions };
   });
   if (wasReady)
-    tryRecordEvent(context, source, {
-      involvedObject: node,
-      type: 'Normal',
-      reason: 'NodeNotReady',
-      message: `Node ${node.metadata.name} status is now: NodeNotReady`,
-    });
+    recordEvent(node, 'Normal', 'NodeNotReady', `Node ${node.metadata.name} status is now: NodeNotReady`, context);
   return marked;
 }
 
@@ -183,11 +175,6 @@ function markPodsNotReady(node: Node, context: ComponentContext): void {
         draft.status = { ...draft.status, conditions };
       }),
     );
-    tryRecordEvent(context, source, {
-      involvedObject: pod,
-      type: 'Warning',
-      reason: 'NodeNotReady',
-      message: 'Node is not ready',
-    });
+    recordEvent(pod, 'Warning', 'NodeNotReady', 'Node is not ready', context);
   }
 }

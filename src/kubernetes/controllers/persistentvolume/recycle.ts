@@ -3,9 +3,11 @@ import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { PersistentVolume, Pod, NewObject } from '../../apis/types.ts';
 import type { ObjectChange, ComponentContext } from '../../client/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { setVolumePhase } from './bind.ts';
 import { pvControllerName } from './claim.ts';
+
+const recordEvent = eventRecorderFor(pvControllerName);
 
 const prefix = 'recycler-for-';
 const namespace = 'default';
@@ -48,12 +50,7 @@ export function recycleVolume(volume: PersistentVolume, context: ComponentContex
   const { client } = context;
   const fail = (reason: string): false => {
     setVolumePhase(client, volume, 'Failed', reason);
-    tryRecordEvent(context, pvControllerName, {
-      involvedObject: volume,
-      type: 'Warning',
-      reason: 'VolumeFailedRecycle',
-      message: reason,
-    });
+    recordEvent(volume, 'Warning', 'VolumeFailedRecycle', reason, context);
     return false;
   };
   if (!volume.spec.hostPath && !volume.spec.nfs) return fail('No recycler plugin found for the volume!');
@@ -66,11 +63,6 @@ export function recycleVolume(volume: PersistentVolume, context: ComponentContex
     return fail(
       `Recycle failed: failed to recycle volume: ${pod?.status?.message ?? 'pod failed, pod.Status.Message unknown'}`,
     );
-  tryRecordEvent(context, pvControllerName, {
-    involvedObject: volume,
-    type: 'Normal',
-    reason: 'VolumeRecycled',
-    message: 'Volume recycled',
-  });
+  recordEvent(volume, 'Normal', 'VolumeRecycled', 'Volume recycled', context);
   return true;
 }

@@ -4,10 +4,12 @@ import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { PersistentVolume } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { boundByControllerAnnotation, provisionedByAnnotation } from '../shared/claims.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { pvcResource, setVolumePhase, pvResource } from './bind.ts';
 import { pvControllerName } from './claim.ts';
 import { recycleVolume } from './recycle.ts';
+
+const recordEvent = eventRecorderFor(pvControllerName);
 
 export function syncVolume(volume: PersistentVolume, context: ComponentContext): void {
   const { client } = context;
@@ -68,12 +70,7 @@ function release(volume: PersistentVolume, context: ComponentContext): void {
     return;
   }
   setVolumePhase(client, released, 'Failed', deletionError);
-  tryRecordEvent(context, pvControllerName, {
-    involvedObject: volume,
-    type: 'Warning',
-    reason: 'VolumeFailedDelete',
-    message: deletionError,
-  });
+  recordEvent(volume, 'Warning', 'VolumeFailedDelete', deletionError, context);
 }
 
 /** Returns why the controller cannot delete the volume's backing storage, or undefined if it can. */

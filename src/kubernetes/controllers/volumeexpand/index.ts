@@ -5,8 +5,10 @@ import { parseQuantity } from '../../apimachinery/quantity.ts';
 import type { PersistentVolumeClaim } from '../../apis/types.ts';
 import { type Component, watchResource } from '../../client/index.ts';
 import { isBoundTo } from '../shared/claims.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
+
+const recordEvent = eventRecorderFor('volume_expand');
 
 const resource = 'persistentvolumeclaims';
 const bytes = (quantity: string | undefined): number => (quantity === undefined ? 0 : parseQuantity(quantity).value());
@@ -34,12 +36,7 @@ export const volumeExpand: Component = {
       requestedBytes(claim) <= bytes(claim.status?.capacity?.storage)
     )
       return undefined;
-    tryRecordEvent(context, 'volume_expand', {
-      involvedObject: claim,
-      type: 'Normal',
-      reason: 'ExternalExpanding',
-      message: 'waiting for an external controller to expand this PVC',
-    });
+    recordEvent(claim, 'Normal', 'ExternalExpanding', 'waiting for an external controller to expand this PVC', context);
     return undefined;
   },
 };
