@@ -20,6 +20,7 @@ import {
   type ComponentWatch,
 } from '#kubernetes/client/index.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
+import { groupBy } from '#lib/groupBy.ts';
 import { runningInstalledComponents } from './instances.ts';
 import { allMachines, type ClusterState } from './state.ts';
 import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
@@ -72,9 +73,7 @@ export function keysForChange(
 }
 
 function watchesOf(component: Component): Map<string, ComponentWatch[]> {
-  const found = new Map<string, ComponentWatch[]>();
-  for (const watch of component.watches) found.set(watch.resource, [...(found.get(watch.resource) ?? []), watch]);
-  return found;
+  return groupBy(component.watches, (watch) => watch.resource);
 }
 
 export interface Watcher {

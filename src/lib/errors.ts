@@ -40,3 +40,24 @@ export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fa
 /** Whether an error is one that the program raises on purpose, as opposed to a bug. */
 export const isExpectedError = (thrown: unknown): thrown is Error =>
   thrown instanceof Error && ![TypeError, RangeError, ReferenceError].some((bug) => thrown instanceof bug);
+
+/** Runs a function and returns the message of the error that it throws, if any. */
+export function findErrorMessage(run: () => unknown): string | undefined {
+  try {
+    run();
+    return undefined;
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
+export const succeeds = (run: () => unknown): boolean => findErrorMessage(run) === undefined;
+
+/** Runs an action and appends its error, if any, to `errors`. */
+export function collectError(errors: Error[], action: () => void): void {
+  try {
+    action();
+  } catch (error) {
+    errors.push(toError(error));
+  }
+}

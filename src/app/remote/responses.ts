@@ -1,6 +1,8 @@
 // Retries requests and interprets responses as client-go does (upstream: rest/with_retry.go and rest/request.go).
+import { tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { ApiHttpResponse, ApiHttpRequest } from '#kubernetes/client/http.ts';
+import { isObject } from '#lib/json.ts';
 import { SessionError } from '#practice/session/labs/index.ts';
 import type { NetworkFailure } from './syncHttpClient.ts';
 
@@ -58,12 +60,8 @@ function toStatus({ status: code, body }: ApiHttpResponse, contentType: string):
 }
 
 function parseObject(text: string): Record<string, unknown> | undefined {
-  try {
-    const value = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = tryOr(() => JSON.parse(text), undefined);
+  return isObject(value) ? value : undefined;
 }
 
 /** Logs, proxied requests, watches and health checks do not return a single JSON object. */

@@ -1,5 +1,5 @@
 // Parses YAML as Helm does: every number is a float64.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -13,13 +13,11 @@ function convertBigIntsToFloats(value: Json): Json {
 
 /** Parses the first document as JSON. Throws errors with the messages of sigs.k8s.io/yaml. */
 export function readYaml(text: string): Json {
-  try {
+  return withErrorPrefix('error converting YAML to JSON: ', () => {
     const value = parseYaml(text);
     // The parser returns a bigint only for long numbers, so shorter ones need no conversion.
     return /\d{16}/.test(text) ? convertBigIntsToFloats(value) : value;
-  } catch (error) {
-    throw new Error(`error converting YAML to JSON: ${errorMessage(error)}`);
-  }
+  });
 }
 
 /** Like readYaml, but requires a map. An empty document yields an empty map. */

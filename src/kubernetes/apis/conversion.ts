@@ -1,6 +1,6 @@
 // Simulates the errors of the API server's conversion from maps to Go structs for strategic merge patches. Field paths
 // are not tracked because upstream's messages omit them.
-import { errorMessage } from '#lib/errors.ts';
+import { findErrorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
@@ -24,12 +24,7 @@ const cannotUnmarshal = (value: Json, type: string): string =>
   `json: cannot unmarshal ${jsonNames[goKind(value)] ?? goKind(value)} into Go value of type ${type}`;
 
 function quantityError(value: Json): string | undefined {
-  try {
-    parseQuantity(value);
-    return undefined;
-  } catch (error) {
-    return errorMessage(error);
-  }
+  return findErrorMessage(() => parseQuantity(value));
 }
 
 /**

@@ -1,5 +1,6 @@
 // Loads certificates and keys from PEM files, with the errors of client-go and crypto/tls.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { succeeds } from '#lib/errors.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
@@ -7,12 +8,7 @@ import { parseCertificate } from '#lib/pki/x509.ts';
 import { ConfigFileError, type FileReader, readRequired, wrapError } from './errors.ts';
 
 function canParse(parse: (text: string) => unknown, text: string): boolean {
-  try {
-    parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => parse(text));
 }
 
 // Parsing keys is slow, and the start of a component is replayed whenever its log is read.

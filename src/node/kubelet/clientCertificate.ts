@@ -27,19 +27,8 @@ function createBootstrapClient(host: HostState, { as }: ComponentContext): Clien
 function requestCertificate(host: HostState, client: Client, { now, seed }: ComponentContext): void {
   const keys = rsaKeyPairAt(seededInt(keyCount, seed, 'kubelet client', host.name, now));
   const request = createCertificateRequest({ CN: `system:node:${nodeNameOf(host)}`, O: ['system:nodes'] }, keys);
-  const usages = ['digital signature', 'client auth'];
-  const spec = {
-    request: Buffer.from(request).toString('base64'),
-    signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
-    usages,
-  };
-  const { metadata } = client.create(csrResource, {
-    apiVersion: 'certificates.k8s.io/v1',
-    kind: 'CertificateSigningRequest',
-    metadata: { generateName: 'csr-' },
-    spec,
-  });
-  host.clientRequest = { name: metadata.name, key: keys.privateKey };
+  const name = submitCsr(client, request, 'kubernetes.io/kube-apiserver-client-kubelet', 'client auth');
+  host.clientRequest = { name, key: keys.privateKey };
 }
 
 function writeCertificate(host: HostState, certificate: string, key: string, now: number): void {
@@ -100,4 +89,14 @@ export function ensureClientCertificate(host: HostState, context: ComponentConte
     return true;
   }
   return hasKubeconfig;
+}
+
+/** Creates a CertificateSigningRequest and returns its generated name. */
+export function submitCsr(client: Client, request: string, signerName: string, usage: string): string {
+  return client.create(csrResource, {
+    apiVersion: 'certificates.k8s.io/v1',
+    kind: 'CertificateSigningRequest',
+    metadata: { generateName: 'csr-' },
+    spec: { request: Buffer.from(request).toString('base64'), signerName, usages: ['digital signature', usage] },
+  }).metadata.name;
 }

@@ -7,6 +7,7 @@ import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { type HostState, nodeNameOf, readFile, writeFile } from '#linux/host/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
+import { submitCsr } from './clientCertificate.ts';
 import { formatCertificateTimestamp, kubeletRootDir } from './rootDirectory.ts';
 import { getKubeletSetting } from './settings.ts';
 
@@ -35,17 +36,8 @@ function requestCertificate(host: HostState, kubeletStart: number, { client, now
     dnsNames: [node],
     ips: [host.facts.address],
   });
-  const { metadata } = client.create(csrResource, {
-    apiVersion: 'certificates.k8s.io/v1',
-    kind: 'CertificateSigningRequest',
-    metadata: { generateName: 'csr-' },
-    spec: {
-      request: Buffer.from(request).toString('base64'),
-      signerName: 'kubernetes.io/kubelet-serving',
-      usages: ['digital signature', 'server auth'],
-    },
-  });
-  host.servingRequest = { name: metadata.name, key: keys.privateKey, kubeletStart };
+  const name = submitCsr(client, request, 'kubernetes.io/kubelet-serving', 'server auth');
+  host.servingRequest = { name, key: keys.privateKey, kubeletStart };
 }
 
 /** Requests a serving certificate if the kubelet needs one, and installs it once it is issued. */

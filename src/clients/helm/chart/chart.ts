@@ -1,5 +1,5 @@
 // The Chart type, and loading a chart from a directory or an archive.
-import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '../../kubectl/environment.ts';
@@ -40,12 +40,10 @@ export function setSubcharts(chart: Chart, dependencies: readonly Chart[]): void
 }
 
 function decodeChartFile(file: ChartFile, shape: HelmStructShape): Json {
-  try {
+  return withErrorPrefix(`cannot load ${file.name}: `, () => {
     const value: Json = withErrorPrefix('error converting YAML to JSON: ', () => parseYaml(chartFileText(file)));
     return new HelmStructDecoder().read(value, shape) ?? {};
-  } catch (error) {
-    throw new Error(`cannot load ${file.name}: ${errorMessage(error)}`);
-  }
+  });
 }
 
 const isV1Chart = ({ metadata }: Chart): boolean => metadata.apiVersion === 'v1';
@@ -110,12 +108,10 @@ export function loadChartFiles(files: readonly ChartFile[], log: HelmLogger = si
   for (const file of files) addFileToChart(chart, file, log);
   checkMetadata(metadata);
   const dependencies = [...groupSubchartFiles(files)].map(([name, inner]) => {
-    try {
+    return withErrorPrefix(`error unpacking subchart ${name} in ${metadata.name}: `, () => {
       const [first] = inner;
       return first?.name === '' ? loadChartArchive(first.data, log) : loadChartFiles(inner, log);
-    } catch (error) {
-      throw new Error(`error unpacking subchart ${name} in ${metadata.name}: ${errorMessage(error)}`);
-    }
+    });
   });
   setSubcharts(chart, dependencies);
   return chart;

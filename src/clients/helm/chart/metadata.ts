@@ -1,4 +1,5 @@
 // Types and validation for chart metadata (Chart.yaml), dependencies and the lock file (Chart.lock).
+import { succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goStringMap } from '#lib/go/goValues.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -134,12 +135,7 @@ function checkDependencies(dependencies: readonly (ChartDependency | undefined)[
 }
 
 function isVersion(text: string): boolean {
-  try {
-    parseVersion(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => parseVersion(text));
 }
 
 /** Sanitizes the metadata's strings in place and throws if the metadata is invalid. */

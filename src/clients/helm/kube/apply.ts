@@ -1,5 +1,5 @@
 // Creates, updates and deletes the objects of a release, using server-side apply or client-side patches.
-import { errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
+import { collectError, errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { createMergePatch, createThreeWayMergePatch, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import { createThreeWayJSONMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
@@ -31,13 +31,7 @@ export function joinErrors(errors: readonly Error[], between = '\n'): Error | un
 /** Calls `work` for every object even if some calls fail, then throws the combined errors. */
 function forEachResource(infos: readonly ResourceInfo[], action: (info: ResourceInfo) => void): void {
   const errors: Error[] = [];
-  for (const info of infos) {
-    try {
-      action(info);
-    } catch (error) {
-      errors.push(toError(error));
-    }
-  }
+  for (const info of infos) collectError(errors, () => action(info));
   const failed = joinErrors(errors);
   if (failed) throw failed;
 }

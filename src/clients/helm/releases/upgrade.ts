@@ -146,15 +146,13 @@ function planUpdate(
   const targets = infos.map((info) => withOwnershipMetadata(info, next));
   const isKnown = (info: ResourceInfo): boolean =>
     originals.some((each) => isSameResource(each, info) && each.mapping.version === info.mapping.version);
-  try {
+  return withErrorPrefix('unable to continue with update: ', () => {
     const fresh = targets.filter((info) => !isKnown(info));
     return {
       originals: [...originals, ...findAdoptableResources(context.cluster, fresh, next, takeOwnership)],
       targets,
     };
-  } catch (error) {
-    throw new Error(`unable to continue with update: ${errorMessage(error)}`);
-  }
+  });
 }
 
 function* performUpgrade(

@@ -1,5 +1,5 @@
 // Validators for the JSON Schema `format` keyword, with the messages of santhosh-tekuri/jsonschema.
-import { errorMessage } from '#lib/errors.ts';
+import { findErrorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
@@ -84,12 +84,7 @@ function validateUuid(text: string): string | undefined {
 }
 
 function validateSemver(text: string): string | undefined {
-  try {
-    parseVersion(text);
-    return undefined;
-  } catch (error) {
-    return errorMessage(error);
-  }
+  return findErrorMessage(() => parseVersion(text));
 }
 
 const formatValidators: Readonly<Record<string, (text: string) => string | undefined>> = {

@@ -1,5 +1,5 @@
 // Locates kubeconfig files and merges them. Mirrors clientcmd.ClientConfigLoadingRules.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, succeeds, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -20,12 +20,7 @@ export interface LoadingRules {
 }
 
 export function exists(environment: KubectlEnvironment, path: string): boolean {
-  try {
-    environment.files.stat(path);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => environment.files.stat(path));
 }
 
 export function loadingRules(environment: KubectlEnvironment, explicit: string): LoadingRules {
@@ -56,13 +51,11 @@ export function readConfigFile(environment: KubectlEnvironment, path: string): K
     if (errorCode(error) === 'ENOENT') return emptyConfig();
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
   }
-  try {
+  return withErrorPrefix(`error loading config file "${path}": `, () => {
     const raw = deepCopy(parseShared(text));
     validateKubeconfigFile(raw);
     return decodeKubeconfig(raw, path);
-  } catch (error) {
-    throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
-  }
+  });
 }
 
 /** Makes the file paths in the config absolute. */

@@ -1,11 +1,11 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
 import { withErrorPrefix } from '#lib/errors.ts';
-import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
+import { configMapData } from '../verbs/create/sources.ts';
 import { resolveKustomizePath, loadFile, loadBytes } from './files.ts';
 import { newResource, type KustomizeResource } from './resource.ts';
 import { hasLength } from '#lib/tuples.ts';
@@ -100,20 +100,6 @@ function base64(bytes: Uint8Array): string {
   return text.length < lineLength ? text : text.replace(/.{1,70}/g, '$&\n');
 }
 
-function configMapData(pairs: ReadonlyMap<string, Uint8Array>): Json {
-  const data: Record<string, string> = {};
-  const binaryData: Record<string, string> = {};
-  for (const [key, bytes] of pairs) {
-    const text = tryDecodeUtf8(bytes);
-    if (text === undefined) binaryData[key] = base64(bytes);
-    else data[key] = text;
-  }
-  return {
-    ...(Object.keys(data).length > 0 ? { data } : {}),
-    ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
-  };
-}
-
 const secretData = (pairs: ReadonlyMap<string, Uint8Array>): Json =>
   pairs.size > 0 ? { data: Object.fromEntries([...pairs].map(([key, bytes]) => [key, base64(bytes)])) } : {};
 
@@ -149,7 +135,8 @@ export function generateResource(
   const metadata: Json = { name: args.name, ...(args.namespace ? { namespace: args.namespace } : {}) };
   if (Object.keys(labels).length > 0) metadata.labels = labels;
   if (Object.keys(annotations).length > 0) metadata.annotations = annotations;
-  const content = kind === 'ConfigMap' ? configMapData(pairs) : { ...secretData(pairs), type: args.type || 'Opaque' };
+  const content =
+    kind === 'ConfigMap' ? configMapData(pairs, base64) : { ...secretData(pairs), type: args.type || 'Opaque' };
   const resource = newResource({
     apiVersion: 'v1',
     kind,

@@ -1,5 +1,5 @@
 // Applies the user's kuberc preferences to a command line: expands aliases and overrides flag defaults.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type KubectlEnvironment, clientReleaseOf } from '../environment.ts';
 import { CommandError, exitError, UnknownCommand } from '../errors.ts';
@@ -47,12 +47,7 @@ function withoutPreferences(argv: readonly string[], release: Release): CommandW
 }
 
 function isCommand(words: readonly string[]): boolean {
-  try {
-    findCommand(words);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => findCommand(words));
 }
 
 /** Finds the alias in the arguments. Aliases never override built-in commands. */

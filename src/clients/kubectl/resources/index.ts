@@ -1,6 +1,6 @@
 // The resource builder: resolves files, types, names and selectors to objects. Mirrors cli-runtime's resource.Builder.
 import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
-import { toError } from '#lib/errors.ts';
+import { collectError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { textBefore } from '#lib/strings.ts';
 import type { KubectlCall } from '../call.ts';
@@ -71,14 +71,6 @@ export function* buildResources(
   return new VisitorResult(context, options, planVisit(context, options, parsedArgs, sources));
 }
 
-function collect(errors: Error[], action: () => void): void {
-  try {
-    action();
-  } catch (error) {
-    errors.push(toError(error));
-  }
-}
-
 function readNames(context: ResourceBuilderContext, options: ResourceBuilderOptions): ResourceArguments {
   if (options.resourceNames) return { types: [], names: [], pairs: parseResourceNames(options.resourceNames) };
   return parseResourceArguments(options.args ?? [], () => context.factory.mapper());
@@ -113,7 +105,7 @@ function* fileSources(
       else sources.push(textSource(context, options, yield* readManifestInput(), 'STDIN'));
       stream = true;
     } else if (/^https?:\/\//.test(name)) sources.push(urlSource(context, options, name));
-    else collect(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));
+    else collectError(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));
   }
   if (files.kustomize) sources.push(kustomizeSource(context, options, files.kustomize));
   return { sources, single: !stream && sources.length === 1 };

@@ -6,11 +6,7 @@ import { type Json, parseTime } from '#lib/json.ts';
 import type { TableRowCell } from '../../apis/kind.ts';
 import type { ColumnDefinition } from '../../apis/resources.ts';
 
-export interface PrinterColumn {
-  name: string;
-  type: string;
-  format?: string;
-  priority?: number;
+export interface PrinterColumn extends ColumnDefinition {
   jsonPath: string;
 }
 

@@ -1,5 +1,6 @@
 // The OpenAPI documents: v3 (an index and one document per group version) and v2 (a single document).
 import { createHash } from 'node:crypto';
+import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
@@ -129,11 +130,7 @@ function hashOf(path: string, resources: readonly ResourceDefinition[], { build 
 }
 
 export function buildOpenApiIndex(context: RequestContext): Json {
-  const byPath = new Map<string, ResourceDefinition[]>();
-  for (const r of context.server.resources()) {
-    const path = groupVersionPath(r.group, r.version);
-    byPath.set(path, [...(byPath.get(path) ?? []), r]);
-  }
+  const byPath = groupBy(context.server.resources(), (r) => groupVersionPath(r.group, r.version));
   return {
     paths: Object.fromEntries(
       [...byPath]

@@ -1,4 +1,5 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
+import { groupBy } from '#lib/groupBy.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
@@ -75,8 +76,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     owner: set,
     matches: (labels) => selector.matches(labels),
   });
-  const byNode: PodsByNode = new Map();
-  for (const pod of pods) byNode.set(getTargetNodeName(pod), [...(byNode.get(getTargetNodeName(pod)) ?? []), pod]);
+  const byNode: PodsByNode = groupBy(pods, getTargetNodeName);
   const requeueTimes: Instant[] = [];
   let failure: unknown;
   try {

@@ -1,5 +1,5 @@
 // kubeadm's access to its host: files with Go-style errors, log output, seeded random values and the installed version.
-import { tryOr } from '#lib/errors.ts';
+import { succeeds, tryOr } from '#lib/errors.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { createKubectlEnvironment } from '../../containers/index.ts';
@@ -16,12 +16,7 @@ export const adminConfPath = `${kubernetesDir}/admin.conf`;
 export const kubeletDir = '/var/lib/kubelet';
 
 export function pathExists(call: CommandCall, path: string): boolean {
-  try {
-    filesOf(call).stat(path);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => filesOf(call).stat(path));
 }
 
 /** Returns a file's contents, or undefined if it cannot be read. */

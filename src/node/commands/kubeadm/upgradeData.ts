@@ -2,6 +2,7 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import type { ParsedFlags } from '#clients/cobra/index.ts';
+import { groupPairs } from '#lib/groupBy.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
 import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
 import { compareVersions, offsetMinorVersion, type KubeadmVersion, parseKubeadmVersion } from './phases/versions.ts';
@@ -22,10 +23,7 @@ export interface UpgradeData extends KubeadmWriteContext {
 export type NodesByVersion = ReadonlyMap<string, readonly string[]>;
 
 function groupByVersion(pairs: readonly (readonly [version: string, node: string])[]): NodesByVersion {
-  const found = new Map<string, string[]>();
-  for (const [version, node] of [...pairs].sort((a, b) => (a[0] + a[1] < b[0] + b[1] ? -1 : 1)))
-    found.set(version, [...(found.get(version) ?? []), node]);
-  return found;
+  return groupPairs([...pairs].sort((a, b) => (a[0] + a[1] < b[0] + b[1] ? -1 : 1)));
 }
 
 /** Returns an image's tag. */

@@ -1,6 +1,6 @@
 // Sprig's functions that generate keys and certificates.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
-import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { pem, readPem } from '#lib/pki/der.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
@@ -67,12 +67,10 @@ function parseDnsNames(values: readonly Json[] = []): string[] {
 
 /** Validates a user-supplied private key, whose public key goes into the certificate. */
 function validatePrivateKey(key: string): string {
-  try {
+  return withErrorPrefix('parsing private key: ', () => {
     publicKeyOf(key);
     return key;
-  } catch (error) {
-    throw new Error(`parsing private key: ${errorMessage(error)}`);
-  }
+  });
 }
 
 export function createCertificateFunctions({

@@ -1,13 +1,12 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
-import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
 import { configMapHash, secretHash } from './hash.ts';
 import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
-import { addFileSources, type KeyValueData, collectKeyValueData } from './sources.ts';
+import { addFileSources, configMapData, type KeyValueData, collectKeyValueData } from './sources.ts';
 
 function appendHash(call: KubectlCall, object: Json, hash: (object: Json) => string): Json {
   return call.flags.bool('append-hash')
@@ -20,19 +19,12 @@ export const configmap: KubectlVerb = defineCreateSubcommand({
   refusesEmptyName: true,
   failure: 'failed to create configmap: ',
   build(call, name) {
-    const data: Record<string, string> = {};
-    const binaryData: Record<string, string> = {};
-    for (const [key, bytes] of collectKeyValueData(call, { kind: 'ConfigMap', name })) {
-      const text = tryDecodeUtf8(bytes);
-      if (text === undefined) binaryData[key] = encodeBase64(bytes);
-      else data[key] = text;
-    }
+    const data = configMapData(collectKeyValueData(call, { kind: 'ConfigMap', name }), encodeBase64);
     const object = {
       kind: 'ConfigMap',
       apiVersion: 'v1',
       metadata: buildObjectMeta(call, name),
-      ...(Object.keys(data).length > 0 ? { data } : {}),
-      ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
+      ...data,
     };
     return appendHash(call, object, configMapHash);
   },

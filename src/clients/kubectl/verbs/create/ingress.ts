@@ -1,4 +1,5 @@
 // kubectl create ingress: rules such as host/path=service:port,tls=secret.
+import { groupPairs } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
 import { defineCreateSubcommand, buildObjectMeta, splitPair } from './shared.ts';
@@ -39,8 +40,7 @@ function parseRule(text: string): ParsedRule {
 
 /** Builds one rule per host, in order of first appearance. */
 function rulesOf(parsed: readonly ParsedRule[]): Json[] {
-  const byHost = new Map<string, Json[]>();
-  for (const { host, path } of parsed) byHost.set(host, [...(byHost.get(host) ?? []), path]);
+  const byHost = groupPairs(parsed.map(({ host, path }) => [host, path]));
   return [...byHost].map(([host, paths]) => ({ ...(host ? { host } : {}), http: { paths } }));
 }
 

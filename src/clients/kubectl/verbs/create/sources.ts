@@ -1,6 +1,8 @@
 // Reads ConfigMap and Secret data from --from-literal, --from-file and --from-env-file.
+import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { isConfigMapKey, isEnvVarName } from '#kubernetes/apimachinery/names.ts';
+import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError } from '../../call.ts';
 import type { KubectlEnvironment } from '../../environment.ts';
 import { toSlashes } from '../../kubeconfig/paths.ts';
@@ -129,4 +131,22 @@ export function collectKeyValueData(call: KubectlCall, target: Target): KeyValue
   addFileSources(call, data, target);
   for (const path of envFiles) addEnvFile(call, data, target, path);
   return new Map([...data].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** Puts UTF-8 values in `data` and all others in `binaryData`. */
+export function configMapData(
+  pairs: Iterable<readonly [string, Uint8Array]>,
+  encode: (bytes: Uint8Array) => string,
+): Json {
+  const data: Record<string, string> = {};
+  const binaryData: Record<string, string> = {};
+  for (const [key, bytes] of pairs) {
+    const text = tryDecodeUtf8(bytes);
+    if (text === undefined) binaryData[key] = encode(bytes);
+    else data[key] = text;
+  }
+  return {
+    ...(Object.keys(data).length > 0 ? { data } : {}),
+    ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
+  };
 }

@@ -2,7 +2,7 @@
 // for their kind.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import type { PatchType } from '#kubernetes/client/patchTypes.ts';
-import { toError, withErrorPrefix } from '#lib/errors.ts';
+import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -99,14 +99,12 @@ export function* patchEachTarget(
     return 0;
   }
   for (const info of infos) {
-    try {
+    collectError(errors, () => {
       const outcome = change(info);
       if ('refusal' in outcome)
         throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${outcome.refusal}`);
       print(patchOne(call, info, outcome.patch));
-    } catch (error) {
-      errors.push(toError(error));
-    }
+    });
   }
   if (errors.length > 0) throw new AggregateError(errors);
   return 0;

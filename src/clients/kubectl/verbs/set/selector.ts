@@ -1,6 +1,6 @@
 // kubectl set selector: sets the Pod selector of a Service.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { toError, withErrorPrefix } from '#lib/errors.ts';
+import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -54,13 +54,8 @@ export const selector: KubectlVerb = {
     const printer = typedPrinter(call, 'selector updated');
     if (!desired) throw new CommandError('one selector is required');
     const errors: Error[] = [];
-    for (const info of yield* findObjects(call, call.args.slice(0, -1))) {
-      try {
-        printer.print(changeOne(call, info, desired), call.environment.stdout);
-      } catch (error) {
-        errors.push(toError(error));
-      }
-    }
+    for (const info of yield* findObjects(call, call.args.slice(0, -1)))
+      collectError(errors, () => printer.print(changeOne(call, info, desired), call.environment.stdout));
     if (errors.length > 0) throw new AggregateError(errors);
     return 0;
   },

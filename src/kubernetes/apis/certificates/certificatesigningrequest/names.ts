@@ -1,4 +1,5 @@
 // Extracts the subject and the subject alternative names from a certificate signing request.
+import { groupPairs } from '#lib/groupBy.ts';
 import { readDerChildren, type DerValue, decodeOid, readDer, readPem, tags, readDerFields } from '#lib/pki/der.ts';
 import { formatIpAddress } from '#lib/formats/ip.ts';
 
@@ -15,12 +16,6 @@ export interface CsrNames {
 
 /** The DER tags of subject alternative names. */
 export const nameTags = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 } as const;
-
-function collect<Key>(pairs: readonly (readonly [Key, string])[]): Map<Key, string[]> {
-  const map = new Map<Key, string[]>();
-  for (const [key, text] of pairs) map.set(key, [...(map.get(key) ?? []), text]);
-  return map;
-}
 
 function subjectPair(part: DerValue): [string, string] {
   const [type, value] = readDerFields(part, 2);
@@ -51,7 +46,7 @@ export function parseCsrNames(text: string): CsrNames {
   const [body] = readDerFields(readDer(bytes), 1);
   const [, name, , attributes] = readDerFields(body, 3);
   return {
-    subject: collect(readDerChildren(name).flatMap((set) => readDerChildren(set).map(subjectPair))),
-    alternative: collect(alternativeNames(attributes).map((each) => [each.tag, alternativeText(each)] as const)),
+    subject: groupPairs(readDerChildren(name).flatMap((set) => readDerChildren(set).map(subjectPair))),
+    alternative: groupPairs(alternativeNames(attributes).map((each) => [each.tag, alternativeText(each)] as const)),
   };
 }

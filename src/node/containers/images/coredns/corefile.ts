@@ -1,6 +1,6 @@
 // Parses a Corefile into server blocks with each plugin's tokens, expanding imported snippets and files.
 import { createHash } from 'node:crypto';
-import { errorMessage } from '#lib/errors.ts';
+import { findErrorMessage } from '#lib/errors.ts';
 import { compileGlob } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { isPlugin } from './plugins/index.ts';
@@ -171,12 +171,7 @@ export const parseCorefile = (text: string, file: string, outside: CorefileEnvir
 
 /** Returns the Corefile's syntax error, if any, without checking plugin names. */
 export function findCorefileSyntaxError(text: string, file: string, outside: CorefileEnvironment): string | undefined {
-  try {
-    new Parser(text, file, outside, () => true).blocks();
-    return undefined;
-  } catch (error) {
-    return errorMessage(error);
-  }
+  return findErrorMessage(() => new Parser(text, file, outside, () => true).blocks());
 }
 
 /**
