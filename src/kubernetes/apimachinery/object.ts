@@ -117,8 +117,3 @@ export const findNewest = (objects: readonly KubeObject[]): KubeObject | undefin
       (b.metadata.creationTimestamp ?? '').localeCompare(a.metadata.creationTimestamp ?? '') ||
       a.metadata.name.localeCompare(b.metadata.name),
   )[0];
-
-export const conditionOf = <C extends { type: string }>(
-  object: { status?: { conditions?: C[] } },
-  type: string,
-): C | undefined => object.status?.conditions?.find((c) => c.type === type);

@@ -1,5 +1,4 @@
 // Computes whether an object has reached its desired state and, if not, the reason. Mirrors kstatus.
-import { conditionOf } from '#kubernetes/apimachinery/object.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 
 export interface KstatusResult {
@@ -12,6 +11,8 @@ const inProgress = (message: string): KstatusResult => ({ status: 'InProgress', 
 const failed = (message: string): KstatusResult => ({ status: 'Failed', message });
 
 const conditionsOf = (object: Json): Json[] => object.status?.conditions ?? [];
+const conditionOf = (object: Json, type: string): Json | undefined =>
+  conditionsOf(object).find((condition) => condition.type === type);
 
 /** Returns an InProgress status for the first count that is too low, such as `Ready: 0/1`. */
 function checkMinimumCounts(

@@ -21,7 +21,7 @@ function specifiesResource(container: Container, name: string): boolean {
  * Lists the containers that do not specify a resource that the quota limits: `limits.memory for: a,b; requests.cpu for:
  * a`.
  */
-export function formatMissingResources(pod: Pod, names: readonly string[]): string {
+export function formatMissingResources(pod: Pick<Pod, 'spec'>, names: readonly string[]): string {
   const containers = [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])];
   return names
     .filter((name) => compute.test(name))

@@ -1,8 +1,9 @@
 // Deployment conditions, and the status computed from the Deployment's ReplicaSets.
 import { parseTime } from '#lib/json.ts';
-import { conditionOf, formatTime } from '../../apimachinery/object.ts';
+import { formatTime } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
 import type { Deployment, DeploymentCondition, DeploymentStatus } from '../../apis/types.ts';
+import { conditionOf } from '../shared/pods.ts';
 import { withoutZeros } from '../shared/status.ts';
 import type { DeploymentRollout } from './rollout.ts';
 import { maxUnavailable, replicasOf, sumReplicaSets, totalAvailable, totalReplicas } from './replicaCounts.ts';

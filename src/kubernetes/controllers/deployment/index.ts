@@ -1,6 +1,6 @@
 // Deployment controller: rolls out the Pod template by scaling ReplicaSets. Mirrors
 // pkg/controller/deployment/deployment_controller.go.
-import { conditionOf, controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
+import { controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
 import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
@@ -8,6 +8,7 @@ import type { RequeueAt } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { keysOfOwners, type OwnerKind } from '../shared/owners.ts';
+import { conditionOf } from '../shared/pods.ts';
 import { hasProgressDeadline, setCondition } from './conditions.ts';
 import { syncRevision } from './revision.ts';
 import { deploymentControllerName, DeploymentRollout } from './rollout.ts';

@@ -2,12 +2,13 @@
 // pkg/controller/deployment/sync.go.
 import { hashText } from '../../apimachinery/hash.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
-import { conditionOf, controllerReference } from '../../apimachinery/object.ts';
+import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
+import { conditionOf } from '../shared/pods.ts';
 import { hasProgressDeadline, type DeploymentConditionUpdate, setCondition } from './conditions.ts';
 import { deploymentControllerName, type DeploymentRollout } from './rollout.ts';
 import {

@@ -2,8 +2,8 @@
 // pkg/controller/deployment/progress.go.
 import { deepEqual } from '#lib/json.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
-import { conditionOf } from '../../apimachinery/object.ts';
 import type { DeploymentCondition, DeploymentStatus } from '../../apis/types.ts';
+import { conditionOf } from '../shared/pods.ts';
 import {
   type CalculatedStatus,
   calculateStatus,

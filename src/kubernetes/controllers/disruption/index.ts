@@ -2,7 +2,7 @@
 // pkg/controller/disruption/disruption.go.
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
-import { conditionOf, controllerOf, formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { controllerOf, formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type {
   Condition,
@@ -24,7 +24,7 @@ import {
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isReady } from '../shared/pods.ts';
+import { conditionOf, isReady } from '../shared/pods.ts';
 import { resourceOfKind } from '../shared/resources.ts';
 import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
 

@@ -1,7 +1,7 @@
 // Node lifecycle controller: detects missed kubelet heartbeats and maps node conditions to taints. Mirrors
 // pkg/controller/nodelifecycle.
 import { deepEqual, parseTime } from '#lib/json.ts';
-import { conditionOf, formatTime } from '../../apimachinery/object.ts';
+import { formatTime } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Lease, Node, Taint } from '../../apis/types.ts';
 import {
@@ -14,7 +14,7 @@ import {
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isReady } from '../shared/pods.ts';
+import { conditionOf, isReady } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 
 /** Default --node-monitor-grace-period, as taught in the course. Upstream raised its default to 50 seconds in v1.32. */

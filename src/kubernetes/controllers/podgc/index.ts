@@ -3,7 +3,7 @@
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
-import { conditionOf, formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import {
   type ObjectChange,
@@ -14,6 +14,7 @@ import {
 } from '../../client/index.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
+import { conditionOf } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 
 /** Time allowed for a deleted node to reappear: upstream's quarantine time plus its check period. */

@@ -1,7 +1,7 @@
 // Pod helpers for controllers: whether a Pod is active, ready or available, and building a Pod from a template.
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
-import { conditionOf, type KubeObject, type OwnerReference } from '../../apimachinery/object.ts';
+import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
 import type { Pod, PodTemplateSpec } from '../../apis/types.ts';
 
@@ -67,3 +67,8 @@ export function podFromTemplate(
 
 /** A Pod that has not been created yet. It has no name if it uses `generateName`. */
 export type NewPod = Omit<Pod, 'metadata'> & Required<Pick<PodTemplateSpec, 'metadata'>>;
+
+export const conditionOf = <C extends { type: string }>(
+  object: { status?: { conditions?: C[] } },
+  type: string,
+): C | undefined => object.status?.conditions?.find((c) => c.type === type);

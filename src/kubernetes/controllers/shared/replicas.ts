@@ -1,7 +1,7 @@
 // Shared controller for ReplicaSets and ReplicationControllers. Mirrors pkg/controller/replicaset/replica_set.go.
 import { errorMessage } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
-import { conditionOf, controllerReference, controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
+import { controllerReference, controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type {
   ObjectOf,
@@ -17,7 +17,15 @@ import { tryRecordEvent } from './events.ts';
 import { controllerCredential } from './identity.ts';
 import { claimObjects, keysOfOwners } from './owners.ts';
 import { createOwnedPod, recordPodDeletion } from './podControl.ts';
-import { isActive, isAvailable, isPodTerminating, isReady, nextAvailability, podFromTemplate } from './pods.ts';
+import {
+  conditionOf,
+  isActive,
+  isAvailable,
+  isPodTerminating,
+  isReady,
+  nextAvailability,
+  podFromTemplate,
+} from './pods.ts';
 import { untilThrottled } from './throttling.ts';
 import { withoutZeros } from './status.ts';
 import { sortPodsForDeletion, siblingUids } from './rank.ts';

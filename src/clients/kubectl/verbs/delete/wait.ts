@@ -33,7 +33,7 @@ export function* waitUntilGone(call: KubectlCall, deleted: readonly DeletedObjec
 }
 
 /** Fetches the current object, or undefined if it does not exist. */
-export function fetchCurrent(call: KubectlCall, info: ResourceInfo): Json | undefined {
+export function fetchCurrent(call: KubectlCall, info: DeletedObject['info']): Json | undefined {
   const { code, body } = call.factory.response(
     'GET',
     buildResourcePath(info.mapping, info.namespace || undefined, info.name),
