@@ -50,10 +50,6 @@ function cleanPath(path: string): string {
   return `/${parts.join('/')}${path.endsWith('/') && parts.length > 0 ? '/' : ''}`;
 }
 
-function decodePath(path: string): string | undefined {
-  return tryOr(() => decodeURIComponent(path), undefined);
-}
-
 /**
  * Ensures that the filters see the same path as the API server: paths are decoded first, and noncanonical ones are
  * redirected (upstream: http.ServeMux).
@@ -62,7 +58,7 @@ function route(service: ProxyService, incoming: IncomingMessage): ProxyResponse 
   const url = (incoming.url ?? '/').replace(/^https?:\/\/[^/?#]*/i, '') || '/';
   const end = url.indexOf('?');
   const [raw, rest] = end < 0 ? [url, ''] : [url.slice(0, end), url.slice(end)];
-  const path = decodePath(raw);
+  const path = tryOr(() => decodeURIComponent(raw), undefined);
   if (path === undefined || !raw.startsWith('/')) return { code: 400, text: '400 Bad Request' };
   const canonical = cleanPath(raw);
   if (canonical !== raw)

@@ -23,16 +23,12 @@ const jsonNames: Readonly<Record<string, string>> = {
 const cannotUnmarshal = (value: Json, type: string): string =>
   `json: cannot unmarshal ${jsonNames[goKind(value)] ?? goKind(value)} into Go value of type ${type}`;
 
-function quantityError(value: Json): string | undefined {
-  return findErrorMessage(() => parseQuantity(value));
-}
-
 /**
  * Checks types with a custom unmarshaler. Returns undefined for other types; otherwise `fault` holds the error, if any.
  */
 function checkCustomUnmarshal(name: string | undefined, value: Json): { fault: string | undefined } | undefined {
   const kind = goKind(value);
-  if (name === specialTypeNames.quantity) return { fault: quantityError(value) };
+  if (name === specialTypeNames.quantity) return { fault: findErrorMessage(() => parseQuantity(value)) };
   if (name === specialTypeNames.intOrString)
     return { fault: kind === 'string' || kind === 'int64' ? undefined : cannotUnmarshal(value, 'int32') };
   if (name === specialTypeNames.time || name === specialTypeNames.microTime)

@@ -134,10 +134,6 @@ function checkDependencies(dependencies: readonly (ChartDependency | undefined)[
   }
 }
 
-function isVersion(text: string): boolean {
-  return succeeds(() => parseVersion(text));
-}
-
 /** Sanitizes the metadata's strings in place and throws if the metadata is invalid. */
 export function checkMetadata(metadata: ChartMetadata): void {
   for (const key of [
@@ -161,7 +157,7 @@ export function checkMetadata(metadata: ChartMetadata): void {
   if (name.includes('/') || name.split('\\').includes('..'))
     throw invalid(`chart.metadata.name ${goQuote(name)} is invalid`);
   if (!version) throw invalid('chart.metadata.version is required');
-  if (!isVersion(version)) throw invalid(`chart.metadata.version ${goQuote(version)} is invalid`);
+  if (!succeeds(() => parseVersion(version))) throw invalid(`chart.metadata.version ${goQuote(version)} is invalid`);
   if (!['', 'application', 'library'].includes(type))
     throw invalid('chart.metadata.type must be application or library');
   if (metadata.maintainers?.some((each) => !each)) throw invalid('maintainers must not contain empty or null nodes');

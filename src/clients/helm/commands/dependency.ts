@@ -14,10 +14,6 @@ type Files = HelmCall['environment']['files'];
 
 const chartPathOf = ({ args }: HelmCall): string => clean(args[0] ?? '.');
 
-function readDirOrEmpty(files: Files, directory: string): string[] {
-  return tryOr(() => files.readDir(directory), []);
-}
-
 /** Returns the status for a version mismatch, or undefined if the version satisfies the dependency. */
 function checkVersion(found: string, { version = '' }: ChartDependency): string | undefined {
   if (found === version) return undefined;
@@ -42,7 +38,7 @@ function archiveStatus(files: Files, path: string, dependency: ChartDependency):
 
 function statusOf(files: Files, directory: string, dependency: ChartDependency, chart: Chart): string {
   const fits = compilePathPattern(`${dependency.name}-*.tgz`);
-  const archives = readDirOrEmpty(files, directory).filter(fits);
+  const archives = tryOr(() => files.readDir(directory), []).filter(fits);
   const exact =
     archives.length > 1
       ? archives.filter((name) => isStrictVersion(name.slice(dependency.name.length + 1, -'.tgz'.length)))
@@ -55,7 +51,7 @@ function statusOf(files: Files, directory: string, dependency: ChartDependency, 
 
 /** Returns warnings for entries in charts/ that are not charts or are not listed in Chart.yaml. */
 function formatUnlistedChartWarnings(files: Files, directory: string, declared: readonly ChartDependency[]): string {
-  return readDirOrEmpty(files, directory)
+  return tryOr(() => files.readDir(directory), [])
     .map((name) => `${directory}/${name}`)
     .filter((path) => path.endsWith('.tgz') || files.stat(path).directory)
     .map((path) => {

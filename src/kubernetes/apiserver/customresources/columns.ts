@@ -31,10 +31,6 @@ function pathOf(text: string): JsonPath {
   return path;
 }
 
-function evaluateJsonPath(text: string, object: Json): Json {
-  return tryOr(() => pathOf(text).findResults(object)[0]?.[0], undefined);
-}
-
 function dateCell(value: Json, now: number): TableRowCell {
   if (value === '') return '<unknown>';
   const at = parseTime(value);
@@ -42,7 +38,7 @@ function dateCell(value: Json, now: number): TableRowCell {
 }
 
 function cellOf(column: PrinterColumn, object: Json, now: number): TableRowCell {
-  const value = evaluateJsonPath(column.jsonPath, object);
+  const value = tryOr(() => pathOf(column.jsonPath).findResults(object)[0]?.[0], undefined);
   if (value === undefined) return null;
   if (value === null) return column.type === 'string' ? '<no value>' : null;
   if (column.type === 'string') return typeof value === 'object' ? JSON.stringify(value) : String(value);

@@ -4,19 +4,15 @@ import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import type { Json } from '#lib/json.ts';
-import { parseQuantity, type Quantity } from '#kubernetes/apimachinery/quantity.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import { CommandError, FatalLog } from '../../errors.ts';
 import { isList, type ResourcePrinter, type PrintableTable } from '../../printers/index.ts';
 
-function quantityOf(text: string): Quantity | undefined {
-  return tryOr(() => parseQuantity(text), undefined);
-}
-
 /** Compares two strings as quantities if both parse as such, and otherwise by code point. */
 function textLess(a: string, b: string): boolean {
-  const left = quantityOf(a);
-  const right = left && quantityOf(b);
+  const left = tryOr(() => parseQuantity(a), undefined);
+  const right = left && tryOr(() => parseQuantity(b), undefined);
   return left && right ? left.compare(right) < 0 : byCodePoint(a, b) < 0;
 }
 

@@ -92,7 +92,7 @@ interface SpecValidationOptions {
   skipPods?: boolean;
 }
 
-export function validateStatefulSet(
+function validateSpec(
   { spec }: Json,
   { isUpdate = false, skipPods = false }: SpecValidationOptions = {},
 ): FieldError[] {
@@ -132,6 +132,8 @@ export function validateStatefulSet(
   ];
 }
 
+export const validateStatefulSet = (set: Json): FieldError[] => validateSpec(set);
+
 const mutable = [
   'replicas',
   'ordinals',
@@ -145,10 +147,7 @@ const immutableFields = (spec: Json): Json =>
   Object.fromEntries(Object.entries(spec).filter(([field]) => !mutable.includes(field)));
 
 export function validateStatefulSetUpdate(set: Json, old: Json): FieldError[] {
-  const errors = validateStatefulSet(set, {
-    isUpdate: true,
-    skipPods: validateStatefulSet(old, { isUpdate: true }).length > 0,
-  });
+  const errors = validateSpec(set, { isUpdate: true, skipPods: validateSpec(old, { isUpdate: true }).length > 0 });
   if (deepEqual(immutableFields(set.spec), immutableFields(old.spec))) return errors;
   const names = `${mutable
     .slice(0, -1)

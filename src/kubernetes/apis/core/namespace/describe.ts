@@ -2,12 +2,12 @@
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { ignoreNotFound } from '../../../apimachinery/status.ts';
 import { writeConditionsWithTransitionTime } from '../../describe/conditions.ts';
-import type { DescribeReader, Describer } from '../../describe/contract.ts';
+import type { Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import { sortedKeys, writeLabelsAndAnnotations } from '../../describe/metadata.ts';
 import { writeLimits, writeScopes } from '../../describe/quotas.ts';
 import { formatQuantityCell } from '../../support/quantities.ts';
-import type { LimitRange, Namespace, ObjectOf, ResourceName, ResourceQuota } from '../../types.ts';
+import type { LimitRange, Namespace, ResourceQuota } from '../../types.ts';
 
 function writeQuota(out: DescribeWriter, quota: ResourceQuota): void {
   const { hard, used } = quota.status ?? {};
@@ -39,22 +39,13 @@ function writeLimitRanges(out: DescribeWriter, ranges: readonly LimitRange[]): v
   writeLimits(out, ranges, ' ');
 }
 
-/** Returns undefined if the API server does not serve the resource. */
-function listIfServed<R extends string>(
-  reader: DescribeReader,
-  resource: ResourceName<R>,
-  namespace: string,
-): ObjectOf<R>[] | undefined {
-  return ignoreNotFound(() => reader.list<R>(resource, { namespace }));
-}
-
 export const namespaceDescriber: Describer<Namespace> = {
   resource: 'namespaces',
   events: 'none',
   describe(namespace, out, { reader }) {
     const { metadata, status } = namespace;
-    const quotas = listIfServed(reader, 'resourcequotas', metadata.name);
-    const ranges = listIfServed(reader, 'limitranges', metadata.name);
+    const quotas = ignoreNotFound(() => reader.list('resourcequotas', { namespace: metadata.name }));
+    const ranges = ignoreNotFound(() => reader.list('limitranges', { namespace: metadata.name }));
     out.field('Name', metadata.name);
     writeLabelsAndAnnotations(out, namespace);
     out.field('Status', status?.phase ?? '');
