@@ -79,14 +79,14 @@ export function withoutNulls<Value extends Json>(value: Value): Value {
 
 /** Serializes to single-line JSON with sorted keys, as Go does for maps. */
 export const toSortedJson = (value: unknown): string =>
-  JSON.stringify(value, (_, inner) =>
-    inner && typeof inner === 'object' && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
-  );
+  JSON.stringify(value, (_, inner) => (isObject(inner) ? sortKeys(inner) : inner));
 
 export const mapValues = <Value = Json, Result = Json>(
   record: Readonly<Record<string, Value>>,
   convert: (value: Value, key: string) => Result,
 ): Record<string, Result> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value, key)]));
+
+/** Returns a shallow copy with sorted keys. */
+export const sortKeys = <Value>(record: Readonly<Record<string, Value>>): Record<string, Value> =>
+  Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -1,13 +1,7 @@
 // Converts a host's containers to CRI messages.
+import { sortKeys } from '#lib/json.ts';
 import { logPathOf } from '#linux/host/index.ts';
-import {
-  sortLabels,
-  attemptOf,
-  containerLabels,
-  createdAt,
-  type RuntimeContainer,
-  toNanoseconds,
-} from './inventory.ts';
+import { attemptOf, containerLabels, createdAt, type RuntimeContainer, toNanoseconds } from './inventory.ts';
 import type {
   CriContainer,
   ContainerMetadata,
@@ -37,7 +31,7 @@ export const toContainer = (stored: RuntimeContainer, image: ImageNames): CriCon
   state: stored.state,
   createdAt: toNanoseconds(createdAt(stored.run) || stored.sandbox.readyAt),
   labels: containerLabels(stored),
-  annotations: sortLabels(stored.run.config?.annotations),
+  annotations: sortKeys(stored.run.config?.annotations),
   imageId: '',
 });
 
@@ -90,7 +84,7 @@ export function toContainerStatus(stored: RuntimeContainer, image: ImageNames): 
     reason: exit?.reason ?? '',
     message: exit?.reason === 'StartError' ? (exit.message ?? '') : '',
     labels: containerLabels(stored),
-    annotations: sortLabels(run.config?.annotations),
+    annotations: sortKeys(run.config?.annotations),
     mounts: mountsOf(stored),
     logPath: logPath(stored),
     resources: { linux: resourcesOf(stored), windows: null },
@@ -123,7 +117,7 @@ export function containerInfo(stored: RuntimeContainer, image: ImageNames, pid: 
           ...(readonly ? { readonly } : {}),
         })),
         labels: containerLabels(stored),
-        annotations: sortLabels(run.config?.annotations),
+        annotations: sortKeys(run.config?.annotations),
         log_path: logPath(stored).split('/').slice(-2).join('/'),
         linux: { resources: run.config?.resources ?? {} },
       },

@@ -1,4 +1,5 @@
 // Lists the sandboxes and the running or exited containers that the runtime still has on a host.
+import { sortKeys } from '#lib/json.ts';
 import {
   type ContainerRun,
   type ContainerSlot,
@@ -57,13 +58,9 @@ const labelsOf = ({ name, namespace, uid }: HostPod): CriLabels => ({
 });
 
 export const sandboxLabels = ({ pod, sandbox }: RuntimeSandbox): CriLabels =>
-  sortLabels({ ...sandbox.config?.labels, ...labelsOf(pod) });
+  sortKeys({ ...sandbox.config?.labels, ...labelsOf(pod) });
 export const containerLabels = ({ pod, name }: RuntimeContainer): CriLabels =>
-  sortLabels({ ...labelsOf(pod), [criLabelKeys.container]: name });
-
-/** Sorts labels by key, as protobuf's JSON encoding does. */
-export const sortLabels = (labels: CriLabels = {}): CriLabels =>
-  Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
+  sortKeys({ ...labelsOf(pod), [criLabelKeys.container]: name });
 
 const hasExited = ({ exit }: ContainerRun, now: Instant): boolean => exit !== undefined && exit.at <= now;
 

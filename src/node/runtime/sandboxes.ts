@@ -1,7 +1,8 @@
 // Converts a host's Pod sandboxes to CRI messages.
+import { sortKeys } from '#lib/json.ts';
 import type { CriVerboseInfo, NamespaceMode, PodSandbox, PodSandboxMetadata, PodSandboxStatus } from './cri.ts';
 import { podLogDirectoryOf } from '#linux/host/index.ts';
-import { type RuntimeSandbox, toNanoseconds, sandboxLabels, sortLabels } from './inventory.ts';
+import { type RuntimeSandbox, toNanoseconds, sandboxLabels } from './inventory.ts';
 
 const metadataOf = ({ pod, sandbox }: RuntimeSandbox): PodSandboxMetadata => ({
   name: pod.name,
@@ -16,7 +17,7 @@ export const toPodSandbox = (stored: RuntimeSandbox): PodSandbox => ({
   state: stored.isReady ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
   createdAt: toNanoseconds(stored.sandbox.readyAt),
   labels: sandboxLabels(stored),
-  annotations: sortLabels(stored.sandbox.config?.annotations),
+  annotations: sortKeys(stored.sandbox.config?.annotations),
   runtimeHandler: '',
 });
 

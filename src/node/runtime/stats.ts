@@ -1,4 +1,5 @@
 // Converts the resource usage of containers and Pods to CRI stats.
+import { sortKeys } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerStats, CpuUsage, MemoryUsage, PodSandboxStats } from './cri.ts';
 import { toPodSandbox } from './sandboxes.ts';
@@ -9,7 +10,6 @@ import {
   type RuntimeContainer,
   type RuntimeSandbox,
   toNanoseconds,
-  sortLabels,
 } from './inventory.ts';
 
 /** CPU in nanocores and memory in bytes. */
@@ -47,7 +47,7 @@ export const containerStats = (
     id: stored.run.id,
     metadata: { name: stored.name, attempt: attemptOf(stored) },
     labels: containerLabels(stored),
-    annotations: sortLabels(stored.run.config?.annotations),
+    annotations: sortKeys(stored.run.config?.annotations),
   },
   cpu: cpuUsage(use, createdAt(stored.run), now),
   memory: memoryUsage(use, now),

@@ -1,6 +1,6 @@
 // Formats values as upstream prints its internal structs in errors: Go field names in declaration order, with unset
 // values as null.
-import type { Json } from '#lib/json.ts';
+import { type Json, sortKeys } from '#lib/json.ts';
 import { unifiedDiff } from './unifiedDiff.ts';
 
 /** A struct's fields in order, each with its Go name, JSON name, zero value and optional nested shape. */
@@ -35,7 +35,7 @@ const goJson = (value: Json): string =>
 
 /** Sorts the keys, as Go does when it marshals a map. */
 export function sortedMap(value: Json): Json {
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return sortKeys(value);
 }
 
 /** Approximates a Go struct without a field list by capitalizing the value's keys. Unset fields are omitted. */

@@ -1,6 +1,6 @@
 // Collects the schemas that an OpenAPI document needs for a set of resources, with references in that document's
 // format.
-import { type Json, mapValues } from '#lib/json.ts';
+import { type Json, mapValues, sortKeys } from '#lib/json.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
 import { typeOfKind } from '../../apis/schema.ts';
@@ -82,5 +82,5 @@ export function collectOpenApiSchemas(
     const schema = own[name] ?? getDescribedSchema(name, release);
     if (schema) schemas[name] = convertSchema(schema, dialect, (other) => seen.add(other));
   }
-  return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return sortKeys(schemas);
 }

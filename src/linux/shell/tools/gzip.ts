@@ -8,7 +8,7 @@ import { grep } from './grep/index.ts';
 import { printToolError } from './options.ts';
 import { defineTool } from './tool.ts';
 
-const isZipped = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+export const isZipped = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 /** Returns the decompressed contents, or undefined if the input is not in gzip format. */
 function decompress(text: string): string | undefined {

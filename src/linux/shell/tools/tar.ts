@@ -7,6 +7,7 @@ import { compileGlob } from '../patterns.ts';
 import { readAll, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { dateText } from './dates.ts';
+import { isZipped } from './gzip.ts';
 import { formatFileMode } from './ls.ts';
 import { tryFileOperation } from './tool.ts';
 import { printToolError, compileOptionSpecs, OptionError, type ToolOptions, parseToolOptions } from './options.ts';
@@ -109,8 +110,6 @@ const messagesByVariant: Readonly<Record<'gnu' | 'busybox', TarMessages>> = {
     time: '%Y-%m-%d %H:%M:%S',
   },
 };
-
-const isZipped = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 class Archive {
   status = 0;

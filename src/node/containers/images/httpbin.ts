@@ -1,12 +1,11 @@
 // The httpbin image, which echoes details of the request.
+import { sortKeys } from '#lib/json.ts';
 import { httpReasonPhrase } from '#linux/shell/index.ts';
 import { missingFromDebianSlim } from './image.ts';
 import { type ServerImageRequest, defineServerImage } from './server.ts';
 
 /** Formats a value like Python's json.dumps. The caller must sort the keys. */
 const pretty = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
-const sortKeys = (of: Readonly<Record<string, string>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(of).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 const notFoundPage = `<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 3.2 Final//EN">\n<title>404 ${httpReasonPhrase(404)}</title>\n<h1>${httpReasonPhrase(404)}</h1>\n<p>The requested URL was not found on the server.</p>\n`;
 
@@ -22,6 +21,10 @@ function handleRequest({
     url: `http://${headers.Host ?? 'localhost'}${whole}`,
   };
   const [, first, rest = ''] = path.split('/');
+  const echoRequest = (more: object): string => {
+    const content = { args: query, data: body ?? '', files: {}, form: {} };
+    return pretty({ ...content, headers: echo.headers, json: null, ...more, origin: client, url: echo.url });
+  };
   switch (first) {
     case '':
       return '<!DOCTYPE html>\n<html lang="en">\n\n<head>\n    <meta charset="UTF-8">\n    <title>httpbin.org</title>\n</head>\n\n</html>';
@@ -31,30 +34,9 @@ function handleRequest({
     case 'put':
     case 'delete':
     case 'patch':
-      return method.toLowerCase() === first
-        ? pretty({
-            args: query,
-            data: body ?? '',
-            files: {},
-            form: {},
-            headers: echo.headers,
-            json: null,
-            origin: client,
-            url: echo.url,
-          })
-        : { status: 405, body: '' };
+      return method.toLowerCase() === first ? echoRequest({}) : { status: 405, body: '' };
     case 'anything':
-      return pretty({
-        args: query,
-        data: body ?? '',
-        files: {},
-        form: {},
-        headers: echo.headers,
-        json: null,
-        method,
-        origin: client,
-        url: echo.url,
-      });
+      return echoRequest({ method });
     case 'headers':
       return pretty({ headers: echo.headers });
     case 'ip':

@@ -1,14 +1,13 @@
 // Defaults for Container limits in a LimitRange: `default` falls back to `max`, and `defaultRequest` to `default`, then
 // `min`.
-import type { Json } from '#lib/json.ts';
+import { type Json, sortKeys } from '#lib/json.ts';
 
 type Amounts = Record<string, Json>;
 
 const fill = (target: Amounts | undefined, source: Amounts | undefined): Amounts => ({ ...source, ...target });
 
 function setSortedAmounts(item: Json, field: string, amounts: Amounts): void {
-  if (Object.keys(amounts).length > 0)
-    item[field] = Object.fromEntries(Object.entries(amounts).sort(([a], [b]) => (a < b ? -1 : 1)));
+  if (Object.keys(amounts).length > 0) item[field] = sortKeys(amounts);
 }
 
 export function applyLimitRangeDefaults({ spec }: Json): void {

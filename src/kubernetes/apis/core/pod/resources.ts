@@ -8,31 +8,20 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { isDNS1123Label, isQualifiedName } from '../../../apimachinery/names.ts';
+import { countedQuotaResources, isDNS1123Label, isQualifiedName } from '../../../apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import { sortedEntries } from '../../validation/labels.ts';
 
-const quotaResources = [
-  'pods',
-  'resourcequotas',
-  'services',
-  'replicationcontrollers',
-  'secrets',
-  'configmaps',
-  'persistentvolumeclaims',
-  'services.nodeports',
-  'services.loadbalancers',
-];
 const computeResources = ['cpu', 'memory', 'ephemeral-storage'];
 const standardResources = new Set([
   ...computeResources,
   ...computeResources.flatMap((name) => [`requests.${name}`, `limits.${name}`]),
   'storage',
   'requests.storage',
-  ...quotaResources,
+  ...countedQuotaResources,
 ]);
 
 export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
@@ -41,7 +30,7 @@ const isExtendedResource = (name: string): boolean =>
   !isNativeResource(name) && !name.startsWith('requests.') && isQualifiedName(`requests.${name}`).length === 0;
 /** Whether a resource's request may be less than its limit. */
 const mayOvercommit = (name: string): boolean => isNativeResource(name) && !isHugePages(name);
-const isIntegerResource = (name: string): boolean => quotaResources.includes(name) || isExtendedResource(name);
+const isIntegerResource = (name: string): boolean => countedQuotaResources.includes(name) || isExtendedResource(name);
 
 export function validateResourceName(at: FieldPath, name: string): FieldError[] {
   const errors = validateWithNameRule(isQualifiedName, at, name);

@@ -1,6 +1,7 @@
 // Validates the resources and scopes of a ResourceQuota.
 import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import { countedQuotaResources } from '../../../apimachinery/names.ts';
 import { sortedEntries } from '../../validation/labels.ts';
 import { validateResourceAmount, validateResourceName } from '../pod/resources.ts';
 
@@ -12,15 +13,7 @@ const quotaResources = new Set([
   'requests.ephemeral-storage',
   'limits.ephemeral-storage',
   'requests.storage',
-  'pods',
-  'resourcequotas',
-  'services',
-  'replicationcontrollers',
-  'secrets',
-  'persistentvolumeclaims',
-  'configmaps',
-  'services.nodeports',
-  'services.loadbalancers',
+  ...countedQuotaResources,
 ]);
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-') || name.startsWith('requests.hugepages-');
 

@@ -266,6 +266,11 @@ const info = ({ store, settings, version, since, at, release }: RedisCommandCont
     `# Keyspace\r\n${store.size > 0 ? `db0:keys=${store.size},expires=${[...store.values()].filter(({ expires }) => expires !== undefined).length},avg_ttl=0\r\n` : ''}`,
   ].join('\r\n');
 
+const flush: Command = ({ store }) => {
+  store.clear();
+  return ok;
+};
+
 const general: Readonly<Record<string, [least: number, command: Command]>> = {
   ping: [0, (_, [text]) => text ?? { ok: 'PONG' }],
   echo: [1, (_, [text = '']) => text],
@@ -274,20 +279,8 @@ const general: Readonly<Record<string, [least: number, command: Command]>> = {
   bgsave: [0, () => ({ ok: 'Background saving started' })],
   time: [0, ({ at }) => [String(Math.floor(at / 1000)), String((at % 1000) * 1000)]],
   dbsize: [0, ({ store }) => store.size],
-  flushall: [
-    0,
-    ({ store }) => {
-      store.clear();
-      return ok;
-    },
-  ],
-  flushdb: [
-    0,
-    ({ store }) => {
-      store.clear();
-      return ok;
-    },
-  ],
+  flushall: [0, flush],
+  flushdb: [0, flush],
   keys: [
     1,
     ({ store }, [pattern = '*']) => {
