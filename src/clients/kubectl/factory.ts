@@ -335,12 +335,5 @@ function statusOf(code: number, body: Json): ApiStatus {
       'InternalError',
       `an error on the server (${goQuote(body.trimEnd())}) has prevented the request from succeeding`,
     ).status;
-  return {
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Failure',
-    message: typeof body === 'string' ? body : 'unknown',
-    code,
-  };
+  return createApiError(code, '', typeof body === 'string' ? body : 'unknown').status;
 }

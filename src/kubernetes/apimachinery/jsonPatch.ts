@@ -81,6 +81,13 @@ function requirePath(document: Json, path: string, message: string): PatchLocati
   return location;
 }
 
+const requireOperand = (document: Json, action: string, role: 'from' | 'destination', path: string): PatchLocation =>
+  requirePath(
+    document,
+    path,
+    `${action} operation does not apply: doc is missing ${role} path: ${path}: missing value`,
+  );
+
 const operations: Readonly<Record<string, Operation>> = {
   add(document, operation) {
     const path = textOf(operation, 'path');
@@ -120,37 +127,19 @@ const operations: Readonly<Record<string, Operation>> = {
     return document;
   },
   move(document, operation) {
-    const from = textOf(operation, 'from');
-    const source = requirePath(
-      document,
-      from,
-      `move operation does not apply: doc is missing from path: ${from}: missing value`,
-    );
+    const source = requireOperand(document, 'move', 'from', textOf(operation, 'from'));
     const value = withErrorContext('move', source.key, () => getAt(source));
     withErrorContext('move', source.key, () => removeAt(source));
     const path = textOf(operation, 'path');
-    const target = requirePath(
-      document,
-      path,
-      `move operation does not apply: doc is missing destination path: ${path}: missing value`,
-    );
+    const target = requireOperand(document, 'move', 'destination', path);
     withErrorContext('move', path, () => addAt(target, value));
     return document;
   },
   copy(document, operation) {
-    const from = textOf(operation, 'from');
-    const source = requirePath(
-      document,
-      from,
-      `copy operation does not apply: doc is missing from path: ${from}: missing value`,
-    );
+    const source = requireOperand(document, 'copy', 'from', textOf(operation, 'from'));
     const value = withErrorContext('copy', source.key, () => getAt(source));
     const path = textOf(operation, 'path');
-    const target = requirePath(
-      document,
-      path,
-      `copy operation does not apply: doc is missing destination path: ${path}: missing value`,
-    );
+    const target = requireOperand(document, 'copy', 'destination', path);
     withErrorContext('copy', path, () => addAt(target, deepCopy(value ?? null)));
     return document;
   },

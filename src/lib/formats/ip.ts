@@ -81,6 +81,11 @@ export const networkOf = (prefix: IpPrefix): IpPrefix => ({
 export const prefixContains = (prefix: IpPrefix, address: IpAddress): boolean =>
   prefix.family === address.family && prefix.bits >> hostBits(prefix) === address.bits >> hostBits(prefix);
 
+export function isInPrefix(address: IpAddress, text: string): boolean {
+  const prefix = parseIpPrefix(text);
+  return prefix !== undefined && prefixContains(prefix, address);
+}
+
 /**
  * Whether an address such as `10.244.1.5` is in a network such as `10.244.0.0/16`. A network without a prefix length is
  * a single address.

@@ -5,6 +5,7 @@ import type { Environment } from '@marcbachmann/cel-js';
 import {
   type IpAddress,
   type IpPrefix,
+  isInPrefix,
   parseIpAddress,
   parseIpPrefix,
   formatIpAddress,
@@ -102,10 +103,7 @@ const networks: Readonly<Record<string, readonly string[]>> = {
   multicast: ['224.0.0.0/4', 'ff00::/8'],
 };
 const inNetworks = (name: string, address: IpAddress): boolean =>
-  (getOwn(networks, name) ?? []).some((text) => {
-    const prefix = parseIpPrefix(text);
-    return prefix !== undefined && prefixContains(prefix, address);
-  });
+  (getOwn(networks, name) ?? []).some((text) => isInPrefix(address, text));
 const isGlobal = (address: IpAddress): boolean =>
   address.bits !== 0n &&
   !inNetworks('isLoopback', address) &&

@@ -2,12 +2,11 @@
 import { textBefore } from '#lib/strings.ts';
 import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import {
-  type IpAddress,
+  isInPrefix,
   parseIpAddress,
   parseIpPrefix,
   formatIpAddress,
   networkOf,
-  prefixContains,
   formatIpPrefix,
 } from '#lib/formats/ip.ts';
 
@@ -53,11 +52,6 @@ const specialRanges: readonly { networks: readonly string[]; detail: string }[] 
   },
 ];
 
-const isInNetwork = (address: IpAddress, network: string): boolean => {
-  const prefix = parseIpPrefix(network);
-  return prefix !== undefined && prefixContains(prefix, address);
-};
-
 /** Rejects addresses that endpoints and external IPs may not use: unspecified, loopback and link-local. */
 export function validateNonSpecialIp(at: FieldPath, value: string): FieldError[] {
   const address = parseIpAddress(value);
@@ -66,7 +60,7 @@ export function validateNonSpecialIp(at: FieldPath, value: string): FieldError[]
   return [
     ...errors,
     ...specialRanges
-      .filter(({ networks }) => networks.some((n) => isInNetwork(address, n)))
+      .filter(({ networks }) => networks.some((n) => isInPrefix(address, n)))
       .map(({ detail }) => invalidValue(at, value, detail)),
   ];
 }

@@ -6,7 +6,8 @@ import { forbidden } from '../../apimachinery/status.ts';
 import type { PersistentVolumeClaim } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
-const isDefault = (annotation: string) => (object: KubeObject) => object.metadata.annotations?.[annotation] === 'true';
+const findNewestDefault = (classes: readonly KubeObject[], annotation: string): KubeObject | undefined =>
+  findNewest(classes.filter(({ metadata }) => metadata.annotations?.[annotation] === 'true'));
 
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
@@ -19,11 +20,8 @@ export const defaultStorageClass: AdmissionPlugin = {
       object.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] !== undefined
     )
       return;
-    const found = findNewest(
-      createAdmissionReader(request)
-        .list('storageclasses.storage.k8s.io')
-        .filter(isDefault('storageclass.kubernetes.io/is-default-class')),
-    );
+    const classes = createAdmissionReader(request).list('storageclasses.storage.k8s.io');
+    const found = findNewestDefault(classes, 'storageclass.kubernetes.io/is-default-class');
     if (found) object.spec.storageClassName = found.metadata.name;
   },
 };
@@ -39,11 +37,8 @@ export const defaultIngressClass: AdmissionPlugin = {
       object.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined
     )
       return;
-    const found = findNewest(
-      createAdmissionReader(request)
-        .list('ingressclasses.networking.k8s.io')
-        .filter(isDefault('ingressclass.kubernetes.io/is-default-class')),
-    );
+    const classes = createAdmissionReader(request).list('ingressclasses.networking.k8s.io');
+    const found = findNewestDefault(classes, 'ingressclass.kubernetes.io/is-default-class');
     if (found) object.spec.ingressClassName = found.metadata.name;
   },
 };

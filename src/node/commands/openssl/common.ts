@@ -14,14 +14,10 @@ import {
   write,
 } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
+import type { ToolOptions } from '#linux/shell/tools/options.ts';
 import { cannotOpenError, cannotReadError, fopenError, OpensslError } from './errors.ts';
 
-export interface OpensslOptions {
-  has(name: string): boolean;
-  value(name: string): string | undefined;
-  values(name: string): readonly string[];
-  words: readonly string[];
-}
+export type OpensslOptions = Omit<ToolOptions, 'all'>;
 
 /** Some commands report an unknown option as an unknown cipher, others as an unknown digest. */
 const unknownOptionMessages: Readonly<Record<string, string>> = Object.fromEntries([
