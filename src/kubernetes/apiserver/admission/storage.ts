@@ -3,11 +3,11 @@
 import { findNewest, type KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { isDefaultStorageClass } from '../../apis/storage/storageclass/defaultClass.ts';
 import type { PersistentVolumeClaim } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
-const findNewestDefault = (classes: readonly KubeObject[], annotation: string): KubeObject | undefined =>
-  findNewest(classes.filter(({ metadata }) => metadata.annotations?.[annotation] === 'true'));
+const isDefault = (annotation: string) => (object: KubeObject) => object.metadata.annotations?.[annotation] === 'true';
 
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
@@ -20,8 +20,9 @@ export const defaultStorageClass: AdmissionPlugin = {
       object.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] !== undefined
     )
       return;
-    const classes = createAdmissionReader(request).list('storageclasses.storage.k8s.io');
-    const found = findNewestDefault(classes, 'storageclass.kubernetes.io/is-default-class');
+    const found = findNewest(
+      createAdmissionReader(request).list('storageclasses.storage.k8s.io').filter(isDefaultStorageClass),
+    );
     if (found) object.spec.storageClassName = found.metadata.name;
   },
 };
@@ -37,8 +38,11 @@ export const defaultIngressClass: AdmissionPlugin = {
       object.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined
     )
       return;
-    const classes = createAdmissionReader(request).list('ingressclasses.networking.k8s.io');
-    const found = findNewestDefault(classes, 'ingressclass.kubernetes.io/is-default-class');
+    const found = findNewest(
+      createAdmissionReader(request)
+        .list('ingressclasses.networking.k8s.io')
+        .filter(isDefault('ingressclass.kubernetes.io/is-default-class')),
+    );
     if (found) object.spec.ingressClassName = found.metadata.name;
   },
 };

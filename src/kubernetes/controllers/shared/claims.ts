@@ -1,6 +1,6 @@
 // Shared helpers for PVCs, PersistentVolumes and StorageClasses.
 import { parseTime } from '#lib/json.ts';
-import { defaultClassAnnotations } from '../../apis/storage/storageclass/index.ts';
+import { isDefaultStorageClass } from '../../apis/storage/storageclass/defaultClass.ts';
 import type { StorageClass } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 
@@ -10,7 +10,7 @@ export * from '../../apis/core/persistentvolumeclaim/binding.ts';
 export function findDefaultStorageClass(client: Client): StorageClass | undefined {
   return client
     .list('storageclasses.storage.k8s.io')
-    .filter(({ metadata }) => defaultClassAnnotations.some((name) => metadata.annotations?.[name] === 'true'))
+    .filter(isDefaultStorageClass)
     .sort(
       (a, b) =>
         parseTime(b.metadata.creationTimestamp) - parseTime(a.metadata.creationTimestamp) ||

@@ -5,11 +5,7 @@ import { ageOf, formatNameWithDefault } from '../../support/columns.ts';
 import type { StorageClass } from '../../types.ts';
 import { topologyWarnings, validateStorageClass, validateStorageClassUpdate } from './validation.ts';
 import { findNewest } from '../../../apimachinery/object.ts';
-
-export const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
+import { defaultClassAnnotations } from './defaultClass.ts';
 
 const settingCells = (object: StorageClass, now: number): TableRowCell[] => [
   object.provisioner ?? '',
