@@ -72,10 +72,6 @@ export function keysForChange(
   }
 }
 
-function watchesOf(component: Component): Map<string, ComponentWatch[]> {
-  return groupBy(component.watches, (watch) => watch.resource);
-}
-
 export interface Watcher {
   part: RegisteredComponent;
   watch: ComponentWatch;
@@ -118,7 +114,8 @@ export function createClusterComponents(
       sleeps,
       recorder: new EventRecorder(recorded),
     };
-    parts.set(component.name, { component, program, context, watches: watchesOf(component) });
+    const watches = groupBy(component.watches, (watch) => watch.resource);
+    parts.set(component.name, { component, program, context, watches });
   };
   // Controllers write as their individual ServiceAccounts, while their informers use the controller manager's
   // credential.

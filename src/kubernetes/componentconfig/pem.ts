@@ -7,21 +7,19 @@ import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { ConfigFileError, type FileReader, readRequired, wrapError } from './errors.ts';
 
-function canParse(parse: (text: string) => unknown, text: string): boolean {
-  return succeeds(() => parse(text));
-}
-
 // Parsing keys is slow, and the start of a component is replayed whenever its log is read.
 const certificatesProblem = memoizeByText((text: string) => {
   const certificates = splitPemCertificates(text);
   if (certificates.length === 0) return 'data does not contain any valid RSA or ECDSA certificates';
-  return certificates.every((each) => canParse(parseCertificate, each)) ? undefined : 'x509: malformed certificate';
+  return certificates.every((each) => succeeds(() => parseCertificate(each)))
+    ? undefined
+    : 'x509: malformed certificate';
 });
 const privateKeyProblem = memoizeByText((text: string) =>
-  canParse(createPrivateKey, text) ? undefined : 'data does not contain a valid RSA or ECDSA private key',
+  succeeds(() => createPrivateKey(text)) ? undefined : 'data does not contain a valid RSA or ECDSA private key',
 );
 const publicKeyProblem = memoizeByText((text: string) =>
-  canParse(createPublicKey, text) ? undefined : 'data does not contain any valid RSA or ECDSA public keys',
+  succeeds(() => createPublicKey(text)) ? undefined : 'data does not contain any valid RSA or ECDSA public keys',
 );
 
 function throwIfProblem(problem: string | undefined): void {

@@ -42,17 +42,12 @@ export interface HelmInstallOptions extends HelmWaitOptions, ReleaseRenderOption
   takeOwnership: boolean;
 }
 
-/** Returns the latest revision of a release, or undefined if it cannot be found. */
-function findLastRevision({ releases }: ReleaseContext, name: string): HelmRelease | undefined {
-  return tryOr(() => releases.last(name), undefined);
-}
-
 /** Throws if the release name is invalid or still in use. */
 function checkName(context: ReleaseContext, name: string, { dryRun, replace }: HelmInstallOptions): void {
   const problem = validateReleaseName(name);
   if (problem) throw new Error(`release name ${JSON.stringify(name)}: ${problem}`);
   if (dryRun !== 'none') return;
-  const last = findLastRevision(context, name);
+  const last = tryOr(() => context.releases.last(name), undefined);
   if (last && !(replace && ['uninstalled', 'failed'].includes(last.info.status)))
     throw new Error('cannot reuse a name that is still in use');
 }
@@ -104,7 +99,7 @@ function createNamespace(cluster: HelmKubeClient, name: string, serverSide: bool
 
 /** Makes the release the next revision of an uninstalled or failed release with the same name. */
 function replaceRelease(context: ReleaseContext, release: HelmRelease): void {
-  const last = findLastRevision(context, release.name);
+  const last = tryOr(() => context.releases.last(release.name), undefined);
   if (!last) return;
   release.version = last.version + 1;
   if (last.info.status === 'failed') return;

@@ -83,10 +83,6 @@ function validateUuid(text: string): string | undefined {
   return invalidCharacter ? `non-hex character '${invalidCharacter[0]}'` : undefined;
 }
 
-function validateSemver(text: string): string | undefined {
-  return findErrorMessage(() => parseVersion(text));
-}
-
 const formatValidators: Readonly<Record<string, (text: string) => string | undefined>> = {
   ipv4: validateIpv4,
   ipv6: validateIpv6,
@@ -96,7 +92,7 @@ const formatValidators: Readonly<Record<string, (text: string) => string | undef
   'date-time': validateDateTime,
   uri: validateUri,
   uuid: validateUuid,
-  semver: validateSemver,
+  semver: (text) => findErrorMessage(() => parseVersion(text)),
 };
 
 /** Returns the reason why a string does not match a format, or undefined if it matches or the format is unknown. */

@@ -120,14 +120,10 @@ function isPreference(document: Json): boolean {
   return isListOf(document.defaults ?? document.overrides, isDefault) && isListOf(document.aliases, isAlias);
 }
 
-function tryParseYaml(document: string): Json {
-  return tryOr(() => parseYaml(document), undefined);
-}
-
 /** Returns the first Preference document; undefined for an empty file. */
 function findPreferenceDocument(path: string, text: string): Json | undefined {
   const documents = splitYamlDocuments(text).filter((document) => document.trim() !== '');
-  const found = documents.map(tryParseYaml).find(isPreference);
+  const found = documents.map((document) => tryOr(() => parseYaml(document), undefined)).find(isPreference);
   if (!found && documents.length > 0)
     throw new Error(`no valid preferences found in ${path}, use --v=5 to see details`);
   return found;

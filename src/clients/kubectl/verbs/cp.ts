@@ -1,8 +1,8 @@
 // kubectl cp: copies files and directories to or from a container by running tar in it.
-import { tryOr } from '#lib/errors.ts';
+import { succeeds } from '#lib/errors.ts';
 import { packTarFiles, type TarFile, unpackTarFiles } from '#lib/formats/tar.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
-import { type KubectlCall, CommandError, exitError, type FileStat, type Program, type KubectlVerb } from '../call.ts';
+import { type KubectlCall, CommandError, exitError, type Program, type KubectlVerb } from '../call.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findOrDefaultContainer } from '../pods.ts';
 import { sendExecRequest } from './exec/remote.ts';
@@ -62,10 +62,6 @@ const dirname = (path: string): string => {
 };
 const join = (directory: string, name: string): string => (name === '' ? directory : clean(`${directory}/${name}`));
 
-function stat(call: KubectlCall, path: string): FileStat | undefined {
-  return tryOr(() => call.environment.files.stat(path), undefined);
-}
-
 /** Forwards the command's stderr. If it failed, kubectl exits with its exit code. */
 function checkExecResult(call: KubectlCall, { stderr, exitCode = 1 }: ExecResponse): void {
   if (stderr) call.environment.stderr(stderr);
@@ -95,7 +91,8 @@ function collectTarEntries(call: KubectlCall, path: string, name: string, entrie
 }
 
 function toPod(call: KubectlCall, source: FileSpec, target: FileSpec): void {
-  if (!stat(call, source.path)) throw new CommandError(`${source.path} doesn't exist in local filesystem`);
+  if (!succeeds(() => call.environment.files.stat(source.path)))
+    throw new CommandError(`${source.path} doesn't exist in local filesystem`);
   const remote = remoteOf(call, target);
   const path =
     run(call, remote, ['test', '-d', target.path]).exitCode === 0 ? join(target.path, base(source.path)) : target.path;

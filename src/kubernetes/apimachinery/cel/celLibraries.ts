@@ -1,6 +1,6 @@
 // The Kubernetes CEL libraries: lists, strings, regular expressions, quantities and IP addresses.
 import type { Environment } from '@marcbachmann/cel-js';
-import { tryOr } from '#lib/errors.ts';
+import { succeeds } from '#lib/errors.ts';
 import { registerComprehensions } from './celComprehensions.ts';
 import { registerValues } from './celValues.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
@@ -10,10 +10,6 @@ import { parseQuantity, Quantity } from '../quantity.ts';
  * The built-in `matches` uses JavaScript regular expressions, so cel.ts redirects calls to the function with this name.
  */
 export const goMatchesName = 'goMatches';
-
-function succeeds(read: () => unknown): boolean {
-  return tryOr(() => read() !== undefined, false);
-}
 
 /** https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-quantity-library */
 const quantities = (celEnv: Environment): Environment =>

@@ -76,23 +76,12 @@ export const createServerProgram =
         : {}),
     });
 
-export const defineServerImage = ({
-  program,
-  programs = {},
-  ports,
-  mute,
-  startsIn,
-  changesIn,
-  stopsIn,
-  stopCode,
-  log,
-  processes,
-  component,
-  counts,
-  answer,
-  ...image
-}: ServerImageSpec): Image => {
-  const run = createServerProgram({
+export const defineServerImage = (spec: ServerImageSpec): Image => {
+  const run = createServerProgram(spec);
+  // The image gets only the fields that do not describe the program.
+  const {
+    program,
+    programs = {},
     ports,
     mute,
     startsIn,
@@ -104,7 +93,8 @@ export const defineServerImage = ({
     component,
     counts,
     answer,
-  });
+    ...image
+  } = spec;
   return {
     system: 'scratch',
     entrypoint: [program],

@@ -16,10 +16,6 @@ function mustCompile(pattern: string): GoRegexp {
   }
 }
 
-function matchesPattern(pattern: string, text: string): boolean {
-  return tryOr(() => goRegexp(pattern).test(text), false);
-}
-
 /** Creates a function and its `must` variant, which differ only in the error message for an invalid pattern. */
 const withMustVariant = (
   name: string,
@@ -34,7 +30,7 @@ const withMustVariant = (
 
 export const regexpFunctions: Readonly<Record<string, GoFunction>> = {
   ...withMustVariant('regexMatch', 'string string', (regexp, text: string) => regexp.test(text)),
-  regexMatch: goFunction('string string', matchesPattern),
+  regexMatch: goFunction('string string', (pattern, text) => tryOr(() => goRegexp(pattern).test(text), false)),
   ...withMustVariant('regexFind', 'string string', (regexp, text: string) => regexp.findAll(text, 1)[0] ?? ''),
   ...withMustVariant('regexFindAll', 'string string int', (regexp, text: string, limit: number) =>
     goStringSlice(regexp.findAll(text, limit)),

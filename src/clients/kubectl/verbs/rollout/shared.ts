@@ -1,7 +1,6 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import type { PatchType } from '#kubernetes/client/patchTypes.ts';
 import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -81,10 +80,6 @@ export const readerOf = (call: KubectlCall) => ({
 /** The patch for one object, or the reason it cannot be changed. */
 export type RolloutChange = { patch: Json } | { refusal: string };
 
-function patchOne(call: KubectlCall, info: ResourceInfo, patch: Json, type: PatchType = 'strategic'): Json {
-  return withErrorPrefix('failed to patch: ', () => patchInfo(call, info, type, patch), CommandError);
-}
-
 /** Shared by pause, resume and restart: patches each object independently and reports all errors at the end. */
 export function* patchEachTarget(
   call: KubectlCall,
@@ -103,7 +98,9 @@ export function* patchEachTarget(
       const outcome = change(info);
       if ('refusal' in outcome)
         throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${outcome.refusal}`);
-      print(patchOne(call, info, outcome.patch));
+      print(
+        withErrorPrefix('failed to patch: ', () => patchInfo(call, info, 'strategic', outcome.patch), CommandError),
+      );
     });
   }
   if (errors.length > 0) throw new AggregateError(errors);

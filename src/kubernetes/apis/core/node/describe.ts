@@ -8,7 +8,7 @@ import { toEventReference } from '../../describe/events.ts';
 import { orUnset, sortedKeys, writeLabelsAndAnnotations } from '../../describe/metadata.ts';
 import { writeTaints } from '../../describe/scheduling.ts';
 import { formatQuantityCell } from '../../support/quantities.ts';
-import type { Lease, Node, NodeStatus, NodeSystemInfo, ObjectOf, Pod, ResourceName } from '../../types.ts';
+import type { Lease, Node, NodeStatus, NodeSystemInfo, Pod } from '../../types.ts';
 import { writeAllocated } from './allocated.ts';
 import { nodeRoles } from './index.ts';
 
@@ -52,7 +52,8 @@ const shownPools = 10;
 /** Writes the node-local ResourceSlices by driver and pool. The section is omitted if they cannot be listed. */
 function writeDevices(out: DescribeWriter, reader: DescribeReader, name: string): void {
   const pools = new Map<string, { driver: string; pool: string; slices: number; devices: number }>();
-  for (const { spec } of listOrNone(reader, 'resourceslices.resource.k8s.io', `spec.nodeName=${name}`)) {
+  const fieldSelector = `spec.nodeName=${name}`;
+  for (const { spec } of tryOr(() => reader.list('resourceslices.resource.k8s.io', { fieldSelector }), [])) {
     const key = `${spec.driver}/${spec.pool.name}`;
     const sum = pools.get(key) ?? { driver: spec.driver, pool: spec.pool.name, slices: 0, devices: 0 };
     pools.set(key, { ...sum, slices: sum.slices + 1, devices: sum.devices + (spec.devices?.length ?? 0) });
@@ -63,14 +64,6 @@ function writeDevices(out: DescribeWriter, reader: DescribeReader, name: string)
   const keys = [...pools.keys()].sort();
   for (const key of keys.slice(0, shownPools)) out.row(1, ...Object.values(pools.get(key) ?? {}));
   if (keys.length > shownPools) out.row(1, `...and ${keys.length - shownPools} more pools`);
-}
-
-function listOrNone<R extends string>(
-  reader: DescribeReader,
-  resource: ResourceName<R>,
-  fieldSelector: string,
-): ObjectOf<R>[] {
-  return tryOr(() => reader.list<R>(resource, { fieldSelector }), []);
 }
 
 /** Returns the node's non-terminated Pods, or undefined if listing them is forbidden. */
