@@ -88,5 +88,5 @@ export const mapValues = <Value = Json, Result = Json>(
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value, key)]));
 
 /** Returns a shallow copy with sorted keys. */
-export const sortKeys = <Value>(record: Readonly<Record<string, Value>>): Record<string, Value> =>
+export const sortKeys = <Value>(record: Readonly<Record<string, Value>> = {}): Record<string, Value> =>
   Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -1,7 +1,7 @@
 // Size limits for request bodies and stored objects.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { ApiError, createApiError, genericServerError } from '../apimachinery/status.ts';
+import { type ApiError, createApiError, genericServerError } from '../apimachinery/status.ts';
 import type { ApiRequest } from '../client/index.ts';
 
 /** The API server's MaxRequestBodyBytes. */

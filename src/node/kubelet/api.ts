@@ -1,7 +1,7 @@
 // The kubelet API that the API server calls: logs, exec, attach, port forwarding and resource usage.
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
-import { ApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
+import { type ApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
 import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import type { HostState } from '#linux/host/index.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { formatMissingResources } from '#kubernetes/apiserver/admission/resourceQuota.ts';
 import type { Json } from '#lib/json.ts';
 import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
-import type { Deployment, PersistentVolume, PersistentVolumeClaim, ReplicaSet } from '#kubernetes/apis/types.ts';
+import type { Deployment, PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '#kubernetes/apis/types.ts';
 import { formatQuotaUsage, computeQuotaUsage } from '#kubernetes/apis/quota.ts';
 import { getMissedSchedules, createCronJobSchedule } from '#kubernetes/controllers/cronjob/schedule.ts';
 import {
@@ -166,7 +166,7 @@ test('formats, parses and selects completion indexes', () => {
 });
 
 describe('quotas', () => {
-  const pod = {
+  const pod: Pick<Pod, 'spec'> = {
     spec: {
       containers: [
         { name: 'c', resources: { requests: { cpu: '100m' }, limits: { memory: '100Mi' } } },
