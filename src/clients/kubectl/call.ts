@@ -6,7 +6,7 @@ import type { KubectlFactory } from './factoryTypes.ts';
 import type { KubectlFlags } from './flagValues.ts';
 
 export type { Program } from '#lib/sim/index.ts';
-export type { KubectlEnvironment, FileStat } from './environment.ts';
+export type { KubectlEnvironment } from './environment.ts';
 export { addSource, CommandError, exitError, usageError } from './errors.ts';
 
 /** The setting that a command reads from the kubeconfig first: the server or the namespace. */

@@ -75,7 +75,7 @@ export {
   resolveSearchNames,
 } from './resolver.ts';
 export { dnsResponseLength, questionLength } from './tools/names/lengths.ts';
-export type { CaptureHandle, PingResult, ConnectResult } from './networkTypes.ts';
+export type { CaptureHandle, PingResult } from './networkTypes.ts';
 export { toConnectResult, networkEnvironmentOf } from './networkEnvironment.ts';
 export { cipherOf, negotiateTls, checkServerCertificate } from './tools/web/handshake.ts';
 export {
