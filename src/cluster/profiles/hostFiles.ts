@@ -1,4 +1,6 @@
 // The files that kubeadm, the kubelet and the system packages create on a node.
+import { toYaml } from '#lib/yaml/yaml.ts';
+import { symlinkFile } from '#linux/host/disk/tree.ts';
 import { filesOfKubelet, formatCertificateTimestamp } from '#node/kubelet/rootDirectory.ts';
 import type { HostFile } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -11,17 +13,10 @@ import {
   buildEtcdManifest,
   staticPodManifestDirectory,
   buildControlPlaneManifest,
-  serializeStaticPod,
   peerURL,
 } from '#node/commands/kubeadm/phases/manifests.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
-import {
-  type HostFileMap,
-  createFileEntry,
-  createDirectoryEntry,
-  createSymlinkEntry,
-  createPrivateFile,
-} from './files.ts';
+import { type HostFileMap, createFileEntry, createDirectoryEntry, createPrivateFile } from './files.ts';
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
 import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
@@ -124,7 +119,7 @@ function buildKubeletFiles(profile: ClusterProfile, node: ProfileNode, pki: Pki,
     [`${own}/instance-config.yaml`]: createFileEntry(`containerRuntimeEndpoint: "${endpoint}"\n`),
     [`${own}/kubeadm-flags.env`]: createFileEntry('KUBELET_KUBEADM_ARGS=""\n'),
     [pem]: createPrivateFile(pki.files[`/nodes/${node.name}.pem`] ?? ''),
-    [current]: createSymlinkEntry(pem),
+    [current]: symlinkFile(pem),
     [`${own}/pki/kubelet.crt`]: createFileEntry(
       ['kubelet.crt', 'kubelet-ca.crt'].map((name) => pki.files[`/nodes/${node.name}/${name}`]).join(''),
     ),
@@ -161,7 +156,7 @@ function manifestsOf(profile: ClusterProfile, node: ProfileNode): HostFileMap {
   return Object.fromEntries(
     Object.entries(pods).map(([name, pod]) => [
       `${staticPodManifestDirectory}/${name}.yaml`,
-      createPrivateFile(serializeStaticPod(pod)),
+      createPrivateFile(toYaml(pod)),
     ]),
   );
 }

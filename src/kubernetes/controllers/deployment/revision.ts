@@ -3,10 +3,10 @@
 import { hashText } from '../../apimachinery/hash.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
-import { ApiError, isReason } from '../../apimachinery/status.ts';
+import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
 import { conditionOf } from '../shared/pods.ts';
 import { hasProgressDeadline, type DeploymentConditionUpdate, setCondition } from './conditions.ts';
@@ -19,6 +19,8 @@ import {
   computeNewReplicaSetSize,
   replicasOf,
 } from './replicaCounts.ts';
+
+const recordEvent = eventRecorderFor(deploymentControllerName);
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision';
 const historyAnnotation = 'deployment.kubernetes.io/revision-history';
@@ -141,12 +143,8 @@ function createNewReplicaSet(rollout: DeploymentRollout, revision: number): void
   rollout.remember(set);
   rollout.newUid = set.metadata.uid;
   if (replicasOf(set) > 0) {
-    tryRecordEvent(context, deploymentControllerName, {
-      involvedObject: deployment,
-      type: 'Normal',
-      reason: 'ScalingReplicaSet',
-      message: `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`,
-    });
+    const message = `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`;
+    recordEvent(deployment, 'Normal', 'ScalingReplicaSet', message, context);
   }
   const created: DeploymentConditionUpdate = {
     type: 'Progressing',
@@ -214,7 +212,7 @@ function handleNameCollision(rollout: DeploymentRollout, draft: NewObject<Replic
 
 function recordCreateFailure(rollout: DeploymentRollout, name: string, error: ApiError): void {
   const { context, deployment } = rollout;
-  if (error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating')) return;
+  if (isNamespaceTerminating(error)) return;
   const message = `Failed to create new replica set "${name}": ${error.message}`;
   if (hasProgressDeadline(deployment)) {
     rollout.deployment = context.client.updateStatus('deployments.apps', deployment, (draft) => {
@@ -227,10 +225,5 @@ function recordCreateFailure(rollout: DeploymentRollout, name: string, error: Ap
       draft.status = { ...draft.status, conditions: setCondition(draft.status?.conditions ?? [], failed, context.now) };
     });
   }
-  tryRecordEvent(context, deploymentControllerName, {
-    involvedObject: deployment,
-    type: 'Warning',
-    reason: 'ReplicaSetCreateError',
-    message,
-  });
+  recordEvent(deployment, 'Warning', 'ReplicaSetCreateError', message, context);
 }

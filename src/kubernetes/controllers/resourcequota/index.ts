@@ -1,11 +1,10 @@
 // ResourceQuota controller: recalculates each quota's `status.used`.
-import { deepEqual } from '#lib/json.ts';
-import { keyOf, splitKey } from '../../apimachinery/object.ts';
+import { deepEqual, mapValues } from '#lib/json.ts';
+import { keyOf, splitKey, type KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import { matchesQuotaScopes, resourceForQuotaName, hasQuotaUsageChanged, computeQuotaUsage } from '../../apis/quota.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
-import { isNotFound } from '../../apimachinery/status.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 
@@ -46,7 +45,7 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
   }
   const status = {
     hard,
-    used: Object.fromEntries(Object.entries(used).map(([each, amount]) => [each, amount.toString()])),
+    used: mapValues(used, (amount) => amount.toString()),
   };
   if (sameAmounts(quota.status?.used, status.used) && sameAmounts(quota.status?.hard, hard)) return;
   client.updateStatus(resource, quota, (draft) => {
@@ -56,16 +55,11 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
 
 /** Lists a resource, treating an unknown one as empty, since a quota can name a resource that is not served. */
 function listIfServed(client: Client, counted: string, namespace: string | undefined): readonly KubeObject[] {
-  try {
-    return client.list(counted, { namespace });
-  } catch (error) {
-    if (isNotFound(error)) return [];
-    throw error;
-  }
+  return ignoreNotFound(() => client.list(counted, { namespace })) ?? [];
 }
 
 function sameAmounts(a: Record<string, string> | undefined, b: Record<string, string>): boolean {
   const plain = (list: Record<string, string> | undefined): Record<string, string> =>
-    Object.fromEntries(Object.entries(list ?? {}).map(([name, value]) => [name, String(parseQuantity(value).nanos)]));
+    mapValues(list ?? {}, (value) => String(parseQuantity(value).nanos));
   return deepEqual(plain(a), plain(b));
 }

@@ -1,4 +1,5 @@
 // Sprig's functions for dates and durations.
+import { tryOr } from '#lib/errors.ts';
 import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, goIntegerOf } from '#lib/go/goValues.ts';
@@ -20,14 +21,6 @@ function formatRoundedDuration(span: number): string {
   const size = Math.abs(span);
   const [unit, name] = units.find(([least]) => size > least) ?? [1, undefined];
   return name ? `${Math.floor(size / unit)}${name}` : '0s';
-}
-
-function parseDurationOrZero(text: string): number {
-  try {
-    return parseGoDuration(text);
-  } catch {
-    return 0;
-  }
 }
 
 /** Go's zero time: January 1 of year 1, UTC. */
@@ -83,7 +76,7 @@ export function createDateFunctions({ now, zone }: TemplateFunctionDeps): Readon
           : typeof value === 'bigint'
             ? Number(value / 1_000_000n)
             : typeof value === 'string'
-              ? parseDurationOrZero(value)
+              ? tryOr(() => parseGoDuration(value), 0)
               : 0,
       ),
     ),

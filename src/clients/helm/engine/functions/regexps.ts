@@ -1,5 +1,5 @@
 // Sprig's regular expression functions.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
@@ -13,14 +13,6 @@ function mustCompile(pattern: string): GoRegexp {
     return goRegexp(pattern);
   } catch (error) {
     throw new Error(`regexp: Compile(${quotePattern(pattern)}): ${errorMessage(error)}`);
-  }
-}
-
-function matchesPattern(pattern: string, text: string): boolean {
-  try {
-    return goRegexp(pattern).test(text);
-  } catch {
-    return false;
   }
 }
 
@@ -38,7 +30,7 @@ const withMustVariant = (
 
 export const regexpFunctions: Readonly<Record<string, GoFunction>> = {
   ...withMustVariant('regexMatch', 'string string', (regexp, text: string) => regexp.test(text)),
-  regexMatch: goFunction('string string', matchesPattern),
+  regexMatch: goFunction('string string', (pattern, text) => tryOr(() => goRegexp(pattern).test(text), false)),
   ...withMustVariant('regexFind', 'string string', (regexp, text: string) => regexp.findAll(text, 1)[0] ?? ''),
   ...withMustVariant('regexFindAll', 'string string int', (regexp, text: string, limit: number) =>
     goStringSlice(regexp.findAll(text, limit)),

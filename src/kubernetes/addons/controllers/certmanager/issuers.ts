@@ -1,5 +1,6 @@
 // Checks Issuers and ClusterIssuers, and signs the CertificateRequests that refer to them.
 import { errorMessage } from '#lib/errors.ts';
+import { decodeBase64, encodeBase64 } from '#lib/formats/base64.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { readSubjectAttributes } from '#lib/pki/subject.ts';
 import { issueCertificate, parseCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
@@ -9,9 +10,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { Secret } from '../../../apis/types.ts';
 import {
   type CertManagerContext,
-  decodeBase64,
   defaultDurationMs,
-  encodeBase64,
   findCondition,
   findSecret,
   parseDuration,
