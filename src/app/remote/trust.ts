@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import tls from 'node:tls';
+import { tryOr } from '#lib/errors.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -30,21 +31,14 @@ function toTrustAnchor(certificate: string): string {
   return `-----BEGIN TRUSTED CERTIFICATE-----\n${body}-----END TRUSTED CERTIFICATE-----\n`;
 }
 
-function orEmpty(read: () => string[]): string[] {
-  try {
-    return read();
-  } catch {
-    return [];
-  }
-}
-
-const readCertificates = (path: string): string[] => orEmpty(() => splitPemCertificates(readFileSync(path, 'latin1')));
+const readCertificates = (path: string): string[] =>
+  tryOr(() => splitPemCertificates(readFileSync(path, 'latin1')), []);
 
 function readSystemBundles({ SSL_CERT_FILE, SSL_CERT_DIR }: Environment): string[] {
   const file = SSL_CERT_FILE || bundleFiles.find((path) => readCertificates(path).length > 0);
   const directories = SSL_CERT_DIR ? SSL_CERT_DIR.split(':') : bundleDirectories;
   const paths = directories.flatMap((directory) =>
-    orEmpty(() => readdirSync(directory).map((name) => join(directory, name))),
+    tryOr(() => readdirSync(directory).map((name) => join(directory, name)), []),
   );
   return [...new Set([...(file ? [file] : []), ...paths].flatMap(readCertificates))];
 }

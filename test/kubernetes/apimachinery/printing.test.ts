@@ -4,7 +4,7 @@ import { formatGoDuration, humanDuration, parseGoDuration, shortHumanDuration } 
 import { hashText } from '#kubernetes/apimachinery/hash.ts';
 import { scaledValue } from '#kubernetes/apimachinery/intOrString.ts';
 import { toKyaml } from '#lib/yaml/kyaml.ts';
-import { isDNS1123Label, isQualifiedName, isValidIP, isValidPortName } from '#kubernetes/apimachinery/names.ts';
+import { isDNS1123Label, isQualifiedName, isValidPortName } from '#kubernetes/apimachinery/names.ts';
 import { TabWriter, tableOptions } from '#lib/go/tabwriter.ts';
 import { parseYaml, parseYamlDocuments, toJson, toYaml } from '#lib/yaml/yaml.ts';
 
@@ -108,9 +108,6 @@ test('validates names, hashes strings and scales percentages', () => {
   expect(isValidPortName('a--b-')).toEqual([
     'must not contain consecutive hyphens',
     'must not begin or end with a hyphen',
-  ]);
-  expect([isValidIP('::1'), isValidIP('1.2.3.4'), isValidIP('1.2.3')].map((errors) => errors.length)).toEqual([
-    0, 0, 1,
   ]);
   expect(hashText('')).toMatch(/^[bcdfghjklmnpqrstvwxz2456789]{10}$/);
   expect([scaledValue('25%', 10, true), scaledValue('25%', 10, false), scaledValue(3, 10, true)]).toEqual([3, 2, 3]);

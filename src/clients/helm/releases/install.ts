@@ -1,5 +1,5 @@
 // Installs a chart as a release. Mirrors Helm's pkg/action/install.go.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { byCodePoint, isReason, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { crdsOf, chartFileText } from '../chart/chart.ts';
 import type { Chart, ChartFile } from '../chart/types.ts';
@@ -42,21 +42,12 @@ export interface HelmInstallOptions extends HelmWaitOptions, ReleaseRenderOption
   takeOwnership: boolean;
 }
 
-/** Returns the latest revision of a release, or undefined if it cannot be found. */
-function findLastRevision({ releases }: ReleaseContext, name: string): HelmRelease | undefined {
-  try {
-    return releases.last(name);
-  } catch {
-    return undefined;
-  }
-}
-
 /** Throws if the release name is invalid or still in use. */
 function checkName(context: ReleaseContext, name: string, { dryRun, replace }: HelmInstallOptions): void {
   const problem = validateReleaseName(name);
   if (problem) throw new Error(`release name ${JSON.stringify(name)}: ${problem}`);
   if (dryRun !== 'none') return;
-  const last = findLastRevision(context, name);
+  const last = tryOr(() => context.releases.last(name), undefined);
   if (last && !(replace && ['uninstalled', 'failed'].includes(last.info.status)))
     throw new Error('cannot reuse a name that is still in use');
 }
@@ -108,7 +99,7 @@ function createNamespace(cluster: HelmKubeClient, name: string, serverSide: bool
 
 /** Makes the release the next revision of an uninstalled or failed release with the same name. */
 function replaceRelease(context: ReleaseContext, release: HelmRelease): void {
-  const last = findLastRevision(context, release.name);
+  const last = tryOr(() => context.releases.last(release.name), undefined);
   if (!last) return;
   release.version = last.version + 1;
   if (last.info.status === 'failed') return;
@@ -227,17 +218,14 @@ function* prepareInstall(
     labels,
   };
   if (dryRun === 'client') return { release, infos: [], adopted: [] };
-  let infos: ResourceInfo[];
-  try {
-    infos = cluster.build(manifest).map((each) => withOwnershipMetadata(each, release));
-  } catch (error) {
-    throw new Error(`unable to build kubernetes objects from release manifest: ${errorMessage(error)}`);
-  }
-  try {
-    return { release, infos, adopted: findAdoptableResources(cluster, infos, release, options.takeOwnership) };
-  } catch (error) {
-    throw new Error(`unable to continue with install: ${errorMessage(error)}`);
-  }
+  const infos = withErrorPrefix('unable to build kubernetes objects from release manifest: ', () =>
+    cluster.build(manifest).map((each) => withOwnershipMetadata(each, release)),
+  );
+  return withErrorPrefix('unable to continue with install: ', () => ({
+    release,
+    infos,
+    adopted: findAdoptableResources(cluster, infos, release, options.takeOwnership),
+  }));
 }
 
 export function* install(

@@ -1,7 +1,6 @@
 // Stores each release revision in a Secret, or in a ConfigMap if HELM_DRIVER selects that driver.
-import { toError } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
+import { toError, tryOr } from '#lib/errors.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import type { HelmKubeClient } from '../kube/client.ts';
 import { decodeRelease, encodeRelease, sortNewestFirst, type HelmRelease } from './release.ts';
@@ -88,13 +87,9 @@ export class ReleaseStorage {
 
   private select(labelSelector: string): HelmRelease[] {
     const list = this.cluster.factory.request('GET', this.path(), { query: { labelSelector } });
-    return list.items.flatMap((item: Json) => {
-      try {
-        return [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})];
-      } catch {
-        return [];
-      }
-    });
+    return list.items.flatMap((item: Json) =>
+      tryOr(() => [decodeRelease(this.driver.textOf(item), item.metadata.labels ?? {})], []),
+    );
   }
 
   /** Returns every revision of every release. */

@@ -1,10 +1,10 @@
 // kubectl expose: creates a Service for an object's Pods.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
 import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
-import { formatGroupResource } from '../discovery/mapping.ts';
 import { getDryRunStrategy, operationPrinter, type ResourcePrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { typedInfo } from '../typedObjects.ts';
@@ -43,23 +43,18 @@ function requireExposure({ mapping }: ResourceInfo): ExposeStrategy {
 }
 
 function introspectSelector(exposure: ExposeStrategy, object: Json): Labels {
-  try {
-    return exposure.selector(object);
-  } catch (error) {
-    throw new CommandError(`couldn't retrieve selectors via --selector flag or introspection: ${errorMessage(error)}`);
-  }
-}
-
-function parsePort(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) throw new CommandError(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`);
-  return Number(text);
+  return withErrorPrefix(
+    "couldn't retrieve selectors via --selector flag or introspection: ",
+    () => exposure.selector(object),
+    CommandError,
+  );
 }
 
 /** Builds one port per number, or one per protocol if the object uses several for that number. */
 function portsOf(call: KubectlCall, numbers: readonly string[], known: readonly ExposedPort[]): Json[] {
   const requested = call.flags.string('protocol');
   return numbers.flatMap((text, i): Json[] => {
-    const port = parsePort(text);
+    const port = atoi(text, CommandError);
     const several = numbers.length > 1 ? { name: `port-${i + 1}` } : {};
     const protocols = known.filter((each) => String(each.port) === text).map(({ protocol }) => protocol);
     if (requested || protocols.length < 2) return [{ ...several, protocol: requested || protocols[0] || 'TCP', port }];

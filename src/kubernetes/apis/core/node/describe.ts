@@ -1,5 +1,6 @@
 // The output of `kubectl describe node`.
-import { ApiError, isReason } from '../../../apimachinery/status.ts';
+import { tryOr } from '#lib/errors.ts';
+import { ApiError, ignoreApiError } from '../../../apimachinery/status.ts';
 import { writeConditionsWithProbeTime } from '../../describe/conditions.ts';
 import type { DescribeReader, Describer, EventReference } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
@@ -7,7 +8,7 @@ import { toEventReference } from '../../describe/events.ts';
 import { orUnset, sortedKeys, writeLabelsAndAnnotations } from '../../describe/metadata.ts';
 import { writeTaints } from '../../describe/scheduling.ts';
 import { formatQuantityCell } from '../../support/quantities.ts';
-import type { Lease, Node, NodeStatus, NodeSystemInfo, ObjectOf, Pod, ResourceName } from '../../types.ts';
+import type { Lease, Node, NodeStatus, NodeSystemInfo, Pod } from '../../types.ts';
 import { writeAllocated } from './allocated.ts';
 import { nodeRoles } from './index.ts';
 
@@ -51,7 +52,8 @@ const shownPools = 10;
 /** Writes the node-local ResourceSlices by driver and pool. The section is omitted if they cannot be listed. */
 function writeDevices(out: DescribeWriter, reader: DescribeReader, name: string): void {
   const pools = new Map<string, { driver: string; pool: string; slices: number; devices: number }>();
-  for (const { spec } of listOrNone(reader, 'resourceslices.resource.k8s.io', `spec.nodeName=${name}`)) {
+  const fieldSelector = `spec.nodeName=${name}`;
+  for (const { spec } of tryOr(() => reader.list('resourceslices.resource.k8s.io', { fieldSelector }), [])) {
     const key = `${spec.driver}/${spec.pool.name}`;
     const sum = pools.get(key) ?? { driver: spec.driver, pool: spec.pool.name, slices: 0, devices: 0 };
     pools.set(key, { ...sum, slices: sum.slices + 1, devices: sum.devices + (spec.devices?.length ?? 0) });
@@ -64,26 +66,11 @@ function writeDevices(out: DescribeWriter, reader: DescribeReader, name: string)
   if (keys.length > shownPools) out.row(1, `...and ${keys.length - shownPools} more pools`);
 }
 
-function listOrNone<R extends string>(
-  reader: DescribeReader,
-  resource: ResourceName<R>,
-  fieldSelector: string,
-): ObjectOf<R>[] {
-  try {
-    return reader.list<R>(resource, { fieldSelector });
-  } catch {
-    return [];
-  }
-}
-
 /** Returns the node's non-terminated Pods, or undefined if listing them is forbidden. */
 function podsOn(reader: DescribeReader, name: string): Pod[] | undefined {
-  try {
-    return reader.list('pods', { fieldSelector: `spec.nodeName=${name},status.phase!=Failed,status.phase!=Succeeded` });
-  } catch (error) {
-    if (isReason(error, 'Forbidden')) return undefined;
-    throw error;
-  }
+  return ignoreApiError('Forbidden', () =>
+    reader.list('pods', { fieldSelector: `spec.nodeName=${name},status.phase!=Failed,status.phase!=Succeeded` }),
+  );
 }
 
 function writeSystem(out: DescribeWriter, { spec = {}, status = {} }: Node): void {

@@ -1,7 +1,8 @@
 // The MutatingAdmissionPolicy admission plugin: applies the CEL mutations of bound policies to requests.
 import { errorMessage } from '#lib/errors.ts';
+import { compareText } from '#lib/strings.ts';
 import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+import { deepEqual, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import { applySchemaDefaults, decode } from '../../../apis/decode.ts';
 import { type ApiError, forbidden } from '../../../apimachinery/status.ts';
@@ -41,7 +42,7 @@ function toJson(value: unknown): Json {
   if (value instanceof Date) return value.toISOString().replace(/\.000Z$/, 'Z');
   if (Array.isArray(value)) return value.map(toJson);
   if (value === null || typeof value !== 'object') return value as Json;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, toJson(member)]));
+  return mapValues(value, (member) => toJson(member));
 }
 
 /** If a JSON Patch `test` operation fails, the object is returned unchanged. */
@@ -103,9 +104,7 @@ function invocationsOf(request: AdmissionRequest): Invocation[] {
     const policy = find('mutatingadmissionpolicies.admissionregistration.k8s.io', binding.spec.policyName!);
     return policy ? [{ policy, binding }] : [];
   });
-  return pairs.sort((a, b) =>
-    a.policy.metadata.name < b.policy.metadata.name ? -1 : a.policy.metadata.name > b.policy.metadata.name ? 1 : 0,
-  );
+  return pairs.sort((a, b) => compareText(a.policy.metadata.name, b.policy.metadata.name));
 }
 
 export const mutatingAdmissionPolicy: AdmissionPlugin = {
