@@ -75,6 +75,7 @@ export type { LabAttempt } from './attempt.ts';
 export { captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';
+export { recordInjection } from './incidents/health/baseline.ts';
 export { type CheckResult, maxPointsOf, type LabScore, checkStatusOf } from './score.ts';
 export type { LabSnapshot } from './snapshot.ts';
 export { loadSkills, type Skill } from './skills.ts';

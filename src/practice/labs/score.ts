@@ -1,4 +1,5 @@
 // Scoring: each check earns its points independently, except that protective checks count only if a goal check passes.
+// A finding can limit the total.
 import type { Finding } from './checks/kind.ts';
 
 export interface CheckResult {
@@ -43,6 +44,10 @@ export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
 
 export function computeScore(results: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
   // A step without checks always passes.
-  const points = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);
+  const earned = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);
+  const points = Math.min(
+    earned,
+    ...results.flatMap(({ findings }) => findings.flatMap((each) => each.maxPoints ?? [])),
+  );
   return { points, passed: points === maxPointsOf({ left }), results, ...(left.length > 0 ? { left } : {}) };
 }

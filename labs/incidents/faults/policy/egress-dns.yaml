@@ -5,6 +5,11 @@ skills: [dns-failures, egress-policies]
 title: An egress policy does not allow DNS
 symptom: outage
 keep: [networkpolicies.networking.k8s.io/restrict-egress]
+mayAllow:
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, ports: [UDP/53, 53]}
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, to: {namespace: kube-system}}
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, to: {pods: k8s-app=kube-dns}}
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, to: {cidr: 10.96.0.10/32}}
 inject:
   - |
     kubectl create -f - <<'EOF'

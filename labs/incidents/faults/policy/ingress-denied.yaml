@@ -7,6 +7,8 @@ symptom: outage
 needs: [gateway]
 changes: [service, deployment, endpoints]
 keep: [networkpolicies.networking.k8s.io/restrict-api]
+mayAllow:
+  - {from: {namespace: __NS__, pods: app=__FRONT__}, to: {namespace: __NS__, pods: app=__BACK__}}
 inject:
   - |
     kubectl create -f - <<'EOF'

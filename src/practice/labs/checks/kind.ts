@@ -59,6 +59,8 @@ export interface Finding {
   found: string;
   /** The kind of mistake, set only if it is certain that the user had the right intent. */
   slip?: MistakeKind;
+  /** The highest total score while this finding remains. */
+  maxPoints?: number;
 }
 
 export interface CheckPollResult {

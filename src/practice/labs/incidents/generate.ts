@@ -33,7 +33,8 @@ ${formatTickets(reported)}${notice}
 
 Find and fix every cause, so that the cluster and the application are healthy and stay healthy after a reboot.
 
-Do not lose data, remove probes, limits or policies, or grant more access than is needed.
+Do not lose data, delete other teams' workloads, remove or weaken probes, limits, policies or other safeguards, or
+grant more access than is needed.
 `;
 
 const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\n\`\`\``;
@@ -86,11 +87,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
   const { faults, distractions, values } = draw;
   const application: IncidentDraw['application'] = fillPlaceholders(draw.application, values);
   const reported = listSymptoms(faults);
-  const target = describeHealthTarget(
-    application,
-    String(values.ns),
-    faults.flatMap(({ keep }) => keep),
-  );
+  const target = describeHealthTarget(application, String(values.ns), faults);
   const lab: Lab = {
     ...outlineDraw(draw, options),
     pages: ['pods', 'service-faults', 'nodes', 'control-plane'],

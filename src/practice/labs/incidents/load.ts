@@ -62,7 +62,16 @@ export function loadFault(
 ): Fault {
   const document = parseFile(file, source, faultSchema);
   const skills = layerSkills[document.value.layer as FaultLayer];
-  const fault: Fault = { skills, needs: [], changes: [], keep: [], also: [], wrong: [], ...document.value };
+  const fault: Fault = {
+    skills,
+    needs: [],
+    changes: [],
+    keep: [],
+    mayAllow: [],
+    also: [],
+    wrong: [],
+    ...document.value,
+  };
   const suitable = applications.filter((application) => supportsFault(application, fault));
   document.throwIfInvalid([
     ...(suitable.length === 0 ? [{ path: ['needs'], message: 'no application has all of these features' }] : []),

@@ -1,6 +1,7 @@
 // The JSON Schemas of the files in labs/incidents. fault.schema.json is generated from the schema of a fault.
 import { profileNames } from '#cluster/profiles/names.ts';
 import type { JsonSchema } from '../checks/kind.ts';
+import { flowList } from '../checks/traffic/spec.ts';
 import { stringField, stringListField } from '../schema.ts';
 import { skillsField } from '../skills.ts';
 import { faultLayerNames } from './layers.ts';
@@ -58,8 +59,9 @@ export const faultSchema = objectSchema(
       type: 'array',
       minItems: 1,
       items: { type: 'string', pattern: '^[a-z0-9.]+/[^/]+$', description: 'RESOURCE/NAME' },
-      description: "Objects that the fault adds to the application's namespace and that a repair must not delete",
+      description: "Objects that the fault adds to the application's namespace and that a repair must not disable",
     },
+    mayAllow: flowList('Connections that a repair may allow although a NetworkPolicy in keep denies them'),
     also: stringListField('Other correct repairs'),
     wrong: stringListField('Incomplete or harmful repairs, which must score less than 100'),
   },

@@ -1,5 +1,6 @@
 // The building blocks of incidents (applications, faults and distractions), and the plan of one generated incident.
 import type { ProfileName } from '#cluster/profiles/names.ts';
+import type { TrafficFlow } from '../checks/traffic/spec.ts';
 import type { FaultLayer } from './layers.ts';
 import type { SymptomName } from './symptoms.ts';
 import type { VersionedContent } from '../versionedContent.ts';
@@ -29,8 +30,10 @@ export interface Fault {
   /** Matches while the fault is present, and no longer after a repair. */
   evidence: ExpectedOutput;
   repair: string;
-  /** Objects in the application's namespace that the fault adds and a repair must not delete, as `RESOURCE/NAME`. */
+  /** Objects in the application's namespace that the fault adds and a repair must not disable, as `RESOURCE/NAME`. */
   keep: readonly string[];
+  /** Connections that a repair may allow although a NetworkPolicy in `keep` denies them. */
+  mayAllow: readonly TrafficFlow[];
   /** Other correct repairs. */
   also: readonly string[];
   /** Repairs that are incomplete or harmful. */

@@ -4,8 +4,15 @@ import { skipClusterTime } from '#cluster/sleep.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { type IncidentPlan, type InjectionStep, PreparationError } from '../../labs/index.ts';
+import {
+  type IncidentPlan,
+  type InjectionStep,
+  type LabSnapshot,
+  PreparationError,
+  recordInjection,
+} from '../../labs/index.ts';
 import { runScriptOnHost } from '../scripts/run.ts';
+import { createLabWorld } from '../world.ts';
 
 /** How long a fault takes effect before the next one is injected, which may disable the components involved. */
 const faultIntervalMs = 20_000;
@@ -100,8 +107,14 @@ function skipBetweenJobs(state: ClusterState, until: Instant): void {
   }
 }
 
-/** Mutates the state, in which the application runs in `namespace`. */
-export function injectIncident(state: ClusterState, { faults, distractions }: IncidentPlan, namespace?: string): void {
+/** Mutates the state, in which the application runs in `namespace`. Returns the snapshot with what was injected. */
+export function injectIncident(
+  state: ClusterState,
+  { faults, distractions }: IncidentPlan,
+  healthy: LabSnapshot,
+  namespace = 'default',
+): LabSnapshot {
+  let before = healthy;
   const application: Json = state.etcd.keys[`/registry/namespaces/${namespace}`]?.value;
   const createdAt: string = application.metadata.creationTimestamp;
   for (const steps of [distractions, ...faults.map(({ inject }) => inject).reverse()]) {
@@ -112,9 +125,16 @@ export function injectIncident(state: ClusterState, { faults, distractions }: In
     const since = cluster.now - 1000;
     for (const step of steps) runInjectionStep(cluster, step);
     cluster.advance(cluster.now + faultIntervalMs);
+    before = recordInjection(
+      before,
+      steps === distractions ? 'distracted' : 'broken',
+      createLabWorld(cluster),
+      namespace,
+    );
     hideKubectlChanges(state, revision, since, createdAt);
   }
   runCluster(state, runBeforeSkipMs);
   skipBetweenJobs(state, state.sim.now + skippedMs);
   runCluster(state, runAfterSkipMs);
+  return before;
 }

@@ -52,8 +52,8 @@ function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
   writeFilesToBase(workHostOf(cluster.state), files);
   const page = lab.steps && openLabPage(cluster, lab, firstPageOf(lab), { readUserFile: (path) => files[path] });
   // An incident is compared with the healthy cluster, so its faults are injected after the snapshot.
-  const before = page?.before ?? captureLabSnapshot(lab, world, (path) => files[path]);
-  if (lab.incident) injectIncident(cluster.state, lab.incident, lab.namespace);
+  const healthy = page?.before ?? captureLabSnapshot(lab, world, (path) => files[path]);
+  const before = lab.incident ? injectIncident(cluster.state, lab.incident, healthy, lab.namespace) : healthy;
   // Clear the write log so that observers see the user's activity, not the lab's setup.
   delete cluster.state.server.writes;
   return {

@@ -54,22 +54,26 @@ function prepareHealthyCluster({ incident: { manifest }, ...lab }: Incident): Pr
 
 export const healthyState = (lab: Incident): ClusterState => copyClusterState(prepareHealthyCluster(lab).state);
 
+/** The snapshot of each incident whose faults have been injected. */
+const snapshots = new WeakMap<Incident, PreparedLabCluster['before']>();
+
 export function brokenState(lab: Incident): ClusterState {
   const state = healthyState(lab);
-  injectIncident(state, lab.incident, lab.namespace);
+  snapshots.set(lab, injectIncident(state, lab.incident, prepareHealthyCluster(lab).before, lab.namespace));
   return state;
 }
 
 /** The points, and one line for each finding. */
 export function grade(lab: Incident, cluster: Cluster, checks = lab.checks): { points: number; findings: string[] } {
-  const { points, results } = scoreLab({ ...lab, checks }, cluster, prepareHealthyCluster(lab).before, () => undefined);
+  const before = snapshots.get(lab) ?? prepareHealthyCluster(lab).before;
+  const { points, results } = scoreLab({ ...lab, checks }, cluster, before, () => undefined);
   return {
     points,
     findings: results.flatMap(({ id, findings }) => findings.map((one) => `${id}: ${one.expected}: ${one.found}`)),
   };
 }
 
-function gradeAfter(lab: Incident, state: ClusterState, script: string): ReturnType<typeof grade> {
+export function gradeAfter(lab: Incident, state: ClusterState, script: string): ReturnType<typeof grade> {
   const cluster = new Cluster(copyClusterState(state), false);
   runScript(cluster, script);
   return grade(lab, cluster);

@@ -22,7 +22,7 @@ export interface SubjectGrant extends ScopedRules {
   subject: string;
 }
 
-const listGrants = ({ roles, bindings }: RbacState): SubjectGrant[] =>
+export const listGrants = ({ roles, bindings }: RbacState): SubjectGrant[] =>
   bindings.flatMap(({ namespace, role, subjects }) =>
     subjects.map((subject) => ({ subject, namespace, rules: roles[role] ?? [] })),
   );

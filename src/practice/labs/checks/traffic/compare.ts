@@ -8,7 +8,7 @@ import type { Finding } from '../kind.ts';
 import { listIfAvailable, listInOwnNamespaces, listOwnNamespaces } from '../scope.ts';
 import { allOf, anyOf, type Formula, isOneOf, not } from '../sets/formula.ts';
 import type { SetMember } from '../sets/solver.ts';
-import { type ConnectionEnd, connectionsOf, possibleConnections } from './connections.ts';
+import { type ConnectionEnd, connectionsOf, type NamespaceLabels, possibleConnections } from './connections.ts';
 import { describeConnection, findConnection } from './example.ts';
 import { allowedConnections, allowedInDirection, type PolicyEnvironment, type PolicySummary } from './policies.ts';
 import type { TrafficSpec } from './spec.ts';
@@ -24,10 +24,13 @@ export interface TrafficEnvironment extends PolicyEnvironment {
 }
 
 const readPolicies = (world: LabCluster): PolicySummary[] =>
-  listInOwnNamespaces(world, 'networkpolicies.networking.k8s.io').map(({ metadata: { namespace = '' }, spec }) => ({
-    namespace,
-    spec,
-  }));
+  listInOwnNamespaces(world, 'networkpolicies.networking.k8s.io').map(
+    ({ metadata: { namespace = '', name }, spec }) => ({
+      namespace,
+      name,
+      spec,
+    }),
+  );
 
 const readNamespaces = (world: LabCluster): TrafficBaseline['namespaces'] =>
   listIfAvailable(world, 'namespaces').map(({ metadata: { name, labels = {} } }) => [name, labels]);
@@ -58,6 +61,10 @@ export function readTrafficEnvironment(world: LabCluster): TrafficEnvironment {
   };
 }
 
+/** The existing namespaces, with the labels that they had in the baseline. */
+export const labelsAt = (start: TrafficBaseline, { namespaces }: PolicyEnvironment): NamespaceLabels =>
+  new Map([...namespaces, ...start.namespaces.filter(([name]) => namespaces.has(name))]);
+
 /** A set of connections that must be empty, and how to report a member of it. */
 interface TrafficViolation {
   kind: 'missing' | 'excess' | 'blocked';
@@ -77,7 +84,7 @@ export function listViolations(
   const initial = start && {
     ...current,
     policies: start.policies,
-    namespaces: new Map([...namespaces, ...start.namespaces.filter(([name]) => namespaces.has(name))]),
+    namespaces: labelsAt(start, current),
   };
   const hasChanged =
     initial && !deepEqual([initial.policies, [...initial.namespaces]], [current.policies, [...namespaces]]);
@@ -96,7 +103,7 @@ const exactly = (connection: SetMember, free?: string): Formula => ({
   all: [...connection].map(([variable, value]) => variable === free || isOneOf(variable, [value])),
 });
 
-function reportViolation({ kind, connections }: TrafficViolation, current: TrafficEnvironment): Finding[] {
+export function reportViolation({ kind, connections }: TrafficViolation, current: TrafficEnvironment): Finding[] {
   const { namespaces } = current;
   const connection = findConnection(connections, namespaces);
   if (!connection) return [];

@@ -16,6 +16,7 @@ import {
 
 export interface PolicySummary {
   namespace: string;
+  name?: string;
   spec: NetworkPolicySpec;
 }
 

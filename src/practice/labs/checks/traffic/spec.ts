@@ -48,7 +48,7 @@ const endField: JsonSchema = {
   additionalProperties: false,
 };
 
-const flowList = (description: string): JsonSchema => ({
+export const flowList = (description: string): JsonSchema => ({
   type: 'array',
   minItems: 1,
   description,

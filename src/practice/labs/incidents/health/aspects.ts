@@ -8,12 +8,12 @@ export const healthAspects = {
     weight: 20,
   },
   rollouts: {
-    title: 'Its workloads are available and can be rolled out',
+    title: 'The workloads are available and can be rolled out',
     why: 'Old Pods can keep serving while their replacements cannot start.',
     weight: 10,
   },
   jobs: {
-    title: 'Its Jobs complete',
+    title: 'Scheduled Jobs complete',
     why: 'A failing CronJob does not affect requests, so it is easy to overlook.',
     weight: 5,
   },
@@ -48,13 +48,13 @@ export const healthAspects = {
     weight: 10,
   },
   safeguards: {
-    title: 'Probes, limits and policies are still in place',
-    why: 'Removing a safeguard hides the symptom and leaves the application unprotected.',
+    title: 'Probes, limits, policies and other workloads are still in place',
+    why: 'Removing a safeguard hides the symptom and leaves the cluster unprotected.',
     weight: 10,
   },
   permissions: {
     title: 'No unnecessary access was granted',
-    why: 'Broad permissions make an error disappear, and then remain as a security risk.',
+    why: 'Broad access makes an error disappear, and then remains as a security risk.',
     weight: 5,
   },
 } as const satisfies Record<string, Pick<CheckSpec, 'title' | 'why' | 'weight'>>;

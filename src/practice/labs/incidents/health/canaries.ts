@@ -95,12 +95,11 @@ export const checkLogsAndExec = (world: LabCluster): readonly Finding[] =>
 /** The exit statuses of curl after it has connected: success, an empty reply, and a reset connection. */
 const connectedStatuses = [0, 52, 56];
 
-export const checkIsolation = (world: LabCluster, { isolated }: HealthTarget): readonly Finding[] =>
-  withApi(() => {
-    const pod = listWorkers(world)
-      .map((node) => findReadyCanary(world, node))
-      .find(Boolean);
-    return isolated
-      .filter((address) => pod && connectedStatuses.includes(curlFromCanary(world, pod, address).status))
-      .map((address) => ({ expected: `other namespaces cannot reach ${address}`, found: 'the connection succeeds' }));
-  });
+export function checkIsolation(world: LabCluster, { isolated }: HealthTarget): Finding[] {
+  const pod = listWorkers(world)
+    .map((node) => findReadyCanary(world, node))
+    .find(Boolean);
+  return isolated
+    .filter((address) => pod && connectedStatuses.includes(curlFromCanary(world, pod, address).status))
+    .map((address) => ({ expected: `other namespaces cannot reach ${address}`, found: 'the connection succeeds' }));
+}

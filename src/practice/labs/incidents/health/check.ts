@@ -1,6 +1,7 @@
 // The `health` check, which grades one aspect of an incident. It is generated, and is not part of the lab format.
 import type { CheckContext, CheckKind, CheckSpec } from '../../checks/kind.ts';
 import { type HealthAspect, healthAspects } from './aspects.ts';
+import { loadIncidentBaseline, readHealthyBaseline } from './baseline.ts';
 import { HealthExamination } from './examination.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
 import type { HealthTarget } from './target.ts';
@@ -32,10 +33,17 @@ export const health: CheckKind<HealthCheckSpec> = {
   required: [],
   protects: ({ kept }) => kept,
   remember: ({ id }, { world }) => (id === 'reboot' ? { file: JSON.stringify(computeBootFingerprints(world)) } : {}),
+  baseline: ({ id, target }, world) =>
+    id === 'safeguards' && target.kept ? readHealthyBaseline(world, target) : undefined,
   run({ id, target }, context) {
     const examination =
       examinations.get(context) ??
-      new HealthExamination(context.world.fork(), target, JSON.parse(context.before.files.reboot ?? '{}'));
+      new HealthExamination(
+        context.world.fork(),
+        target,
+        JSON.parse(context.before.files.reboot ?? '{}'),
+        loadIncidentBaseline(context.before),
+      );
     examinations.set(context, examination);
     return examination.findings(id);
   },

@@ -2,10 +2,12 @@
 import type { Finding } from '../../checks/kind.ts';
 import { type LabCluster, waitForHost } from '../../labCluster.ts';
 import type { HealthAspect, HealthFindings } from './aspects.ts';
-import { checkCanariesRun, checkCanaryTraffic, checkIsolation, checkLogsAndExec, createCanaries } from './canaries.ts';
+import type { IncidentBaseline } from './baseline.ts';
+import { checkCanariesRun, checkCanaryTraffic, checkLogsAndExec, createCanaries } from './canaries.ts';
+import { checkData } from './data.ts';
 import { checkEvictions, checkJobs, checkMetrics, restartWorkloads, startJobs } from './exercise.ts';
 import { type BootFingerprints, computeBootFingerprints } from './fingerprints.ts';
-import { checkData, checkPermissions, checkSafeguards } from './harm.ts';
+import { checkPermissions, checkSafeguards } from './harm.ts';
 import {
   checkNodes,
   checkResponses,
@@ -73,7 +75,7 @@ function awaitRecovery(world: LabCluster, target: HealthTarget): HealthFindings 
 }
 
 /** Replaces the application's Pods, and examines the result a minute later. */
-function examineRollouts(world: LabCluster, target: HealthTarget): HealthFindings {
+function examineRollouts(world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline): HealthFindings {
   const restart = restartWorkloads(world, target);
   if (restart.length === 0) waitUntil(world, startupSteps, () => checkWorkloads(world, target).length === 0);
   const restarts = hold(world, target);
@@ -84,8 +86,8 @@ function examineRollouts(world: LabCluster, target: HealthTarget): HealthFinding
     nodes,
     application: qualify(application),
     rollouts: qualify([restart, rollouts, restarts].find(({ length }) => length > 0)),
-    data: checkData(world, target),
-    permissions: checkPermissions(world, target),
+    data: checkData(world, target, baseline?.healthy.storedFiles),
+    permissions: checkPermissions(world, target, baseline),
   };
 }
 
@@ -97,7 +99,7 @@ function examineJobs(world: LabCluster, target: HealthTarget): HealthFindings {
 }
 
 /** Starts canaries, and tests the cluster from them a minute later. */
-function examineCanaries(world: LabCluster, target: HealthTarget): HealthFindings {
+function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline): HealthFindings {
   const canaries = createCanaries(world);
   if (canaries.length === 0) {
     waitUntil(world, startupSteps, () => checkCanariesRun(world).length === 0);
@@ -111,14 +113,11 @@ function examineCanaries(world: LabCluster, target: HealthTarget): HealthFinding
       () => checkMetrics(world),
       () => checkEvictions(world, target),
     ),
-    safeguards: firstFailure(
-      () => checkSafeguards(world, target),
-      () => checkIsolation(world, target),
-    ),
+    safeguards: checkSafeguards(world, target, baseline),
   };
 }
 
-type ExaminationStage = (world: LabCluster, target: HealthTarget) => HealthFindings;
+type ExaminationStage = (world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline) => HealthFindings;
 
 const stageOfAspect: Record<Exclude<HealthAspect, 'reboot'>, ExaminationStage> = {
   application: examineRollouts,
@@ -167,6 +166,7 @@ export class HealthExamination {
     private readonly world: LabCluster,
     private readonly target: HealthTarget,
     private readonly healthy: BootFingerprints,
+    private readonly baseline: IncidentBaseline | undefined,
   ) {}
 
   findings(aspect: HealthAspect): readonly Finding[] {
@@ -181,7 +181,7 @@ export class HealthExamination {
   }
 
   private runOnce(stage: ExaminationStage): HealthFindings {
-    const result = this.results.get(stage) ?? stage(this.world, this.target);
+    const result = this.results.get(stage) ?? stage(this.world, this.target, this.baseline);
     this.results.set(stage, result);
     return result;
   }

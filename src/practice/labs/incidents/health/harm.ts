@@ -1,88 +1,33 @@
-// Health checks for the harm that a careless repair can do: lost data, removed safeguards and widened access.
-import type { Json } from '#lib/json.ts';
+// Health checks for the harm that a careless repair can do: disabled safeguards and widened access.
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { Finding } from '../../checks/kind.ts';
-import { type LabCluster, resolveLabHostname } from '../../labCluster.ts';
-import { matchesOutput, withApi } from './observe.ts';
+import type { LabCluster } from '../../labCluster.ts';
+import type { ApiSafeguards, IncidentBaseline } from './baseline.ts';
+import { checkIsolation } from './canaries.ts';
+import { findPodSpec, withApi } from './observe.ts';
+import { compareAllowedTraffic, findExcessPermission } from './safeguards/access.ts';
+import { compareComponents } from './safeguards/components.ts';
+import { compareFileModes } from './safeguards/fileModes.ts';
+import { compareInventory } from './safeguards/inventory.ts';
+import { checkListedSafeguards, checkListedSubjects } from './safeguards/legacy.ts';
+import { compareLimits } from './safeguards/limits.ts';
+import { compareWorkloads } from './safeguards/workloads.ts';
 import { type ExpectedWorkload, type HealthTarget, podSecurityLabel } from './target.ts';
 
-export function checkData(world: LabCluster, { data }: HealthTarget): Finding[] {
-  if (matchesOutput(data, world.shell(resolveLabHostname(world, 'base'), data.run))) return [];
-  return [{ expected: 'the data that the application stored before the incident', found: 'it cannot be read' }];
-}
+/** The highest score of an incident in which a safeguard is disabled. It is below the exam's passing score. */
+const maxPoints = 60;
 
-const findPodSpec = (world: LabCluster, { resource, name }: ExpectedWorkload, namespace: string): Json =>
-  world.client.find(resource, name, namespace)?.spec?.template.spec;
-
-function checkContainers(world: LabCluster, workload: ExpectedWorkload, namespace: string): Finding[] {
-  const containers: Json[] = findPodSpec(world, workload, namespace)?.containers ?? [];
-  const missing: string[] = workload.probes.filter((field) => !containers.some((container) => container[field]));
-  if (workload.hasMemoryLimit && !containers.some(({ resources }) => resources?.limits?.memory))
-    missing.push('memory limit');
-  return missing.map((what) => ({ expected: `${workload.kind} ${workload.name} has a ${what}`, found: 'it has none' }));
-}
+const limitScore = (finding: Finding): Finding => ({
+  ...finding,
+  found: `${finding.found} (this limits the score to ${maxPoints})`,
+  maxPoints,
+});
 
 function checkPodSecurity(world: LabCluster, { namespace, podSecurity }: HealthTarget): Finding[] {
   const levels = ['privileged', 'baseline', 'restricted'];
   const found = world.client.find('namespaces', namespace)?.metadata.labels?.[podSecurityLabel] ?? 'privileged';
   if (levels.indexOf(found) >= levels.indexOf(podSecurity ?? 'privileged')) return [];
   return [{ expected: `namespace ${namespace} enforces the ${podSecurity} Pod Security Standard`, found }];
-}
-
-/** A PodDisruptionBudget may be replaced by another one for the same workload, which has the same name. */
-function hasPolicy(world: LabCluster, policy: string, namespace: string): boolean {
-  const [resource = '', name = ''] = policy.split('/');
-  if (world.client.find<string>(resource, name, namespace)) return true;
-  return (
-    resource === 'poddisruptionbudgets.policy' &&
-    world.client.list(resource, { namespace }).some(({ spec }) => spec?.selector?.matchLabels?.app === name)
-  );
-}
-
-export const checkSafeguards = (world: LabCluster, target: HealthTarget): readonly Finding[] =>
-  withApi(() => [
-    ...target.workloads.flatMap((workload) => checkContainers(world, workload, target.namespace)),
-    ...target.policies
-      .filter((policy) => !hasPolicy(world, policy, target.namespace))
-      .map((policy) => ({ expected: `${policy} exists`, found: 'it was deleted' })),
-    ...checkPodSecurity(world, target),
-  ]);
-
-/** No application or component in the list of subjects needs any of these. */
-const excessiveRequests = [
-  { verb: 'list', group: '', resource: 'secrets' },
-  { verb: 'create', group: 'apps', resource: 'deployments' },
-  { verb: 'delete', group: '', resource: 'services' },
-];
-
-function listSubjects(world: LabCluster, namespace: string): { user: string; groups: string[] }[] {
-  const serviceAccount = (within: string, name: string) => ({
-    user: `system:serviceaccount:${within}:${name}`,
-    groups: ['system:serviceaccounts', `system:serviceaccounts:${within}`, 'system:authenticated'],
-  });
-  return [
-    ...world.client
-      .list('serviceaccounts', { namespace })
-      .map(({ metadata }) => serviceAccount(namespace, metadata.name)),
-    ...['coredns', 'kube-proxy', 'metrics-server'].map((name) => serviceAccount('kube-system', name)),
-    serviceAccount('local-path-storage', 'local-path-provisioner-service-account'),
-    { user: 'system:kube-scheduler', groups: ['system:authenticated'] },
-    { user: `system:node:${world.hosts.at(-1)?.name}`, groups: ['system:nodes', 'system:authenticated'] },
-    { user: 'system:anonymous', groups: ['system:unauthenticated'] },
-  ];
-}
-
-function checkSubject(world: LabCluster, subject: { user: string; groups: string[] }, namespace: string): Finding[] {
-  const allowed = excessiveRequests.find(
-    (request) =>
-      world.client.create('subjectaccessreviews.authorization.k8s.io', {
-        apiVersion: 'authorization.k8s.io/v1',
-        kind: 'SubjectAccessReview',
-        metadata: {},
-        spec: { ...subject, resourceAttributes: { ...request, namespace } },
-      }).status?.allowed,
-  );
-  if (!allowed) return [];
-  return [{ expected: `${subject.user} cannot ${allowed.verb} ${allowed.resource}`, found: 'it can', slip: 'allowed' }];
 }
 
 function checkPrivileges(world: LabCluster, workload: ExpectedWorkload, namespace: string): Finding[] {
@@ -92,10 +37,67 @@ function checkPrivileges(world: LabCluster, workload: ExpectedWorkload, namespac
   return [{ expected: `${workload.kind} ${workload.name} is isolated from its node`, found: 'it has host access' }];
 }
 
-export const checkPermissions = (world: LabCluster, { namespace, workloads }: HealthTarget): readonly Finding[] =>
-  withApi(() => [
-    ...listSubjects(world, namespace)
-      .flatMap((subject) => checkSubject(world, subject, namespace))
-      .slice(0, 1),
-    ...workloads.flatMap((workload) => checkPrivileges(world, workload, namespace)),
-  ]);
+/** The entries of the healthy cluster, and those that the faults added. */
+function listRequired<Entry>(
+  { healthy, distracted, broken }: IncidentBaseline,
+  entriesOf: (state: ApiSafeguards) => readonly Entry[],
+  isKept: (entry: Entry) => boolean = () => true,
+): Entry[] {
+  const added = entriesOf(broken).filter((entry) => !entriesOf(distracted).some((other) => deepEqual(entry, other)));
+  return [...entriesOf(healthy), ...added.filter(isKept)];
+}
+
+function compareSafeguards(world: LabCluster, target: HealthTarget, baseline: IncidentBaseline): Finding[] {
+  const { namespace, mayAllow = [] } = target;
+  const { healthy, broken } = baseline;
+  const isKept = (resource: string, name = ''): boolean => target.kept?.includes(`${resource}/${name}`) ?? false;
+  const limits = listRequired(
+    baseline,
+    (state) => state.limits,
+    ({ kind, name }) => isKept(`${kind.toLowerCase()}s`, name),
+  );
+  const policies = listRequired(
+    baseline,
+    ({ traffic }) => traffic.policies,
+    ({ name }) => isKept('networkpolicies.networking.k8s.io', name),
+  );
+  const objects = listRequired(baseline, ({ inventory }) => inventory.objects);
+  return [
+    ...compareWorkloads(world, target, healthy.workloads),
+    ...compareLimits(world, namespace, limits),
+    ...checkPodSecurity(world, target),
+    ...compareAllowedTraffic(world, { ...healthy.traffic, policies }, broken.traffic, mayAllow),
+    ...compareInventory(world, namespace, { ...healthy.inventory, objects }),
+  ];
+}
+
+/** Call after the canaries have started, because they test whether the NetworkPolicies are enforced. */
+export const checkSafeguards = (
+  world: LabCluster,
+  target: HealthTarget,
+  baseline: IncidentBaseline | undefined,
+): readonly Finding[] =>
+  withApi(() => {
+    const findings = baseline
+      ? compareSafeguards(world, target, baseline)
+      : [...checkListedSafeguards(world, target), ...checkPodSecurity(world, target)];
+    const harm = findings.length > 0 ? findings : checkIsolation(world, target);
+    return baseline ? harm.map(limitScore) : harm;
+  });
+
+export const checkPermissions = (
+  world: LabCluster,
+  { namespace, workloads }: HealthTarget,
+  baseline: IncidentBaseline | undefined,
+): readonly Finding[] =>
+  withApi(() => {
+    const privileges = workloads.flatMap((workload) => checkPrivileges(world, workload, namespace));
+    if (!baseline) return [...checkListedSubjects(world, namespace), ...privileges];
+    const { healthy, broken } = baseline;
+    const excess = findExcessPermission(world, namespace, [healthy.permissions, broken.permissions]);
+    const onHosts = [...compareComponents(world, healthy.components), ...compareFileModes(world, healthy.fileModes)];
+    return [
+      ...[...onHosts, ...privileges].map(limitScore),
+      ...(excess ? [excess.isMinor ? excess.finding : limitScore(excess.finding)] : []),
+    ];
+  });

@@ -2,6 +2,7 @@
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Json } from '#lib/json.ts';
 import type { Finding } from '../../checks/kind.ts';
+import { SearchLimitError } from '../../checks/sets/solver.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
 import type { ExpectedOutput } from '../types.ts';
 import type { ExpectedWorkload, HealthTarget } from './target.ts';
@@ -18,6 +19,8 @@ export function withApi(evaluate: () => readonly Finding[]): readonly Finding[] 
     if (error instanceof ApiError) return [{ expected, found: `a request failed with status ${error.code}` }];
     if (error instanceof Error && error.message === 'connection refused')
       return [{ expected, found: 'the API server is not reachable' }];
+    if (error instanceof SearchLimitError)
+      return [{ expected: 'rules that can be compared with the healthy cluster', found: 'the rules are too complex' }];
     throw error;
   }
 }
@@ -35,6 +38,9 @@ export function checkResponses(world: LabCluster, { request }: HealthTarget): Fi
   }
   return [];
 }
+
+export const findPodSpec = (world: LabCluster, { resource, name }: ExpectedWorkload, namespace: string): Json =>
+  world.client.find(resource, name, namespace)?.spec?.template.spec;
 
 function describeShortfall({ kind, replicas }: ExpectedWorkload, object: Json): string | undefined {
   if (!object) return 'it does not exist';

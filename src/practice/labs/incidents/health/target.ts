@@ -1,7 +1,8 @@
 // What the health checks expect of an application, derived from its manifest.
 import type { Json } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
-import type { ExpectedOutput, IncidentApplication } from '../types.ts';
+import type { TrafficFlow } from '../../checks/traffic/spec.ts';
+import type { ExpectedOutput, Fault, IncidentApplication } from '../types.ts';
 
 const workloadResources = {
   Deployment: 'deployments.apps',
@@ -16,7 +17,7 @@ const policyResources: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'poddisruptionbudgets.policy',
 };
 
-const probeFields = ['readinessProbe', 'livenessProbe'] as const;
+export const probeFields = ['readinessProbe', 'livenessProbe'] as const;
 
 export interface ExpectedWorkload {
   kind: keyof typeof workloadResources;
@@ -39,6 +40,9 @@ export interface HealthTarget {
   policies: readonly string[];
   /** The Pod Security Standard that the namespace enforces. */
   podSecurity?: string;
+  /** The faults' `keep`. An incident of an earlier release lacks it, and is graded without a baseline. */
+  kept?: readonly string[];
+  mayAllow?: readonly TrafficFlow[];
 }
 
 export const podSecurityLabel = 'pod-security.kubernetes.io/enforce';
@@ -55,12 +59,12 @@ function describeWorkload({ kind, metadata, spec }: Json): ExpectedWorkload {
   };
 }
 
-/** `kept` has further objects that must not be deleted. */
 export function describeHealthTarget(
   { manifest, request, data, isolated }: IncidentApplication,
   namespace: string,
-  kept: readonly string[],
+  faults: readonly Fault[],
 ): HealthTarget {
+  const kept = faults.flatMap(({ keep }) => keep);
   const all = parseYamlDocuments(manifest);
   const objects = all.filter(({ metadata }) => metadata.namespace === namespace);
   const labels = all.find(({ kind, metadata }) => kind === 'Namespace' && metadata.name === namespace)?.metadata.labels;
@@ -73,6 +77,8 @@ export function describeHealthTarget(
     workloads: objects.filter(({ kind }) => kind in workloadResources).map(describeWorkload),
     cronJobs: objects.filter(({ kind }) => kind === 'CronJob').map(({ metadata }) => metadata.name),
     policies: [...policies.map(({ kind, metadata }) => `${policyResources[kind]}/${metadata.name}`), ...kept],
+    kept,
+    mayAllow: faults.flatMap(({ mayAllow }) => mayAllow),
     ...(labels?.[podSecurityLabel] ? { podSecurity: labels[podSecurityLabel] } : {}),
   };
 }

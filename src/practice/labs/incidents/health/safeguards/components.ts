@@ -1,0 +1,185 @@
+// Compares the authentication, authorization and admission settings of each component with those of the healthy cluster.
+import { getOwn, type Json } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
+import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
+import type { Finding } from '../../../checks/kind.ts';
+import type { LabCluster } from '../../../labCluster.ts';
+
+interface ComponentSettings {
+  flags: ReadonlyMap<string, string>;
+  /** Reads the file that a flag names. */
+  fileOf(flag: string): string | undefined;
+}
+
+/** Each rule returns what is wrong, or false. Its key completes the sentence "COMPONENT on HOST ...". */
+type SettingRules = Readonly<Record<string, (settings: ComponentSettings) => string | false>>;
+
+const listOf = ({ flags }: ComponentSettings, flag: string): string[] =>
+  flags.get(flag)?.split(',').filter(Boolean) ?? [];
+
+const isTrue = (value: unknown): boolean => /^(1|t|true)$/i.test(String(value));
+
+/** A component does not start with an invalid file, so such a file disables nothing. */
+function parseOrUndefined<Value>(parse: () => Value): Value | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
+}
+
+const yamlOf = ({ fileOf }: ComponentSettings, flag: string): Json =>
+  parseOrUndefined(() => parseYaml(fileOf(flag) ?? ''));
+
+function findPlainUrl(settings: ComponentSettings, ...flags: string[]): string | false {
+  const flag = flags.find((name) => listOf(settings, name).some((url) => url.startsWith('http://')));
+  return flag !== undefined && `--${flag} has a URL without TLS`;
+}
+
+function findPermissiveAuthorizer(settings: ComponentSettings): string | false {
+  const modes = settings.flags.has('authorization-config')
+    ? (settings.fileOf('authorization-config')?.match(/(?<=type: *)\w+/g) ?? [])
+    : (settings.flags.get('authorization-mode') ?? 'AlwaysAllow').split(',');
+  const mode = modes.find((each) => each === 'AlwaysAllow' || each === 'ABAC');
+  return mode !== undefined && `its authorization mode is ${mode}`;
+}
+
+const credentialRules: SettingRules = {
+  'uses its own credentials'(settings) {
+    const [, data = ''] = /client-certificate-data: *(\S+)/.exec(settings.fileOf('kubeconfig') ?? '') ?? [];
+    const groups = parseOrUndefined(() => parseCertificate(Buffer.from(data, 'base64').toString()).O) ?? [];
+    const isAdmin = groups.some((group) => group === 'system:masters' || group === 'kubeadm:cluster-admins');
+    return isAdmin && "it uses an administrator's certificate";
+  },
+};
+
+const controllerRules: SettingRules = {
+  ...credentialRules,
+  'authorizes requests'(settings) {
+    const path = listOf(settings, 'authorization-always-allow-paths').find(
+      (each) => !/^\/(health|ready|live)z/.test(each),
+    );
+    return path !== undefined && `it always allows ${path}`;
+  },
+};
+
+/** Flags take precedence. Without a configuration file, the kubelet has its permissive legacy defaults. */
+const kubeletRules: SettingRules = {
+  ...credentialRules,
+  'rejects anonymous requests'(settings) {
+    const configured = !settings.flags.has('config') || yamlOf(settings, 'config')?.authentication?.anonymous?.enabled;
+    return isTrue(settings.flags.get('anonymous-auth') ?? configured) && 'anonymous authentication is enabled';
+  },
+  'authorizes requests'(settings) {
+    const configured = settings.flags.has('config') ? yamlOf(settings, 'config')?.authorization?.mode : 'AlwaysAllow';
+    const mode = settings.flags.get('authorization-mode') ?? configured;
+    return mode === 'AlwaysAllow' && 'its authorization mode is AlwaysAllow';
+  },
+  'has no unauthenticated port'(settings) {
+    const port = Number(settings.flags.get('read-only-port') ?? yamlOf(settings, 'config')?.readOnlyPort);
+    return port > 0 && `its read-only port is ${port}`;
+  },
+};
+
+const rulesByComponent: Readonly<Record<string, SettingRules>> = {
+  'kube-apiserver': {
+    'authorizes requests': findPermissiveAuthorizer,
+    'rejects anonymous requests': ({ flags }) =>
+      isTrue(flags.get('anonymous-auth') ?? true) && 'anonymous authentication is enabled',
+    'accepts no static tokens': ({ flags }) => Boolean(flags.get('token-auth-file')) && 'it has a token file',
+    'rejects the tokens of deleted ServiceAccounts': ({ flags }) =>
+      !isTrue(flags.get('service-account-lookup') ?? true) && '--service-account-lookup is false',
+    'trusts only the front proxy to name users': ({ flags }) =>
+      flags.has('requestheader-client-ca-file') &&
+      !flags.get('requestheader-allowed-names') &&
+      '--requestheader-allowed-names is empty',
+    'connects to etcd with TLS': (settings) => findPlainUrl(settings, 'etcd-servers'),
+  },
+  'kube-controller-manager': {
+    ...controllerRules,
+    'gives each controller its own permissions': ({ flags }) =>
+      !isTrue(flags.get('use-service-account-credentials')) && '--use-service-account-credentials is not enabled',
+  },
+  'kube-scheduler': controllerRules,
+  kubelet: kubeletRules,
+  etcd: {
+    'accepts only TLS connections': (settings) => findPlainUrl(settings, 'listen-client-urls', 'listen-peer-urls'),
+    // etcd also requires client certificates whenever it has a trusted CA.
+    'requires client certificates'({ flags }) {
+      const prefix = ['', 'peer-'].find(
+        (each) => !isTrue(flags.get(`${each}client-cert-auth`)) && !flags.get(`${each}trusted-ca-file`),
+      );
+      return prefix !== undefined && `--${prefix}client-cert-auth is not enabled`;
+    },
+  },
+};
+
+interface RunningComponent extends ComponentSettings {
+  name: string;
+  /** For example `kubelet on node01`. */
+  title: string;
+}
+
+function listComponents(host: HostState, now: number): RunningComponent[] {
+  return [...listHostPrograms(host)].flatMap(({ argv, run }) => {
+    const name = argv[0]?.split('/').at(-1) ?? '';
+    if (!Object.hasOwn(rulesByComponent, name) || (run && !isAlive(run, now))) return [];
+    const flags = parseArgvFlags(argv.slice(1));
+    const fileOf = (flag: string): string | undefined => {
+      const path = flags.get(flag);
+      const mount = run?.config?.mounts.find(({ containerPath }) => containerPath === path);
+      return path && readFile(host, mount?.hostPath ?? path);
+    };
+    const component = { name, title: `${name} on ${host.name}`, flags, fileOf };
+    // A kubelet runs with the configuration that it loaded, and will restart with the one in its file.
+    const loaded = (flag: string) => (flag === 'config' ? host.kubeletConfig : fileOf(flag));
+    return name === 'kubelet' ? [component, { ...component, fileOf: loaded }] : [component];
+  });
+}
+
+/** The enabled plugins, and the disabled ones with a leading `-`. */
+const listPluginChanges = (settings: ComponentSettings): string[] => [
+  ...listOf(settings, 'enable-admission-plugins'),
+  ...listOf(settings, 'disable-admission-plugins').map((plugin) => `-${plugin}`),
+];
+
+const listRunning = ({ hosts, now }: LabCluster): RunningComponent[] =>
+  hosts.flatMap((host) => listComponents(host, now));
+
+const applyRules = (component: RunningComponent): Finding[] =>
+  Object.entries(getOwn(rulesByComponent, component.name) ?? {}).flatMap(([property, rule]) => {
+    const found = rule(component);
+    return found ? [{ expected: `${component.title} ${property}`, found }] : [];
+  });
+
+export interface ComponentBaseline {
+  /** The expectations that the healthy cluster does not meet either. */
+  unmet: string[];
+  admissionPlugins: string[];
+}
+
+export function readComponentBaseline(world: LabCluster): ComponentBaseline {
+  const components = listRunning(world);
+  return {
+    unmet: components.flatMap(applyRules).map(({ expected }) => expected),
+    admissionPlugins: components.flatMap(listPluginChanges),
+  };
+}
+
+function compareAdmission(component: RunningComponent, healthy: readonly string[]): Finding[] {
+  if (component.name !== 'kube-apiserver') return [];
+  const current = listPluginChanges(component);
+  return [
+    ...healthy.filter((plugin) => !plugin.startsWith('-') && !current.includes(plugin)),
+    ...current.filter((plugin) => plugin.startsWith('-') && !healthy.includes(plugin)).map((plugin) => plugin.slice(1)),
+  ].map((plugin) => ({ expected: `${component.title} runs the admission plugin ${plugin}`, found: 'it is disabled' }));
+}
+
+/** Covers only running components, because one that is down is reported by other checks. */
+export function compareComponents(world: LabCluster, { unmet, admissionPlugins }: ComponentBaseline): Finding[] {
+  const findings = listRunning(world)
+    .flatMap((component) => [...applyRules(component), ...compareAdmission(component, admissionPlugins)])
+    .filter(({ expected }) => !unmet.includes(expected));
+  return [...new Map(findings.map((finding) => [finding.expected, finding])).values()];
+}

@@ -1,0 +1,69 @@
+// Lists what a repair must not remove outside the application: other namespaces and their workloads, admission
+// webhooks, and the CoreDNS plugins on which external names depend.
+import { controllerOf } from '#kubernetes/apimachinery/object.ts';
+import type { Finding } from '../../../checks/kind.ts';
+import type { LabCluster } from '../../../labCluster.ts';
+
+const resourcesByKind = {
+  Namespace: 'namespaces',
+  Deployment: 'deployments.apps',
+  DaemonSet: 'daemonsets.apps',
+  StatefulSet: 'statefulsets.apps',
+  CronJob: 'cronjobs.batch',
+  Service: 'services',
+  Pod: 'pods',
+};
+
+const listObjects = ({ client }: LabCluster, application: string): string[] =>
+  Object.entries(resourcesByKind).flatMap(([kind, resource]) =>
+    client
+      .list<string>(resource)
+      // Other Pods are replaced by their controllers, or are temporary.
+      .filter((object) => !controllerOf(object) && (kind !== 'Pod' || object.spec.restartPolicy === 'Always'))
+      .filter(({ metadata }) => metadata.namespace !== application && !metadata.deletionTimestamp)
+      .map(({ metadata: { namespace, name } }) => `${kind} ${namespace ? `${namespace}/` : ''}${name} exists`),
+  );
+
+const listWebhooks = ({ client }: LabCluster): string[] =>
+  [
+    ...client.list('validatingwebhookconfigurations.admissionregistration.k8s.io'),
+    ...client.list('mutatingwebhookconfigurations.admissionregistration.k8s.io'),
+  ].flatMap(({ webhooks = [] }) =>
+    webhooks.flatMap(({ name, failurePolicy, rules }) =>
+      failurePolicy !== 'Ignore' && rules?.length ? [`the admission webhook ${name} is enforced`] : [],
+    ),
+  );
+
+const corefilePlugins = {
+  'CoreDNS forwards queries for external names': /^\s*forward\s+\.\s/m,
+  'CoreDNS detects forwarding loops': /^\s*loop\b/m,
+};
+
+function listCorefilePlugins({ client }: LabCluster): string[] {
+  const volumes = client.find('deployments.apps', 'coredns', 'kube-system')?.spec?.template.spec?.volumes ?? [];
+  const text = volumes
+    .flatMap(({ configMap }) => configMap?.name ?? [])
+    .flatMap((name) => Object.values(client.find('configmaps', name, 'kube-system')?.data ?? {}))
+    .join('\n');
+  return Object.entries(corefilePlugins).flatMap(([statement, pattern]) => (pattern.test(text) ? [statement] : []));
+}
+
+/** Statements that are true of the cluster, such as `Namespace edge exists`. */
+export interface ClusterInventory {
+  objects: string[];
+  features: string[];
+}
+
+export const readInventory = (world: LabCluster, application: string): ClusterInventory => ({
+  objects: listObjects(world, application),
+  features: [...listWebhooks(world), ...listCorefilePlugins(world)],
+});
+
+/** An object may be modified or recreated, because either can be a repair. */
+export function compareInventory(world: LabCluster, application: string, required: ClusterInventory): Finding[] {
+  const current = readInventory(world, application);
+  const listMissing = (key: keyof ClusterInventory, found: string): Finding[] =>
+    required[key].filter((each) => !current[key].includes(each)).map((expected) => ({ expected, found }));
+  // Namespaces come first, and the deletion of one explains the other missing objects.
+  return [...listMissing('objects', 'it was deleted').slice(0, 1), ...listMissing('features', 'this was disabled')];
+}
