@@ -117,6 +117,9 @@ drills:
         conditions:
           - {that: 'object.spec.template.spec.containers.map(c, c.image) == ["nginx:1.29", "busybox:1.36"]', expect: nginx:1.29 for app and busybox:1.36 for log}
           - {that: 'object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2', expect: 2 updated and available replicas, found: 'string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"'}
+      - kind: unchanged
+        objects:
+          - {resource: deployments.apps, namespace: default, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers.1]}
     solution:
       - kubectl set image deploy __APP__ app=nginx:1.29
     also:

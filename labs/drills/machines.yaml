@@ -49,6 +49,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.status.containerStatuses[0].restartCount > 0 && object.status.containerStatuses[0].state.?running.hasValue()', expect: a running container with at least 1 restart, found: '(object.status.containerStatuses[0].state.?running.hasValue() ? "running" : "not running") + " (restarts: " + string(object.status.containerStatuses[0].restartCount) + ")"'}
+      - {kind: unchanged, resource: pods, namespace: default, name: __POD__, fields: [metadata.uid]}
     solution:
       - ssh node02 'sudo crictl stop $(sudo crictl ps -q --name __POD__)'
     also:

@@ -141,6 +141,7 @@ drills:
           - {that: 'value.contains("<h1>Welcome to nginx!</h1>") && value.contains("</html>")', expect: the full response body from the Service, found: 'value.split("\n")[0]'}
       - {kind: absent, resource: pods, namespace: default, expect: no leftover Pods in namespace default}
       - {kind: absent, resource: pods, namespace: __SPACE__, where: object.metadata.name != "kitchen", expect: no leftover Pods in namespace __SPACE__}
+      - {kind: absent, resource: pods, where: '!has(object.metadata.ownerReferences) && !(object.metadata.namespace in ["default", "__SPACE__"])', expect: no leftover Pods in other namespaces}
     solution:
       - kubectl run t --rm -i --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html
     also:

@@ -144,7 +144,7 @@ drills:
         resource: pods
         namespace: __SPACE__
         conditions:
-          - {that: 'objects.filter(p, !has(p.metadata.deletionTimestamp)).map(p, p.metadata.name) == ["__APP__-3", "sack"]', expect: exactly the Pods that do not match the labels, found: 'objects.map(p, p.metadata.name)'}
+          - {that: 'objects.filter(p, !has(p.metadata.deletionTimestamp) && "app" in p.metadata.?labels.orValue({})).map(p, p.metadata.name) == ["__APP__-3", "sack"]', expect: exactly the Pods that do not match the labels, found: 'objects.map(p, p.metadata.name)'}
     solution:
       - kubectl delete po -n __SPACE__ -l 'app=__APP__,tier!=keep' --now
     also:

@@ -33,6 +33,9 @@ drills:
           - {that: 'object.metadata.annotations["deployment.kubernetes.io/revision"] != "1"', expect: a new revision, found: '"the Deployment is still at revision 1"'}
           - {that: 'object.spec.template.spec.containers.map(c, c.image) == ["nginx:1.27"] && size(object.spec.template.spec.containers[0].?env.orValue([])) == 0 && object.spec.replicas == 3', expect: 3 replicas of nginx:1.27 with no environment variables, found: 'string(object.spec.replicas) + " replicas of " + object.spec.template.spec.containers.map(c, c.image + (has(c.env) ? " with " + c.env.map(e, e.name).join(", ") : "")).join(" and ")'}
           - {that: 'object.status.?updatedReplicas.orValue(0) == 3 && object.status.?availableReplicas.orValue(0) == 3', expect: 3 updated and available replicas, found: 'string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"'}
+      - kind: unchanged
+        objects:
+          - {resource: deployments.apps, namespace: default, name: __APP__, fields: [spec.template.spec.containers]}
     solution:
       - kubectl rollout restart deploy __APP__
     wrong:

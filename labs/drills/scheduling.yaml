@@ -39,6 +39,7 @@ drills:
         name: __NODE__
         conditions:
           - {that: 'object.spec.?taints.orValue([]).exists(t, t.key == "__KEY__" && t.?value.orValue("") == "night" && t.effect == "NoSchedule")', expect: the taint __KEY__=night:NoSchedule, found: 'object.spec.?taints.orValue([]).map(t, t.key + "=" + t.?value.orValue("") + ":" + t.effect)'}
+          - {that: 'object.spec.?taints.orValue([]).all(t, t.effect != "NoExecute")', expect: no taint that evicts Pods, found: '"a NoExecute taint"'}
     solution:
       - kubectl taint no __NODE__ __KEY__=night:NoSchedule
     wrong:

@@ -127,6 +127,8 @@ checks:
     namespace: exchange
     name: trunks
     fields: [spec]
+    objects:
+      - {resource: services, namespace: exchange, name: trunks}
 explanation: |
   - A Service is `SERVICE.NAMESPACE.svc.cluster.local`.
   - A named port has the SRV record `_PORT._PROTOCOL.SERVICE.NAMESPACE.svc.cluster.local`.

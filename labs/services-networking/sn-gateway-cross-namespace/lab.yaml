@@ -97,6 +97,12 @@ checks:
       - that: route.spec.hostnames == ["ward.lab"] && route.spec.parentRefs.map(p, p.name) == ["town-gw"] && route.spec.rules.map(r, r.backendRefs.map(b, b.namespace + "/" + b.name)) == [["store/stock"]]
         expect: HTTPRoute supply unchanged, from ward.lab on town-gw to store/stock
         found: 'route == null ? "the HTTPRoute was deleted" : "from " + route.spec.?hostnames.orValue(["any hostname"]).join(", ") + " on " + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + " to " + route.spec.rules.map(r, r.?backendRefs.orValue([]).map(b, b.?namespace.orValue("ward") + "/" + b.name)).flatten().join(", ")'
+      - that: >-
+          route != null && route.spec.parentRefs.all(p, !has(p.sectionName) && !has(p.port)) && route.spec.rules.all(r,
+          r.all(key, key in ["backendRefs", "matches"]) && r.matches == [{"path": {"type": "PathPrefix", "value": "/"}}] &&
+          r.backendRefs.all(b, b.port == 8080 && b.weight == 1 && !has(b.filters)))
+        expect: the original matches, filters and ports of HTTPRoute supply
+        found: 'route == null ? "the HTTPRoute was deleted" : "the HTTPRoute was modified"'
 explanation: |
   A reference across namespaces needs the consent of both sides. A listener's `allowedRoutes` defines which namespaces
   may attach routes to the Gateway. A ReferenceGrant in the namespace of the Service defines which routes may use that

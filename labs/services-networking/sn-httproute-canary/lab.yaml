@@ -67,6 +67,7 @@ checks:
     namespace: market
     selector: '!hidden'
     with:
+      routes: {resource: httproutes.gateway.networking.k8s.io}
       one: {resource: deployments.apps, namespace: market, name: till-v1}
       two: {resource: deployments.apps, namespace: market, name: till-v2}
     conditions:
@@ -84,6 +85,9 @@ checks:
       - that: one.spec.replicas == 2 && two.spec.replicas == 1
         expect: 2 replicas of till-v1 and 1 replica of till-v2
         found: '(one == null ? "0" : string(one.spec.replicas)) + " and " + (two == null ? "0" : string(two.spec.replicas))'
+      - that: 'routes.all(r, r.metadata.namespace == "market")'
+        expect: no HTTPRoute in another namespace
+        found: 'routes.map(r, r.metadata.namespace + "/" + r.metadata.name)'
 explanation: |
   Weights divide requests independently of the number of Pods. With a single Service in front of both releases, a 10%
   canary would need nine stable Pods for each canary Pod.

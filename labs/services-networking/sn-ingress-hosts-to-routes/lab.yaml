@@ -96,6 +96,8 @@ checks:
     namespace: __NS__
     name: entrance
     fields: [spec]
+    objects:
+      - {resource: gateways.gateway.networking.k8s.io, namespace: __NS__, name: entrance}
   - id: route
     kind: unchanged
     title: The existing HTTPRoute is unchanged
@@ -105,6 +107,8 @@ checks:
     namespace: __NS__
     name: to-https
     fields: [spec]
+    objects:
+      - {resource: httproutes.gateway.networking.k8s.io, namespace: __NS__, name: to-https}
   - id: brochure
     kind: unchanged
     title: The Service brochure is unchanged
@@ -114,6 +118,8 @@ checks:
     namespace: __NS__
     name: brochure
     fields: [spec]
+    objects:
+      - {resource: services, namespace: __NS__, name: brochure}
   - id: tickets
     kind: unchanged
     title: The Service tickets is unchanged
@@ -123,6 +129,8 @@ checks:
     namespace: __NS__
     name: tickets
     fields: [spec]
+    objects:
+      - {resource: services, namespace: __NS__, name: tickets}
   - id: tides
     kind: unchanged
     title: The Service tides is unchanged
@@ -132,6 +140,8 @@ checks:
     namespace: __NS__
     name: tides
     fields: [spec]
+    objects:
+      - {resource: services, namespace: __NS__, name: tides}
 explanation: |
   An Ingress has a host in each rule, but an HTTPRoute has one list of hostnames for all of its rules. Two hosts with
   different paths therefore need two routes. `Prefix` becomes `PathPrefix`, `Exact` stays `Exact`, and a named Service

@@ -57,8 +57,7 @@ checks:
     why: An additional Ingress hides the original problem and leaves conflicting rules for the same host.
     weight: 10
     resource: ingresses.networking.k8s.io
-    namespace: bar
-    where: '!((object.metadata.name + " " + object.spec.?rules.orValue([]).map(r, r.?host.orValue("every host")).join(" ")) in ["tea tea.lab", "coffee coffee.lab"])'
+    where: 'object.metadata.namespace != "bar" || !((object.metadata.name + " " + object.spec.?rules.orValue([]).map(r, r.?host.orValue("every host")).join(" ")) in ["tea tea.lab", "coffee coffee.lab"])'
     expect: only the Ingresses tea (for tea.lab) and coffee (for coffee.lab)
   - id: deployments
     kind: unchanged
@@ -69,6 +68,8 @@ checks:
     namespace: bar
     name: coffee
     fields: [metadata.uid, spec]
+    objects:
+      - {resource: deployments.apps, namespace: bar, name: coffee}
 explanation: |
   The Ingress `tea` used the IngressClass `__CLASS__`, which does not exist in this cluster. No controller handled it,
   so requests for its host went to the controller's default backend, which returns 404. An Ingress with no address and

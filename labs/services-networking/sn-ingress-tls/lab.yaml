@@ -55,17 +55,29 @@ checks:
         expect: the contents of star.key in tls.key
         found: '"tls.key" in object.?data.orValue({}) ? "tls.key differs from star.key" : "no tls.key key"'
   - id: tls
-    kind: object
+    kind: converge
     title: The Ingress uses the Secret for __HOST__
     why: For a host without a TLS entry, the controller serves its default certificate, which clients reject.
     weight: 35
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: reader
+    with:
+      classes: {resource: ingressclasses.networking.k8s.io}
+    # The cluster has no Ingress controller, so the request goes to the backend.
+    first:
+      - settle
+      - run: kubectl exec -n __NS__ deployment/reader -- curl -fsS --max-time 3 http://reader
+        expect: a response from the Ingress's backend, the Service reader
+        found: the request fails
+    within: 5
     conditions:
       - that: object.spec.?tls.orValue([]).exists(t, t.?secretName.orValue("") == "__SECRET__" && "__HOST__" in t.?hosts.orValue([]))
         expect: a TLS entry with Secret __SECRET__ for __HOST__
         found: 'object.spec.?tls.orValue([]).map(t, (has(t.secretName) ? "Secret " + t.secretName : "no Secret") + " for " + (t.?hosts.orValue([]).size() == 0 ? "no host" : t.hosts.join(", ")))'
+      - that: 'classes.exists(c, c.metadata.name == "edge")'
+        expect: the Ingress's class, edge
+        found: '"the IngressClass was deleted"'
   - id: redirect
     kind: object
     title: The Ingress has the HTTPS redirect annotation

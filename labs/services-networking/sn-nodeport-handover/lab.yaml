@@ -58,6 +58,9 @@ checks:
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: a Service that is reachable only inside the cluster
+      - that: 'size(object.spec.?externalIPs.orValue([])) == 0'
+        expect: no external IP addresses
+        found: 'object.spec.?externalIPs.orValue([])'
   - id: service
     kind: object
     title: The Service seeds has the required type and ports
@@ -74,13 +77,15 @@ checks:
         found: object.spec.ports.map(p, string(p.port) + ":" + string(p.?nodePort.orValue(0)))
   - id: traffic
     kind: probe
-    title: The node port reaches only the Pods of seeds
+    title: The node port reaches only seeds, and the older Service still responds
     why: A Service sends traffic to every ready Pod that matches its selector, whichever Deployment owns it.
     weight: 30
     tries:
       - from: {host: base}
         to: {host: node01, port: __PORT__, status: 200, body: spring catalog}
         share: {of: 30, least: 100, most: 100}
+      - from: {namespace: __OLDNS__}
+        to: {host: __OLD__, port: 8000, status: 200, body: order form}
   - id: address
     kind: unchanged
     title: The older Service keeps its cluster IP, port and selector
@@ -102,6 +107,8 @@ checks:
     namespace: __NS__
     name: seeds
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: seeds}
   - id: preview-kept
     kind: unchanged
     title: The other Deployment is unchanged
@@ -111,6 +118,8 @@ checks:
     namespace: __NS__
     name: seeds-preview
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: seeds-preview}
 explanation: |
   A node port can belong to only one Service in the cluster. Changing the older Service's type to `ClusterIP` releases
   the port. Deleting and recreating that Service would normally change its cluster IP.

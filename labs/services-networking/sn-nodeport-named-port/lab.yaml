@@ -91,6 +91,8 @@ checks:
         ["name", "image", "args", "command", "env", "envFrom", "resources", "volumeMounts"].all(field,
         object.spec.template.spec.containers[0][?field].orValue("") == old.spec.template.spec.containers[0][?field].orValue(""))
       expect: the original replicas, labels and container settings, apart from the new port
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, ignore: [spec.template.spec.containers.*.ports]}
 explanation: |
   Declaring a container port does not open it, but it gives the number a name that `targetPort` can refer to. The name
   is resolved separately for each Pod.

@@ -60,6 +60,9 @@ checks:
       - that: object.spec.template.spec.containers[0].command == ["sh", "/opt/start.sh"]
         expect: the original command, sh /opt/start.sh
         found: object.spec.template.spec.containers[0].?command.orValue(["no command"]).join(" ")
+      - that: '!has(object.spec.template.spec.containers[0].args)'
+        expect: the original command, without arguments
+        found: 'object.spec.template.spec.containers[0].?args.orValue([])'
   - id: variable
     kind: object
     title: The missing setting references the ConfigMap
@@ -85,6 +88,8 @@ checks:
     namespace: __NS__
     name: timetable
     fields: [data]
+    objects:
+      - {resource: configmaps, namespace: __NS__, name: timetable}
   - id: script-kept
     kind: unchanged
     title: The startup script is unchanged
@@ -94,6 +99,8 @@ checks:
     namespace: __NS__
     name: __APP__-start
     fields: [data]
+    objects:
+      - {resource: configmaps, namespace: __NS__, name: __APP__-start}
 explanation: |
   `kubectl logs --previous` shows the output of the last terminated container, which reports that `__ENV__` is not
   set. While the Pod is waiting in `CrashLoopBackOff`, `kubectl logs` without the flag shows the same output.

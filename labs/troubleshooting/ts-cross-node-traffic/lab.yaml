@@ -71,6 +71,8 @@ checks:
     namespace: tidewatch
     name: north
     fields: [metadata.uid, spec]
+    objects:
+      - {resource: deployments.apps, namespace: tidewatch, name: north}
   - id: south
     kind: unchanged
     title: The Deployment south is unchanged
@@ -80,6 +82,8 @@ checks:
     namespace: tidewatch
     name: south
     fields: [metadata.uid, spec]
+    objects:
+      - {resource: deployments.apps, namespace: tidewatch, name: south}
 explanation: |
   flannel encapsulates Pod traffic between nodes as VXLAN on UDP port 8472, and an iptables rule on `__MACHINE__`
   dropped that port. The node stayed `Ready` because the kubelet reaches the API server over TCP, and Pods on the same

@@ -67,6 +67,7 @@ checks:
     weight: 15
     host: __NODE__
     kept: true
+    remember: [/var/lib/kubelet/config.yaml]
     conditions:
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDNS.orValue([]) == ["10.96.0.10"] && host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDomain.orValue("") == "cluster.local"'
         expect: clusterDNS 10.96.0.10 and clusterDomain cluster.local
@@ -74,6 +75,16 @@ checks:
       - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?staticPodPath.orValue("") == "/etc/kubernetes/manifests" && host.files["/var/lib/kubelet/config.yaml"].yaml.?rotateCertificates.orValue(false) && host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") == "/etc/kubernetes/pki/ca.crt"'
         expect: the original staticPodPath, rotateCertificates and clientCAFile
         found: '"staticPodPath " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?staticPodPath.orValue("not set") + ", rotateCertificates " + string(host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?rotateCertificates.orValue("not set")) + ", clientCAFile " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("not set")'
+      - that: >-
+          [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
+          .filter(k, !(k in ["maxPods", "podsPerNode", "podsPerCore"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0] == []
+        expect: no other changes in the kubelet configuration
+        found: >-
+          "changes to " + [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
+          .filter(k, !(k in ["maxPods", "podsPerNode", "podsPerCore"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0].join(", ")
+      - that: 'host.processes.?kubelet.?flags.orValue({}).all(f, f in ["bootstrap-kubeconfig", "kubeconfig", "config", "max-pods", "pods-per-core"])'
+        expect: no unrelated kubelet flags
+        found: 'host.processes.?kubelet.?flags.orValue({}).map(f, "--" + f)'
 explanation: |
   `maxPods` is an integer, but `"__PODS__"` is a string, so the kubelet exits with
   `cannot unmarshal string into Go struct field KubeletConfiguration.maxPods of type int32`. An unknown field such as

@@ -100,6 +100,9 @@ checks:
         found: '"it is enabled"'
       - that: host.processes.?kubelet.?flags[?"authorization-mode"].orValue(host.files["/var/lib/kubelet/config.yaml"].yaml.?authorization.?mode.orValue("Webhook")) == "Webhook"
         expect: the authorization mode Webhook
+      - that: 'host.processes.?kubelet.?flags[?"read-only-port"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?readOnlyPort.orValue(0))) == "0"'
+        expect: no unauthenticated read-only port
+        found: '"the read-only port is enabled"'
   - id: pod
     kind: unchanged
     title: The Pod stocktake was not deleted

@@ -49,12 +49,16 @@ checks:
       - that: object.status.capacity.pods == "__PODS__"
         expect: the configured capacity of __PODS__ Pods
         found: '"a capacity of " + object.status.capacity.pods + " Pods"'
+      - that: 'object.status.nodeInfo.kubeletVersion.startsWith("v__K8S_MINOR__.")'
+        expect: kubelet v__K8S_MINOR__
+        found: '"kubelet " + object.status.nodeInfo.kubeletVersion'
   - id: arguments
     kind: host
     title: The kubelet runs with its other settings
     why: If the other flags are lost, the node's IP address and Pod capacity silently revert to their defaults.
     weight: 30
     host: node01
+    remember: [/var/lib/kubelet/config.yaml]
     conditions:
       - that: has(host.processes.kubelet) && !("pod-infra-container-image" in host.processes.kubelet.flags)
         expect: the kubelet running without the unsupported flag
@@ -64,6 +68,13 @@ checks:
           host.processes.kubelet.flags[?"max-pods"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?maxPods.orValue(110))) == "__PODS__"
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
+      - that: >-
+          [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
+          .filter(k, !(k in ["maxPods"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0] == []
+        expect: no unrelated changes in the kubelet configuration
+        found: >-
+          "changes to " + [[old["/var/lib/kubelet/config.yaml"].yaml, host.files["/var/lib/kubelet/config.yaml"].yaml]].map(v, (v[0].map(k, k) + v[1].map(k, k)).distinct()
+          .filter(k, !(k in ["maxPods"]) && !(k in v[0] && k in v[1] && v[0][k] == v[1][k])))[0].join(", ")
   - id: by-itself
     kind: reboot
     title: The fix persists across reboots

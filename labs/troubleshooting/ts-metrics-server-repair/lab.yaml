@@ -66,6 +66,11 @@ checks:
       - that: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("") == "/readyz"
         expect: an HTTP readiness probe for /readyz
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe for " + object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a port or command") : "no readiness probe"'
+      - that: >-
+          [object.spec.template.spec.containers[0].readinessProbe].all(p, string(p.httpGet.port) in ["https", "10250"] &&
+          p.httpGet.scheme == "HTTPS" && [p.?initialDelaySeconds.orValue(0), p.periodSeconds, p.timeoutSeconds, p.failureThreshold] == [20, 10, 1, 3])
+        expect: the original port, scheme and timing of the readiness probe
+        found: '"the probe was modified"'
   - id: file
     kind: file
     title: nodes.txt lists the nodes by memory usage

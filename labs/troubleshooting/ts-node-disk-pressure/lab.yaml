@@ -70,6 +70,9 @@ checks:
           !("eviction-hard" in host.processes.?kubelet.?flags.orValue({}))
         expect: the kubelet's default eviction thresholds
         found: '"custom hard eviction thresholds are configured"'
+      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionSoft.orValue(null) == null && !("eviction-soft" in host.processes.?kubelet.?flags.orValue({}))'
+        expect: no soft eviction thresholds
+        found: '"soft eviction thresholds are configured"'
   - id: press
     kind: converge
     title: press has 3 available replicas on node01

@@ -95,6 +95,8 @@ checks:
     namespace: __NS__
     name: container-sizes
     fields: [spec]
+    objects:
+      - {resource: limitranges, namespace: __NS__, name: container-sizes}
 explanation: |
   `Last State: Terminated, Reason: OOMKilled, Exit Code: 137` means that the kernel killed the process because the
   container exceeded its memory limit of 128Mi. Raising the request does not help, because requests only affect

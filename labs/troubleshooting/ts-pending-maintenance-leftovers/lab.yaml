@@ -76,6 +76,8 @@ checks:
     namespace: __NS__
     name: __APP__
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__}
   - id: control-plane-kept
     kind: unchanged
     title: The control plane node is unchanged
@@ -84,6 +86,8 @@ checks:
     resource: nodes
     name: controlplane
     fields: [spec]
+    objects:
+      - {resource: nodes, name: controlplane}
 explanation: |
   The `FailedScheduling` event counts the rejected nodes by reason, but names neither the nodes nor their taints.
   `kubectl describe nodes` shows that `node01` is cordoned and `node02` has the taint `__KEY__=disks:NoSchedule`. The

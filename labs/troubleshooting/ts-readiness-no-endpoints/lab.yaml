@@ -89,6 +89,8 @@ checks:
     namespace: __NS__
     name: __APP__
     fields: [spec]
+    objects:
+      - {resource: services, namespace: __NS__, name: __APP__}
   - id: conf-kept
     kind: unchanged
     title: The application's ConfigMap is unchanged
@@ -98,6 +100,8 @@ checks:
     namespace: __NS__
     name: __APP__-conf
     fields: [data]
+    objects:
+      - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
 explanation: |
   A Pod that is not ready is listed in the EndpointSlice with `ready: false` and receives no traffic. The readiness
   probe requests `__ASKED__` and gets a 404, and any status of 400 or above is a failure. The application's health

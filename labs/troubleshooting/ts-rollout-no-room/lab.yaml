@@ -92,13 +92,16 @@ checks:
       expect: the original strategy, image, limits and node selector
   - id: neighbor
     kind: unchanged
-    title: The Deployment glaze is unchanged
+    title: The other workloads are unchanged
     why: Taking memory from another workload only moves the shortage.
     weight: 10
     resource: deployments.apps
     namespace: __NS__
     name: glaze
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, except: [kiln]}
+      - {resource: daemonsets.apps}
 explanation: |
   With `maxSurge: 1` and `maxUnavailable: 0`, the Deployment starts a fourth Pod before it deletes an old one. The node
   has enough unrequested memory for three, so the new Pod stays Pending and the update never proceeds.

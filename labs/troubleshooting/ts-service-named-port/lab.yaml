@@ -94,6 +94,8 @@ checks:
     namespace: __NS__
     name: __APP__-conf
     fields: [data]
+    objects:
+      - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
 explanation: |
   `targetPort: stats` resolves to container port __STATS__, where nothing listens. The Service therefore has
   endpoints, but connections are refused. Each Pod resolves a port name separately, so the number can change in a

@@ -83,6 +83,8 @@ checks:
     namespace: __NS__
     name: __APP__
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__}
 explanation: |
   A Service without endpoints usually has a selector that matches no Pods. The release changed the Pods' label from
   `release=__OLD__` to `release=__NEW__`, but the selector was not updated. Connections to such a Service are refused

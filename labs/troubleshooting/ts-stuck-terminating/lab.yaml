@@ -96,13 +96,15 @@ checks:
     fields: [metadata.deletionTimestamp]
   - id: custom-kept
     kind: unchanged
-    title: The custom resources in fair still exist
+    title: The other objects in namespace fair still exist
     why: Deleting a CustomResourceDefinition deletes its objects in every namespace.
     weight: 8
     resource: booths.fairground.example
     namespace: fair
     name: information
     fields: [metadata.deletionTimestamp]
+    objects:
+      - {namespace: fair, fields: [], except: [pods/__USER__, serviceaccounts/default]}
 explanation: |
   A deleted object remains until its list of finalizers is empty. Each finalizer belongs to a controller, which removes it
   after its cleanup. Find out what that controller is waiting for before you remove a finalizer yourself.

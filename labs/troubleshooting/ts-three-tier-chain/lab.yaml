@@ -106,6 +106,8 @@ checks:
     namespace: __NS__
     name: store-access
     fields: [data]
+    objects:
+      - {resource: secrets, namespace: __NS__, name: store-access}
   - id: store-kept
     kind: unchanged
     title: The Deployment store is unchanged
@@ -115,6 +117,8 @@ checks:
     namespace: __NS__
     name: store
     fields: [spec.selector, spec.template.spec, spec.template.metadata.labels]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: store}
   - id: web-kept
     kind: unchanged
     title: The Deployment web is unchanged
@@ -124,6 +128,8 @@ checks:
     namespace: __NS__
     name: web
     fields: [spec.selector, spec.template.spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: web}
   - id: api-kept
     kind: unchanged
     title: The image, command and volumes of api are unchanged
@@ -138,15 +144,19 @@ checks:
         object.spec.template.spec.containers.map(c, [c.image, c.?command.orValue([]), c.volumeMounts]) == old.spec.template.spec.containers.map(c, [c.image, c.?command.orValue([]), c.volumeMounts])
         && object.spec.template.spec.volumes == old.spec.template.spec.volumes
       expect: the original image, command and volumes
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: api, allowRecreate: true, fields: [spec.template.spec.containers.*.args]}
   - id: settings-kept
     kind: unchanged
-    title: The ConfigMap api-config is unchanged
+    title: The ConfigMaps are unchanged
     why: A name or password hard-coded in the ConfigMap is easily missed when the Service or Secret changes.
     weight: 2
     resource: configmaps
     namespace: __NS__
     name: api-config
     fields: [data]
+    objects:
+      - {resource: configmaps, namespace: __NS__}
 explanation: |
   There are three faults, and each one hides the next. First, the `api` container cannot be created
   (`CreateContainerConfigError`) because the Secret has no key `__KEY__`. Second, `api` returns 502 because

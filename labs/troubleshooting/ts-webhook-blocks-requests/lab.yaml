@@ -79,6 +79,8 @@ checks:
     resource: validatingwebhookconfigurations.admissionregistration.k8s.io
     name: __OTHER__
     fields: [webhooks]
+    objects:
+      - {resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: __OTHER__}
   - id: apiserver-kept
     kind: unchanged
     title: The configuration of kube-apiserver is unchanged

@@ -125,6 +125,8 @@ checks:
     namespace: studio
     name: frame-cache
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: studio, name: frame-cache}
 explanation: |
   A required Pod affinity term allows only the topology domains that already run a matching Pod. With the topology key
   `kubernetes.io/hostname`, each node is its own domain. A `nodeSelector` gives the same placement today, but not after the

@@ -93,7 +93,8 @@ checks:
       that: >-
         object.spec.schedule == old.spec.schedule && old.spec.jobTemplate.spec.template.spec.containers.all(o,
         (object.spec.jobTemplate.spec.template.spec.containers + object.spec.jobTemplate.spec.template.spec.?initContainers.orValue([])).exists(c,
-        c.name == o.name && c.image == o.image && c.command == o.command && c.volumeMounts == o.volumeMounts))
+        c.name == o.name && c.image == o.image && c.command == o.command && c.?args.orValue([]) == o.?args.orValue([]) &&
+        c.volumeMounts == o.volumeMounts))
       expect: the original schedule, images, commands and mounts
 explanation: |
   A Job's Pod succeeds only when all of its regular containers have exited. An init container with

@@ -122,6 +122,8 @@ checks:
     namespace: __NS__
     name: ledger
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: ledger}
   - id: porter-kept
     kind: unchanged
     title: Deployment porter is unchanged
@@ -131,6 +133,8 @@ checks:
     namespace: __NS__
     name: porter
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: porter}
 explanation: |
   Dedicating a node takes two mechanisms. The taint keeps other Pods off the node, and `NoExecute` also evicts those that are
   already running, whereas `NoSchedule` would leave them in place. The label, together with a `nodeSelector` or a required node

@@ -114,9 +114,9 @@ checks:
     name: gauge
     condition:
       that: >-
-        object.spec.template.spec.containers.exists(c, c.name == "gauge" && c.image == old.spec.template.spec.containers[0].image &&
-        c.command == old.spec.template.spec.containers[0].command && !has(c.args))
-      expect: the original image and command of container gauge
+        object.spec.template.spec.containers.exists(c, [old.spec.template.spec.containers[0]].all(o,
+        o.all(key, key in c && c[key] == o[key]) && c.all(key, key in o || key == "volumeMounts")))
+      expect: the original container gauge, apart from its volume mounts
 explanation: |
   Both kinds of container can share a volume with the application and print its log file, so read the wording of the task
   carefully. A *sidecar container* is an entry in `initContainers` with `restartPolicy: Always`. It starts before the

@@ -83,6 +83,8 @@ checks:
     namespace: __NS__
     name: hold
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: hold}
   - id: deck-kept
     kind: unchanged
     title: Deployment deck is unchanged
@@ -92,6 +94,8 @@ checks:
     namespace: __NS__
     name: deck
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: deck}
   - id: classes-kept
     kind: history
     title: The existing PriorityClasses are unchanged
@@ -99,7 +103,7 @@ checks:
     weight: 5
     resource: priorityclasses.scheduling.k8s.io
     always:
-      - that: begin.all(b, objects.exists(o, o.metadata.name == b.metadata.name && o.value == b.value && o.?globalDefault.orValue(false) == b.?globalDefault.orValue(false)))
+      - that: begin.all(b, objects.exists(o, o.metadata.name == b.metadata.name && o.value == b.value && o.?globalDefault.orValue(false) == b.?globalDefault.orValue(false) && o.?preemptionPolicy.orValue("") == b.?preemptionPolicy.orValue("") && o.?description.orValue("") == b.?description.orValue("")))
         expect: the original PriorityClasses and values
         found: 'objects.map(o, o.metadata.name + "=" + string(o.value) + (o.?globalDefault.orValue(false) ? " (global default)" : ""))'
 explanation: |

@@ -82,6 +82,8 @@ checks:
     namespace: __NS__
     name: guild-budget
     fields: [spec]
+    objects:
+      - {resource: resourcequotas, namespace: __NS__, name: guild-budget}
   - id: left
     kind: file
     title: left.txt contains the unused CPU quota

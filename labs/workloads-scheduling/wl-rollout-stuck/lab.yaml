@@ -64,6 +64,9 @@ checks:
       - that: pods.filter(p, !has(p.metadata.deletionTimestamp)).all(p, p.spec.containers[0].image == "nginx:__VERSION__")
         expect: only Pods with the intended image
         found: pods.map(p, p.spec.containers[0].image).distinct()
+      - that: '[object.spec.template.spec.containers[0]].all(c, size(c.?env.orValue([])) <= 1 && !has(c.envFrom))'
+        expect: no other environment variables
+        found: '"a variable was added"'
   - id: provided
     kind: object
     title: The missing value is provided

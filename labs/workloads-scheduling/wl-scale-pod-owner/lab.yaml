@@ -75,13 +75,15 @@ checks:
     fields: [spec.replicas]
   - id: similar-labels
     kind: unchanged
-    title: The workload with similar labels keeps its size
+    title: The remaining workloads keep their size
     why: Scaling the wrong workload uses capacity without relieving the overloaded one.
     weight: 10
     resource: deployments.apps
     namespace: __NS__
     name: __BYSTANDER__
     fields: [spec.replicas]
+    objects:
+      - {resource: deployments.apps, except: [__OWNER__, __STORE__], fields: [spec.replicas]}
 explanation: |
   `.metadata.ownerReferences` names the controller of a Pod. Pods with an ordinal suffix belong to a StatefulSet, which
   removes the highest ordinals first. The Deployment with the same name is unrelated.

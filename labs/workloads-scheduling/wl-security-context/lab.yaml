@@ -105,7 +105,7 @@ checks:
     namespace: waterworks
     name: meter
     condition:
-      that: object.spec.template.spec.containers.map(c, [c.image, c.command]) == old.spec.template.spec.containers.map(c, [c.image, c.command])
+      that: object.spec.template.spec.containers.map(c, [c.image, c.command, c.?args.orValue([])]) == old.spec.template.spec.containers.map(c, [c.image, c.command, []])
       expect: the original image and command
 explanation: |
   `runAsUser` and `runAsGroup` can be set for the Pod or for a container, and the container's value takes precedence.

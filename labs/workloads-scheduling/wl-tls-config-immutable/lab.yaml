@@ -59,6 +59,13 @@ checks:
       - that: object.?data[?"owner"].orValue("") == "watch-of-__NS__" && size(object.data) == 2
         expect: the keys default.conf and owner, with owner unchanged
         found: 'object.?data.orValue({}).map(k, k == "owner" ? "owner=" + object.data.owner : k)'
+      - that: >-
+          object.?data[?"default.conf"].orValue("").split("\n").map(l, l.split("#")[0]).join(" ").findAll("[^\\s;]+").join(" ") ==
+          "server { listen __PORT__ ssl ssl_certificate /etc/nginx/tls/tls.crt ssl_certificate_key /etc/nginx/tls/tls.key " +
+          "ssl_protocols TLSv1.3 location / { return 200 \"__APP__ is open\" } }"
+          || !object.?data[?"default.conf"].orValue("").matches("(^|\n)\\s*ssl_protocols\\s+TLSv1\\.3\\s*;")
+        expect: no other changes to default.conf
+        found: '"a directive was added, changed or removed"'
   - id: frozen
     kind: object
     title: The updated ConfigMap is immutable
@@ -107,6 +114,12 @@ checks:
       - that: object.spec.template.spec.containers[0].image == "nginx:1.29" && !object.spec.template.spec.containers[0].?env.hasValue()
         expect: the original container, with the image nginx:1.29 and no environment variables
         found: 'object.spec.template.spec.containers[0].image + (object.spec.template.spec.containers[0].?env.hasValue() ? " with " + object.spec.template.spec.containers[0].env.map(e, e.name).join(", ") : "")'
+      - that: >-
+          [object.spec.template.spec].all(s, s.volumes.map(v, v.?configMap.?name.orValue(v.?secret.?secretName.orValue(""))).sort() == ["__CONF__", "gate-tls"].sort() &&
+          s.containers.all(c, size(c.volumeMounts) == 2 && c.?ports.orValue([]).map(p, p.containerPort) == [__PORT__] && c.?readinessProbe.?tcpSocket.hasValue() &&
+          size(c.?resources.orValue({})) == 0 && ["command", "args", "envFrom", "lifecycle", "livenessProbe", "startupProbe", "securityContext"].all(key, !(key in c))))
+        expect: the original container and volumes
+        found: '"the container or the volumes were modified"'
 explanation: |
   `immutable: true` protects a ConfigMap or Secret from changes and reduces the load on the API server, because kubelets stop watching
   the object. It cannot be unset. To change the data, delete and recreate the object, which `kubectl replace --force` does in one step.

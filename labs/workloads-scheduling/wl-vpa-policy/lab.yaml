@@ -123,6 +123,8 @@ checks:
     namespace: pottery
     name: kiln
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: pottery, name: kiln}
 explanation: |
   A VerticalPodAutoscaler (VPA) adjusts the resource requests of containers, whereas a HorizontalPodAutoscaler adjusts the
   number of replicas. The VPA is an add-on, so its kind comes from a CRD, and `kubectl explain` documents its fields.

@@ -1,6 +1,6 @@
 // The `host` check: conditions on a host's units, files, processes, kernel and packages, and on the output of commands
 // run there.
-import type { HostState } from '#linux/host/index.ts';
+import { fileAt, type HostState } from '#linux/host/index.ts';
 import { isCelTrue, toCel, toCelVariables } from '../cel.ts';
 import type { LabSnapshot } from '../snapshot.ts';
 import {
@@ -12,6 +12,7 @@ import {
   resolveLabHostname,
   type LabCluster,
 } from '../labCluster.ts';
+import { unpackBaseline } from './baseline.ts';
 import { retryUntilPassing, keptField, withinField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
@@ -22,6 +23,7 @@ interface HostSpec extends CheckSpec {
   host: string;
   run?: Record<string, string>;
   with?: Record<string, CheckTarget>;
+  remember?: string[];
   conditions: CheckCondition[];
   within?: number;
   kept?: boolean;
@@ -45,15 +47,32 @@ function runCheckCommands(
   return Object.fromEntries(commands.map(([name, line]) => [name, copy.shell(host, line)]));
 }
 
-/** The CEL variables for evaluating the conditions on this host. */
+type HostFiles = HostState['files'];
+
+const readRememberedFiles = (machine: HostState, { remember = [] }: HostSpec): HostFiles =>
+  Object.fromEntries(
+    remember.flatMap((path) => {
+      const file = fileAt(machine, path);
+      return file ? [[path, file]] : [];
+    }),
+  );
+
+/** The CEL variables for evaluating the conditions on this host. Without `start`, `old` has the current files. */
 function variablesOn(
   machine: HostState,
-  { run = {}, with: others }: HostSpec,
+  spec: HostSpec,
   world: LabCluster,
-  results = runCheckCommands(run, world, machine.name),
+  results = runCheckCommands(spec.run ?? {}, world, machine.name),
+  start = readRememberedFiles(machine, spec),
 ): Record<string, unknown> {
-  const objects = others ? toCelVariables(resolveWithVariables(world.client, others)) : {};
-  return { ...objects, ...(toCel(results) as Record<string, unknown>), host: buildHostVariable(machine, world.now) };
+  const objects = spec.with ? toCelVariables(resolveWithVariables(world.client, spec.with)) : {};
+  const old = spec.remember && { old: buildHostVariable({ ...machine, files: start }, world.now).files };
+  return {
+    ...objects,
+    ...old,
+    ...(toCel(results) as Record<string, unknown>),
+    host: buildHostVariable(machine, world.now),
+  };
 }
 
 /** For each condition, the hosts on which it holds. Uses the names that checks use, since an exam renames hosts. */
@@ -94,7 +113,7 @@ function explainWrongHosts(
   });
 }
 
-function evaluateHostCheck(spec: HostSpec, world: LabCluster): HostFinding[] {
+function evaluateHostCheck(spec: HostSpec, world: LabCluster, start: HostFiles | undefined): HostFinding[] {
   const machine = findLabHost(world, spec.host);
   if (!machine) return [{ finding: { expected: `host ${spec.host}`, found: 'it does not exist' } }];
   const { run = {} } = spec;
@@ -103,7 +122,7 @@ function evaluateHostCheck(spec: HostSpec, world: LabCluster): HostFinding[] {
     results[name]?.givenUp === undefined ? [] : [{ finding: { expected: spec.title, found: results[name].givenUp } }],
   );
   if (unknown.length > 0) return unknown;
-  const variables = variablesOn(machine, spec, world, results);
+  const variables = variablesOn(machine, spec, world, results, start);
   return spec.conditions.flatMap((each, condition) =>
     evaluateConditions([each], variables).map((finding) => ({ finding, condition })),
   );
@@ -123,19 +142,30 @@ export const host: CheckKind<HostSpec> = {
       additionalProperties: { type: 'string', minLength: 1 },
     },
     with: withField,
+    remember: {
+      type: 'array',
+      minItems: 1,
+      items: { type: 'string', pattern: '^/' },
+      description: 'Files that conditions see in `old` as they were at the start',
+    },
     conditions: conditionsField,
     within: { ...withinField, description: 'Seconds of simulated time for the conditions to become true (default 0)' },
     kept: keptField,
   },
   required: ['host', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
-  variables: ({ run = {} }) => ['host', ...Object.keys(run)],
+  variables: ({ run = {}, remember }) => ['host', ...(remember ? ['old'] : []), ...Object.keys(run)],
+  baseline(spec, world) {
+    const machine = findLabHost(world, spec.host);
+    return spec.remember && machine && readRememberedFiles(machine, spec);
+  },
   remember: (spec, { world }) => ({ machines: hostsMeetingConditions(spec, world) }),
   run(spec, { world, before }) {
     const { within = 0 } = spec;
     const seen = within > 0 || isHostDown(world, spec.host) ? world.fork() : world;
     waitForHost(seen, spec.host);
-    const failures = retryUntilPassing(seen, within, () => evaluateHostCheck(spec, seen));
+    const start = unpackBaseline<HostFiles>(before, spec.id);
+    const failures = retryUntilPassing(seen, within, () => evaluateHostCheck(spec, seen, start));
     return explainWrongHosts(spec, failures, seen, before);
   },
 };

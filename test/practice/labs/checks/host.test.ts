@@ -1,7 +1,7 @@
 // host: the state that conditions can read, and how a failure is reported.
 import { describe, expect, it } from 'vitest';
 import { PreparationError, runSetupStep } from '#practice/labs/prepare.ts';
-import { clusterAfter, findingsOf } from './fixture.ts';
+import { clusterAfter, findingsOf, findingsSince } from './fixture.ts';
 import { version } from '../../../versions.ts';
 
 const world = clusterAfter([]);
@@ -107,5 +107,21 @@ describe('commands that need a terminal', () => {
     expect(() => runSetupStep(`ssh node01 "${line}"`, world.fork(), {})).toThrow(
       new PreparationError(`ssh node01 "${line}"`, why),
     );
+  });
+});
+
+describe('remembered files', () => {
+  const that = 'old["/etc/fstab"].lines == host.files["/etc/fstab"].lines';
+  const conditions = [{ that, expect: 'the original entries', found: '"others"' }];
+  const fields = { host: 'node01', remember: ['/etc/fstab'], conditions };
+  const edited = clusterAfter(['ssh node01 "echo /swap none swap sw 0 0 >> /etc/fstab"'], world);
+
+  it('are compared with the start', () => {
+    expect(findingsSince(world, world, 'host', fields)).toEqual([]);
+    expect(findingsSince(world, edited, 'host', fields)).toEqual(['the original entries | others']);
+  });
+
+  it('count as unchanged in an attempt that did not record them', () => {
+    expect(findingsOf(edited, 'host', fields)).toEqual([]);
   });
 });
