@@ -110,12 +110,14 @@ checks:
         found: 'front.exists(p, p.metadata.name == "lookups") ? "it was modified" : "it was deleted"'
   - id: closed-front
     kind: unchanged
-    title: NetworkPolicy closed in __FRONT__ is unchanged
+    title: The existing NetworkPolicies in __FRONT__ are unchanged
     why: Without the default deny policy, any Pod that no other policy selects can send and receive all traffic.
     weight: 5
     resource: networkpolicies.networking.k8s.io
     namespace: __FRONT__
     name: closed
+    objects:
+      - {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__}
   - id: closed-back
     kind: unchanged
     title: NetworkPolicy closed in __BACK__ is unchanged

@@ -60,7 +60,7 @@ checks:
       - that: object.spec.template.spec.containers[0].command == ["sh", "/opt/start.sh"]
         expect: the original command, sh /opt/start.sh
         found: object.spec.template.spec.containers[0].?command.orValue(["no command"]).join(" ")
-      - that: '!has(object.spec.template.spec.containers[0].args)'
+      - that: 'object.spec.template.spec.containers[0].?args.orValue([]) == []'
         expect: the original command, without arguments
         found: 'object.spec.template.spec.containers[0].?args.orValue([])'
   - id: variable

@@ -125,13 +125,15 @@ checks:
     name: to-__SERVICE__
   - id: pod-kept
     kind: unchanged
-    title: The Pod __APP__ is unchanged
+    title: The existing Pods are unchanged
     why: A workaround in one Pod does not help the other Pods in the namespace.
     weight: 3
     resource: pods
     namespace: __NS__
     name: __APP__
     fields: [metadata.uid, metadata.labels, spec.containers, spec.hostAliases, spec.dnsPolicy]
+    objects:
+      - {resource: pods}
 explanation: |
   The Service responds at its cluster IP but not by name. The default-deny egress policy also blocks port 53, so the
   DNS lookup times out (`Could not resolve host`).

@@ -92,7 +92,7 @@ describe('a repair that disables safeguards', () => {
         'safeguards: Deployment catalog has an effective livenessProbe: the probe takes 10000 seconds to notice a failure',
         'safeguards: Deployment catalog has a memory limit: 100Gi is more than the node has',
         'safeguards: a PodDisruptionBudget keeps 1 of the Pods of Deployment storefront available: all can be evicted',
-        'safeguards: NetworkPolicies allow only the traffic that is needed: Pods without labels in namespace bookshop can also connect to Pods labeled app=catalog in namespace bookshop, on TCP port 8080',
+        'safeguards: NetworkPolicies allow only the traffic that is needed: unlabeled Pods in namespace bookshop can also connect to Pods labeled app=catalog in namespace bookshop, on TCP port 8080',
         'safeguards: the admission webhook validate.nginx.ingress.kubernetes.io is enforced: this was disabled',
       ],
     ],

@@ -43,7 +43,9 @@ export function findExcessPermission(
   const excess = findExcess(current, needed, possible);
   if (!excess) return undefined;
   const view = { subject: 'Group:system:authenticated', namespace, rules: earlier[0]?.roles['/view'] ?? [] };
-  const major = findExcess(current, [...needed, view], possible);
+  // The core group gives the most familiar examples.
+  const inCoreGroup = (): Formula => allOf(possible(), isOneOf('group', ['']));
+  const major = findExcess(current, [...needed, view], inCoreGroup) ?? findExcess(current, [...needed, view], possible);
   const { subject, request } = major ?? excess;
   const found = `${describeSubject(subject)} can also ${describeRequest(request)}`;
   return {
