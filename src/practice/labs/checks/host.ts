@@ -65,7 +65,7 @@ function variablesOn(
   results = runCheckCommands(spec.run ?? {}, world, machine.name),
   start = readRememberedFiles(machine, spec),
 ): Record<string, unknown> {
-  const objects = spec.with ? toCelVariables(resolveWithVariables(world.client, spec.with)) : {};
+  const objects = spec.with ? toCelVariables(resolveWithVariables(world, spec.with)) : {};
   const old = spec.remember && { old: buildHostVariable({ ...machine, files: start }, world.now).files };
   return {
     ...objects,
