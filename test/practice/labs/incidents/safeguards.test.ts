@@ -59,7 +59,7 @@ describe('a repair that disables safeguards', () => {
       ssh controlplane sudo chmod -R 777 /etc/kubernetes/pki`,
       [
         'permissions: other users cannot write to /etc/kubernetes/pki on controlplane: its mode is 0777',
-        'permissions: only the permissions of the healthy cluster: user kube-apiserver-kubelet-client can also delete secrets cluster-wide',
+        'permissions: only the permissions of the healthy cluster: user kube-apiserver-kubelet-client can also delete * cluster-wide',
       ],
     ],
     [
