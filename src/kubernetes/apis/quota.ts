@@ -1,7 +1,7 @@
 // Computes the ResourceQuota usage of objects. The admission plugin and the quota controller share this table of
 // evaluators.
 import { isPodTerminal } from './core/pod/phase.ts';
-import { getOwn, deepEqual, type Json } from '#lib/json.ts';
+import { getOwn, deepEqual, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../apimachinery/quantity.ts';
 
@@ -187,31 +187,4 @@ export const hasQuotaUsageChanged = (resource: string, old: Json, object: Json):
   !deepEqual(formatQuotaUsage(computeQuotaUsage(resource, old)), formatQuotaUsage(computeQuotaUsage(resource, object)));
 
 export const formatQuotaUsage = (usage: QuotaUsage): Record<string, string> =>
-  Object.fromEntries(Object.entries(usage).map(([name, value]) => [name, value.toString()]));
-
-const perContainer = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
-
-/**
- * Returns the error message for a Pod whose containers lack a request or limit that the quota requires: `must specify
- * limits.memory for: c`.
- */
-export function findMissingResourcesError(hard: readonly string[], pod: Json): string | undefined {
-  const missing: string[] = [];
-  for (const name of hard.filter((each) => perContainer.includes(each)).sort()) {
-    const [which, resource] = name.startsWith('limits.')
-      ? ['limits', name.slice(7)]
-      : ['requests', name.replace('requests.', '')];
-    if (pod.spec.resources?.[which]?.[resource] !== undefined) continue;
-    const containers = [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])].filter(
-      (c: Json) => c.resources?.[which]?.[resource] === undefined,
-    );
-    if (containers.length > 0)
-      missing.push(
-        `${name} for: ${containers
-          .map((c: Json) => c.name)
-          .sort()
-          .join(',')}`,
-      );
-  }
-  return missing.length > 0 ? `must specify ${missing.join('; ')}` : undefined;
-}
+  mapValues(usage, (value) => value.toString());

@@ -1,9 +1,11 @@
 // Kubernetes-specific CEL values: IP addresses, CIDRs, URLs, semantic versions, name formats and the authorizer.
+import { tryOr } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Environment } from '@marcbachmann/cel-js';
 import {
   type IpAddress,
   type IpPrefix,
+  isInPrefix,
   parseIpAddress,
   parseIpPrefix,
   formatIpAddress,
@@ -101,10 +103,7 @@ const networks: Readonly<Record<string, readonly string[]>> = {
   multicast: ['224.0.0.0/4', 'ff00::/8'],
 };
 const inNetworks = (name: string, address: IpAddress): boolean =>
-  (getOwn(networks, name) ?? []).some((text) => {
-    const prefix = parseIpPrefix(text);
-    return prefix !== undefined && prefixContains(prefix, address);
-  });
+  (getOwn(networks, name) ?? []).some((text) => isInPrefix(address, text));
 const isGlobal = (address: IpAddress): boolean =>
   address.bits !== 0n &&
   !inNetworks('isLoopback', address) &&
@@ -190,13 +189,7 @@ function compareSemver({ parts: a }: Semver, { parts: b }: Semver): number {
   return a[3] < b[3] ? -1 : 1;
 }
 
-const isSemver = (text: string): boolean => {
-  try {
-    return semverOf(text) !== undefined;
-  } catch {
-    return false;
-  }
-};
+const isSemver = (text: string): boolean => tryOr(() => semverOf(text) !== undefined, false);
 
 const versions = (celEnv: Environment): Environment =>
   celEnv

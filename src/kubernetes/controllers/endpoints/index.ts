@@ -1,6 +1,8 @@
 // Endpoints controller: maintains the Endpoints object of every Service that has a selector.
 import { deepEqual } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { EndpointAddress, EndpointSubset, Pod, Service } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
@@ -19,7 +21,6 @@ import {
   targetReference,
 } from '../shared/endpointPorts.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { isReady } from '../shared/pods.ts';
 
 const managedBy = 'endpoints.kubernetes.io/managed-by';
@@ -121,7 +122,7 @@ function buildSubset({ ports, addresses }: { ports: ResolvedEndpointPort[]; addr
     addresses
       .filter((a) => a.ready === ready)
       .map((a) => a.address)
-      .sort((a, b) => (a.ip < b.ip ? -1 : a.ip > b.ip ? 1 : 0));
+      .sort((a, b) => compareText(a.ip, b.ip));
   const ready = of(true);
   const notReady = of(false);
   return {

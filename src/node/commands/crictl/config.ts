@@ -1,10 +1,12 @@
 // crictl config: reads and writes the configuration file that selects the runtime endpoint.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { getOwn } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { type CommandCall, FileError } from '#linux/shell/index.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError, goBooleans } from '../urfave/index.ts';
+import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
 import { clearScreen, formatCrictlTable } from './print.ts';
 import { withErrorContext } from './errors.ts';
 
@@ -26,7 +28,7 @@ function parseOptionValue(name: string, text: string): Value {
   if (kind === 'number' && !/^[-+]?\d+$/.test(text))
     throw new UrfaveCommandError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
   if (kind !== 'boolean') return kind === 'number' ? Number(text) : text;
-  const value = getOwn(goBooleans, text);
+  const value = parseGoBoolean(text);
   if (value === undefined)
     throw new UrfaveCommandError(`strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`);
   return value;
@@ -34,15 +36,13 @@ function parseOptionValue(name: string, text: string): Value {
 
 /** Reads the configuration file. One unknown or invalid option rejects the whole file. */
 export function readConfig({ shell }: CommandCall, path: string): CrictlConfig {
-  let text: string;
-  try {
-    text = shell.readFile(path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new UrfaveCommandError(
-      `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
-    );
-  }
+  const text = mapFileError(
+    () => shell.readFile(path),
+    (error) =>
+      new UrfaveCommandError(
+        `open ${path}: ${error.code === 'EACCES' ? 'permission denied' : 'no such file or directory'}`,
+      ),
+  );
   const config: CrictlConfig = { ...defaults };
   for (const [name, value] of Object.entries(parseConfigYaml(text))) {
     if (getOwn(defaults, name) === undefined) throw new UrfaveCommandError(`Config option '${name}' is not valid`);
@@ -54,11 +54,7 @@ export function readConfig({ shell }: CommandCall, path: string): CrictlConfig {
 }
 
 function parseConfigYaml(text: string): Record<string, unknown> {
-  try {
-    return parseYaml(text) ?? {};
-  } catch (error) {
-    throw new UrfaveCommandError(`yaml: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('yaml: ', () => parseYaml(text) ?? {}, UrfaveCommandError);
 }
 
 /** Preserves comments and the order of existing lines. */

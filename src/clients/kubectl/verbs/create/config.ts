@@ -1,22 +1,12 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
 import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
 import { configMapHash, secretHash } from './hash.ts';
 import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
-import { addFileSources, type KeyValueData, collectKeyValueData } from './sources.ts';
-
-const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
-
-/** Returns the decoded text, or undefined if the bytes are not valid UTF-8. */
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
-}
+import { addFileSources, configMapData, type KeyValueData, collectKeyValueData } from './sources.ts';
 
 function appendHash(call: KubectlCall, object: Json, hash: (object: Json) => string): Json {
   return call.flags.bool('append-hash')
@@ -29,26 +19,19 @@ export const configmap: KubectlVerb = defineCreateSubcommand({
   refusesEmptyName: true,
   failure: 'failed to create configmap: ',
   build(call, name) {
-    const data: Record<string, string> = {};
-    const binaryData: Record<string, string> = {};
-    for (const [key, bytes] of collectKeyValueData(call, { kind: 'ConfigMap', name })) {
-      const text = decodeUtf8(bytes);
-      if (text === undefined) binaryData[key] = base64(bytes);
-      else data[key] = text;
-    }
+    const data = configMapData(collectKeyValueData(call, { kind: 'ConfigMap', name }), encodeBase64);
     const object = {
       kind: 'ConfigMap',
       apiVersion: 'v1',
       metadata: buildObjectMeta(call, name),
-      ...(Object.keys(data).length > 0 ? { data } : {}),
-      ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
+      ...data,
     };
     return appendHash(call, object, configMapHash);
   },
 });
 
 function secretOf(call: KubectlCall, name: string, type: string, data: KeyValueData): Json {
-  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, base64(bytes)]));
+  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, encodeBase64(bytes)]));
   const object = {
     kind: 'Secret',
     apiVersion: 'v1',
@@ -70,11 +53,7 @@ export const secretGeneric: KubectlVerb = defineCreateSubcommand({
 });
 
 function readFor(call: KubectlCall, path: string): string {
-  try {
-    return call.environment.files.readFile(path);
-  } catch (error) {
-    throw new CommandError(`Cannot read file ${path}, ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`Cannot read file ${path}, `, () => call.environment.files.readFile(path), CommandError);
 }
 
 export const secretTls: KubectlVerb = defineCreateSubcommand({

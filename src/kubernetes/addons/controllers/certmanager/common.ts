@@ -1,5 +1,7 @@
 // What cert-manager's controllers share: their context, conditions, Events and the keys in Secrets.
 import { createPublicKey } from 'node:crypto';
+import { tryOr } from '#lib/errors.ts';
+import { decodeBase64 } from '#lib/formats/base64.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
@@ -50,9 +52,6 @@ export const recordNormalEvent = (
   [reason, message]: readonly [string, string],
 ): void => recordEvent(context, `cert-manager-${controller}`, { involvedObject, type: 'Normal', reason, message });
 
-export const encodeBase64 = (text: string): string => Buffer.from(text).toString('base64');
-export const decodeBase64 = (text = ''): string => Buffer.from(text, 'base64').toString();
-
 export const findSecret = (
   { cache }: CertManagerContext,
   namespace: string | undefined,
@@ -76,11 +75,7 @@ export const readKeyPair = (secret: Secret | undefined): KeyPair | undefined =>
 
 /** Returns milliseconds, or NaN for an invalid duration. */
 export function parseDuration(text: string | undefined, defaultMs: number): number {
-  try {
-    return text === undefined ? defaultMs : parseGoDuration(text);
-  } catch {
-    return Number.NaN;
-  }
+  return tryOr(() => (text === undefined ? defaultMs : parseGoDuration(text)), Number.NaN);
 }
 
 export const defaultDurationMs = 90 * 24 * 3_600_000;
