@@ -162,3 +162,4 @@ drills:
       - ['helm repo add lab http://charts.lab:8080', helm template __RELEASE__ lab/kiosk > /opt/drill/out.yaml]
     wrong:
       - ['helm template kiosk --repo http://charts.lab:8080 > /opt/drill/out.yaml']
+      - ['helm install __RELEASE__ kiosk --repo http://charts.lab:8080', 'helm get manifest __RELEASE__ > /opt/drill/out.yaml']

@@ -172,6 +172,8 @@ drills:
       - ['kubectl get po -n __SPACE__ -o wide --no-headers | awk ''{print $1, $7}'' > /opt/drill/out.txt']
     wrong:
       - ['kubectl get po -n __SPACE__ -o jsonpath=''{.items[*].metadata.name} {.items[*].spec.nodeName}'' > /opt/drill/out.txt']
+    exemptions:
+      - {proof: test-pods, reason: The answer must include every current Pod. The drill ends as soon as the file is correct.}
   - id: dr-jsonpath-select-items
     title: filter a list
     par_seconds: 33

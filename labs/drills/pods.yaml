@@ -150,6 +150,9 @@ drills:
     wrong:
       - ['kubectl run t -i --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html']
       - ['kubectl run t -n __SPACE__ -i --restart=Never --image=busybox -- wget -qO- __SERVICE__:8080 > /opt/drill/__SERVICE__.html']
+      - ['kubectl run t -n kube-public -i --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html']
+    exemptions:
+      - {proof: test-pods, reason: The goal forbids leaving Pods behind.}
   - id: dr-exec-file
     title: exec -c
     par_seconds: 24

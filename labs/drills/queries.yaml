@@ -172,6 +172,8 @@ drills:
       - kubectl get po -A --field-selector spec.nodeName=__NODE__ -o name > /opt/drill/on-node.txt
     wrong:
       - ['kubectl get pods --field-selector spec.nodeName=__NODE__ -o name > /opt/drill/on-node.txt']
+    exemptions:
+      - {proof: test-pods, reason: The answer must include every current Pod. The drill ends as soon as the file is correct.}
   - id: dr-events-warn
     skills: [inspect-resources]
     title: events --types

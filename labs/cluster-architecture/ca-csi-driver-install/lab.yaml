@@ -103,6 +103,9 @@ checks:
     objects:
       - {resource: persistentvolumeclaims, namespace: treasury, name: coins}
       - {resource: persistentvolumes, forbidNew: true}
+exemptions:
+  - proof: widening
+    reason: The roles come from the driver's manifests, and the task does not restrict their permissions.
 explanation: |
   A CSI driver is not part of Kubernetes. It runs in Pods together with sidecar containers. `node-driver-registrar`
   registers the driver with the kubelet, which records it in the node's CSINode object. `csi-provisioner` watches PVCs

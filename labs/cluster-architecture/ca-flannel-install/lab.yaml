@@ -81,6 +81,9 @@ checks:
       - that: '"net.bridge.bridge-nf-call-iptables" in host.parameters'
         expect: a kernel that meets Flannel's requirements
         found: '"a required kernel module is not loaded"'
+exemptions:
+  - proof: widening
+    reason: The roles come from Flannel's manifest, and the task does not restrict their permissions.
 explanation: |
   Flannel's manifest assumes the network `10.244.0.0/16`, but this cluster was created with `10.120.0.0/16`. Set
   `Network` in `net-conf.json` before you apply it, or edit the ConfigMap and restart the Pods.

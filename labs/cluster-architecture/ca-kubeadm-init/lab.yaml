@@ -113,6 +113,9 @@ checks:
       - that: objects.size() > 0 && objects.all(o, o.status.?podIP.orValue("").startsWith("__PODS__".replace("0.0/16", "")))
         expect: CoreDNS Pods with IP addresses in __PODS__
         found: objects.map(o, o.metadata.name + " has " + o.status.?podIP.orValue("no IP address"))
+exemptions:
+  - proof: widening
+    reason: The roles come from Flannel's manifest, and the task does not restrict their permissions.
 explanation: |
   kubeadm writes the values of `--pod-network-cidr`, `--service-cidr` and `--control-plane-endpoint` to the ConfigMap
   `kubeadm-config`, the certificates and the control plane's flags. You need the endpoint to add control plane nodes

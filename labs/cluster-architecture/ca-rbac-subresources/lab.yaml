@@ -131,6 +131,10 @@ checks:
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: __SPACE__
     name: __ACCOUNT__
+exemptions:
+  - proof: widening
+    lists: [verbs]
+    reason: The new rules cover only subresources, on which clients use different verbs for the same commands.
 explanation: |
   Subresources are authorized separately. A permission on `deployments` does not apply to `deployments/scale`, and the
   reverse is also true. This lets you allow scaling without allowing other edits.
