@@ -42,7 +42,7 @@ import { commandLineFor } from './profiles/programs.ts';
 import { rememberSigners } from './profiles/signers.ts';
 import { readApiServerFlags } from './serverFlags.ts';
 import { baselineRelease } from '#releases/index.ts';
-import { type Instant, type ShouldPause, Simulation } from '#lib/sim/index.ts';
+import { type Instant, type ShouldPause, Simulation, spendWork, workCosts } from '#lib/sim/index.ts';
 
 export type { ClusterState } from './state.ts';
 export type { ClusterOptions };
@@ -218,6 +218,7 @@ export class Cluster {
 
   /** Handles an external request. Any reconciliation it triggers finishes before the next request. */
   private serve(request: ApiRequest, hosts = this.state.hosts): ApiResponse {
+    spendWork(workCosts.request);
     if (this.hasDeferredWork) this.settle();
     this.catchUp();
     this.etcd.expire(this.now);

@@ -8,6 +8,10 @@ export const maxManifestBytes = 16 * mebibyte;
 export const maxTemplateIterations = 1_000_000;
 /** For the file contents of a cluster's hosts together, and for those of one container. */
 export const maxStoredFileBytes = 64 * mebibyte;
+/** For a lab's script or command line, in the units of `workCosts`. */
+export const maxScriptWork = 400_000;
+
+export const scriptWorkLimit = `the limit of ${String(maxScriptWork).replace(/\B(?=(?:\d{3})+$)/g, ',')} units of work`;
 
 export const formatMebibytes = (bytes: number): string => `${bytes / mebibyte} MiB`;
 

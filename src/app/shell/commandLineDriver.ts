@@ -5,6 +5,7 @@ import type { EditorManager } from './editors.ts';
 import { nextEventTime } from '../cluster/leasedCluster.ts';
 import { ClusterReplacedError } from '../cluster/lease.ts';
 import { BufferedOutput } from '../run/output.ts';
+import { monotonicNow } from '../system/sleep.ts';
 import {
   catchUp,
   performTerminalWait,
@@ -27,7 +28,16 @@ export interface CommandLineDriverDeps extends TerminalWaitDeps {
   onEnd(): void;
 }
 
+/**
+ * How long a command that only computes keeps the lease, in milliseconds. Releasing it saves the cluster, so a slice
+ * lasts several times as long as the last save, within these bounds.
+ */
+const slice = { shortest: 25, longest: 750, perSave: 4 };
+
 export class CommandLineDriver {
+  private resumedAt = 0;
+  private saveDuration = 0;
+
   constructor(private readonly deps: CommandLineDriverDeps) {}
 
   /** Holds the lease while the program runs and releases it while the program waits. */
@@ -51,6 +61,10 @@ export class CommandLineDriver {
       this.deps.onStart();
       while (!step.done) {
         const wait = step.value;
+        if (this.canSkip(wait, line)) {
+          step = program.next();
+          continue;
+        }
         this.deps.services.reconcile(this.deps.terminal.serving);
         let result: unknown;
         if (wait.for === 'editing') result = await this.deps.editors.edit(wait, line, () => output.show());
@@ -76,6 +90,13 @@ export class CommandLineDriver {
       lease.abandon();
       throw error;
     }
+  }
+
+  /** Whether the wait only offers to pause a computation, and the current slice is not over yet. */
+  private canSkip(wait: DriverWait, { control }: CommandLineContext): boolean {
+    if (wait.for !== 'instant' || wait.at > this.deps.lease.cluster.now || control.signal.aborted) return false;
+    const duration = Math.min(Math.max(slice.shortest, slice.perSave * this.saveDuration), slice.longest);
+    return monotonicNow() - this.resumedAt < duration;
   }
 
   /**
@@ -106,7 +127,9 @@ export class CommandLineDriver {
   private releaseAndWait(wait: DriverWait, line: CommandLineContext, output: BufferedOutput): Promise<unknown> {
     const { lease } = this.deps;
     const next = nextEventTime(lease.cluster);
+    const savingSince = monotonicNow();
     lease.suspend();
+    this.saveDuration = monotonicNow() - savingSince;
     output.show();
     return performTerminalWait(wait, next, line, this.deps).then(async (result) => {
       await catchUp(lease, line);
@@ -118,5 +141,6 @@ export class CommandLineDriver {
   private resume({ control }: CommandLineContext): void {
     if (control.signal.aborted) this.deps.lease.resumeBriefly();
     else this.deps.lease.resume();
+    this.resumedAt = monotonicNow();
   }
 }

@@ -13,6 +13,7 @@ export {
   type SimState,
   Simulation,
 } from './simulation.ts';
+export { CanceledError, runCancelable, spendWork, withCancellation, WorkBudget, workCosts } from './work.ts';
 export { interruptKey } from './wait.ts';
 export type {
   WaitResult,

@@ -1,6 +1,7 @@
 // The discrete-event simulation and its single clock. Time jumps from one queue entry to the next.
 import { EventQueue, type EventQueueEntry, type Instant } from './eventQueue.ts';
 import type { SleepPeriod } from './sleep.ts';
+import { spendWork, workCosts } from './work.ts';
 
 /** When to requeue the key; undefined to wait for the next watch event. */
 export type RequeueAt = Instant | undefined;
@@ -186,6 +187,7 @@ export class Simulation {
   }
 
   private reconcile(process: SimProcess, entry: EventQueueEntry, mayThrottle: boolean): void {
+    spendWork(workCosts.reconcile);
     try {
       const again = process.reconcile(entry.key, mayThrottle);
       if (typeof again === 'object')

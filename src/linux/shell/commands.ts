@@ -1,5 +1,6 @@
 // Executes simple commands: expands their words, applies prefix assignments, and resolves the name to an alias,
 // function, builtin or program.
+import { spendWork, workCosts } from '#lib/sim/index.ts';
 import { type Command as CommandNode, parse, type Word } from 'unbash';
 import { expandPrefixAssignments, parseAssignmentWord, expandAssignment } from './assign.ts';
 import type { ExpandedAssignment, ShellFunctionDefinition, ShellIo, Shell } from './types.ts';
@@ -197,6 +198,7 @@ export class SimpleCommandRunner {
     const { shell } = this;
     const [name = '', ...args] = argv;
     shell.standard = io;
+    spendWork(workCosts.command);
     const wait = shell.machine.beforeCommand?.(argv) ?? shell.tasks.observer?.onCommand(shell, argv);
     if (wait) yield wait;
     const restore = shell.variables.remember(changes.map((change) => change.name));

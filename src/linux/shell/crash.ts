@@ -1,5 +1,6 @@
 // An error that a simulated program does not catch terminates that program with a message and an exit status, and
 // nothing else.
+import { CanceledError } from '#lib/sim/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { ShellExit, ShellError, KilledBySignal, ShellLoopControl, ShellReturn } from './flow.ts';
 import type { CommandCall } from './machine.ts';
@@ -49,6 +50,7 @@ function isControlFlow(error: unknown): boolean {
     BrokenPipe,
     ShellInterrupted,
     ShellSuspended,
+    CanceledError,
   ].some((type) => error instanceof type);
 }
 

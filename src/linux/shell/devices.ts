@@ -34,6 +34,8 @@ function infiniteSource(next: () => string): InputSource {
   };
 }
 
+export const isEndlessDevice = (path: string): boolean => /^\/dev\/(?:zero|u?random)$/.test(path);
+
 /** Returns undefined if the path is not a device. */
 export function openDevice(shell: Shell, path: string): InputSource | undefined {
   if (path === '/dev/null') return new TextSource();

@@ -80,7 +80,10 @@ export class HostFiles implements ShellFileSystem {
         mode: file.mode,
         owner: file.owner,
         group: file.group ?? file.owner,
-        size: file.directory ? 4096 : (file.size ?? byteLength(file.text)),
+        // Measuring reads the whole text, which would make repeated appends quadratic.
+        get size() {
+          return file.directory ? 4096 : (file.size ?? byteLength(file.text));
+        },
         taken: file.taken,
         at: file.at ?? this.host.installedAt ?? this.host.bootedAt,
       }

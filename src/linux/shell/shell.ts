@@ -18,7 +18,7 @@ import type {
   CommandCall,
 } from './types.ts';
 import { lineAt, handleScriptAbort } from './frames.ts';
-import { fnv32 } from '#lib/sim/index.ts';
+import { fnv32, spendWork, workCosts } from '#lib/sim/index.ts';
 import { type ShellCommand, type ShellMachine, formatBashError } from './machine.ts';
 import { resolveShellPath } from './patterns.ts';
 import { specialList, specialParameter } from './specialParameters.ts';
@@ -224,7 +224,9 @@ export class ShellInterpreter implements Shell {
   }
 
   readFile(path: string): string {
-    return this.substitutions.read(path) ?? this.machine.files.read(this.resolve(path));
+    const text = this.substitutions.read(path) ?? this.machine.files.read(this.resolve(path));
+    spendWork(text.length * workCosts.character);
+    return text;
   }
 
   open(path: string): InputSource {

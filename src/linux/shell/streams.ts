@@ -1,4 +1,5 @@
 // The streams between commands: pipes, files and the terminal. Reads and writes are generators because both can block.
+import { spendWork, workCosts } from '#lib/sim/index.ts';
 import type { ShellProgram } from './program.ts';
 
 /** Thrown on a write to a pipe without a reader. Ends the program as SIGPIPE does. */
@@ -241,6 +242,7 @@ export class BufferedWriter {
 
 /** Yields to other tasks, so that Ctrl-C is handled and readers of this task's output can run. */
 export function* yieldToScheduler(effort = 1): ShellProgram<void> {
+  spendWork(effort * workCosts.schedulerYield);
   yield { for: 'stream', ready: () => true, effort };
 }
 
@@ -264,6 +266,7 @@ export function* readAll(source: InputSource): ShellProgram<string> {
 /** Writes text, and waits until the reader has caught up. */
 export function* write(sink: OutputSink, text: string): ShellProgram<void> {
   if (text === '') return;
+  spendWork(text.length * workCosts.character);
   sink.push(text);
   if (text.length >= capacity / 2) yield* yieldToScheduler();
   yield* sink.drain();

@@ -135,7 +135,7 @@ const nextEventAfter = (
 /** Predicts a program that the simulated shell runs: a script or a single simple tool. */
 function predictScript(start: ContainerStartContext, image: Image): ContainerProgram {
   const short = simulateUntil(start, image, Number.POSITIVE_INFINITY);
-  const wanted = afterAwakeTime(start, start.at, 2 * awakeBetween(start, start.at, start.seen ?? start.at));
+  const wanted = start.horizon ?? start.at;
   const first =
     short.result.halted === 'budget' && !short.world.isEndless && short.world.clock < wanted
       ? simulateUntil(start, image, wanted)

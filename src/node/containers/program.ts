@@ -104,8 +104,10 @@ export interface ContainerStartContext {
   portsInUse?(): readonly number[];
   /** The memory limit in bytes. */
   memoryLimit?: number;
-  /** The program is known to have run until this time. Its exit is predicted up to twice that run time. */
-  seen?: Instant;
+  /** When a prediction is made. It sends only a few requests beyond this time, unless `horizon` requires more. */
+  predictedAt?: Instant;
+  /** A prediction finds any exit up to this time. */
+  horizon?: Instant;
   /** The recorded history, which is replayed before the program continues. */
   past?: ProgramReplayState | undefined;
   /**

@@ -4,7 +4,7 @@ import type { Container } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import { isStartFailure, type ContainerProgram } from '../containers/index.ts';
 import { type ContainerRun, type ContainerSlot, parseContainerLog, readFile, logOomKill } from '#linux/host/index.ts';
-import { awakeBetween } from '#lib/sim/index.ts';
+import { awakeBetween, afterAwakeTime, type Instant } from '#lib/sim/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { buildContainerEnv } from './environment.ts';
 import { ensureImage, ensureImageVolumes } from './images.ts';
@@ -33,6 +33,8 @@ const backoff = { first: 10_000, longest: 300_000, resetAfter: 600_000 };
 const exitDetectionMs = 1_000;
 /** A container with a configuration error is retried at the Pod's next sync, after this many milliseconds. */
 const configRetryMs = 12_000;
+/** Longer than the default period of a probe, so that the prediction lasts until the Pod's next sync. */
+const earlyPredictionMs = 15_000;
 
 export function advanceContainer(sync: PodSyncContext, container: Container): void {
   const slot = getOwn(sync.record.containers, container.name);
@@ -135,8 +137,20 @@ function updateExitPrediction(sync: PodSyncContext, container: Container, slot: 
     sync.requeueTimes.push(run.knownUntil);
     return;
   }
-  const program = predictProgram(sync, container, run, run.knownUntil && sync.now);
+  // A prediction resumes from the last catch-up, so past requests are not sent again each time.
+  if (run.knownUntil !== undefined && run.asksNetwork) catchUpPod(sync);
+  const program = predictProgram(sync, container, run, predictionHorizonOf(sync, run));
   if (program) recordProgramOutcome(sync, run, program);
+}
+
+/**
+ * A prediction that has run out is extended to twice the run time, which keeps the total cost linear. One that is
+ * repeated early, because the network may have changed, is likely to be repeated again, so it is short.
+ */
+function predictionHorizonOf({ context, now }: PodSyncContext, run: ContainerRun): Instant | undefined {
+  if (run.knownUntil === undefined) return undefined;
+  const age = awakeBetween(context, run.startedAt, now);
+  return afterAwakeTime(context, now, run.knownUntil > now ? Math.min(age, earlyPredictionMs) : age);
 }
 
 /** Stores the program's predicted exit, if there is one, in `run`, and schedules the next sync. */

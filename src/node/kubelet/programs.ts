@@ -206,30 +206,35 @@ function memoryLimit(sync: PodSyncContext, container: Container): { memoryLimit?
   return limit === undefined ? {} : { memoryLimit: Number(parseQuantity(limit).nanos / 1_000_000_000n) };
 }
 
-const predictFromStart = (
-  start: ContainerStartContext,
-  seen?: Instant,
+function predictFromStart(
+  sync: PodSyncContext,
+  container: Container,
+  run: ContainerRun,
+  horizon?: Instant,
   mode: RequestMode = { isReal: false },
-): ContainerProgram | StartFailure =>
-  startProgram({
+): ContainerProgram | StartFailure {
+  const start = buildProgramStart(sync, container, run);
+  return startProgram({
     ...start,
+    predictedAt: sync.now,
     ...(start.network ? { network: dryRunNetwork(start.network, mode) } : {}),
-    ...(seen === undefined ? {} : { seen }),
+    ...(horizon === undefined ? {} : { horizon }),
   });
+}
 
 /**
- * Predicts the behavior of a run, far enough ahead for a caller that has observed it until `seen`. Undefined on hollow
- * nodes and for runs that failed to start.
+ * Predicts the behavior of a run, at least up to `horizon`. Undefined on hollow nodes and for runs that failed to
+ * start.
  */
 export function predictProgram(
   sync: PodSyncContext,
   container: Container,
   run: ContainerRun,
-  seen?: Instant,
+  horizon?: Instant,
   mode?: RequestMode,
 ): ContainerProgram | undefined {
   if (sync.host.runtime === 'hollow') return undefined;
-  const program = predictFromStart(buildProgramStart(sync, container, run), seen, mode);
+  const program = predictFromStart(sync, container, run, horizon, mode);
   return isStartFailure(program) ? undefined : program;
 }
 
@@ -293,11 +298,11 @@ export function prepareRun(
   const pid = nextPid(host, reservedPids.container);
   const user = containerUserOf(spec, container).uid;
   run = { ...run, pid, ...(user ? { user } : {}), ...(fixed ? { fixed } : {}) };
-  let started = predictFromStart(buildProgramStart(sync, container, run));
+  let started = predictFromStart(sync, container, run);
   const taken = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(sync, started) : [];
   if (taken.length > 0) {
     run = { ...run, taken };
-    started = predictFromStart(buildProgramStart(sync, container, run));
+    started = predictFromStart(sync, container, run);
   }
   if (isStartFailure(started)) return { run, started };
   const past = started.loadedFiles ? { past: { until: now - 1, read: started.loadedFiles } } : {};

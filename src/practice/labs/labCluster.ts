@@ -43,8 +43,11 @@ export interface LabCluster {
   kubectl(argv: readonly string[], files: Readonly<Record<string, string>>): LabCommandResult;
   /** Runs a command line on a host as root. */
   shell(host: string, text: string): LabCommandResult;
-  /** Runs a script as root. The status is undefined if it is still running after `timeout` milliseconds. */
-  script(script: LabScript, timeout: number): { status: number | undefined; output: string };
+  /**
+   * Runs a script as root. The status is undefined if it is still running after `timeout` milliseconds, or if it was
+   * stopped earlier for the reason in `givenUp`.
+   */
+  script(script: LabScript, timeout: number): { status: number | undefined; output: string; givenUp?: string };
   /** Reboots a host, which stays down for a while. */
   reboot(host: string): void;
   /** Returns an independent copy of the cluster. */

@@ -165,7 +165,9 @@ describe('a setup script', () => {
     'grow() { [ "$1" -gt 30 ] || { grow $(($1 + 1)); grow $(($1 + 1)); }; }; grow 0',
   ])('is stopped if it never ends: %s', async (line) => {
     const { setup, type } = play(writeScenario({ 'foreground.sh': `cd /opt\n${line}\n` }));
-    expect(setup()).toBe('Setup: foreground.sh, line 2: the script did not finish and was stopped.');
+    expect(setup()).toBe(
+      'Setup: foreground.sh, line 2: the script was stopped at the limit of 10 simulated minutes without progress.',
+    );
     expect(await type('pwd')).toBe('/opt\n');
   });
 

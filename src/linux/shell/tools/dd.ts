@@ -1,5 +1,6 @@
 // The `dd` command: copies blocks of bytes, including from endless devices such as /dev/zero.
 import { fromBytes, toBytes } from '../bytes.ts';
+import { isEndlessDevice } from '../devices.ts';
 import { type CommandCall, type ShellCommand, type ShellFileSystem, FileError } from '../machine.ts';
 import { write } from '../streams.ts';
 import { printToolError } from './options.ts';
@@ -100,12 +101,7 @@ export const dd: ShellCommand = function* (call) {
   const to = given.get('of');
   const reportOptions = { size, status: given.get('status') };
   try {
-    if (
-      to !== undefined &&
-      limit > maxStoredBytes &&
-      /^\/dev\/(zero|u?random)$/.test(from ?? '') &&
-      !to.startsWith('/dev/')
-    ) {
+    if (to !== undefined && limit > maxStoredBytes && isEndlessDevice(from ?? '') && !to.startsWith('/dev/')) {
       const begin = size * number('seek', 0);
       const written = Math.max(0, shell.machine.files.fill(shell.resolve(to), begin + limit) - begin);
       if (written < limit) printToolError(call, `error writing '${to}': No space left on device`);

@@ -1,6 +1,8 @@
 // The `head` command: prints the first lines or bytes of files.
 import { truncateDatabaseFile } from '../../host/index.ts';
-import type { ShellCommand } from '../machine.ts';
+import { isEndlessDevice } from '../devices.ts';
+import type { CommandCall, ShellCommand } from '../machine.ts';
+import { printToolError } from './options.ts';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import { readLine, type OutputSink, type InputSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
@@ -54,6 +56,24 @@ function allBut(text: string, { bytes, count }: Amount): string {
   return withEnds(lines.slice(0, Math.max(0, lines.length - count)), text);
 }
 
+/** Larger than any API request, so that test data for size limits has real contents. */
+const maxStoredBytes = 4 * 1024 * 1024;
+
+/**
+ * Stores only the size of a large copy from a device to an empty file, as dd does. Returns the exit status, or undefined
+ * for any other copy.
+ */
+function fillFromDevice(call: CommandCall, names: readonly string[], { bytes, count }: Amount): number | undefined {
+  const { shell, out } = call;
+  const [name, ...others] = names;
+  if (!bytes || count <= maxStoredBytes || name === undefined || others.length > 0) return undefined;
+  const { files } = shell.machine;
+  if (!isEndlessDevice(shell.resolve(name)) || out.path === undefined || files.stat(out.path)?.size !== 0)
+    return undefined;
+  if (files.fill(out.path, count) === count) return 0;
+  return printToolError(call, "error writing 'standard output': No space left on device");
+}
+
 const headOptions = ['n|lines|NUMBER=', 'c|bytes=', 'q|quiet|silent', 'v|verbose'];
 
 /** Accepts the obsolete form `head -5`, and rejects invalid letters after the number. */
@@ -70,6 +90,8 @@ const standardHead = defineTool(headOptions, function* (call, options) {
   if (amount.sign === '-') return yield* printFiles(call, options, (text) => allBut(text, amount));
   const { words } = options;
   const titled = (words.length > 1 && !options.has('q')) || options.has('v');
+  const filled = titled ? undefined : fillFromDevice(call, words, amount);
+  if (filled !== undefined) return filled;
   let status = 0;
   let isFirst = true;
   for (const name of words.length > 0 ? words : ['-']) {

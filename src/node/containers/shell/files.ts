@@ -206,7 +206,8 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     kind: Pick<FileChange, 'directory' | 'mode' | 'size' | 'uid'> = {},
   ): void {
     this.demand(path);
-    if (text && byteLength(text) > this.availableBytesFor(path)) throw new FileError('ENOSPC');
+    const available = text ? this.availableBytesFor(path) : Number.POSITIVE_INFINITY;
+    if (text && Number.isFinite(available) && byteLength(text) > available) throw new FileError('ENOSPC');
     // The limit is per container, because replaying a program must not depend on files that it cannot see.
     checkStorageLimit('container', this.changed(path)?.text ?? '', text ?? '', () => this.measureChangedFiles());
     const uid = kind.uid ?? this.start.user?.uid ?? 0;

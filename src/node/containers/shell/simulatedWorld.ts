@@ -41,6 +41,11 @@ const commandTime = 1;
 const requestSteps = 20;
 /** The same for a UDP exchange, which is usually a DNS lookup. */
 const datagramSteps = 8;
+/**
+ * Requests are slow to simulate, and a loop that retries one gets the same response throughout a prediction. So a
+ * prediction with a budget spends at most this many steps on requests that are more than `afterMs` in the future.
+ */
+const futureRequests = { steps: 200, afterMs: 2000 };
 /** A program that takes this many steps without sleeping is treated as a busy loop. */
 const maxStepsWithoutSleep = 20_000;
 
@@ -58,6 +63,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   readonly ports: { port: number; since: Instant; text: string }[] = [];
   readonly signals: SentSignal[] = [];
   private networkSteps = 0;
+  private futureNetworkSteps = 0;
   readonly requests = new Map<string, number>();
   readonly traps = new Map<string, string>();
   readonly columns = 80;
@@ -231,6 +237,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   private exceedsStepLimit(): boolean {
     this.steps += 1;
     this.stepsSinceSleep += 1;
+    if (this.futureNetworkSteps > futureRequests.steps) return true;
     return this.steps + this.networkSteps > this.budget || this.stepsSinceSleep > maxStepsWithoutSleep;
   }
 
@@ -266,12 +273,20 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return createContainerNetworkEnvironment(this);
   }
 
+  private countNetworkSteps(steps: number): void {
+    this.networkSteps += steps;
+    const { predictedAt, signal } = this.start;
+    // An infinite loop is only sampled, and the response to a signal is not predicted again.
+    if (predictedAt === undefined || !Number.isFinite(this.budget) || this.isEndless || signal) return;
+    if (this.clock > predictedAt + futureRequests.afterMs) this.futureNetworkSteps += steps;
+  }
+
   sentDatagram(): void {
-    this.networkSteps += datagramSteps;
+    this.countNetworkSteps(datagramSteps);
   }
 
   sent(host: string, port: number): void {
-    this.networkSteps += requestSteps;
+    this.countNetworkSteps(requestSteps);
     const key = `${host}:${port}`;
     this.requests.set(key, (this.requests.get(key) ?? 0) + 1);
   }

@@ -32,10 +32,14 @@ export const script: CheckKind<ScriptCheckSpec> = {
   run({ id, file, host, timeout = defaultTimeoutSeconds }, { world, files, onOutput }) {
     const copy = world.fork();
     if (host !== undefined) waitForHost(copy, host);
-    const { status, output } = copy.script({ name: file, text: getOwn(files, file) ?? '', host }, timeout * 1000);
+    const { status, output, givenUp } = copy.script(
+      { name: file, text: getOwn(files, file) ?? '', host },
+      timeout * 1000,
+    );
     onOutput?.(id, output);
     if (status === 0) return [];
-    const found = status === undefined ? `timed out after ${timeout} seconds` : `exited with status ${status}`;
+    const found =
+      status === undefined ? (givenUp ?? `timed out after ${timeout} seconds`) : `exited with status ${status}`;
     return [{ expected: `${file} exits with status 0`, found: `${file} ${found}` }];
   },
 };

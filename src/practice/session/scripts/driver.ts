@@ -1,5 +1,6 @@
 // The driver of everything that runs unattended: setup steps, faults, checks, scenarios and solutions. It advances the
 // clock while the scripts wait, within the caller's limits.
+import type { WorkBudget } from '#lib/sim/index.ts';
 import type { DriverProgram } from '#linux/shell/index.ts';
 import { type ProgramClock, ScriptProcess } from './process.ts';
 import type { WaitAnswers } from './unattended.ts';
@@ -10,35 +11,39 @@ export interface ScriptLimits {
   total?: number | undefined;
   /** How long the scripts may all wait or repeat themselves. */
   withoutProgress?: number;
+  /** What the scripts, and the cluster while they run, may compute. */
+  work?: WorkBudget;
   /** Ends a script's run before its program returns. */
   isOver?(script: ScriptProcess): boolean;
 }
 
 const day = 24 * 3600_000;
 
+/** The limit that stopped a script. */
+export type ScriptLimit = 'total' | 'withoutProgress' | 'work';
+
 /**
- * Runs scripts concurrently until all have ended, or until a limit. Yields after each move of the clock, so that a
- * caller can run them in slices.
+ * Runs scripts concurrently until all have ended, or until a limit, which it returns. A script cannot be saved with the
+ * cluster, so one that is still running at a limit never continues.
  */
-function* stepScripts(clock: ProgramClock, scripts: readonly ScriptProcess[], limits: ScriptLimits): Generator<void> {
-  const { total = day, withoutProgress = total, isOver } = limits;
+export function runScripts(
+  clock: ProgramClock,
+  scripts: readonly ScriptProcess[],
+  { total = day, withoutProgress = total, work, isOver }: ScriptLimits,
+): ScriptLimit | undefined {
   const end = clock.now + total;
-  for (let running = scripts; ; yield) {
+  for (let running = scripts; ; ) {
     for (const script of running) if (script.wakesOnChange || script.wakesAt <= clock.now) script.resume(end);
     running = running.filter((script) => !script.outcome && !isOver?.(script));
-    if (running.length === 0) return;
+    if (running.length === 0) return undefined;
+    if (work?.isSpent) return 'work';
     const deadline = Math.min(end, Math.max(...scripts.map(({ progressedAt }) => progressedAt)) + withoutProgress);
     const next = Math.min(...running.map(({ wakesAt }) => wakesAt));
     const isWatching = running.some(({ wakesOnChange }) => wakesOnChange);
-    if (clock.now >= deadline || (next > deadline && !isWatching)) return;
+    if (clock.now >= deadline || (next > deadline && !isWatching)) return deadline < end ? 'withoutProgress' : 'total';
     if (isWatching) clock.step(Math.min(next, deadline));
     else clock.advance(next);
   }
-}
-
-/** A script cannot be saved with the cluster, so one that is still running at a limit never continues. */
-export function runScripts(clock: ProgramClock, scripts: readonly ScriptProcess[], limits: ScriptLimits): void {
-  for (const _ of stepScripts(clock, scripts, limits));
 }
 
 /** Thrown when a program has not ended within its limits. */

@@ -1,6 +1,8 @@
 // Runs shell scripts unattended on a cluster's hosts, in simulated time.
 import type { Cluster } from '#cluster/index.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
+import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
+import { type Wait, WorkBudget, CanceledError } from '#lib/sim/index.ts';
 import {
   CallbackSink,
   describeCrash,
@@ -49,6 +51,10 @@ const createScriptIo = (write: (stream: 'stdout' | 'stderr', text: string) => vo
   more: new Map(),
 });
 
+/** Returns control to the driver before the next command, because a loop can run many commands between two yields. */
+const pauseIfSpent = (work: WorkBudget, { now }: Cluster): Wait | undefined =>
+  work.isSpent ? { for: 'instant', at: now + 1 } : undefined;
+
 /** A lab's script file, whose commands are traced and charged for. Its process ends with its last background job. */
 export class TracedScript {
   readonly trace: ScriptTrace;
@@ -60,13 +66,14 @@ export class TracedScript {
     cluster: Cluster,
     readonly shell: ShellInterpreter,
     readonly script: LabScript,
+    work: WorkBudget,
   ) {
     this.trace = new ScriptTrace(script);
     this.execution = new ScriptProcess(cluster, this.run(cluster));
     shell.tasks.observer = {
       onCommand: (position, [name]) => {
         if (this.status === undefined) this.trace.recordCommand(position);
-        return this.execution.chargeCommand(position, name);
+        return this.execution.chargeCommand(position, name) ?? pauseIfSpent(work, cluster);
       },
       onFailure: (position, place, status) => {
         if (this.status === undefined) this.trace.recordFailure(position, place, status);
@@ -78,6 +85,7 @@ export class TracedScript {
     try {
       yield* runWithFileWatch(() => cluster, this.runWithJobs());
     } catch (error) {
+      if (error instanceof CanceledError) throw error;
       const { message, status } = describeCrash('bash', error);
       this.trace.write('stderr', `${message}\n`);
       this.status ??= status;
@@ -92,12 +100,18 @@ export class TracedScript {
 }
 
 export function runCheckScript(cluster: Cluster, script: LabScript, timeout: number): ReturnType<LabCluster['script']> {
-  const running = new TracedScript(cluster, openScriptShell(cluster, script), script);
-  runScripts(cluster, [running.execution], { total: timeout, isOver: () => running.status !== undefined });
-  return { status: running.status, output: toPlainOutput(running.trace.output).trimEnd() };
+  const work = new WorkBudget(maxScriptWork);
+  const running = new TracedScript(cluster, openScriptShell(cluster, script), script, work);
+  const isOver = (): boolean => running.status !== undefined;
+  const limit = runScripts(cluster, [running.execution], { total: timeout, work, isOver });
+  return {
+    status: running.status,
+    output: toPlainOutput(running.trace.output).trimEnd(),
+    ...(limit === 'work' && { givenUp: `exceeded ${scriptWorkLimit}` }),
+  };
 }
 
-/** Runs a command line as root. It is stopped as soon as it waits without a deadline. */
+/** Runs a command line as root. It is stopped as soon as it waits without a deadline, or at the limit on work. */
 export function runScriptOnHost(cluster: Cluster, host: string, text: string): LabCommandResult {
   const result: LabCommandResult = { status: 255, stdout: '', stderr: '' };
   const { base, hosts } = cluster.state;
@@ -106,12 +120,15 @@ export function runScriptOnHost(cluster: Cluster, host: string, text: string): L
   const io = createScriptIo((stream, more) => {
     result[stream] += more;
   });
-  const program = runWithFileWatch(() => cluster, openScriptShell(cluster, { host }).run(text, io));
+  const work = new WorkBudget(maxScriptWork);
+  const shell = openScriptShell(cluster, { host });
+  shell.tasks.observer = { onCommand: () => pauseIfSpent(work, cluster), onFailure: () => {} };
+  const program = runWithFileWatch(() => cluster, shell.run(text, io));
   try {
-    result.status = runToCompletion(program, cluster, {}, { isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) });
+    result.status = runToCompletion(program, cluster, {}, { work, isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) });
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
-    result.givenUp = 'the command never exits';
+    result.givenUp = work.isSpent ? `the command exceeded ${scriptWorkLimit}` : 'the command never exits';
     result.stderr += `${result.givenUp}\n`;
   }
   cluster.touch(host);

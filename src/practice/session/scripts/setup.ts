@@ -5,6 +5,8 @@ import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { getOwn } from '#lib/json.ts';
+import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import { FileError, type ShellFileSystem } from '#linux/shell/index.ts';
 import { type HostMachine, startupScript } from '#node/commands/index.ts';
 import type { Lab, LabPage, LabScript, SetupProblem, SetupReport } from '../../labs/index.ts';
@@ -12,12 +14,17 @@ import { withFileWatch } from '../terminal/hostFileWatcher.ts';
 import { applyShellChanges, loginOf } from '../terminal/login.ts';
 import { diffShellState, snapshotShell } from '../terminal/shellState.ts';
 import type { TerminalState } from '../terminal/index.ts';
-import { runScripts } from './driver.ts';
+import { runScripts, type ScriptLimit } from './driver.ts';
 import { openScriptShell, TracedScript } from './run.ts';
 import { runInstantly } from './unattended.ts';
 
 const minute = 60_000;
 const setupLimits = { total: 120 * minute, withoutProgress: 10 * minute };
+const limitDescriptions: Readonly<Record<ScriptLimit, string>> = {
+  total: `the limit of ${setupLimits.total / minute} simulated minutes`,
+  withoutProgress: `the limit of ${setupLimits.withoutProgress / minute} simulated minutes without progress`,
+  work: scriptWorkLimit,
+};
 
 /** Creates the parent directories too. Returns the reason if the file cannot be written. */
 function writeWithParents(files: ShellFileSystem, path: string, text: string): string | undefined {
@@ -52,6 +59,7 @@ function startForegroundScript(
   cluster: Cluster,
   script: LabScript,
   terminal: TerminalState | undefined,
+  work: WorkBudget,
 ): { running: TracedScript; finish(): ShellChange } {
   const { user, changes } = loginOf(cluster.state);
   const shell = openScriptShell(cluster, script, user);
@@ -65,13 +73,16 @@ function startForegroundScript(
     const kept = Object.entries(diffShellState(shell, before) ?? {}).filter(([key]) => !key.startsWith('option '));
     return { ...(shell.cwd === cwd ? {} : { cwd: shell.cwd }), memory: Object.fromEntries(kept) };
   };
-  return { running: new TracedScript(cluster, shell, script), finish };
+  return { running: new TracedScript(cluster, shell, script, work), finish };
 }
 
-function listProblemsOf({ trace, status, execution, script }: TracedScript): SetupProblem[] {
+function listProblemsOf(
+  { trace, status, execution, script }: TracedScript,
+  limit: ScriptLimit = 'total',
+): SetupProblem[] {
   const reason = 'the script left background jobs running, which were stopped';
   const jobs = execution.outcome || status === undefined ? [] : [{ file: script.name, reason, output: '' }];
-  return [...trace.listProblems(status), ...jobs];
+  return [...trace.listProblems(status, limitDescriptions[limit]), ...jobs];
 }
 
 /** Runs the scripts of the page with this number. `terminal` is the saved state of the user's terminal. */
@@ -84,8 +95,9 @@ export function runPageScripts(
   const [hidden, shown] = [page.background, page.foreground].map((name) =>
     name === undefined ? undefined : { name, text: getOwn(files, name) ?? '' },
   );
-  const background = hidden && new TracedScript(cluster, openScriptShell(cluster, hidden), hidden);
-  const foreground = shown && startForegroundScript(cluster, shown, terminal);
+  const work = new WorkBudget(maxScriptWork);
+  const background = hidden && new TracedScript(cluster, openScriptShell(cluster, hidden), hidden, work);
+  const foreground = shown && startForegroundScript(cluster, shown, terminal, work);
   const writeLogs = (): void => {
     if (!background || logDirectory === undefined) return;
     for (const stream of ['stdout', 'stderr'] as const) {
@@ -97,10 +109,10 @@ export function runPageScripts(
   };
   const scripts = [background, foreground?.running].filter((script) => script !== undefined);
   writeLogs();
-  runScripts(
+  const limit = runScripts(
     cluster,
     scripts.map(({ execution }) => execution),
-    setupLimits,
+    { ...setupLimits, work },
   );
   writeLogs();
   if (foreground) {
@@ -109,6 +121,6 @@ export function runPageScripts(
   }
   return {
     output: toPlainOutput(foreground?.running.trace.output ?? '').trimEnd(),
-    problems: scripts.flatMap(listProblemsOf),
+    problems: scripts.flatMap((script) => listProblemsOf(script, limit)),
   };
 }

@@ -74,10 +74,10 @@ export class ScriptTrace {
     return this.script.text.slice(0, place).split('\n').length;
   }
 
-  /** `status` is undefined if the script was stopped. */
-  listProblems(status: number | undefined): SetupProblem[] {
+  /** `status` is undefined if the script was stopped at `limit`. */
+  listProblems(status: number | undefined, limit: string): SetupProblem[] {
     const file = this.script.name;
-    const ending = status === 0 ? undefined : this.describeEnding(status);
+    const ending = status === 0 ? undefined : this.describeEnding(status, limit);
     const earlier = [...this.failures.values()].map(({ place, status, stderr }) => ({
       file,
       line: this.lineAt(place),
@@ -90,11 +90,11 @@ export class ScriptTrace {
     return [...earlier.filter(({ line }) => line !== ending.line), { ...ending, output }];
   }
 
-  private describeEnding(status: number | undefined): SetupProblem {
+  private describeEnding(status: number | undefined, limit: string): SetupProblem {
     const file = this.script.name;
     const line = this.lineAt(this.place);
     if (status === undefined)
-      return { file, line, reason: 'the script did not finish and was stopped', output: lastErrorLines(this.output) };
+      return { file, line, reason: `the script was stopped at ${limit}`, output: lastErrorLines(this.output) };
     const reason = `the script failed with status ${status}`;
     // The shell's own fatal errors, such as a syntax error or an unbound variable, name their line.
     const last = lastErrorLines(this.current.stderr);
