@@ -13,6 +13,7 @@ app:
   tooSmall: 'The window is too small. Resize it to at least {columns} columns and {rows} rows.'
   saveChanges: Save your changes?  y Yes  n No  Esc Cancel
   quitUnsaved: Quit and discard the unsaved changes in the editor?
+  canceled: Canceled.
   copied: Copied to the clipboard, if your terminal supports it.
   selectionCopied: Copied. If pasting fails, select with Shift, or turn off the mouse (Ctrl-G m).
   mouseOn: 'The mouse is on: click, scroll, and drag to copy.'

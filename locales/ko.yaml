@@ -9,6 +9,7 @@ app:
   tooSmall: '창이 너무 작습니다. {columns}열, {rows}행 이상으로 조정하세요.'
   saveChanges: 변경 사항을 저장할까요?  y 예  n 아니요  Esc 취소
   quitUnsaved: 편집기의 저장하지 않은 변경 사항을 버리고 종료할까요?
+  canceled: 취소했습니다.
   copied: 터미널이 지원하면 클립보드에 복사됩니다.
   selectionCopied: 복사했습니다. 안 되면 Shift 키를 누르고 선택하거나 마우스를 끄세요(Ctrl-G m).
   mouseOn: 마우스를 켰습니다. 클릭, 스크롤, 드래그하여 복사할 수 있습니다.

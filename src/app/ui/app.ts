@@ -1,6 +1,7 @@
 // The app's state: the current screen, its overlays, prompts and messages, and redraw scheduling. AppView renders it
 // with React.
 import { errorMessage } from '#lib/errors.ts';
+import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, TerminalWindow, AppShell } from './appDeps.ts';
@@ -28,6 +29,8 @@ export interface AppOptions {
   first?: ScreenName | undefined;
   /** Hands the terminal to another program while the work runs. */
   handOver: TerminalWindow['handOver'];
+  /** Lets the user interrupt the action. Without it, actions run to completion. */
+  runAction?: App['runAction'];
   /** Draws a short notice on top of the program that currently has the terminal. */
   showNotice(text: string): void;
   /** Copies text to the clipboard. */
@@ -68,7 +71,7 @@ export class AppController implements App {
   workShell: Pick<AppShell, 'isReplaced'> | undefined;
   /** The time of the last key press that was intended for a terminal that has since closed. */
   private typedAt: number | undefined;
-  private working: { about: string; screen: AppScreen } | undefined;
+  private working: { name: ScreenName; about: string; screen: AppScreen } | undefined;
   private readonly listeners = new Set<() => void>();
   private drawn = 0;
   private waiting: NodeJS.Timeout | undefined;
@@ -202,7 +205,7 @@ export class AppController implements App {
   work(name: ScreenName, about: string): void {
     if (this.working?.about !== about) {
       this.closeWork();
-      this.working = { about, screen: screens[name](this) };
+      this.working = { name, about, screen: screens[name](this) };
     }
     this.show(this.working.screen);
   }
@@ -316,13 +319,25 @@ export class AppController implements App {
     this.changed();
   }
 
+  runAction<Result>(action: () => Result): Result {
+    const { working } = this;
+    try {
+      return this.options.runAction ? this.options.runAction(action) : action();
+    } catch (error) {
+      if (!(error instanceof CanceledError)) throw error;
+      // An action closes the terminal before it replaces the cluster, which is still there.
+      if (working?.screen === this.screen && !this.working) this.work(working.name, working.about);
+      throw new Error(this.translate('app.canceled'), { cause: error });
+    }
+  }
+
   busy(message: string, action: () => void): void {
     this.message = message;
     if (message !== '') this.draw();
     setTimeout(() => {
       this.message = '';
       try {
-        action();
+        this.runAction(action);
       } catch (error) {
         this.message = errorMessage(error);
       }

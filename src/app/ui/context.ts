@@ -121,7 +121,9 @@ export interface App {
   showMessage(message: string): void;
   /** Shows a notice to a user who is in a full-screen editor. */
   showNotice(text: string): void;
-  /** Shows a status message, then runs slow work. An error is shown in the footer instead of being thrown. */
+  /** Runs work that may be slow. Throws if the user cancels it. */
+  runAction<Result>(action: () => Result): Result;
+  /** Shows a status message, then calls `runAction`. An error is shown in the footer instead of being thrown. */
   busy(message: string, action: () => void): void;
   copy(text: string): void;
   quit(): void;

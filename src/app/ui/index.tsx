@@ -4,6 +4,7 @@ import { AppController } from './app.ts';
 import { AppView } from './appView.tsx';
 import type { AppDeps, TerminalWindow } from './appDeps.ts';
 import type { ScreenName, TerminalSize } from './context.ts';
+import { ActionRunner } from './screen/actionRunner.ts';
 import { handleJobControl } from './screen/jobControl.ts';
 import { Keyboard } from './screen/keyboard.ts';
 import { AlternateScreen } from './screen/screen.ts';
@@ -11,9 +12,6 @@ import { type EntryPoint, entryPoints, type EntrySubject } from './screens/home/
 import { themeFromEnv } from './text/theme.ts';
 
 export type { AppDeps } from './appDeps.ts';
-
-/** The terminating signals and their exit statuses. */
-const terminatingSignals = { SIGTERM: 143, SIGHUP: 129 } as const;
 
 /** Whether stdin and stdout are a terminal that supports a full-screen UI. */
 export const hasTerminal = (): boolean =>
@@ -86,6 +84,10 @@ class AppWindow {
   private readonly app: AppController;
   private readonly screen: AlternateScreen;
   private readonly keyboard = new Keyboard((key) => this.app.press(key));
+  private readonly actions = new ActionRunner({
+    feed: (keys) => this.feed(keys),
+    terminate: (status) => this.close(() => process.exit(status)),
+  });
   private ink: { unmount(): void } | undefined;
   private endJobControl: (() => void) | undefined;
 
@@ -102,6 +104,7 @@ class AppWindow {
       size: this.size,
       first,
       handOver,
+      runAction: (action) => this.actions.run(action),
       showNotice: drawNotice,
       copy,
       quit: () => this.close(this.closed),
@@ -132,8 +135,7 @@ class AppWindow {
     process.on('exit', this.leave).on('uncaughtException', this.fail).on('unhandledRejection', this.fail);
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', () => {});
-    for (const [signal, status] of Object.entries(terminatingSignals))
-      process.on(signal, () => this.close(() => process.exit(status)));
+    this.actions.handleSignals();
     process.stdout.on('resize', this.resize);
     this.acquireTerminal();
     const streams = inkStreams(
@@ -164,6 +166,7 @@ class AppWindow {
 
   private releaseTerminal(): void {
     this.endJobControl?.();
+    this.actions.releaseTerminal();
     this.screen.leave();
     process.stdin.off('data', this.feed).pause();
     process.stdin.setRawMode(false);

@@ -1,12 +1,13 @@
 // Tests the built app in a real pseudo-terminal: its display, handing the terminal to an editor, and exiting.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Terminal as ScreenType } from '@xterm/headless';
 import { node, programs } from '../../shipped/package.ts';
+import { writeScenario } from '../../practice/scenarios/fixture.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -29,9 +30,9 @@ afterEach(async () => {
 });
 
 /** Starts the app. `home` is first on the PATH, so tests can install editors there. */
-function start(columns = 100, rows = 30, home = mkdtempSync(join(tmpdir(), 'pty-'))) {
+function start(columns = 100, rows = 30, home = mkdtempSync(join(tmpdir(), 'pty-')), args: string[] = []) {
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env as Record<string, string>;
-  const child = (pty as NonNullable<typeof pty>).spawn(node, [programs['cka-lab']], {
+  const child = (pty as NonNullable<typeof pty>).spawn(node, [programs['cka-lab'], ...args], {
     cols: columns,
     rows,
     cwd: home,
@@ -76,6 +77,7 @@ function start(columns = 100, rows = 30, home = mkdtempSync(join(tmpdir(), 'pty-
     seen,
     see: (text: string | RegExp) =>
       until(() => (typeof text === 'string' ? seen().includes(text) : text.test(seen())), String(text)),
+    until,
     isAlternate: () => screen.buffer.active.type === 'alternate',
     exit: async () => {
       await until(() => exit !== undefined, 'the end');
@@ -253,5 +255,73 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     process.kill(child.pid, 'SIGTERM');
     expect(await exit()).toBe(143);
     expect(isAlternate()).toBe(false);
+  });
+});
+
+describe.skipIf(!pty || process.platform === 'win32')('during a long action', () => {
+  const endless = 'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done';
+  const [f2, f10] = ['\x1bOQ', '\x1b[21~'];
+
+  /** Runs a command line on the app's lab home. */
+  function run(home: string, program: keyof typeof programs, ...args: string[]): string {
+    const env = { ...process.env, CKA_LAB_HOME: join(home, 'lab') };
+    const { stdout, stderr } = spawnSync(node, [programs[program], ...args], { env, encoding: 'utf8' });
+    return stdout + stderr;
+  }
+
+  /** Starts a check whose next page creates a ConfigMap and then computes until its limit, while it holds the lock. */
+  async function startEndlessStep() {
+    const scenario = writeScenario(
+      { 'next.sh': `kubectl create configmap early\n${endless}` },
+      { steps: [{ text: 'step.md' }, { text: 'step.md', background: 'next.sh' }] },
+    );
+    const app = start(100, 30, undefined, ['play', scenario]);
+    await app.see('controlplane:~');
+    app.child.write(f2);
+    await app.see('Preparing');
+    await app.until(() => existsSync(join(app.home, 'lab', 'lock')), 'the lock');
+    return app;
+  }
+
+  function expectNoChange(home: string): void {
+    expect(run(home, 'kubectl', 'get', 'configmap', 'early')).toBe(
+      'Error from server (NotFound): configmaps "early" not found\n',
+    );
+    expect(run(home, 'cka-lab', 'task')).toContain('Step 1 of 2');
+  }
+
+  it('Ctrl-C cancels it and discards the keys before it', async () => {
+    const { child, see, seen, home } = await startEndlessStep();
+    child.write('lost\x03');
+    await see('Canceled.');
+    expectNoChange(home);
+    child.write('echo $((6 * 7))\r');
+    await see(/\b42\b/);
+    expect(seen()).not.toContain('lost');
+  });
+
+  it('F10 cancels it and quits', async () => {
+    const { child, exit, isAlternate, until, home } = await startEndlessStep();
+    child.write(f10);
+    expect(await exit()).toBe(0);
+    await until(() => !isAlternate(), 'the main screen');
+    expectNoChange(home);
+  });
+
+  it.each(['SIGTERM', 'SIGHUP'])('%s ends the app and restores the screen', async (signal) => {
+    const { child, exit, isAlternate, until, home } = await startEndlessStep();
+    process.kill(child.pid, signal);
+    await exit();
+    await until(() => !isAlternate(), 'the main screen');
+    expectNoChange(home);
+  });
+
+  it('Ctrl-C cancels the start of a scenario', async () => {
+    const scenario = writeScenario({ 'setup.sh': endless }, { intro: { text: 'step.md', background: 'setup.sh' } });
+    const { child, see, home } = start(100, 30, undefined, ['play', scenario]);
+    await see('Preparing');
+    child.write('\x03');
+    await see('Canceled.');
+    expect(run(home, 'cka-lab', 'task')).toContain('No lab is in progress');
   });
 });

@@ -171,6 +171,16 @@ describe('a setup script', () => {
     expect(await type('pwd')).toBe('/opt\n');
   });
 
+  it.each([
+    'echo a | sed ":a;ba"',
+    'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done',
+    'while true; do kubectl -n kube-system rollout restart deployment/coredns; sleep 2; done',
+  ])('is stopped at the limit on work: %s', { tags: 'long' }, (line) => {
+    expect(play(writeScenario({ 'background.sh': `exec >/dev/null\n${line}` })).setup()).toBe(
+      'Setup: background.sh, line 2: the script was stopped at the limit of 400,000 units of work.',
+    );
+  });
+
   it('may leave jobs that end later', async () => {
     const { setup, type } = play(writeScenario({ 'background.sh': '(sleep 60; echo late > /tmp/job) &' }));
     expect(setup()).toBe('');

@@ -21,6 +21,8 @@ const enterSequence = '\x1b[?1049h\x1b[?2004h\x1b[?7l\x1b[H\x1b[2J';
 const mouseOnSequence = '\x1b[?1000h\x1b[?1002h\x1b[?1006h';
 const mouseOffSequence = '\x1b[?1006l\x1b[?1002l\x1b[?1000l';
 const leaveSequence = '\x1b[0m\x1b[?7h\x1b[?2004l\x1b[?25h\x1b[?1049l';
+/** Undoes everything that the app may have set. */
+export const restoreSequence = mouseOffSequence + leaveSequence;
 
 export class AlternateScreen {
   private shown: string[] = [];

@@ -2,7 +2,7 @@
 // user gives up, they type the solution once, and the drill returns later in the round.
 import { printable } from '#lib/formats/printable.ts';
 import { makeDirectory } from '#linux/host/index.ts';
-import type { ClusterState } from '#cluster/index.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
 import {
   countKeystrokes,
   type Drill,
@@ -11,6 +11,7 @@ import {
   drillToLab,
   fillPlaceholders,
   type Lab,
+  type LabScore,
   type LabSnapshot,
   markDifferences,
   recordDrillRun,
@@ -73,6 +74,9 @@ interface RunningDrill {
   best: number | undefined;
   result?: DrillResult;
 }
+
+const listUnmet = ({ results }: LabScore): string[] =>
+  results.flatMap(({ findings }) => findings).map(({ expected, found }) => printable(`Expected: ${expected}. Found: ${found}.`));
 
 export class DrillRunner {
   /** The name of the last round started: a drill, a group, `mixed`, or `missed`. */
@@ -165,9 +169,11 @@ export class DrillRunner {
       running.phase = 'finished';
       return this.view();
     }
-    this.recordResult(false, this.store.now() - running.shownAt);
-    if (!running.isRepeat) round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
+    const time = this.store.now() - running.shownAt;
+    // The user can cancel the preparation, so it comes first.
     if (running.lines.length > 0) Object.assign(running, this.prepareCluster(running.lab));
+    this.recordResult(false, time);
+    if (!running.isRepeat) round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
     running.phase = 'practicing';
     return this.view();
   }
@@ -239,7 +245,7 @@ export class DrillRunner {
 
   private startNextDrill(round: RunningRound): void {
     const { store } = this;
-    const { id, isRepeat } = round.queue.shift() as QueuedDrill;
+    const { id, isRepeat } = round.queue[0] as QueuedDrill;
     const drill = store.drills().find((one) => one.id === id) as Drill;
     const runs = store.readProgress().drills.filter((run) => run.drill === id);
     const template = drillToLab(drill);
@@ -249,6 +255,7 @@ export class DrillRunner {
     // Preparing the cluster counts against neither the drill's time nor the round's.
     const shownAt = store.now();
     if (round.until !== undefined) round.until += shownAt - preparingSince;
+    round.queue.shift();
     round.shown += 1;
     const { best } = computeDrillStanding(runs, drill.par);
     this.running = {
@@ -267,19 +274,16 @@ export class DrillRunner {
 
   private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
     const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab)));
+    const unmet = listUnmet(scoreLab(lab, new Cluster(state, false), before, () => undefined));
     this.store.drillSlot.enter(state);
-    return { before, unmet: this.grade({ lab, before }).unmet };
+    return { before, unmet };
   }
 
   private grade({ lab, before }: Pick<RunningDrill, 'lab' | 'before'>): { passed: boolean; unmet: string[] } {
-    const { passed, results } = this.store.drillSlot.withCluster((cluster) =>
+    const score = this.store.drillSlot.withCluster((cluster) =>
       scoreLab(lab, cluster, before, () => undefined),
     );
-    const findings = results.flatMap((result) => result.findings);
-    return {
-      passed,
-      unmet: findings.map(({ expected, found }) => printable(`Expected: ${expected}. Found: ${found}.`)),
-    };
+    return { passed: score.passed, unmet: listUnmet(score) };
   }
 
   private recordResult(done: boolean, time: number): void {

@@ -1,4 +1,5 @@
 // Hints for an incident. They follow the lowest fault whose evidence is still visible.
+import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { ensureLabRecord, type IncidentPlan, matchesOutput, type PlannedFault } from '../../labs/index.ts';
 import { runScriptOnHost } from '../scripts/run.ts';
@@ -29,7 +30,7 @@ export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base
 /** Reveals the next hint for the open fault, or repeats its last one if all have been shown. */
 export function revealIncidentHint(store: SessionStore, plan: IncidentPlan): { text: string; number: number } {
   const shown = store.readProgress().opened?.incidentHints ?? [];
-  const hints = store.withCluster((cluster) => findOpenFault(cluster, plan))?.hints ?? [];
+  const hints = store.withCluster((cluster) => runCancelable(() => findOpenFault(cluster, plan)))?.hints ?? [];
   const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? noEvidenceHint;
   if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
   store.changeProgress((draft) => {

@@ -1,4 +1,5 @@
 // Brings a new cluster into a lab's starting state.
+import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import {
@@ -29,7 +30,7 @@ export interface PreparedLabCluster {
 
 /** Runs the lab's setup. Takes ownership of the given state and mutates it. */
 export const prepareLabCluster = (lab: Lab, initialState: ClusterState): PreparedLabCluster =>
-  runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState);
+  runCancelable(() => runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState));
 
 /** Runs the lab's setup on a new cluster. */
 export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLabCluster {
@@ -37,7 +38,7 @@ export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLab
   const release = declaredReleaseOf(lab);
   const deployed =
     incident && store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
-  return deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release));
+  return runCancelable(() => deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release)));
 }
 
 function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {

@@ -1,4 +1,5 @@
 // Grades a lab against the current state of the cluster and the user's files.
+import { runCancelable } from '#lib/sim/index.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../../labs/index.ts';
@@ -20,7 +21,7 @@ export function scoreLab(
     workHostOf(cluster.state),
     hosts.filter(({ name }) => names.includes(name)),
   );
-  return gradeLab(lab, createLabWorld(cluster).fork(), before, reader);
+  return runCancelable(() => gradeLab(lab, createLabWorld(cluster).fork(), before, reader));
 }
 
 /** The zero score of a task that was never opened. It has no findings. */

@@ -1,4 +1,5 @@
 // Moves through the pages of the open lab, if it has steps.
+import { runCancelable } from '#lib/sim/index.ts';
 import {
   isScriptCheck,
   type Lab,
@@ -68,10 +69,10 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
   const { page, skipped, earlierHints, isFinished, count } = viewSteps(lab, opened.position);
   if (isFinished) return undefined;
   const { before, setup } = store.withCluster((cluster) =>
-    openLabPage(cluster, lab, page + 1, {
+    runCancelable(() => openLabPage(cluster, lab, page + 1, {
       readUserFile: (path) => store.readFile(lab.id, path),
       terminal: opened.terminal as TerminalState | undefined,
-    }),
+    })),
   );
   const position: StepPosition = {
     page: page + 1,

@@ -1,4 +1,5 @@
 // Loads and grades the recorded states of an attempt. Each distinct state is graded once, and its grade is cached.
+import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
@@ -80,7 +81,7 @@ export class RecordedAttempt {
     const pending = [...byKey].filter(([key, { cluster }]) => !grades.has(key) && cluster !== undefined);
     for (const [i, [key, checkpoint]] of this.record.isRestorable ? pending.entries() : []) {
       yield { n: i + 1, of: pending.length };
-      const grade = this.gradeCheckpoint(checkpoint);
+      const grade = runCancelable(() => this.gradeCheckpoint(checkpoint));
       if (!grade) continue;
       grades.set(key, grade);
       if (checkpoint.cluster !== 'live') this.attemptStore.saveGrades(this.id, Object.assign(saved, { [key]: grade }));

@@ -60,3 +60,43 @@ it('a setup step on an unknown host fails', () => {
     stderr: 'host node99 not found',
   });
 });
+
+describe('the limit on work', () => {
+  const endless = 'seq 1 100000 > /tmp/list; while true; do cat /tmp/list > /dev/null; done';
+
+  it('stops a setup step', () => {
+    expect(runScriptOnHost(createCluster(), 'base', endless).givenUp).toBe(
+      'the command exceeded the limit of 400,000 units of work',
+    );
+  });
+
+  it('stops a script file', () => {
+    expect(runCheckScript(createCluster(), { name: 'check.sh', text: endless }, 600_000)).toEqual({
+      status: undefined,
+      output: '',
+      givenUp: 'exceeded the limit of 400,000 units of work',
+    });
+  });
+});
+
+describe('a large copy from a device', () => {
+  it('stores only its size', () => {
+    const cluster = createCluster();
+    const { stdout } = runScriptOnHost(cluster, 'base', 'head -c 70M /dev/zero > /tmp/big; stat -c %s /tmp/big');
+    expect(stdout).toBe('73400320\n');
+    expect(cluster.state.base.files['/tmp/big']?.text).toBe('');
+  });
+
+  it('keeps what the file already contains', () => {
+    const line = 'echo first > /tmp/f; head -c 5M /dev/zero >> /tmp/f; head -n 1 /tmp/f; stat -c %s /tmp/f';
+    expect(runScriptOnHost(createCluster(), 'base', line).stdout).toBe('first\n5242886\n');
+  });
+
+  it('fails when the disk is full', () => {
+    expect(runScriptOnHost(createCluster(), 'base', 'head -c 9T /dev/zero > /tmp/big')).toEqual({
+      status: 1,
+      stdout: '',
+      stderr: "head: error writing 'standard output': No space left on device\n",
+    });
+  });
+});

@@ -99,7 +99,7 @@ export class DrillScreenState {
 
   private reportErrors(action: () => void): void {
     try {
-      action();
+      this.app.runAction(action);
     } catch (error) {
       this.app.showMessage(errorMessage(error));
     }

@@ -26,14 +26,14 @@ Press Ctrl-G for more actions. Other commands run outside the app.
 const isCommandName = (name: string): name is CommandName => Object.hasOwn(descriptions, name);
 
 export const createLabCommandHandler =
-  (commands: LabCommands): LabCommandHandler =>
+  (app: App, commands: LabCommands): LabCommandHandler =>
   (args, isTerminal) => {
     const [name = 'help', extra] = args;
     if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
     if (!isCommandName(name)) return { status: 1, stderr: `cka-lab: "${name}" is not available in the app\n${usage}` };
     if (extra !== undefined) return { status: 1, stderr: `cka-lab: ${name} takes no arguments in the app\n` };
     try {
-      return commands[name](isTerminal);
+      return app.runAction(() => commands[name](isTerminal));
     } catch (error) {
       return { status: 1, stderr: `cka-lab: ${errorMessage(error)}\n` };
     }

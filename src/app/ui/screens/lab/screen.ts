@@ -270,7 +270,7 @@ export function labScreen(app: App): AppScreen {
     app.closeWork();
     app.navigate('labs');
   };
-  const terminal = createWorkTerminal(app, left, { labCommand: createLabCommandHandler(assignment.commands) });
+  const terminal = createWorkTerminal(app, left, { labCommand: createLabCommandHandler(app, assignment.commands) });
   const work = new WorkScreenState(assignment, terminal);
   assignment.work = work;
   return workScreen(app, work, { isOfLab: true, shown: () => assignment.refresh(), close: () => terminal.close() });

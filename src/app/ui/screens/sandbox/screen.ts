@@ -45,7 +45,7 @@ export function sandboxScreen(app: App): AppScreen {
     app.closeWork();
     home();
   };
-  const terminal = createWorkTerminal(app, left, { labCommand: createLabCommandHandler(sandboxCommands(app)) });
+  const terminal = createWorkTerminal(app, left, { labCommand: createLabCommandHandler(app, sandboxCommands(app)) });
   return workScreen(app, new WorkScreenState(assignment, terminal), {
     ticks: false,
     hidden: () => parts.close(),

@@ -43,7 +43,7 @@ export abstract class StepsScreen<Open extends OpenSteps> implements Assignment 
       app.navigate('home');
     };
     const tabs = createWorkTerminal(app, onExit, {
-      labCommand: createLabCommandHandler(commands),
+      labCommand: createLabCommandHandler(app, commands),
       ...(this.onCommand && { onCommand: (line, _, output) => this.onCommand?.(line, output) }),
     });
     this.work = new WorkScreenState(this, tabs);
