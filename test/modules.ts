@@ -150,7 +150,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session'] },
 
-  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:tty'] },
+  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {
     imports: [
       ...below('app/store'),

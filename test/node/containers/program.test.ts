@@ -252,7 +252,7 @@ test("a long program's exit is predicted incrementally, doubling the horizon eac
       file: () => undefined,
       key: ['k'],
     };
-    const program = startProgram(seen === undefined ? start : { ...start, seen: at + seen }) as ContainerProgram;
+    const program = startProgram(seen === undefined ? start : { ...start, horizon: at + 2 * seen }) as ContainerProgram;
     return [program.knownUntil === undefined ? undefined : program.knownUntil > at + (seen ?? 0), program.ending?.code];
   };
   expect([known(), known(5_000), known(10_000), known(40_000)]).toEqual([

@@ -76,7 +76,9 @@ interface RunningDrill {
 }
 
 const listUnmet = ({ results }: LabScore): string[] =>
-  results.flatMap(({ findings }) => findings).map(({ expected, found }) => printable(`Expected: ${expected}. Found: ${found}.`));
+  results
+    .flatMap(({ findings }) => findings)
+    .map(({ expected, found }) => printable(`Expected: ${expected}. Found: ${found}.`));
 
 export class DrillRunner {
   /** The name of the last round started: a drill, a group, `mixed`, or `missed`. */
@@ -280,9 +282,7 @@ export class DrillRunner {
   }
 
   private grade({ lab, before }: Pick<RunningDrill, 'lab' | 'before'>): { passed: boolean; unmet: string[] } {
-    const score = this.store.drillSlot.withCluster((cluster) =>
-      scoreLab(lab, cluster, before, () => undefined),
-    );
+    const score = this.store.drillSlot.withCluster((cluster) => scoreLab(lab, cluster, before, () => undefined));
     return { passed: score.passed, unmet: listUnmet(score) };
   }
 

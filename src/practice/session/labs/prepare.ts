@@ -30,7 +30,9 @@ export interface PreparedLabCluster {
 
 /** Runs the lab's setup. Takes ownership of the given state and mutates it. */
 export const prepareLabCluster = (lab: Lab, initialState: ClusterState): PreparedLabCluster =>
-  runCancelable(() => runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState));
+  runCancelable(() =>
+    runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState),
+  );
 
 /** Runs the lab's setup on a new cluster. */
 export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLabCluster {
@@ -38,7 +40,9 @@ export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLab
   const release = declaredReleaseOf(lab);
   const deployed =
     incident && store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
-  return runCancelable(() => deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release)));
+  return runCancelable(() =>
+    deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release)),
+  );
 }
 
 function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {

@@ -69,10 +69,12 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
   const { page, skipped, earlierHints, isFinished, count } = viewSteps(lab, opened.position);
   if (isFinished) return undefined;
   const { before, setup } = store.withCluster((cluster) =>
-    runCancelable(() => openLabPage(cluster, lab, page + 1, {
-      readUserFile: (path) => store.readFile(lab.id, path),
-      terminal: opened.terminal as TerminalState | undefined,
-    })),
+    runCancelable(() =>
+      openLabPage(cluster, lab, page + 1, {
+        readUserFile: (path) => store.readFile(lab.id, path),
+        terminal: opened.terminal as TerminalState | undefined,
+      }),
+    ),
   );
   const position: StepPosition = {
     page: page + 1,
