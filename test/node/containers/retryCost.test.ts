@@ -29,8 +29,8 @@ spec:
   const young = advance(100);
   advance(200);
   expect(advance(100)).toBeLessThan(1.5 * young);
-  type('kubectl run depot --image=nginx --port=80');
-  type('kubectl expose pod depot --cluster-ip=None');
+  type('run depot --image=nginx --port=80');
+  type('expose pod depot --cluster-ip=None');
   advance(60);
-  expect(type('kubectl get pod client -o jsonpath={.status.phase}')).toBe('Succeeded');
+  expect(type('get pod client -o jsonpath={.status.phase}')).toBe('Succeeded');
 });
