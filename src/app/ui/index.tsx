@@ -13,6 +13,9 @@ import { themeFromEnv } from './text/theme.ts';
 
 export type { AppDeps } from './appDeps.ts';
 
+/** The terminating signals and their exit statuses. */
+const terminatingSignals = { SIGTERM: 143, SIGHUP: 129 } as const;
+
 /** Whether stdin and stdout are a terminal that supports a full-screen UI. */
 export const hasTerminal = (): boolean =>
   Boolean(process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== 'dumb');
@@ -84,10 +87,7 @@ class AppWindow {
   private readonly app: AppController;
   private readonly screen: AlternateScreen;
   private readonly keyboard = new Keyboard((key) => this.app.press(key));
-  private readonly actions = new ActionRunner({
-    feed: (keys) => this.feed(keys),
-    terminate: (status) => this.close(() => process.exit(status)),
-  });
+  private readonly actions = new ActionRunner((keys) => this.feed(keys));
   private ink: { unmount(): void } | undefined;
   private endJobControl: (() => void) | undefined;
 
@@ -135,7 +135,8 @@ class AppWindow {
     process.on('exit', this.leave).on('uncaughtException', this.fail).on('unhandledRejection', this.fail);
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', () => {});
-    this.actions.handleSignals();
+    for (const [signal, status] of Object.entries(terminatingSignals))
+      process.on(signal, () => this.close(() => process.exit(status)));
     process.stdout.on('resize', this.resize);
     this.acquireTerminal();
     const streams = inkStreams(

@@ -12,28 +12,21 @@ const ctrlC = '\x03';
 /** Ctrl-C, and the keys that quit: F10 and Ctrl-G q. */
 const cancelingKeys = [ctrlC, '\x1b[21~', '\x07q'];
 
-/** The terminating signals and their exit statuses. */
-const terminatingSignals = { SIGTERM: 143, SIGHUP: 129 } as const;
-
-export interface ActionRunnerOwner {
-  /** Receives the keys that were typed during an action, after it has ended. */
-  feed(keys: string): void;
-  /** Called on a terminating signal between actions. */
-  terminate(status: number): void;
+/** Gives the signal its default effect until the returned function is called. Ink has a listener too. */
+function suspendListeners(signal: NodeJS.Signals): () => void {
+  const listeners = process.listeners(signal);
+  for (const listener of listeners) process.off(signal, listener);
+  return () => {
+    for (const listener of listeners) process.on(signal, listener);
+  };
 }
 
 export class ActionRunner {
   private cancelRestore: (() => void) | undefined;
   private isRunning = false;
-  private readonly handlers = Object.entries(terminatingSignals).map(
-    ([signal, status]) => [signal, () => this.owner.terminate(status)] as const,
-  );
 
-  constructor(private readonly owner: ActionRunnerOwner) {}
-
-  handleSignals(): void {
-    for (const [signal, handler] of this.handlers) process.on(signal, handler);
-  }
+  /** `feed` receives the keys that were typed during an action, after it has ended. */
+  constructor(private readonly feed: (keys: string) => void) {}
 
   /**
    * Throws a `CanceledError` if the user cancels the action. A signal ends the process at once, which is safe because an
@@ -52,15 +45,15 @@ export class ActionRunner {
       return cancelingKeys.some((key) => typed.includes(key));
     };
     this.isRunning = true;
-    for (const [signal, handler] of this.handlers) process.off(signal, handler);
+    const suspended = [suspendListeners('SIGTERM'), suspendListeners('SIGHUP')];
     try {
       return withCancellation(isCancelRequested, action);
     } finally {
-      this.handleSignals();
+      for (const resume of suspended) resume();
       this.isRunning = false;
       // As in a shell, Ctrl-C discards the keys before it.
       const keys = typed.subarray(typed.lastIndexOf(ctrlC) + 1).toString();
-      if (keys !== '') queueMicrotask(() => this.owner.feed(keys));
+      if (keys !== '') queueMicrotask(() => this.feed(keys));
     }
   }
 
