@@ -12,7 +12,9 @@ function measureCost(action: () => void): number {
   return reports;
 }
 
-it('a loop that waits for a Service costs no more as it ages, although probes keep syncing its Pod', () => {
+it('a loop that waits for a Service costs no more as it ages, although probes keep syncing its Pod', {
+  tags: 'long',
+}, () => {
   const { apply, cluster, type } = createKubectlTerminal();
   apply(`
 apiVersion: v1
