@@ -198,7 +198,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/editor': {
     imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', 'practice/session'],
-    packages: [...files, 'node:child_process'],
+    packages: [...files, 'cross-spawn', 'node:child_process'],
   },
   'app/session': {
     imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],

@@ -1,7 +1,8 @@
 // Runs a real program that takes over the terminal until it exits or is suspended. Ctrl-Z returns to the lab's shell.
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
+import spawn from 'cross-spawn';
 
 export interface FullScreenLaunch {
   program: string;
@@ -27,6 +28,12 @@ const pollsPerPs = 10;
 /** Resets the terminal modes that a suspended program leaves enabled: alternate screen, keyboard and mouse. */
 const resetTerminalModes =
   '\x1b[?1000l\x1b[?1002l\x1b[?1006l\x1b[?1004l\x1b[?2004l\x1b[>4;0m\x1b[?1l\x1b>\x1b[0m\x1b[?25h\x1b[?1049l';
+
+/** On Windows, cmd.exe runs such a file, and the file expands its arguments a second time. */
+const isBatchFile = (program: string): boolean => /\.(?:bat|cmd)$/i.test(program);
+
+/** No escaping survives the second expansion: the text after a quote or a line break could run as a command. */
+const isUnsafeForBatchFile = (word: string): boolean => /["%!\r\n]/.test(word);
 
 export class FullScreenProgram {
   private child: ChildProcess | undefined;
@@ -65,8 +72,15 @@ export class FullScreenProgram {
 
   private start(): void {
     const { program, words, env, cwd, input, isApart } = this.started;
-    const child = spawn(program, words, {
-      env,
+    const unsafe = isBatchFile(program) ? words.find(isUnsafeForBatchFile) : undefined;
+    if (unsafe !== undefined) {
+      this.end({ error: new Error(`a batch file cannot safely receive the argument ${JSON.stringify(unsafe)}`) });
+      return;
+    }
+    // Node's own spawn refuses batch files.
+    const child = spawn(program, [...words], {
+      // Otherwise, cmd.exe looks for programs in the working directory, which has the files of a simulated host.
+      env: isBatchFile(program) ? { ...env, NoDefaultCurrentDirectoryInExePath: '1' } : env,
       cwd,
       detached: isApart && process.platform !== 'win32',
       stdio: [input === undefined ? 'inherit' : 'pipe', 'inherit', 'inherit'],

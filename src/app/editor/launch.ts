@@ -1,7 +1,7 @@
 // Builds the command line and environment with which a real editor runs on a mirror.
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import spawn from 'cross-spawn';
 import { type ShellEditorWait, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { type ProcessEnvironment, findOnPath, splitCommand } from './userEditor.ts';
 import { writeShellScript, buildWrapperLines } from '../run/wrappers.ts';
@@ -23,10 +23,10 @@ const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R
 
 /** `vi` may be another editor, or a small build of vim without scripting. */
 const supportsVimScript = (program: string, env: ProcessEnvironment): boolean =>
-  /\+eval|^NVIM/m.test(String(spawnSync(program, ['--version'], { env }).stdout));
+  /\+eval|^NVIM/m.test(String(spawn.sync(program, ['--version'], { env }).stdout));
 
 export const programName = (command: string): string =>
-  basename(splitCommand(command)[0] ?? 'vi').replace(/\.exe$/i, '');
+  basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');
 
 /**
  * Points the editor at a filtered copy of the host's settings, and away from every other configuration file in the
