@@ -20,6 +20,7 @@ const conditions = {
   'install scripts blocked': { env: { npm_config_ignore_scripts: 'true' } },
   'npm without what is optional': { env: { npm_config_omit: 'optional' } },
   'a checkout as Git for Windows makes it': { clone: ['-c', 'core.autocrlf=true'] },
+  'the same, with non-ASCII paths behind a symbolic link': { clone: ['-c', 'core.autocrlf=true'], linkTo: 'Zoë 研究' },
 };
 
 const found = (name) =>
@@ -73,6 +74,8 @@ const played = /100 of 100 points/;
 function tryClone(folder, env) {
   type('npm start -- demo', { cwd: folder, env, shows: played });
   type('node bin/kubectl.js get nodes', { cwd: folder, env, shows: /controlplane +Ready/ });
+  const program = JSON.stringify(join(folder, 'bin', 'cka-lab.js'));
+  type(`node ${program} ssh node01 hostname`, { cwd: work, env, shows: /^node01$/m });
   type('npm run types && npm run lint', { cwd: folder, env, shows: /No fixes applied/ });
   type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', { cwd: folder, env, shows: / 0 failed/ });
 }
@@ -120,13 +123,21 @@ for (const [i, name] of (named.length > 0 ? named : [process.execPath]).entries(
   const isWhole = i === 0 && !words.includes('--bare');
   const path = pathFor(node, join(work, `bin ${i}`));
   console.log(`\nNode ${spawnSync(node, ['-p', 'process.versions.node'], { encoding: 'utf8' }).stdout.trim()}`);
-  for (const [condition, { env: more, clone: how }] of Object.entries(conditions).slice(0, isWhole ? undefined : 1)) {
+  for (const [condition, { env: more, clone: how, linkTo }] of Object.entries(conditions).slice(
+    0,
+    isWhole ? undefined : 1,
+  )) {
     console.log(` ${condition}`);
-    const place = join(work, `${i} ${condition}`);
+    const name = `${i} ${condition}${linkTo ? ` ${linkTo}` : ''}`;
+    const place = join(work, name);
+    if (linkTo) {
+      mkdirSync(join(work, linkTo));
+      symlinkSync(join(work, linkTo), place, 'junction');
+    }
     mkdirSync(join(place, 'home'), { recursive: true });
     // Share the npm cache between environments, because downloading is not under test.
     const env = { ...inherited, PATH: path, HOME: join(place, 'home'), npm_config_cache: join(work, 'cache'), ...more };
-    const folder = clone(join(`${i} ${condition}`, 'clone'), how);
+    const folder = clone(join(name, 'clone'), how);
     tryClone(folder, env);
     if (!more && !how) tryPackage(folder, env, isWhole);
     rmSync(place, { recursive: true, force: true });
