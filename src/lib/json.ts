@@ -76,3 +76,17 @@ export function withoutNulls<Value extends Json>(value: Value): Value {
     Object.entries(value).flatMap(([name, field]) => (field === null ? [] : [[name, withoutNulls(field)]])),
   ) as Value;
 }
+
+/** Returns a copy in which the keys of every object are sorted. */
+export function sortKeys(value: Json): Json {
+  if (Array.isArray(value)) return value.map(sortKeys);
+  if (!isObject(value)) return value;
+  const keys = Object.keys(value).sort();
+  return Object.fromEntries(keys.map((key) => [key, sortKeys(value[key])]));
+}
+
+/** Whether lists and objects are nested more than `levels` deep. Safe for any depth, and for cycles. */
+export const isNestedDeeperThan = (value: unknown, levels: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((item) => isNestedDeeperThan(item, levels - 1)));

@@ -8,11 +8,19 @@ export const maxManifestBytes = 16 * mebibyte;
 export const maxTemplateIterations = 1_000_000;
 /** For the file contents of a cluster's hosts together, and for those of one container. */
 export const maxStoredFileBytes = 64 * mebibyte;
+/** For the lists and objects of a YAML or JSON file. Code that processes them is recursive. */
+export const maxNestingDepth = 500;
+/** For the Markdown of one page or task. */
+export const maxPageBytes = 128 * 1024;
+/** For one `clock advance`. It is longer than the ten years for which a cluster's CA is valid. */
+export const maxClockAdvanceDays = 4000;
+
+export const nestingLimitMessage = `exceeds the cka-lab limit of ${maxNestingDepth} levels of nesting`;
 
 export const formatMebibytes = (bytes: number): string => `${bytes / mebibyte} MiB`;
 
 /** Throws if an input is too large to parse in reasonable time. `name` is its path or description. */
-export function checkManifestSize(name: string, bytes: number): void {
+export function checkManifestSize(name: string, bytes: number, kind = 'manifest'): void {
   if (bytes > maxManifestBytes)
-    throw new Error(`${name} exceeds the cka-lab limit of ${formatMebibytes(maxManifestBytes)} per manifest`);
+    throw new Error(`${name} exceeds the cka-lab limit of ${formatMebibytes(maxManifestBytes)} per ${kind}`);
 }

@@ -1,13 +1,9 @@
 // Gives kubectl access to the user's real file system, with Go's error messages.
 import {
-  closeSync,
   existsSync,
   mkdirSync,
-  openSync,
   readdirSync,
-  readFileSync,
   readlinkSync,
-  readSync,
   realpathSync,
   statSync,
   unlinkSync,
@@ -17,6 +13,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listHelmPaths } from '#clients/helm/settings.ts';
 import type { KubectlFileSystem, SymbolicLink } from '#clients/kubectl/environment.ts';
 import { errorCode, errorField } from '../system/errors.ts';
+import { FileTooLargeError, readPastLimit, readUserFile } from '../system/userFile.ts';
 
 /** Go's message for each errno (syscall.Errno.Error on Linux). */
 const errnoMessages: Readonly<Record<string, string>> = {
@@ -48,6 +45,7 @@ function withPathError<Result>(operation: string, path: string, action: () => Re
   try {
     return action();
   } catch (error) {
+    if (error instanceof FileTooLargeError) throw error;
     const code = errorCode(error) ?? 'EIO';
     const syscall = errorField(error, 'syscall');
     // In Go, opening a directory succeeds and reading it fails.
@@ -65,24 +63,6 @@ function readSymbolicLink(path: string): SymbolicLink | undefined {
     return { path, target, resolved: existsSync(path) ? realpathSync(path) : resolve(dirname(path), target) };
   } catch {
     return undefined;
-  }
-}
-
-/** Reads to the end of a file or until it has more than `limit` bytes. A pipe or a device has no size to check first. */
-function readPastLimit(path: string, limit: number): Buffer {
-  const file = openSync(path, 'r');
-  try {
-    const parts: Buffer[] = [];
-    for (let total = 0; total <= limit; ) {
-      const part = Buffer.allocUnsafe(65_536);
-      const length = readSync(file, part);
-      if (length === 0) break;
-      parts.push(part.subarray(0, length));
-      total += length;
-    }
-    return Buffer.concat(parts);
-  } finally {
-    closeSync(file);
   }
 }
 
@@ -109,9 +89,9 @@ export function createRealFileSystem(
       writeFileSync(place, content, { mode });
     });
   return {
-    readFile: (path) => read(path, () => readFileSync(at(path), 'utf8')),
+    readFile: (path) => read(path, () => readUserFile(at(path), path).toString()),
     readBytes: (path, limit) =>
-      read(path, () => (limit === undefined ? readFileSync(at(path)) : readPastLimit(at(path), limit))),
+      read(path, () => (limit === undefined ? readUserFile(at(path), path) : readPastLimit(at(path), limit))),
     writeFile: write,
     writeBytes: write,
     readDir: (path) => withPathError('open', path, () => readdirSync(at(path)).sort()),

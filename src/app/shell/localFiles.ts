@@ -5,7 +5,6 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
-  readFileSync,
   renameSync,
   rmdirSync,
   statSync,
@@ -16,6 +15,7 @@ import {
 } from 'node:fs';
 import { FileError, type FileInfo, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
 import { errorCode } from '../system/errors.ts';
+import { fileLimitMessage, FileTooLargeError, readUserFile } from '../system/userFile.ts';
 
 const mappedErrorCodes = new Set([
   'EACCES',
@@ -34,6 +34,7 @@ function withFileErrors<Result>(action: () => Result): Result {
   try {
     return action();
   } catch (error) {
+    if (error instanceof FileTooLargeError) throw new FileError('ENOSPC', `the file ${fileLimitMessage}`);
     const code = errorCode(error) ?? '';
     throw mappedErrorCodes.has(code) ? new FileError(code as FileError['code']) : error;
   }
@@ -69,7 +70,7 @@ export const localFiles: ShellFileSystem = {
         .map(({ name }: Dirent) => name)
         .sort(),
     ),
-  read: (path) => withFileErrors(() => fromBytes(readFileSync(path))),
+  read: (path) => withFileErrors(() => fromBytes(readUserFile(path))),
   write: (path, text) => withFileErrors(() => writeFileSync(path, toBytes(text))),
   // Simulated programs never use up space on a real disk.
   fill: () => 0,

@@ -4,9 +4,14 @@ import { checkManifestSize, maxManifestBytes } from '#lib/limits.ts';
 import type { Program } from '#lib/sim/index.ts';
 import type { KubectlEnvironment } from './environment.ts';
 
-function readLimited({ files }: KubectlEnvironment, path: string, decode: (bytes: Uint8Array) => string): string {
+function readLimited(
+  { files }: KubectlEnvironment,
+  path: string,
+  decode: (bytes: Uint8Array) => string,
+  kind?: string,
+): string {
   const content = files.readBytes?.(path, maxManifestBytes) ?? files.readFile(path);
-  checkManifestSize(path, Buffer.byteLength(content));
+  checkManifestSize(path, Buffer.byteLength(content), kind);
   return typeof content === 'string' ? content : decode(content);
 }
 
@@ -14,9 +19,9 @@ function readLimited({ files }: KubectlEnvironment, path: string, decode: (bytes
 export const readManifestText = (environment: KubectlEnvironment, path: string): string =>
   readLimited(environment, path, decodeText);
 
-/** Reads a file that goes directly to the YAML parser, which rejects invalid UTF-8. */
-export const readYamlText = (environment: KubectlEnvironment, path: string): string =>
-  readLimited(environment, path, decodeStrictly);
+/** Reads a file that goes directly to the YAML parser, which rejects invalid UTF-8. `kind` names it in errors. */
+export const readYamlText = (environment: KubectlEnvironment, path: string, kind?: string): string =>
+  readLimited(environment, path, decodeStrictly, kind);
 
 /** Reads the input of `-f -`. */
 export function* readManifestInput(): Program<string> {

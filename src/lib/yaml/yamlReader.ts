@@ -1,6 +1,7 @@
 // Parses YAML tokens into JSON values, with go-yaml's parser error messages.
 import { goFloat, goSyntax } from '../go/goFormat.ts';
 import { type Json, isObject } from '../json.ts';
+import { maxNestingDepth, nestingLimitMessage } from '../limits.ts';
 import { type YamlMark, YamlError } from './yamlCursor.ts';
 import { resolvePlain } from './yamlScalars.ts';
 import { YamlScanner, type YamlToken, type YamlTokenKind } from './yamlScanner.ts';
@@ -69,6 +70,7 @@ export class YamlParser {
   /** The total node count with aliases expanded. `repeated` counts the nodes that come from aliases. */
   private nodes = 0;
   private repeated = 0;
+  private depth = 0;
   private wrong: ValueError | undefined;
 
   constructor(
@@ -129,7 +131,9 @@ export class YamlParser {
     const before = this.nodes;
     this.nodes++;
     if (anchor !== undefined) this.open.add(anchor);
+    if (this.depth++ > maxNestingDepth) throw new Error(`yaml: the document ${nestingLimitMessage}`);
     const value = this.content(inBlock, mayBeIndentless, tag, anchor !== undefined || tag !== undefined, start);
+    this.depth--;
     if (typeof value === 'number' && !Number.isFinite(value))
       this.wrong ??= new ValueError(`json: unsupported value: ${goFloat(value)}`);
     if (anchor !== undefined) {

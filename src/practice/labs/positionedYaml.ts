@@ -1,7 +1,8 @@
 // A YAML document with source positions, so that every error can be reported with its file, line and column.
-import { type ErrorCode, isNode, isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml';
+import { type Document, type ErrorCode, isNode, isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml';
 import { indexOfInvalidByte } from '#lib/formats/encoding.ts';
-import type { Json } from '#lib/json.ts';
+import { isNestedDeeperThan, type Json } from '#lib/json.ts';
+import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import type { SchemaViolation, SchemaValuePath } from './validate.ts';
 
 export class LabError extends Error {
@@ -25,14 +26,27 @@ const invisible = /[\x01-\x08\x0b\x0c\x0e-\x1f\x7f\u0085\u00ad\u200b\u2028\u2029
 
 export class PositionedYaml {
   private readonly counter = new LineCounter();
-  private readonly document;
+  private readonly document: Document.Parsed;
   readonly value: Json;
 
   constructor(
     private readonly file: string,
     text: string,
   ) {
-    this.document = parseDocument(text, { lineCounter: this.counter });
+    const tooDeep = (): LabError => new LabError([`${file}: the file ${nestingLimitMessage}`]);
+    try {
+      this.document = parseDocument(text, { lineCounter: this.counter });
+      if (this.document.errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION')) throw tooDeep();
+      this.value = this.readValue(text);
+    } catch (error) {
+      // The yaml package is recursive, and it refuses aliases that expand to too many nodes.
+      if (error instanceof RangeError) throw tooDeep();
+      throw error instanceof ReferenceError ? new LabError([`${file}: ${error.message}`]) : error;
+    }
+    if (isNestedDeeperThan(this.value, maxNestingDepth)) throw tooDeep();
+  }
+
+  private readValue(text: string): Json {
     const { errors } = this.document;
     const invalid = this.findInvalidCharacters(text);
     if (invalid.length > 0) throw new LabError(invalid);
@@ -46,7 +60,7 @@ export class PositionedYaml {
       ...this.findUndefinedAliases(),
     ];
     if (faults.length > 0) throw new LabError(faults);
-    this.value = this.document.toJS();
+    return this.document.toJS();
   }
 
   /**

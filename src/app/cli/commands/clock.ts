@@ -1,6 +1,7 @@
 // cka-lab clock: prints or advances the cluster's simulated time.
 import { InvalidArgumentError } from 'commander';
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
+import { maxClockAdvanceDays } from '#lib/limits.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { withLease } from '../../cluster/lease.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../../system/report.ts';
@@ -20,6 +21,13 @@ function parseDurationArgument(text: string): number {
   );
 }
 
+function parseAdvanceArgument(text: string): number {
+  const span = parseDurationArgument(text);
+  if (span > maxClockAdvanceDays * 86_400_000)
+    throw new InvalidArgumentError(`The clock can be advanced by at most ${maxClockAdvanceDays}d at a time.`);
+  return span;
+}
+
 export const clock: AddCommand = (program) => {
   const command = program.command('clock').description("show or advance the cluster's clock");
   command.action(() => {
@@ -29,7 +37,7 @@ export const clock: AddCommand = (program) => {
   command
     .command('advance')
     .description("advance the cluster's clock")
-    .argument('<duration>', 'time to skip, such as 90s, 5m, or 1h30m', parseDurationArgument)
+    .argument('<duration>', 'time to skip, such as 90s, 5m, or 1h30m', parseAdvanceArgument)
     .action((span: number) => {
       const lease = openUserLab();
       lease.passing = createAdvanceReporter(false);

@@ -1,9 +1,10 @@
 // cka-lab progress: shows, exports and imports the user's progress.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/labs/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { readUserFile } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatProgress } from '../text/progressText.ts';
@@ -57,7 +58,7 @@ export const progress: AddCommand = (program) => {
     .description('merge an exported file into your existing progress')
     .argument('<file>')
     .action((file: string) => {
-      const text = withFileErrors('read', file, () => decodeText(readFileSync(file)));
+      const text = withFileErrors('read', file, () => decodeText(readUserFile(file, 'the file')));
       const { attempts, drills, exams } = openSession().progress.imported(text, file);
       writeOut(
         `Imported ${formatCount(attempts, 'lab attempt')}, ${formatCount(drills, 'drill')}, and ${formatCount(exams, 'exam')} from ${file}.\n`,

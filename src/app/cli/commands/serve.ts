@@ -1,5 +1,5 @@
 // cka-lab serve: exposes the simulated API server on a local port, for curl, a real kubectl and client libraries.
-import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { decodeText } from '#lib/formats/encoding.ts';
@@ -15,6 +15,7 @@ import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
+import { readUserFile } from '../../system/userFile.ts';
 
 const defaultPort = 6443;
 
@@ -49,7 +50,7 @@ function writeKubeconfig(file: string, labKubeconfig: string, isUserSpecified: b
     const path = existsSync(file) ? realpathSync(file) : file;
     const text =
       isUserSpecified && existsSync(path)
-        ? mergeIntoKubeconfig(decodeText(readFileSync(path)), labKubeconfig)
+        ? mergeIntoKubeconfig(decodeText(readUserFile(path)), labKubeconfig)
         : labKubeconfig;
     if (text === undefined)
       throw new Error(`${file} already exists and is not a kubeconfig file. Specify a different file.`);

@@ -1,6 +1,6 @@
 // Renders Markdown to lines of a given width, using marked's lexer: headings, paragraphs, lists, code, quotes and
 // tables.
-import { Marked, type Token, type Tokens, walkTokens } from 'marked';
+import { Marked, type Token, Tokenizer, type Tokens, walkTokens } from 'marked';
 import { printable } from '#lib/formats/printable.ts';
 import type { Theme } from './theme.ts';
 import { renderCodeLines } from './code.ts';
@@ -14,9 +14,18 @@ type Style = TextSpan['style'];
 
 /**
  * Skips a tokenizer unless the text contains its marker characters. Compiling marked's rule for it takes longer than
- * parsing most texts.
+ * parsing most texts. `text` is all that follows a block, so searching a long one would take quadratic time.
  */
-const onlyIfMatches = (signs: RegExp) => (text: string) => (signs.test(text) ? (false as const) : undefined);
+const onlyIfMatches = (signs: RegExp) => (text: string) =>
+  text.length > 4096 || signs.test(text) ? (false as const) : undefined;
+
+/** marked takes quadratic time for a quote whose lines alternately have and omit the `>`, so a long one is split. */
+const alternatingQuote = /^(?:(?: {0,3}>.*\n)+(?:(?! {0,3}>).+\n)+){20}/;
+
+function tokenizeQuote(this: Tokenizer, text: string): Tokens.Blockquote | undefined {
+  if (!/^ {0,3}>/.test(text)) return undefined;
+  return Tokenizer.prototype.blockquote.call(this, alternatingQuote.exec(text)?.[0] ?? text);
+}
 
 let parser: Marked | undefined;
 
@@ -26,7 +35,7 @@ function tokenize(text: string): Token[] {
     tokenizer: {
       lheading: onlyIfMatches(/^ {0,3}(?:=+|-+)[ \t]*$/m),
       html: onlyIfMatches(/^ {0,3}</),
-      blockquote: onlyIfMatches(/^ {0,3}>/),
+      blockquote: tokenizeQuote,
       table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
     },
   });

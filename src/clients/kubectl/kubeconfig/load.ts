@@ -51,7 +51,7 @@ const parseShared = memoizeByText((text: string) => parseYaml(text));
 export function readConfigFile(environment: KubectlEnvironment, path: string): KubeconfigModel {
   let text: string;
   try {
-    text = readYamlText(environment, path);
+    text = readYamlText(environment, path, 'kubeconfig');
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return emptyConfig();
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
