@@ -12,10 +12,20 @@ const parts = {
   content: { files: /^[^/]+\.json$/, inputs: ['labs', 'locales', 'src/practice/labs', 'src/app/content'] },
 };
 
+/** The rule of src/practice/scenarios/sourceFiles.ts, which a build script cannot import. */
+const strayName = /^[.#]|~$|\.(?:bak|orig|rej|swp|tmp)$|^(?:__MACOSX|Thumbs\.db|desktop\.ini|Icon\r)$/i;
+
+function isStrayPath(path) {
+  const decisive = path.split('/').find((name) => name === 'files' || strayName.test(name));
+  return decisive !== undefined && decisive !== 'files';
+}
+
 /** Returns the file, or all files in the directory, relative to `root`. */
 const listFiles = (root, path) =>
   statSync(join(root, path)).isDirectory()
-    ? readdirSync(join(root, path)).flatMap((name) => listFiles(root, path ? `${path}/${name}` : name))
+    ? readdirSync(join(root, path))
+        .map((name) => (path ? `${path}/${name}` : name))
+        .flatMap((child) => (isStrayPath(child) ? [] : listFiles(root, child)))
     : [path];
 
 function hashFiles(root, paths) {

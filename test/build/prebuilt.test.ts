@@ -58,6 +58,9 @@ afterEach(() => rmSync(root, { recursive: true, force: true }));
 it.each([
   ['src/app/ui/screen.ts', []],
   [lab, ['content']],
+  ['labs/.DS_Store', []],
+  [`${application}~`, []],
+  ['labs/storage/a/files/.env', ['content']],
   [application, ['applications', 'content']],
   [program, allParts],
 ])('after a change to %s, generates %j', async (path, parts) => {

@@ -16,6 +16,7 @@ import {
   loadSkillList,
   loadTutorials,
 } from '../content/labs.ts';
+import { fingerprintSources } from '../content/packageFolder.ts';
 import { loadLanguages } from '../content/translations.ts';
 import { profileNames } from '#cluster/profiles/names.ts';
 import { selectableReleases } from '#releases/index.ts';
@@ -36,6 +37,7 @@ try {
     skills: loadSkillList,
     tutorials: loadTutorials,
     locales: loadLanguages,
+    sources: () => ['labs', 'locales'].flatMap((path) => fingerprintSources(path)),
   }))
     if (parts.includes('content'))
       writeFileSync(

@@ -1,7 +1,8 @@
 // Loads the bundled labs, exams, drills, tutorials and documentation pages from disk.
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
-import { decodeStrictly } from '#lib/formats/encoding.ts';
+import { basename, dirname, join, relative } from 'node:path';
+import { maxPageBytes } from '#lib/limits.ts';
+import { readLabFiles, readText } from '#practice/scenarios/directory.ts';
+import { isStrayPath } from '#practice/scenarios/sourceFiles.ts';
 import {
   type DocsPage,
   type Drill,
@@ -27,28 +28,20 @@ import {
 } from '#practice/session/labs/index.ts';
 import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
 import { getChosenRelease } from './release.ts';
+import { openScenarioDirectory, readSources } from './scenarioDirectory.ts';
 import type { Release } from '#releases/index.ts';
 
 const labsDirectory = (): string => join(packageDirectory(), 'labs');
 
-const listSubdirectories = (path: string): string[] =>
-  readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [join(path, entry.name)] : []));
-
-/**
- * Reads a file and normalizes its line endings to LF. Invalid UTF-8 is reported, with its location, when the lab is
- * loaded.
- */
-const readLabText = (path: string): string => decodeStrictly(readFileSync(path)).replace(/\r\n?/g, '\n');
-
-/** Reads all files under a directory, keyed by relative path. */
-export function readFilesRecursively(directory: string): Record<string, string> {
-  const paths = readdirSync(directory, { recursive: true, withFileTypes: true }).flatMap((entry) =>
-    entry.isFile() ? [join(entry.parentPath ?? entry.path, entry.name)] : [],
-  );
-  return Object.fromEntries(
-    paths.sort().map((path) => [relative(directory, path).replaceAll(sep, '/'), readLabText(path)]),
-  );
+function listSubdirectories(path: string): string[] {
+  const entries = openScenarioDirectory(path).list('') ?? [];
+  return entries
+    .flatMap(({ name, isDirectory }) => (isDirectory && !isStrayPath(name) ? [join(path, name)] : []))
+    .sort();
 }
+
+/** Reads the files of a lab, keyed by relative path. */
+export const readLabSources = (path: string): Record<string, string> => readLabFiles(openScenarioDirectory(path));
 
 const pagesDirectory = (root: string): string => join(root, 'pages');
 
@@ -58,12 +51,13 @@ const tutorialsDirectory = (root: string = labsDirectory()): string => join(root
 
 const skillsFile = (): string => join(labsDirectory(), 'skills.yaml');
 
-export const loadSkillList = (): readonly Skill[] => loadSkills('labs/skills.yaml', readLabText(skillsFile()));
+export const loadSkillList = (): readonly Skill[] =>
+  loadSkills('labs/skills.yaml', readText(openScenarioDirectory(labsDirectory()), 'skills.yaml') ?? '');
 
 /** Loads the documentation pages, sorted by group order and then by title. */
 export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] => {
   const order = Object.keys(pageGroups);
-  const pages = Object.entries(readFilesRecursively(pagesDirectory(root))).map(([path, text]) =>
+  const pages = readSources(pagesDirectory(root), '.md', maxPageBytes).map(([path, text]) =>
     loadPage(`labs/pages/${path}`, text, readSkills()),
   );
   return pages.sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group) || a.title.localeCompare(b.title, 'en'));
@@ -78,19 +72,13 @@ export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
     )
     .flatMap(listSubdirectories)
     .map((directory) =>
-      loadLab(
-        relative(dirname(root), directory).replaceAll('\\', '/'),
-        readFilesRecursively(directory),
-        pages,
-        readSkills(),
-      ),
+      loadLab(relative(dirname(root), directory).replaceAll('\\', '/'), readLabSources(directory), pages, readSkills()),
     );
 };
 
 /** Loads the YAML files of a directory in name order. */
 function loadFiles<Item>(directory: string, load: (file: string, text: string) => Item): Item[] {
-  const names = readdirSync(directory).filter((name) => name.endsWith('.yaml'));
-  return names.sort().map((name) => load(`labs/${basename(directory)}/${name}`, readLabText(join(directory, name))));
+  return readSources(directory, '.yaml').map(([name, text]) => load(`labs/${basename(directory)}/${name}`, text));
 }
 
 export const loadExams = (root: string = labsDirectory()): readonly ExamPlan[] =>
@@ -107,9 +95,9 @@ export const loadDrillGroups = (root: string = labsDirectory()): readonly Drill[
 /** Loads the applications, faults and distractions of incidents, each in path order. */
 export function loadIncidentCatalog(root: string = labsDirectory()): IncidentCatalog {
   const load = <Item>(name: string, loadFile: (file: string, text: string) => Item): Item[] =>
-    Object.entries(readFilesRecursively(join(incidentsDirectory(root), name)))
-      .filter(([path]) => path.endsWith('.yaml'))
-      .map(([path, text]) => loadFile(`labs/incidents/${name}/${path}`, text));
+    readSources(join(incidentsDirectory(root), name), '.yaml').map(([path, text]) =>
+      loadFile(`labs/incidents/${name}/${path}`, text),
+    );
   const applications = load('applications', loadIncidentApplication);
   return {
     applications,
@@ -123,7 +111,7 @@ export const loadTutorials = (): readonly Tutorial[] =>
   listSubdirectories(tutorialsDirectory())
     .map((directory) => {
       const name = `labs/tutorials/${basename(directory)}`;
-      const lab = loadLab(name, readFilesRecursively(directory), undefined, readSkills());
+      const lab = loadLab(name, readLabSources(directory), undefined, readSkills());
       if (!isTutorial(lab)) throw new Error(`${name}/lab.yaml: \`kind: tutorial\` is missing`);
       return lab;
     })

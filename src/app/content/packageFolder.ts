@@ -1,8 +1,10 @@
 // Locates the package directory and reads its prebuilt content. Parsing the content sources would take longer than
 // drawing a screen.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isStrayPath } from '#practice/scenarios/sourceFiles.ts';
+import { checksum } from '../store/checksum.ts';
 
 /** Finds the package root, regardless of where the build placed this module. */
 export function packageDirectory(): string {
@@ -18,6 +20,21 @@ function changedSince(path: string, instant: number): boolean {
   const status = statSync(path, { throwIfNoEntry: false });
   if (!status || status.mtimeMs > instant) return true;
   return status.isDirectory() && readdirSync(path).some((name) => changedSince(`${path}/${name}`, instant));
+}
+
+/** Returns a line with the path and the checksum of each source file at a path, which is relative to the package. */
+export function fingerprintSources(path: string, root = packageDirectory()): string[] {
+  const status = isStrayPath(path) ? undefined : statSync(join(root, path), { throwIfNoEntry: false });
+  if (status?.isFile()) return [`${path}/ ${checksum(readFileSync(join(root, path)))}`];
+  const names = status?.isDirectory() ? readdirSync(join(root, path)).sort() : [];
+  return names.flatMap((name) => fingerprintSources(`${path}/${name}`, root));
+}
+
+/** A stray file changes the time of its directory just as a deleted source does, so only the contents can tell. */
+function hasBuiltSources(directory: string): boolean {
+  const path = relative(packageDirectory(), directory).replaceAll(sep, '/');
+  const built = getPrebuiltContent('sources')?.lines.map((line): string => JSON.parse(line));
+  return built?.filter((line) => line.startsWith(`${path}/`)).join('\n') === fingerprintSources(path).join('\n');
 }
 
 interface PrebuiltContent {
@@ -48,7 +65,7 @@ function readPrebuiltContent(name: string): PrebuiltContent | undefined {
   const isCheckout = existsSync(join(packageDirectory(), 'src'));
   return {
     lines: readFileSync(file, 'utf8').split('\n'),
-    isStill: (directory) => !isCheckout || !changedSince(directory, instant),
+    isStill: (directory) => !isCheckout || !changedSince(directory, instant) || hasBuiltSources(directory),
   };
 }
 

@@ -1,9 +1,15 @@
-// Reads the directory of an untrusted scenario. Nothing outside it is read, even through a symbolic link.
+// Reads a directory of content, which may be untrusted. Nothing outside it is read, even through a symbolic link.
 import { closeSync, constants, fstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { fromBytes } from '#lib/formats/bytes.ts';
 import { formatMebibytes } from '#lib/limits.ts';
-import { type DirectoryEntry, type ScenarioDirectory, ScenarioError } from '#practice/scenarios/directory.ts';
+import {
+  type DirectoryEntry,
+  listSourceFiles,
+  readText,
+  type ScenarioDirectory,
+  ScenarioError,
+} from '#practice/scenarios/directory.ts';
 import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;
@@ -108,4 +114,12 @@ export function openScenarioDirectory(path: string): ScenarioDirectory {
   if (real === undefined) throw new ScenarioError('the directory does not exist');
   if (!statSync(real).isDirectory()) throw new ScenarioError('it is not a directory');
   return new DiskScenarioDirectory(real);
+}
+
+/** Reads the files with this extension in a directory and its subdirectories, in the order of their relative paths. */
+export function readSources(path: string, extension: string, maxBytes?: number): [path: string, text: string][] {
+  const directory = openScenarioDirectory(path);
+  return listSourceFiles(directory)
+    .filter((file) => file.endsWith(extension))
+    .map((file) => [file, readText(directory, file, maxBytes) ?? '']);
 }

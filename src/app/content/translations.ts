@@ -1,5 +1,4 @@
 // Loads the translations for the user's language from the package directory.
-import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import {
   detectLanguage,
@@ -9,19 +8,16 @@ import {
   Translations,
 } from '#practice/i18n/index.ts';
 import { packageDirectory, createContentReader } from './packageFolder.ts';
+import { readSources } from './scenarioDirectory.ts';
 
 const translationsDirectory = (): string => join(packageDirectory(), 'locales');
 
 /** Loads the messages of every language that has a translation file. */
-export const loadLanguages = (): readonly (readonly [name: string, sentences: MessageCatalog])[] => {
-  const names = readdirSync(translationsDirectory()).filter((name) => name.endsWith('.yaml'));
-  return names
-    .sort()
-    .map((name) => [
-      basename(name, '.yaml'),
-      parseMessageCatalog(readFileSync(join(translationsDirectory(), name), 'utf8')),
-    ]);
-};
+export const loadLanguages = (): readonly (readonly [name: string, sentences: MessageCatalog])[] =>
+  readSources(translationsDirectory(), '.yaml').map(([name, text]) => [
+    basename(name, '.yaml'),
+    parseMessageCatalog(text),
+  ]);
 
 const readLanguages = createContentReader('locales', translationsDirectory, loadLanguages);
 

@@ -37,7 +37,7 @@ export {
   type LabOutline,
   domainWeights,
 } from './lab.ts';
-export { type LabFiles, loadLab, formatSetupError } from './load.ts';
+export { type LabFiles, loadLab, loadSharedLab, formatSetupError } from './load.ts';
 export { loadPage } from './pages/load.ts';
 export {
   type DocsPage,
@@ -71,6 +71,7 @@ export {
   type RealCluster,
   ensureLabRecord,
 } from './progress.ts';
+export { repairDurations } from './durations.ts';
 export type { LabAttempt } from './attempt.ts';
 export { captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';

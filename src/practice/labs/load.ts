@@ -1,5 +1,6 @@
 // Loads a lab from the files of its directory. Every error is reported with its file, line and column.
 import type { Json } from '#lib/json.ts';
+import { maxPageBytes } from '#lib/limits.ts';
 import { checkCelType } from './cel.ts';
 import { checkKinds } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
@@ -31,11 +32,25 @@ export type LabFiles = Readonly<Record<string, string>>;
  * pages, and `skills` the skills, if available.
  */
 export function loadLab(directory: string, texts: LabFiles, pages?: readonly string[], skills?: readonly Skill[]): Lab {
+  return parseLab(directory, texts, { pages, skills, checksNames: true });
+}
+
+/** Loads a lab that a user has received, whose directory and parent directory can have any name. */
+export const loadSharedLab = (directory: string, texts: LabFiles): Lab =>
+  parseLab(directory, texts, { checksNames: false });
+
+interface LabSurroundings {
+  pages?: readonly string[] | undefined;
+  skills?: readonly Skill[] | undefined;
+  checksNames: boolean;
+}
+
+function parseLab(directory: string, texts: LabFiles, { pages, skills, checksNames }: LabSurroundings): Lab {
   const text = texts['lab.yaml'];
   if (text === undefined) throw new LabError([`${directory}: lab.yaml is missing`]);
   const document = new PositionedYaml(`${directory}/lab.yaml`, text);
   const own = [
-    ...validateLab(document.value, directory, texts),
+    ...validateLab(document.value, checksNames ? directory : undefined, texts),
     ...validatePageIds(document.value, pages),
     ...validateSkillIds(document.value, skills),
   ].map((fault) => document.describeViolation(fault));
@@ -95,7 +110,8 @@ function validateLabFiles(directory: string, texts: LabFiles): string[] {
   return errors;
 }
 
-function validateLab(value: Json, directory: string, texts: LabFiles): SchemaViolation[] {
+/** If `directory` is given, the lab's domain and ID must match it. */
+function validateLab(value: Json, directory: string | undefined, texts: LabFiles): SchemaViolation[] {
   const isTutorial = value?.kind === 'tutorial';
   const outside = validateAgainstSchema(outerLabSchema(hasSteps(value), isTutorial), value);
   if (outside.length > 0) return outside;
@@ -111,7 +127,9 @@ function validateLab(value: Json, directory: string, texts: LabFiles): SchemaVio
     : [
         ...validateAnywhere(value),
         ...checkLists.flatMap(([list, path]) => validateCheckList(list, path)),
-        ...validateNames(value, directory),
+        ...(directory === undefined ? [] : validateNames(value, directory)),
+        ...validatePageSize(value.task, ['task']),
+        ...pages.flatMap(([page, path]) => validatePageSize(page.text, [...path, 'text'])),
         ...validateReferences(value, texts),
         ...validateSetupSteps(value.prepare, ['prepare']),
         ...(isTutorial ? [...validateTutorialSteps(value), ...validateSetupSteps(value.cleanup, ['cleanup'])] : []),
@@ -218,6 +236,9 @@ function formatPosition(text: string, at: number): string {
   const before = text.slice(0, at);
   return `${before.split('\n').length}:${before.length - before.lastIndexOf('\n')}`;
 }
+
+const validatePageSize = (text: string | undefined, path: SchemaValuePath): SchemaViolation[] =>
+  Buffer.byteLength(text ?? '') > maxPageBytes ? [{ path, message: `must be at most ${maxPageBytes / 1024} KiB` }] : [];
 
 function validateNames(value: Json, directory: string): SchemaViolation[] {
   const errors: SchemaViolation[] = [];

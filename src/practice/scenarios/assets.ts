@@ -1,10 +1,9 @@
 // Expands the assets of a scenario to files on hosts. A file keeps its path relative to assets/ below its target.
 import { fileModePattern, type LabHostFile } from '../labs/index.ts';
-import { normalizePath, normalizeText, type ScenarioDirectory, ScenarioError } from './directory.ts';
+import { maxAssetBytes, maxTextBytes, normalizePath, type ScenarioDirectory, ScenarioError } from './directory.ts';
 import type { ManifestAsset } from './manifest.ts';
+import { decodeSourceText } from './sourceFiles.ts';
 
-/** Killercoda's own limit is 9 MB. */
-const maxAssetBytes = 10 * 1024 * 1024;
 const maxCopies = 2_000;
 
 /** Matches `*` and `?` without a regular expression, which could take exponential time on an untrusted pattern. */
@@ -50,12 +49,16 @@ function targetPathOf(target: string, file: string): string {
 
 export class AssetCollector {
   readonly hostFiles: LabHostFile[] = [];
+  /** Git for Windows converts every text file to CRLF. Otherwise, an asset may have its line endings on purpose. */
+  private readonly isConverted: boolean;
 
   constructor(
     private readonly directory: ScenarioDirectory,
     private readonly files: Map<string, string>,
     private readonly warnings: string[],
-  ) {}
+  ) {
+    this.isConverted = directory.read('index.json', maxTextBytes)?.includes('\r') ?? false;
+  }
 
   add({ file: pattern, target, chmod }: ManifestAsset, host: string): void {
     const mode = chmod === undefined ? undefined : String(chmod);
@@ -100,9 +103,11 @@ export class AssetCollector {
 
   private load(file: string): boolean {
     try {
-      const text = this.files.get(file) ?? this.directory.read(file, maxAssetBytes);
-      if (text === undefined) throw new ScenarioError(`${file} was not found`);
-      this.files.set(file, text.startsWith('#!') ? normalizeText(text) : text);
+      if (this.files.has(file)) return true;
+      const raw = this.directory.read(file, maxAssetBytes);
+      if (raw === undefined) throw new ScenarioError(`${file} was not found`);
+      const text = decodeSourceText(raw);
+      this.files.set(file, this.isConverted || text.startsWith('#!') ? text : raw);
       return true;
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;

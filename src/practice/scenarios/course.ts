@@ -2,6 +2,7 @@
 import type { JsonSchema } from '../labs/checks/kind.ts';
 import { normalizePath, readJsonFile, type ScenarioDirectory, ScenarioError, toPrintableLine } from './directory.ts';
 import { readManifest } from './manifest.ts';
+import { isStrayPath } from './sourceFiles.ts';
 
 export interface CourseEntry {
   /** Relative to the course's directory. It is not printable, unlike the other fields. */
@@ -59,7 +60,7 @@ class CourseReader {
   addGroup(path: string, depth: number): void {
     const listed = readStructure(this.directory, path)?.items;
     const found = (this.directory.list(path) ?? [])
-      .filter(({ name, isDirectory }) => isDirectory && !name.startsWith('.') && name !== 'node_modules')
+      .filter(({ name, isDirectory }) => isDirectory && !isStrayPath(name) && name !== 'node_modules')
       .map(({ name }) => ({ path: name }))
       .sort((a, b) => a.path.localeCompare(b.path, 'en', { numeric: true }));
     for (const item of listed ?? found) {

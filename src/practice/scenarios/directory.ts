@@ -1,9 +1,11 @@
 // A scenario's directory as the importer sees it, and the parsing of its JSON files.
 import { toError } from '#lib/errors.ts';
 import { printable } from '#lib/formats/printable.ts';
-import type { Json } from '#lib/json.ts';
+import { isNestedDeeperThan, type Json } from '#lib/json.ts';
+import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import type { JsonSchema } from '../labs/checks/kind.ts';
 import { validateAgainstSchema } from '../labs/validate.ts';
+import { decodeSourceText, isStrayPath } from './sourceFiles.ts';
 
 /** A scenario or a course cannot be opened. The message may quote its files, so it is made printable. */
 export class ScenarioError extends Error {
@@ -34,8 +36,35 @@ export interface ScenarioDirectory {
   open(path: string): ScenarioDirectory;
 }
 
-/** For index.json, structure.json, a page or a script. */
+/** For index.json, structure.json, lab.yaml or a script. */
 export const maxTextBytes = 512 * 1024;
+/** For an asset or a file in `files/`. Killercoda's own limit is 9 MB. */
+export const maxAssetBytes = 10 * 1024 * 1024;
+
+export function readText(directory: ScenarioDirectory, path: string, maxBytes = maxTextBytes): string | undefined {
+  const raw = directory.read(path, maxBytes);
+  return raw === undefined ? undefined : decodeSourceText(raw);
+}
+
+/** Lists the paths of all files in a subdirectory, without those that other programs leave. */
+export const listSourceFiles = (directory: ScenarioDirectory, parent = ''): string[] =>
+  (directory.list(parent) ?? [])
+    .flatMap(({ name, isDirectory }) => {
+      const path = parent === '' ? name : `${parent}/${name}`;
+      return isStrayPath(path) ? [] : isDirectory ? listSourceFiles(directory, path) : [path];
+    })
+    .sort();
+
+/** Reads the files of a lab in our own format, by relative path. */
+export function readLabFiles(directory: ScenarioDirectory): Record<string, string> {
+  const inside = ['also', 'files', 'wrong'].flatMap((name) => listSourceFiles(directory, name));
+  return Object.fromEntries(
+    ['lab.yaml', 'solution.sh', ...inside].sort().flatMap((path) => {
+      const text = readText(directory, path, path.startsWith('files/') ? maxAssetBytes : maxTextBytes);
+      return text === undefined ? [] : [[path, text]];
+    }),
+  );
+}
 
 /** Resolves `.` and `..`. Throws if the path leaves the scenario's directory. */
 export function normalizePath(path: string): string {
@@ -49,9 +78,6 @@ export function normalizePath(path: string): string {
   return segments.join('/');
 }
 
-/** Removes a byte order mark and the carriage returns that Git adds on Windows. */
-export const normalizeText = (text: string): string => text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
-
 export const toPrintableLine = (text: string): string => printable(text.replace(/\s+/g, ' ').trim().slice(0, 300));
 
 function describeSyntaxError(text: string, { message }: Error): string {
@@ -64,15 +90,16 @@ function describeSyntaxError(text: string, { message }: Error): string {
 
 /** Returns undefined if the file does not exist. A field that is null or an empty string counts as missing. */
 export function readJsonFile(directory: ScenarioDirectory, file: string, schema: JsonSchema): Json {
-  const raw = directory.read(file, maxTextBytes);
-  if (raw === undefined) return undefined;
-  const text = normalizeText(raw);
-  let value: Json;
+  const text = readText(directory, file);
+  if (text === undefined) return undefined;
+  let parsed: unknown;
   try {
-    value = JSON.parse(text, (_, field) => (field === null || field === '' ? undefined : field));
+    parsed = JSON.parse(text);
   } catch (error) {
     throw new ScenarioError(`${file} is not valid JSON: ${describeSyntaxError(text, toError(error))}`);
   }
+  if (isNestedDeeperThan(parsed, maxNestingDepth)) throw new ScenarioError(`${file} ${nestingLimitMessage}`);
+  const value: Json = JSON.parse(text, (_, field) => (field === null || field === '' ? undefined : field));
   const [fault] = validateAgainstSchema(schema, restoreHoles(value));
   if (!fault) return value;
   const field = fault.path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('');

@@ -1,9 +1,9 @@
 // Loads what `cka-lab play` opens: a Killercoda scenario or a lab in our own format, from an untrusted directory.
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
-import { type Lab, LabError, loadLab, playedLabPrefix } from '../labs/index.ts';
+import { type Lab, LabError, loadSharedLab, playedLabPrefix } from '../labs/index.ts';
 import { holdsFile } from './course.ts';
-import { maxTextBytes, normalizeText, type ScenarioDirectory, ScenarioError } from './directory.ts';
+import { readLabFiles, type ScenarioDirectory, ScenarioError } from './directory.ts';
 import { convertKillercodaScenario } from './killercoda.ts';
 import { findMissingRequirements } from './preflight.ts';
 
@@ -11,16 +11,8 @@ export const isScenario = (directory: ScenarioDirectory): boolean =>
   holdsFile(directory, 'index.json') || holdsFile(directory, 'lab.yaml');
 
 function loadOwnFormat(directory: ScenarioDirectory): Lab {
-  const listFiles = (path: string): string[] =>
-    (directory.list(path) ?? []).flatMap(({ name, isDirectory }) =>
-      isDirectory ? listFiles(`${path}/${name}`) : [`${path}/${name}`],
-    );
-  const texts = ['lab.yaml', 'solution.sh', ...['files', 'also', 'wrong'].flatMap(listFiles)].flatMap((path) => {
-    const text = directory.read(path, maxTextBytes);
-    return text === undefined ? [] : [[path, normalizeText(text)]];
-  });
   try {
-    return loadLab(directory.path.split(/[/\\]/).slice(-2).join('/'), Object.fromEntries(texts));
+    return loadSharedLab(directory.path.split(/[/\\]/).slice(-2).join('/'), readLabFiles(directory));
   } catch (error) {
     throw error instanceof LabError ? new ScenarioError(error.faults.join('\n')) : error;
   }

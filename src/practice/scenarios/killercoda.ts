@@ -1,15 +1,9 @@
 // Converts a Killercoda scenario to a lab with steps.
 import { printable } from '#lib/formats/printable.ts';
+import { maxPageBytes } from '#lib/limits.ts';
 import { type Lab, type LabPage, type LabStep, stepLabDefaults } from '../labs/index.ts';
 import { AssetCollector } from './assets.ts';
-import {
-  maxTextBytes,
-  normalizePath,
-  normalizeText,
-  type ScenarioDirectory,
-  ScenarioError,
-  toPrintableLine,
-} from './directory.ts';
+import { normalizePath, readText, type ScenarioDirectory, ScenarioError, toPrintableLine } from './directory.ts';
 import { type ManifestPage, readManifest } from './manifest.ts';
 import {
   chooseProfile,
@@ -29,15 +23,15 @@ class PageConverter {
   constructor(private readonly directory: ScenarioDirectory) {}
 
   /** `field` is the path in index.json. A file that is not required is reported with a warning if it is missing. */
-  private read(path: string | undefined, field: string, isRequired: boolean): string | undefined {
+  private read(path: string | undefined, field: string, isRequired: boolean, maxBytes?: number): string | undefined {
     if (path === undefined) return undefined;
     let text: string | undefined;
     try {
-      text = this.directory.read(normalizePath(path), maxTextBytes);
+      text = readText(this.directory, normalizePath(path), maxBytes);
     } catch (error) {
       throw error instanceof ScenarioError ? new ScenarioError(`index.json: ${field}: ${error.message}`) : error;
     }
-    if (text !== undefined) return normalizeText(text);
+    if (text !== undefined) return text;
     const message = `index.json: ${field}: ${path} was not found`;
     if (isRequired) throw new ScenarioError(message);
     this.warnings.push(`${message}.`);
@@ -59,7 +53,7 @@ class PageConverter {
     const foreground = this.addScript(page, field, ['foreground', 'code']);
     return {
       ...(page.title === undefined ? {} : { title: toPrintableLine(page.title) }),
-      text: replaceTrafficLinks(this.read(page.text, `${field}.text`, isStep) ?? ''),
+      text: replaceTrafficLinks(this.read(page.text, `${field}.text`, isStep, maxPageBytes) ?? ''),
       ...(background === undefined ? {} : { background }),
       ...(foreground === undefined ? {} : { foreground }),
     };

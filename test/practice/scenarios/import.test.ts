@@ -56,7 +56,7 @@ describe('index.json', () => {
 
   it('cannot name a page that is too large', () => {
     expect(refusalOf(writeScenario({ 'step.md': 'a'.repeat(600_000) }))).toBe(
-      'Cannot play DIR: index.json: details.steps[0].text: step.md is larger than 512 KiB.',
+      'Cannot play DIR: index.json: details.steps[0].text: step.md is larger than 128 KiB.',
     );
   });
 });

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { printable } from '#lib/formats/printable.ts';
 import { type LabFiles, LabError, loadLab, PreparationError, formatSetupError } from '#practice/labs/index.ts';
+import { ScenarioError } from '#practice/scenarios/directory.ts';
 import {
   domains,
   isDomain,
@@ -13,7 +14,7 @@ import {
   SessionError,
 } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
-import { readPages, readSkills, readFilesRecursively } from '../../content/labs.ts';
+import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
 import { findConventionWarnings } from '../text/labConventions.ts';
 import { proveLab } from '../../proofs/lab.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
@@ -68,13 +69,15 @@ function readLabDirectory(directory: string): { texts: LabFiles; lab?: Lab } {
   if (!existsSync(join(absolutePath, 'lab.yaml')))
     throw new SessionError(`${directory} is not a lab directory: lab.yaml was not found.`);
   const name = absolutePath.split(/[\\/]/).slice(-2).join('/');
-  const texts = readFilesRecursively(absolutePath);
+  let texts: LabFiles = {};
   try {
+    texts = readLabSources(absolutePath);
     const pageIds = readPages().map(({ id }) => id);
     const lab = loadLab(name, texts, pageIds, readSkills());
     reportWarnings(directory, findConventionWarnings(lab));
     return { texts, lab };
   } catch (error) {
+    if (error instanceof ScenarioError) throw new SessionError(`Cannot read ${directory}: ${error.message}.`);
     if (!(error instanceof LabError)) throw error;
     // Print the path as the user typed it, so that editors can open it.
     reportErrors(error.faults.map((fault) => fault.replace(name, directory.replace(/\/$/, ''))));

@@ -1,12 +1,12 @@
 // Tests a user-installed CSI driver: it is registered on a node while it runs, and it respects its declared capacity.
 // The CSI lab's proof covers the rest.
 import { expect, it } from 'vitest';
-import { readFilesRecursively } from '#app/content/labs.ts';
+import { readSources } from '#app/content/scenarioDirectory.ts';
 import { bornOnce } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 
 const typist = new TerminalDriver(bornOnce('standard'));
-const texts = readFilesRecursively('labs/cluster-architecture/ca-csi-driver-install/files');
+const texts = Object.fromEntries(readSources('labs/cluster-architecture/ca-csi-driver-install/files', ''));
 const storageClass = `
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
