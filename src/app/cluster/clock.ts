@@ -1,10 +1,13 @@
 // Maps wall-clock time to cluster time, using the pair of times recorded when the cluster was last accessed.
+import { readSavedClock } from '../store/savedClock.ts';
 
 /** A deadline: the cluster's state at this wall-clock time is saved in `folder`, regardless of later changes. */
 export interface SnapshotDeadline {
   wall: number;
   /** Saved relative to the lab home, so that the home can be moved. */
   folder: string;
+  /** The value of `ClockReading.setBack` when the deadline was set. Absent in older save files. */
+  setBack?: number;
 }
 
 /** Saved separately from the cluster state, so that the passage of time alone does not change the state. */
@@ -31,7 +34,10 @@ export class ClusterClock {
   /** True if the record differs from the saved one. */
   isMoved = false;
 
-  constructor(readonly wall: () => number) {}
+  constructor(
+    readonly wall: () => number,
+    private readonly home: string,
+  ) {}
 
   get guest(): boolean {
     return this.note.guest ?? false;
@@ -44,7 +50,15 @@ export class ClusterClock {
   /** Sets the current cluster time to `now`. */
   set(now: number, { end, guest, id }: Pick<ClockRecord, 'end' | 'guest' | 'id'> = this.note): void {
     this.latest = this.wall();
-    this.note = { wall: this.latest, now, ...(end ? { end } : {}), guest: guest ?? false, ...(id ? { id } : {}) };
+    const isNewDeadline = end !== undefined && end !== this.note.end;
+    const deadline = isNewDeadline ? { ...end, setBack: this.readSetBack() } : end;
+    this.note = {
+      wall: this.latest,
+      now,
+      ...(deadline ? { end: deadline } : {}),
+      guest: guest ?? false,
+      ...(id ? { id } : {}),
+    };
     this.isMoved = true;
   }
 
@@ -70,6 +84,8 @@ export class ClusterClock {
 
   /** Returns the current cluster time. If the wall clock is set back, cluster time continues from its last value. */
   due(): number {
+    // Commands in a lab count toward its timer, even if they do not show it.
+    if (this.guest) this.readSetBack();
     const wall = this.wall();
     if (wall < this.latest) {
       this.note = { ...this.note, wall: this.note.wall - (this.latest - wall) };
@@ -81,13 +97,14 @@ export class ClusterClock {
 
   /** The cluster time at which the hosts go to sleep without further access. Never earlier than the deadline. */
   get sleepsAt(): number {
-    return this.at(Math.max(this.note.wall + idleTimeout, this.note.end?.wall ?? 0));
+    return this.at(Math.max(this.note.wall + idleTimeout, this.deadlineWall));
   }
 
   /** The deadline and its cluster time, once it has passed. */
   get ended(): (SnapshotDeadline & { now: number }) | undefined {
     const { end } = this.note;
-    return end && this.wall() >= end.wall ? { ...end, now: this.at(end.wall) } : undefined;
+    const wall = this.deadlineWall;
+    return end && this.wall() >= wall ? { ...end, now: this.at(wall) } : undefined;
   }
 
   /** Clears the deadline after the state at the deadline has been saved. */
@@ -95,6 +112,16 @@ export class ClusterClock {
     const { end: _, ...note } = this.note;
     this.note = note;
     this.isMoved = true;
+  }
+
+  /** The deadline moves with the computer's clock when that is set back, as the exam's timer does. 0 if there is none. */
+  private get deadlineWall(): number {
+    const { end } = this.note;
+    return end ? end.wall - Math.max(0, this.readSetBack() - (end.setBack ?? 0)) : 0;
+  }
+
+  private readSetBack(): number {
+    return readSavedClock(this.home, this.wall, minute / 4).setBack;
   }
 
   private at(wall: number): number {

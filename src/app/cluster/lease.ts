@@ -76,7 +76,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     wall: () => number = Date.now,
   ) {
     ensureDirectory(directory);
-    this.clock = new ClusterClock(wall);
+    this.clock = new ClusterClock(wall, directory);
     this.lock = new FileLock(directory);
     this.file = new SaveFile(directory, 'cluster');
   }

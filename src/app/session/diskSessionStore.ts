@@ -44,6 +44,7 @@ import { readOfferedLabs } from '../content/offeredLabs.ts';
 import { packCluster } from '../store/pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from '../store/progress.ts';
 import { warn } from '../system/report.ts';
+import { readSavedClock } from '../store/savedClock.ts';
 import { decodeSavedCluster } from '../store/savedCluster.ts';
 import { SaveFile } from '../store/saveFile.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
@@ -255,6 +256,7 @@ export function createDiskSessionStore(
     writeWorkDirectory: (directory, files) => recreateDirectory(directoryOf(directory), files),
     readFile: (directory, path, until) => readText(resolveWithin(directoryOf(directory), path), until),
     now: () => Date.now(),
+    readClock: () => readSavedClock(home),
     day: localDayOf,
   };
 }

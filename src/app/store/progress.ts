@@ -1,5 +1,5 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
-import { type Lab, resolveCheckAliases } from '#practice/labs/index.ts';
+import { type Lab, repairDurations, resolveCheckAliases } from '#practice/labs/index.ts';
 import { createEmptyProgress, type UserProgress } from '#practice/session/labs/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
@@ -11,12 +11,12 @@ export class ProgressFile {
   }
 
   read(): UserProgress {
-    return this.file.read() ?? createEmptyProgress();
+    return repairDurations(this.file.read() ?? createEmptyProgress());
   }
 
   change(change: (draft: UserProgress) => void): void {
     this.file.change((saved) => {
-      const draft = saved ?? createEmptyProgress();
+      const draft = repairDurations(saved ?? createEmptyProgress());
       change(draft);
       return draft;
     });

@@ -91,7 +91,7 @@ export interface AppDeps {
   watchTutorial(changed: () => void): Pick<TutorialWatcher, 'recheck' | 'skip' | 'close'>;
   readPreferences(): Preferences;
   savePreferences(preferences: Preferences): void;
-  /** The wall-clock time, in milliseconds. */
+  /** The wall-clock time, in milliseconds. It continues steadily if the computer's clock is set back. */
   now(): number;
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;

@@ -77,13 +77,15 @@ export interface Opened {
   values?: PlaceholderValues;
   /** When the task was first shown, or undefined if it has not been shown yet. */
   shownAt?: Instant;
+  /** The value of `ClockReading.setBack` at `shownAt`. */
+  setBack?: number;
   /** The number of hints shown in this attempt. */
   hints: number;
   /** The hints shown for an incident, which depend on the state of the cluster at the time. */
   incidentHints?: string[];
   /** The solution has been shown in this attempt. */
   helped?: true;
-  /** When full points were first reached. */
+  /** When full points were first reached, on the clock that `shownAt` was read from. */
   solvedAt?: Instant;
   /** The snapshot that `unchanged` checks compare with. */
   before: LabSnapshot;
@@ -157,6 +159,7 @@ export function recordAttempt(draft: UserProgress, attempt: LabAttempt): void {
     draft.attempts[at] = {
       ...attempt,
       points,
+      time: Math.max(attempt.time, before.time),
       ...(firstPoints < points ? { firstPoints } : {}),
       ...(faults.length > 0 ? { faults } : {}),
     };
@@ -215,7 +218,8 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
     own.attempts,
     other.attempts,
     ({ lab, startedAt }) => `${lab} ${startedAt}`,
-    (one, known) => one.at > known.at || (one.at === known.at && one.points > known.points),
+    // The time used shows which is the later check, even if the clock was set back in between.
+    (one, known) => (one.time - known.time || one.at - known.at || one.points - known.points) > 0,
   );
   const recordFor = (name: string): LabRecord =>
     mergeLabRecords(
@@ -245,6 +249,8 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
 }
 
 const count: JsonSchema = { type: 'integer', minimum: 0 };
+/** A negative duration is repaired after validation. */
+const duration: JsonSchema = { type: 'integer' };
 const points: JsonSchema = { ...count, maximum: 100 };
 const text: JsonSchema = { type: 'string', minLength: 1 };
 const bool: JsonSchema = { type: 'boolean' };
@@ -281,7 +287,7 @@ const task = shape(
     n: count,
     weight: nonNegativeNumber,
     minutes: count,
-    time: count,
+    time: duration,
     opened: bool,
     flagged: bool,
     answered: bool,
@@ -298,7 +304,7 @@ const schema = shape(
       type: 'object',
       additionalProperties: shape(
         { best: points, attempts: count, checks: count, hints: count, solutionSeen: bool },
-        { fastest: count },
+        { fastest: duration },
       ),
     },
   },
@@ -314,13 +320,13 @@ const schema = shape(
     tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count }) },
     attempts: each(
       shape(
-        { lab: text, startedAt: count, at: count, points, time: count, hints: count },
+        { lab: text, startedAt: count, at: count, points, time: duration, hints: count },
         { firstPoints: points, helped: bool, values, faults: each(text), real: bool },
       ),
     ),
     drills: each(
       shape(
-        { drill: text, at: count, done: bool, time: count, keys: count },
+        { drill: text, at: count, done: bool, time: duration, keys: count },
         { round: shape({ name: text, at: count }), repeat: bool },
       ),
     ),
@@ -333,7 +339,7 @@ const schema = shape(
           practice: bool,
           startedAt: count,
           at: count,
-          time: count,
+          time: duration,
           duration: count,
           score: nonNegativeNumber,
           pass: nonNegativeNumber,

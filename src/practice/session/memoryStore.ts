@@ -1,5 +1,6 @@
 // An in-memory, single-process SessionStore for the demo and for tests.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { type ClockReading, createClockReader, steadyTime } from '#lib/steadyClock.ts';
 import {
   type DocsPage,
   type Drill,
@@ -34,20 +35,20 @@ const noIncidents: IncidentCatalog = { applications: [], faults: [], distraction
 
 function createClusterSlot(
   createCluster: SessionStore['createCluster'],
-  isOver: (end: ClusterDeadline) => boolean = () => false,
+  readClock: () => ClockReading,
   suspend: SessionStore['suspend'] = () => {},
 ): Pick<SessionStore, 'enter' | 'withCluster' | 'leave'> {
   let cluster: Cluster | undefined;
-  let end: ClusterDeadline | undefined;
+  let end: (ClusterDeadline & { setBack: number }) | undefined;
   return {
     enter: (state, note, until) => {
       cluster = new Cluster(typeof state === 'function' ? state() : state, false);
-      end = until;
+      end = until && { ...until, setBack: readClock().setBack };
       note?.();
     },
     withCluster: (action) => {
       cluster ??= new Cluster(createCluster('standard', currentRelease), false);
-      if (end && isOver(end)) {
+      if (end && steadyTime(readClock(), end.setBack) >= end.at) {
         suspend(end.name, cluster.state);
         end = undefined;
       }
@@ -78,6 +79,7 @@ export function createMemorySessionStore(
   let inUse: readonly Lab[] = [];
   const suspended = new Map<string, ClusterState>();
   const suspend: SessionStore['suspend'] = (name, state) => void suspended.set(name, structuredClone(state));
+  const readClock = createClockReader(now);
   const store: MemorySessionStore = {
     files: {},
     labs: () => listOfferedLabs(labs, exams, progress),
@@ -99,17 +101,18 @@ export function createMemorySessionStore(
       exam = change(exam);
     },
     createCluster,
-    ...createClusterSlot(createCluster, ({ at }) => now() >= at, suspend),
+    ...createClusterSlot(createCluster, readClock, suspend),
     suspend,
     loadSuspended: (name) => structuredClone(suspended.get(name)),
     clearSuspended: () => suspended.clear(),
-    drillSlot: createClusterSlot(createCluster),
+    drillSlot: createClusterSlot(createCluster, readClock),
     directoryOf: (place) => `work/${place}`,
     writeWorkDirectory: (_, files) => {
       store.files = { ...files };
     },
     readFile: (_, path) => store.files[path],
     now,
+    readClock,
     day: (at) => Math.floor(at / (24 * 3600_000)),
   };
   return store;

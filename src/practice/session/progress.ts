@@ -1,5 +1,6 @@
 // The user's progress statistics, and their export and import.
-import { isObject } from '#lib/json.ts';
+import { isNestedDeeperThan, isObject, sortKeys } from '#lib/json.ts';
+import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import {
   dailyMinutesRange,
   normalizeProgress,
@@ -12,6 +13,7 @@ import {
   type LabRecord,
   mergeProgress,
   parseIncidentId,
+  repairDurations,
   type StudyGoal,
   type UserProgress,
   domainWeights,
@@ -157,7 +159,9 @@ export class ProgressTracker {
     const labs = store.labs();
     const model = new StudyModel(store);
     const { progress, now } = model;
-    const days = [...progress.attempts, ...progress.drills, ...progress.exams].map(({ at }) => store.day(at));
+    const days = [...progress.attempts, ...progress.drills, ...progress.exams].map(({ at }) =>
+      store.day(Math.min(at, now)),
+    );
     const { next } = buildStudyPlan(model);
     return {
       total: computeTotals(labs, model),
@@ -176,6 +180,7 @@ export class ProgressTracker {
         ...computeDrillStanding(
           progress.drills.filter(({ drill }) => drill === id),
           par,
+          now,
         ),
       })),
       incidents: countIncidents(progress),
@@ -238,7 +243,9 @@ export class ProgressTracker {
 
   /** Serializes all progress for export, except for what only applies to this computer, such as the open lab. */
   exported(): string {
-    const { opened: _, openedReal: __, terminal: ___, played: ____, ...progress } = this.store.readProgress();
+    const { opened: _, openedReal: __, terminal: ___, played: ____, ...saved } = this.store.readProgress();
+    // With sorted keys, the checksum can be verified after a formatter has reordered them.
+    const progress = sortKeys(saved);
     const file: ProgressExportFile = {
       'cka-lab': 'progress',
       format: exportFormatVersion,
@@ -285,9 +292,13 @@ function parseProgressExport(text: string, name: string): UserProgress {
       `Cannot import ${name}: it was exported by ${version} version of cka-lab (format ${file.format}; this version supports formats 1 and ${exportFormatVersion}).`,
     );
   }
-  if (!isObject(file.progress) || file.checksum !== fnv32(JSON.stringify(file.progress)))
+  if (isNestedDeeperThan(file, maxNestingDepth))
+    throw new SessionError(`Cannot import ${name}: it ${nestingLimitMessage}.`);
+  // Earlier releases did not sort the keys.
+  const checksums = [file.progress, sortKeys(file.progress)].map((value) => fnv32(JSON.stringify(value ?? null)));
+  if (!isObject(file.progress) || !checksums.includes(file.checksum))
     throw new SessionError(`Cannot import ${name}: the file is corrupted (checksum mismatch).`);
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
-  return normalizeProgress(file.progress as Partial<UserProgress>);
+  return repairDurations(normalizeProgress(file.progress as Partial<UserProgress>));
 }

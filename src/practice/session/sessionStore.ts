@@ -1,5 +1,6 @@
 // The storage, content and clock that a session depends on. There is a disk-backed implementation and an in-memory one.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import type { ClockReading } from '#lib/steadyClock.ts';
 import type {
   DocsPage,
   Drill,
@@ -88,6 +89,8 @@ export interface SessionStore {
   readFile(place: string, path: string, until?: number): string | undefined;
   /** The wall-clock time, in milliseconds. */
   now(): number;
+  /** Use this instead of `now` to measure a duration, because the computer's clock can be set back. */
+  readClock(): ClockReading;
   /** Returns the day number of a timestamp in the user's local calendar. */
   day(at: number): number;
 }

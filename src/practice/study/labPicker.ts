@@ -61,8 +61,8 @@ export class LabPicker {
     private readonly model: StudyModel,
     private readonly dailyMinutes: number,
   ) {
-    const today = model.tasks.filter(({ at }) => model.daysSince(at) === 0);
-    const exam = model.progress.exams.at(-1);
+    const today = model.tasks.filter((task) => model.wasDoneToday(task));
+    const exam = model.pastExams.at(-1);
     const labResults = model.tasks.filter(({ kind }) => kind === 'lab');
     const sinceExam = labResults.filter(({ at }) => at > (exam?.at ?? 0));
     this.history = labResults.map(({ lab }) => lab);
@@ -107,7 +107,7 @@ export class LabPicker {
     const last = model.labStandings.get(lab.id)?.last;
     return (
       !last ||
-      model.daysSince(last.at) === 0 ||
+      model.wasDoneToday(last) ||
       this.minutes.repeated + model.minutesFor(lab.minutes) <= this.dailyMinutes * maxRepeatShare
     );
   }

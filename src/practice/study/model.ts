@@ -5,6 +5,7 @@ import {
   type Drill,
   type ExamDomain,
   type ExamPlan,
+  type ExamRecord,
   generateIncident,
   type IncidentCatalog,
   type Lab,
@@ -23,6 +24,7 @@ import {
   listTaskResults,
   type PracticeResult,
   scoreTutorial,
+  treatFutureAsNow,
   undatedAge,
 } from './results.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
@@ -78,30 +80,40 @@ export class StudyModel {
   readonly labStandings: ReadonlyMap<string, LabStanding>;
   readonly skills: ReadonlyMap<string, SkillStanding>;
   readonly pace: number;
+  /** Without the exams that are dated after today, which would otherwise be the latest exam until that date. */
+  readonly pastExams: readonly ExamRecord[];
   private readonly labsById: ReadonlyMap<string, Lab>;
 
-  constructor(readonly sources: StudySources) {
+  /** Only the results that `counts` accepts are used. */
+  constructor(
+    readonly sources: StudySources,
+    counts: (result: PracticeResult) => boolean = () => true,
+  ) {
     const now = sources.now();
     const progress = sources.readProgress();
     this.now = now;
     this.today = sources.day(now);
     this.progress = progress;
+    this.pastExams = progress.exams.filter(({ at }) => this.daysSince(at) >= 0);
     this.labsById = new Map(sources.labs().map((lab) => [lab.id, lab]));
     this.tasks = listTaskResults(progress, sources.labs(), now).flatMap((result) => {
       const lab = this.findOutline(result.id);
-      if (!lab) return [];
+      if (!lab || !counts(result)) return [];
       const share = lab.difficulty === 1 && !isFailure(result) ? warmUpShare : 1;
       return [{ ...result, weight: result.weight * share, lab, skills: this.skillsOf(lab) }];
     });
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));
-    this.drillResults = listDrillResults(progress.drills, sources.drills()).map((result) => ({
-      ...result,
-      skills: drillSkills.get(result.id) ?? [],
-    }));
+    this.drillResults = listDrillResults(progress.drills, sources.drills(), now)
+      .filter(counts)
+      .map((result) => ({
+        ...result,
+        skills: drillSkills.get(result.id) ?? [],
+      }));
     this.tutorialResults = sources.tutorials().flatMap((tutorial) => {
       const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? now - undatedAge : undefined;
       const at = progress.tutorials?.[tutorial.id]?.finishedAt ?? undated;
-      return at === undefined ? [] : [{ ...scoreTutorial(tutorial, at), skills: tutorial.skills }];
+      const result = at === undefined ? undefined : treatFutureAsNow(scoreTutorial(tutorial, at), now);
+      return result && counts(result) ? [{ ...result, skills: tutorial.skills }] : [];
     });
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);
     this.skills = new Map(computeSkillStandings(sources.skills(), results, now).map((skill) => [skill.id, skill]));
@@ -149,6 +161,11 @@ export class StudyModel {
   /** The number of calendar days since an instant: 0 for today. */
   daysSince(at: Instant): number {
     return this.today - this.sources.day(at);
+  }
+
+  /** A result with a later date is not today's work, or it would use up the time of every day until then. */
+  wasDoneToday({ at, futureAt = at }: Pick<PracticeResult, 'at' | 'futureAt'>): boolean {
+    return this.daysSince(futureAt) === 0;
   }
 
   /** The minutes that this user is expected to need for a target time. */

@@ -33,7 +33,7 @@ export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' &&
 
 /** Labs count with their planned time, so that the rest of the list does not change as the user works through it. */
 export function listDoneItems(model: StudyModel): PlanItem[] {
-  const isToday = ({ at }: { at: number }): boolean => model.daysSince(at) === 0;
+  const isToday = (result: { at: number }): boolean => model.wasDoneToday(result);
   const done = (item: Omit<PlanItem, 'reason' | 'why'>, isFailed = false): PlanItem => ({
     ...item,
     reason: isFailed ? 'failed' : 'done',
@@ -110,7 +110,7 @@ export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutori
 export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem | undefined {
   const priorityOf = ({ id, par, skills }: Drill): number => {
     const runs = model.progress.drills.filter(({ drill }) => drill === id);
-    const { due } = computeDrillStanding(runs, par);
+    const { due } = computeDrillStanding(runs, par, model.now);
     const isMet = skills.some((skill) => model.skills.get(skill)?.last);
     return due !== undefined && due > model.now
       ? 0

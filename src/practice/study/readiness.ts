@@ -1,7 +1,8 @@
 // Estimates the exam score from the strength of the skills and the user's pace. docs/readiness.md explains the method.
 import { domains, domainWeights, type ExamDomain, targetTimeShare } from '../labs/index.ts';
 import { findLabForSkill } from './labPicker.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import { StudyModel, type TaskResult } from './model.ts';
+import type { PracticeResult } from './results.ts';
 import { type SkillStanding, sumOf } from './strength.ts';
 import { examDomains } from '../labs/lab.ts';
 
@@ -72,7 +73,17 @@ function judgeEstimate({ low, high }: ScoreEstimate): Readiness['verdict'] {
   return low >= passMark ? 'ready' : high < passMark ? 'not-ready' : 'borderline';
 }
 
+/** A result that is dated in the future never fades, so the verdict `ready` must hold without it. */
 export function computeReadiness(model: StudyModel): Readiness {
+  const readiness = estimateReadiness(model);
+  const isPast = ({ futureAt }: PracticeResult): boolean => futureAt === undefined;
+  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults];
+  if (readiness.verdict !== 'ready' || results.every(isPast)) return readiness;
+  const { verdict } = estimateReadiness(new StudyModel(model.sources, isPast));
+  return verdict === 'ready' ? readiness : { ...readiness, verdict: 'borderline' };
+}
+
+function estimateReadiness(model: StudyModel): Readiness {
   const skills = [...model.skills.values()];
   const reached = Math.min(1, 1 / (targetTimeShare.aim * model.pace));
   const pointsOf = (some: readonly SkillStanding[]): number =>

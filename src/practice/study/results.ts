@@ -19,7 +19,10 @@ export interface PracticeResult {
   kind: 'exam' | 'lab' | 'drill' | 'tutorial';
   /** The ID of the lab, drill or tutorial. */
   id: string;
+  /** Never later than now. */
   at: Instant;
+  /** The saved date, if it is in the future because the computer's clock was wrong. */
+  futureAt?: Instant;
   /** The share of the points that the same work would earn in an exam, from 0 to 1. */
   score: number;
   /** `again` is a failure. `easy` is a task with full points at the first check, without help and in time. */
@@ -77,11 +80,15 @@ const scoreExamTasks = ({ at, practice, tasks }: ExamRecord): PracticeResult[] =
       weight: practice ? weights.practiceExam : weights.exam,
     }));
 
+export const treatFutureAsNow = (result: PracticeResult, now: Instant): PracticeResult =>
+  result.at > now ? { ...result, at: now, futureAt: result.at } : result;
+
 /** Sorts by time, and discounts a result that follows soon after one for the same exercise, unless it is worse. */
-function discountRepeats(results: readonly PracticeResult[]): PracticeResult[] {
+function discountRepeats(results: readonly PracticeResult[], now: Instant): PracticeResult[] {
   const latest = new Map<string, PracticeResult>();
   return results
     .toSorted((a, b) => a.at - b.at)
+    .map((result) => treatFutureAsNow(result, now))
     .map((result) => {
       const before = latest.get(result.id);
       latest.set(result.id, result);
@@ -102,17 +109,18 @@ export function listTaskResults(progress: UserProgress, labs: readonly Lab[], no
   const undated = Object.entries(progress.labs)
     .filter(([lab, { checks }]) => checks > 0 && !attempted.has(lab))
     .map(([lab, { best, fastest = 0 }]) => ({ lab, at: now - undatedAge, points: best, time: fastest, hints: 0 }));
-  return discountRepeats([
+  const results = [
     ...[...undated, ...progress.attempts].flatMap((attempt) => {
       const target = targetOf(attempt.lab);
       return target === undefined ? [] : [scoreAttempt(attempt, target)];
     }),
     ...progress.exams.flatMap(scoreExamTasks),
-  ]);
+  ];
+  return discountRepeats(results, now);
 }
 
 /** A repeat within a round follows the solution, so it is ignored. */
-export function listDrillResults(runs: readonly DrillRun[], drills: readonly Drill[]): PracticeResult[] {
+export function listDrillResults(runs: readonly DrillRun[], drills: readonly Drill[], now: Instant): PracticeResult[] {
   const pars = new Map(drills.map(({ id, par }) => [id, par]));
   return discountRepeats(
     runs.flatMap((run): PracticeResult[] => {
@@ -122,6 +130,7 @@ export function listDrillResults(runs: readonly DrillRun[], drills: readonly Dri
       const times = { at: run.at, minutes: run.time / 60_000, target: par / 60 };
       return [{ kind: 'drill', id: run.drill, score, grade, ...times, weight: weights.drill }];
     }),
+    now,
   );
 }
 

@@ -33,7 +33,7 @@ const nextSaturday = (day: number): number => day + ((9 - (day % 7)) % 7);
 function listMockExamDays(model: StudyModel, examDay: number | undefined): number[] {
   const { today, progress } = model;
   const tasks = countDifferentTasks(model.tasks);
-  const lastExam = progress.exams.findLast(({ part }) => !part);
+  const lastExam = model.pastExams.findLast(({ part }) => !part);
   const needsBaseline = progress.goal?.experience === 'exam-soon' && tasks === 0 && !lastExam && examDay !== today;
   const earliest = Math.max(
     needsBaseline ? today + minDaysBetweenExams : today,

@@ -49,8 +49,11 @@ const missedDrillDelay = 600_000;
  * Computes the standing from the runs of one drill, given oldest first. After a miss, the drill is due again in ten
  * minutes, even if the user solved it when it was repeated in the same round.
  */
-export function computeDrillStanding(runs: readonly DrillRun[], par: number): DrillStanding {
+export function computeDrillStanding(saved: readonly DrillRun[], par: number, now: Instant): DrillStanding {
+  const runs = saved.map((run) => (run.at > now ? { ...run, at: now } : run));
   const done = runs.filter((run) => run.done);
+  // A time of 0 was not measured.
+  const times = done.map(({ time }) => time).filter((time) => time > 0);
   const last = runs.at(-1);
   const unaided = runs.filter(({ repeat }) => !repeat);
   let memory: Memory | undefined;
@@ -59,9 +62,8 @@ export function computeDrillStanding(runs: readonly DrillRun[], par: number): Dr
   return {
     runs: runs.length,
     done: done.length,
-    ...(done.length > 0
-      ? { best: Math.min(...done.map(({ time }) => time)), keys: Math.min(...done.map(({ keys }) => keys)) }
-      : {}),
+    ...(times.length > 0 ? { best: Math.min(...times) } : {}),
+    ...(done.length > 0 ? { keys: Math.min(...done.map(({ keys }) => keys)) } : {}),
     ...(last ? { last: last.at, due: due ?? last.at + missedDrillDelay } : {}),
   };
 }

@@ -23,6 +23,10 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
+import { createClockReader, steadyTime } from '#lib/steadyClock.ts';
+
+/** Screens count on from the last time that they read, so their clock must not go back. */
+const readClock = createClockReader(() => Date.now());
 
 /** The tabs of a work screen share the lease of the first one, so that one tab cannot release it while another runs. */
 function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'] {
@@ -82,7 +86,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     readPreferences,
     savePreferences,
     openDrillShell: createDrillShellOpener(drillLease),
-    now: () => Date.now(),
+    now: () => steadyTime(readClock()),
     saveReport: async (report) => {
       const { reportMarkdown } = await import('../text/reportText.ts');
       return saveAsNewFile(

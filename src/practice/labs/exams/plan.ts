@@ -68,6 +68,8 @@ export interface RunningExam {
   minutes: number;
   pass: number;
   startedAt: Instant;
+  /** The value of `ClockReading.setBack` at the start. The other times are on the exam's clock (`readExamClock`). */
+  setBack?: number;
   /** The total milliseconds of all completed pauses, including the time spent preparing tasks. */
   paused: number;
   pausedAt?: Instant;

@@ -1,6 +1,7 @@
 // Runs rounds of drills: short tasks, each in a separate cluster. A drill is graded after every command line. If the
 // user gives up, they type the solution once, and the drill returns later in the round.
 import { printable } from '#lib/formats/printable.ts';
+import { steadyTime } from '#lib/steadyClock.ts';
 import { makeDirectory } from '#linux/host/index.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import {
@@ -48,7 +49,7 @@ interface RunningRound {
   name: string;
   title: string;
   startedAt: number;
-  /** When a timed round ends. */
+  /** When a timed round ends, on the timer's clock. */
   until?: number;
   queue: QueuedDrill[];
   /** The number of drills that have been shown. */
@@ -64,6 +65,8 @@ interface RunningDrill {
   isRepeat: boolean;
   phase: DrillPhase;
   shownAt: number;
+  /** `shownAt` on the timer's clock. */
+  timedFrom: number;
   keys: number;
   lines: string[];
   /** The unmet requirements when the drill was last graded. */
@@ -107,7 +110,6 @@ export class DrillRunner {
   view(): DrillView {
     const { round, running } = this.requireDrill();
     const { drill, lab, phase, isRepeat, result } = running;
-    const now = this.store.now();
     return {
       id: drill.id,
       title: drill.title,
@@ -119,8 +121,8 @@ export class DrillRunner {
       n: round.shown,
       ...(round.until === undefined
         ? { of: round.shown + round.queue.length }
-        : { remaining: Math.max(0, round.until - now) }),
-      elapsed: result?.time ?? now - running.shownAt,
+        : { remaining: Math.max(0, round.until - this.readTimer()) }),
+      elapsed: result?.time ?? this.timeOf(running),
       missing: running.isNearMiss ? running.unmet : [],
       ...(result ? { result } : {}),
     };
@@ -139,7 +141,7 @@ export class DrillRunner {
   ran(line: string, keys: number = line.length + 1): DrillView {
     const { running } = this.requireDrill();
     if (running.phase === 'finished') return this.view();
-    const time = this.store.now() - running.shownAt;
+    const time = this.timeOf(running);
     const { passed, unmet } = this.grade(running);
     running.isNearMiss =
       !passed && (String(unmet) !== String(running.unmet) || usesCommandOf(running.lab.solution, line));
@@ -165,7 +167,7 @@ export class DrillRunner {
       running.phase = 'finished';
       return this.view();
     }
-    this.recordResult(false, this.store.now() - running.shownAt);
+    this.recordResult(false, this.timeOf(running));
     if (!running.isRepeat) round.queue.splice(repeatDistance, 0, { id: running.drill.id, isRepeat: true });
     if (running.lines.length > 0) Object.assign(running, this.prepareCluster(running.lab));
     running.phase = 'practicing';
@@ -175,7 +177,7 @@ export class DrillRunner {
   /** Starts the next drill, or returns undefined if the round is over. Repeats still run after the time is up. */
   next(): DrillView | undefined {
     const { round } = this.requireDrill();
-    if (round.until !== undefined && this.store.now() >= round.until)
+    if (round.until !== undefined && this.readTimer() >= round.until)
       round.queue = round.queue.filter(({ isRepeat }) => isRepeat);
     if (round.queue.length === 0) return undefined;
     this.startNextDrill(round);
@@ -187,12 +189,20 @@ export class DrillRunner {
    */
   stop(): DrillRound {
     const { running } = this.requireDrill();
-    if (!running.result && running.lines.length > 0) this.recordResult(false, this.store.now() - running.shownAt);
+    if (!running.result && running.lines.length > 0) this.recordResult(false, this.timeOf(running));
     const summary = this.summary();
     this.round = undefined;
     this.running = undefined;
     this.store.drillSlot.leave();
     return summary;
+  }
+
+  private readTimer(): number {
+    return steadyTime(this.store.readClock());
+  }
+
+  private timeOf({ timedFrom }: RunningDrill): number {
+    return Math.max(0, this.readTimer() - timedFrom);
   }
 
   private requireDrill(): { round: RunningRound; running: RunningDrill } {
@@ -204,7 +214,7 @@ export class DrillRunner {
   private summarize(drill: Drill, runs: readonly DrillRun[]): DrillSummary {
     const { id, group, title, par, goal, solution } = drill;
     const own = runs.filter((run) => run.drill === id);
-    const standing = computeDrillStanding(own, par);
+    const standing = computeDrillStanding(own, par, this.store.now());
     const last = own.findLast(({ repeat }) => !repeat);
     return {
       id,
@@ -227,7 +237,7 @@ export class DrillRunner {
       name,
       title,
       startedAt,
-      ...(duration === undefined ? {} : { until: startedAt + duration }),
+      ...(duration === undefined ? {} : { until: this.readTimer() + duration }),
       queue: ids.map((id) => ({ id, isRepeat: false })),
       shown: 0,
       results: [],
@@ -244,20 +254,21 @@ export class DrillRunner {
     const runs = store.readProgress().drills.filter((run) => run.drill === id);
     const template = drillToLab(drill);
     const lab = withValues(template, drawValues(template, runs.length));
-    const preparingSince = store.now();
+    const preparingSince = this.readTimer();
     const prepared = this.prepareCluster(lab);
     // Preparing the cluster counts against neither the drill's time nor the round's.
-    const shownAt = store.now();
-    if (round.until !== undefined) round.until += shownAt - preparingSince;
+    const timedFrom = this.readTimer();
+    if (round.until !== undefined) round.until += timedFrom - preparingSince;
     round.shown += 1;
-    const { best } = computeDrillStanding(runs, drill.par);
+    const { best } = computeDrillStanding(runs, drill.par, store.now());
     this.running = {
       drill,
       lab,
       ...prepared,
       isRepeat,
       phase: 'solving',
-      shownAt,
+      shownAt: store.now(),
+      timedFrom,
       keys: 0,
       lines: [],
       isNearMiss: false,

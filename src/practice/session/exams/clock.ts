@@ -1,7 +1,19 @@
 // The exam clock. It keeps running while the program is closed and stops during a pause.
+import { steadyTime } from '#lib/steadyClock.ts';
 import type { RunningExam } from '../../labs/index.ts';
+import type { SessionStore } from '../sessionStore.ts';
 
 export const minute = 60_000;
+
+/** The `now` of the functions below. It is the computer's time, unless that has been set back during the exam. */
+export const readExamClock = (store: SessionStore, exam = store.readExam()): number =>
+  steadyTime(store.readClock(), exam?.setBack);
+
+/** The deadline on the computer's clock as it is set now. */
+export function wallDeadline(store: SessionStore, exam: RunningExam): number {
+  const reading = store.readClock();
+  return examDeadline(exam) - (steadyTime(reading, exam.setBack) - reading.now);
+}
 
 /** Elapsed exam time in milliseconds, excluding pauses. */
 export const elapsedExamTime = ({ startedAt, paused, pausedAt }: RunningExam, now: number): number =>
@@ -24,5 +36,5 @@ export const sinceOpened = (exam: RunningExam, now: number): number =>
 export function accrueTaskTime(exam: RunningExam, now: number): void {
   const task = exam.tasks.find(({ n }) => n === exam.current);
   if (task) task.time += sinceOpened(exam, now);
-  if (exam.since !== undefined) exam.since = now;
+  if (exam.since !== undefined) exam.since = Math.max(exam.since, now);
 }

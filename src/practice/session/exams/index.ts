@@ -5,7 +5,7 @@ import { StudyModel } from '../../study/index.ts';
 import { getUserAccount } from '#node/commands/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { isOver, minute } from './clock.ts';
+import { isOver, minute, readExamClock } from './clock.ts';
 import { findTaskOfHost } from './hosts.ts';
 import { generateIncidentLabs } from './incidents.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
@@ -97,7 +97,7 @@ export class ExamRunner {
       throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
     this.refuseWhenOver(exam);
     if (current !== undefined) this.tasks.suspend(current);
-    const now = this.store.now();
+    const now = readExamClock(this.store);
     this.save((draft) => {
       draft.pausedAt = now;
       draft.leaving = true;
@@ -109,9 +109,9 @@ export class ExamRunner {
   resume(): ExamView {
     const { pausedAt } = this.saved();
     if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
-    const now = this.store.now();
+    const now = readExamClock(this.store);
     this.save((exam) => {
-      exam.paused += now - pausedAt;
+      exam.paused += Math.max(0, now - pausedAt);
       delete exam.pausedAt;
       exam.entering = exam.current;
     });
@@ -261,7 +261,7 @@ export class ExamRunner {
   }
 
   private refuseWhenOver(exam: RunningExam): void {
-    if (isOver(exam, this.store.now()))
+    if (isOver(exam, readExamClock(this.store)))
       throw new SessionError('Time is up. Run `cka-lab exam finish` to see your results.');
   }
 

@@ -115,6 +115,7 @@ export function createRunningExam(
     minutes < plan.minutes * 0.85
       ? [`The available labs fill only ${minutes} of the exam's ${plan.minutes} minutes.`]
       : [];
+  const { now, setBack } = store.readClock();
   return {
     exam: id,
     title: plan.title,
@@ -123,7 +124,8 @@ export function createRunningExam(
     ...(plan.part ? { part: true } : {}),
     minutes: plan.minutes,
     pass: plan.pass,
-    startedAt: store.now(),
+    startedAt: now,
+    ...(setBack > 0 ? { setBack } : {}),
     paused: 0,
     tasks: tasks.map(
       (task): RunningTask => ({

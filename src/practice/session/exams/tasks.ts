@@ -13,8 +13,19 @@ import {
 } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { labForTask, sshHostsOfTask, withExamBastion, withTaskHosts } from './hosts.ts';
-import { examEndTime, isOver, minute, accrueTaskTime, sinceOpened, elapsedExamTime, examDeadline } from './clock.ts';
+import {
+  examEndTime,
+  isOver,
+  minute,
+  accrueTaskTime,
+  sinceOpened,
+  elapsedExamTime,
+  examDeadline,
+  readExamClock,
+  wallDeadline,
+} from './clock.ts';
 import { prepareLabCluster } from '../labs/prepare.ts';
+import { describeMissingLab } from '../labs/selection.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab, unopenedScore } from '../labs/score.ts';
 
@@ -38,7 +49,7 @@ export class ExamTasks {
     const template = this.store.labInUse(task.lab);
     if (!template)
       throw new SessionError(
-        `This exam uses the lab ${task.lab}, which is not included in this version of cka-lab. Run \`cka-lab exam finish\` to finish the exam.`,
+        `This exam uses the lab ${task.lab}, which ${describeMissingLab(task.lab)}. Run \`cka-lab exam finish\` to finish the exam.`,
       );
     return labForTask(template, task);
   }
@@ -60,7 +71,7 @@ export class ExamTasks {
     const { store } = this;
     const state = store.withCluster((cluster) => cluster.state);
     store.suspend(taskStorageKey(n), state);
-    const now = store.now();
+    const now = readExamClock(store);
     const bastion = bastionOf(state);
     this.save((exam) => {
       accrueTaskTime(exam, now);
@@ -75,7 +86,7 @@ export class ExamTasks {
     const exam = store.readExam() as RunningExam;
     const task = taskIn(exam, n);
     if (task.before) return;
-    const startedAt = store.now();
+    const startedAt = readExamClock(store);
     const lab = this.labOf(task);
     const { state, before } = prepareLabCluster(
       lab,
@@ -88,7 +99,7 @@ export class ExamTasks {
       exam: { title: exam.title, startedAt: exam.startedAt, task: n },
     });
     store.suspend(taskStorageKey(n), state);
-    const now = store.now();
+    const now = readExamClock(store);
     this.save((draft) => {
       draft.paused += Math.max(0, now - startedAt);
       Object.assign(taskIn(draft, n), { before, asideAt: elapsedExamTime(draft, now) });
@@ -103,7 +114,7 @@ export class ExamTasks {
     const exam = store.readExam();
     const task = exam?.tasks.find(({ n }) => n === exam.entering);
     if (!exam || !task) return;
-    const now = store.now();
+    const now = readExamClock(store);
     const state = store.loadSuspended(taskStorageKey(task.n));
     if (!state) throw new SessionError(`The saved cluster for task ${task.n} was not found.`);
     const entered = (): void =>
@@ -114,7 +125,7 @@ export class ExamTasks {
         delete taskIn(draft, task.n).ahead;
       });
     store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), entered, {
-      at: examDeadline(exam),
+      at: wallDeadline(store, exam),
       name: taskStorageKey(task.n),
     });
   }
@@ -122,7 +133,7 @@ export class ExamTasks {
   /** Grades the tasks in order, yielding before each one. */
   *graded(exam: RunningExam): Generator<{ n: number; of: number }, ExamRecord> {
     const { store } = this;
-    const now = store.now();
+    const now = readExamClock(store);
     const duration = exam.minutes * minute;
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
@@ -133,7 +144,7 @@ export class ExamTasks {
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
     const { title, seed, practice, part, startedAt, pass, notes, notepad } = exam;
-    const at = examEndTime(exam, now);
+    const at = Math.min(examEndTime(exam, now), store.now());
     return {
       ...{
         exam: exam.exam,

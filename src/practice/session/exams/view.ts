@@ -1,7 +1,7 @@
 // The view model of an exam in progress: the clock, any due warning, and the tasks with their marks and times.
 import type { Lab, RunningExam, RunningTask } from '../../labs/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { isOver, minute, sinceOpened, elapsedExamTime } from './clock.ts';
+import { isOver, minute, sinceOpened, elapsedExamTime, readExamClock } from './clock.ts';
 import { sshHostsOfTask } from './hosts.ts';
 import { type ExamTasks, taskStorageKey, wasOpened } from './tasks.ts';
 
@@ -50,7 +50,7 @@ export interface ExamView {
 export const examWarnings = [30, 15, 5] as const;
 
 export function buildExamView(exam: RunningExam, store: SessionStore, tasks: ExamTasks): ExamView {
-  const now = store.now();
+  const now = readExamClock(store, exam);
   const duration = exam.minutes * minute;
   const used = Math.min(duration, elapsedExamTime(exam, now));
   const remaining = duration - used;

@@ -14,14 +14,14 @@ import {
 } from '../../labs/index.ts';
 import { dueLabs } from '../../study/index.ts';
 import type { LabSummary } from './filter.ts';
-import { requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
+import { describeMissingLab, requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { enterLab } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import { revealIncidentHint } from '../incidents/hints.ts';
-import { recordScore } from './results.ts';
+import { computeTimeUsed, recordScore, startTimer } from './results.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
 import { scoreLab } from './score.ts';
@@ -182,11 +182,10 @@ export class Session {
     const whole = fillOpenedLab(found, opened);
     const steps = opened.position && viewSteps(whole, opened.position);
     const lab = steps ? labAtPage(whole, steps.page) : whole;
-    const until = opened.solvedAt ?? this.store.now();
     return {
       lab,
       directory: this.store.directoryOf(lab.id),
-      timeUsed: opened.shownAt === undefined ? 0 : Math.max(0, until - opened.shownAt),
+      timeUsed: computeTimeUsed(opened, this.store.readClock()),
       hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
       hintsLeft: Math.max(0, lab.hints.length - opened.hints),
       solved: opened.solvedAt !== undefined,
@@ -211,10 +210,8 @@ export class Session {
 
   /** Call when the task is displayed: starts the lab's timer. */
   taskShown(): void {
-    const now = this.store.now();
-    this.change((opened) => {
-      opened.shownAt ??= now;
-    });
+    const clock = this.store.readClock();
+    this.change((opened) => startTimer(opened, clock));
   }
 
   /**
@@ -228,8 +225,8 @@ export class Session {
     const score = graded(lab, opened);
     if (opened.attempt !== undefined) this.store.attempts?.append(opened.attempt, { type: 'check' });
     if (steps?.isFinished) return score;
-    const now = this.store.now();
-    this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, now, ...saved));
+    const clock = this.store.readClock();
+    this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, clock, ...saved));
     if (steps && score.passed) openNextPage(this.store);
     return score;
   }
@@ -305,7 +302,7 @@ export class Session {
     const { opened } = this.store.readProgress();
     if (!opened) throw noLabInProgressError();
     throw new SessionError(
-      `The current lab, ${opened.lab}, is not included in this version of cka-lab. Run \`cka-lab stop\` to return to the sandbox cluster.`,
+      `The current lab, ${opened.lab}, ${describeMissingLab(opened.lab)}. Run \`cka-lab stop\` to return to the sandbox cluster.`,
     );
   }
 

@@ -10,6 +10,7 @@ import {
   type LabRecord,
   type Opened,
   parseIncidentId,
+  playedLabPrefix,
 } from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
 import type { LabSummary } from './filter.ts';
@@ -58,3 +59,9 @@ export function labStateOf(
   if (record?.best === 100) return isDue ? 'due' : 'solved';
   return record ? 'tried' : 'new';
 }
+
+/** Explains why `labInUse` did not find a lab, as a predicate for its name. */
+export const describeMissingLab = (id: string): string =>
+  parseIncidentId(id) || id.startsWith(playedLabPrefix)
+    ? 'was saved in labs/labs.json in the data directory, but that file was damaged or deleted'
+    : 'is not included in this version of cka-lab';

@@ -8,6 +8,7 @@ import {
   type StepPosition,
 } from '../../labs/index.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
+import { stopTimer } from './results.ts';
 import { fillOpenedLab } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
@@ -85,7 +86,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     if (!draft.opened || draft.opened.startedAt !== opened.startedAt) return;
     Object.assign(draft.opened, { position, before, hints: 0 } satisfies Partial<Opened>);
     if (page < count) return;
-    draft.opened.solvedAt ??= store.now();
+    stopTimer(draft.opened, store.readClock());
     if (lab.source && position.skipped.length === 0)
       draft.played = [...new Set(draft.played).add(lab.source.directory)];
   });

@@ -2,6 +2,7 @@
 // before each change, so the state before the next change shows what a step achieved, including its delayed effects.
 import { deepEqual, getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type ClockReading, nextReading, steadyTime } from '#lib/steadyClock.ts';
 import type { AttemptEvent, FileVersions, StateKey, StepEvent, StepOrigin } from './record.ts';
 
 export interface TimelineStep extends Omit<StepOrigin, 'kind'> {
@@ -73,7 +74,7 @@ class TimelineBuilder {
     return Object.assign(step, { at, change: { before }, filesBefore: this.files ?? {} });
   }
 
-  addFiles(found: FileVersions, isSettled: boolean, at: Instant): void {
+  addFiles(found: FileVersions, isSettled: boolean, at: Instant, setBack: number): void {
     const previous = this.files;
     const files = Object.fromEntries(
       Object.entries(found).flatMap(([name, version]) => {
@@ -84,7 +85,7 @@ class TimelineBuilder {
     const changed = Object.keys({ ...previous, ...files }).filter(
       (name) => previous && this.isGraded(name) && !deepEqual(getOwn(previous, name), getOwn(files, name)),
     );
-    const modifiedAt = Math.max(...changed.map((name) => getOwn(files, name)?.modifiedAt ?? at));
+    const modifiedAt = Math.max(...changed.map((name) => getOwn(files, name)?.modifiedAt ?? at)) + setBack;
     if (changed.length > 0 && !this.isOutputOfLastStep(modifiedAt))
       this.push(
         { kind: 'files', line: changed.join(' ') },
@@ -100,14 +101,32 @@ class TimelineBuilder {
   }
 }
 
+type SteadyEvent = AttemptEvent & { setBack: number };
+
+/** Moves events forward by as much as the computer's clock had been set back, so that their times never decrease. */
+function compensateClock(events: readonly AttemptEvent[]): SteadyEvent[] {
+  const deadline = events.find((event) => event.type === 'close' && event.isDeadline)?.at;
+  let clock: ClockReading | undefined;
+  return events.map((event) => {
+    // The events that are dated back to an exam's deadline are already on the exam's clock.
+    if (event.at === deadline) return { ...event, setBack: 0 };
+    clock = nextReading(clock, event.at);
+    const [at, { setBack }] = [steadyTime(clock), clock];
+    if (!('from' in event)) return { ...event, at, setBack };
+    // A start that is later than its end was read before the clock was set back.
+    return { ...event, at, setBack, from: Math.min(at, event.from + (event.from > event.at ? 0 : setBack)) };
+  });
+}
+
 /** `isGraded` selects the files of the working directory whose changes are worth a step. */
-export function buildTimeline(all: readonly AttemptEvent[], isGraded: (name: string) => boolean): Timeline {
+export function buildTimeline(saved: readonly AttemptEvent[], isGraded: (name: string) => boolean): Timeline {
+  const all = compensateClock(saved);
   const close = all.find((event) => event.type === 'close');
   const events = close ? all.slice(0, all.indexOf(close)).filter(({ at }) => !close.isDeadline || at <= close.at) : all;
   const builder = new TimelineBuilder(isGraded);
   for (const event of events) {
     if ('step' in event) builder.addStepEvent(event);
-    else if (event.type === 'files') builder.addFiles(event.files, event.isSettled, event.at);
+    else if (event.type === 'files') builder.addFiles(event.files, event.isSettled, event.at, event.setBack);
   }
   return {
     steps: builder.steps,
