@@ -9,7 +9,7 @@ import type { AttemptEvent } from '#practice/session/review/record.ts';
 import { computeTimeBreakdown, createAttemptClock } from '#practice/session/review/time.ts';
 import { buildTimeline } from '#practice/session/review/timeline.ts';
 import { createLabWorld } from '#practice/session/world.ts';
-import { bornOnce } from '../labs/learner.ts';
+import { initialClusterState } from '../labs/learner.ts';
 import { minute, Student } from '../study/student.ts';
 
 const hour = 60 * minute;
@@ -49,7 +49,7 @@ const plan: ExamPlan = {
 
 function openComputer() {
   const clock = { now: Date.parse('2026-03-02T18:00:00Z') };
-  const store = createMemorySessionStore(labs, bornOnce, () => clock.now, { exams: [plan], drills: readDrills() });
+  const store = createMemorySessionStore(labs, initialClusterState, () => clock.now, { exams: [plan], drills: readDrills() });
   const session = new Session(store);
   const solve = () => store.withCluster((cluster) => createLabWorld(cluster).kubectl(['create', 'ns', 'made'], {}));
   /** Moves the clock by each amount in turn, and returns what the timer shows after each. */
