@@ -12,8 +12,8 @@ export const maxStoredFileBytes = 64 * mebibyte;
 export const maxNestingDepth = 500;
 /** For the Markdown of one page or task. */
 export const maxPageBytes = 128 * 1024;
-/** For one `clock advance`. It is longer than the ten years for which a cluster's CA is valid. */
-export const maxClockAdvanceDays = 4000;
+/** For one `clock advance`. It is longer than the year for which a cluster's certificates are valid. */
+export const maxClockAdvanceDays = 400;
 
 export const nestingLimitMessage = `exceeds the cka-lab limit of ${maxNestingDepth} levels of nesting`;
 

@@ -7,10 +7,13 @@ const mebibyte = 1024 * 1024;
 const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: big}\n';
 const oversized = `${configMap}#`.padEnd(16 * mebibyte + 1, 'x');
 const chart = 'apiVersion: v2\nname: c\nversion: 1.0.0\n';
+const nested = '['.repeat(2000) + ']'.repeat(2000);
 const session = new HelmTestSession({
   'k/big.yaml': oversized,
   'k/kustomization.yaml': 'resources: [big.yaml]\n',
   'c/Chart.yaml': chart,
+  'deep.yaml': `${configMap}data: ${nested}`,
+  'deep.json': `{"apiVersion": "v1", "kind": "ConfigMap", "data": ${nested}}`,
 });
 afterAll(() => session.leave());
 
@@ -35,6 +38,12 @@ describe('the size of a manifest', () => {
     expect(session.type('kubectl create -f /dev/zero')).toBe(`error: /dev/zero ${limit}\n[1]\n`);
   });
 });
+
+it.each([
+  ['kubectl get pods --kubeconfig k/big.yaml', 'k/big.yaml exceeds the cka-lab limit of 16 MiB per kubeconfig'],
+  ['kubectl apply -f deep.yaml', 'yaml: the document exceeds the cka-lab limit of 500 levels of nesting'],
+  ['kubectl apply -f deep.json', 'json: the document exceeds the cka-lab limit of 500 levels of nesting'],
+])('%s names its limit', (line, message) => expect(session.type(line)).toContain(`: ${message}\n[1]\n`));
 
 describe('a template', () => {
   const iterations = 'exceeded the cka-lab limit of 1000000 template iterations';

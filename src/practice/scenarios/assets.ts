@@ -2,7 +2,7 @@
 import { fileModePattern, type LabHostFile } from '../labs/index.ts';
 import { maxAssetBytes, maxTextBytes, normalizePath, type ScenarioDirectory, ScenarioError } from './directory.ts';
 import type { ManifestAsset } from './manifest.ts';
-import { decodeSourceText } from './sourceFiles.ts';
+import { decodeUnlessBinary } from './sourceFiles.ts';
 
 const maxCopies = 2_000;
 
@@ -106,7 +106,7 @@ export class AssetCollector {
       if (this.files.has(file)) return true;
       const raw = this.directory.read(file, maxAssetBytes);
       if (raw === undefined) throw new ScenarioError(`${file} was not found`);
-      const text = decodeSourceText(raw);
+      const text = decodeUnlessBinary(raw);
       this.files.set(file, this.isConverted || text.startsWith('#!') ? text : raw);
       return true;
     } catch (error) {

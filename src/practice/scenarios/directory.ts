@@ -5,7 +5,7 @@ import { isNestedDeeperThan, type Json } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import type { JsonSchema } from '../labs/checks/kind.ts';
 import { validateAgainstSchema } from '../labs/validate.ts';
-import { decodeSourceText, isStrayPath } from './sourceFiles.ts';
+import { decodeSourceText, decodeUnlessBinary, isStrayPath } from './sourceFiles.ts';
 
 /** A scenario or a course cannot be opened. The message may quote its files, so it is made printable. */
 export class ScenarioError extends Error {
@@ -43,7 +43,11 @@ export const maxAssetBytes = 10 * 1024 * 1024;
 
 export function readText(directory: ScenarioDirectory, path: string, maxBytes = maxTextBytes): string | undefined {
   const raw = directory.read(path, maxBytes);
-  return raw === undefined ? undefined : decodeSourceText(raw);
+  if (raw === undefined) return undefined;
+  const text = decodeSourceText(raw);
+  // This is how UTF-16 without a byte order mark starts.
+  if (text.slice(0, 2).includes('\0')) throw new ScenarioError(`${path} has an unknown encoding; save it as UTF-8`);
+  return text;
 }
 
 /** Lists the paths of all files in a subdirectory, without those that other programs leave. */
@@ -60,8 +64,9 @@ export function readLabFiles(directory: ScenarioDirectory): Record<string, strin
   const inside = ['also', 'files', 'wrong'].flatMap((name) => listSourceFiles(directory, name));
   return Object.fromEntries(
     ['lab.yaml', 'solution.sh', ...inside].sort().flatMap((path) => {
-      const text = readText(directory, path, path.startsWith('files/') ? maxAssetBytes : maxTextBytes);
-      return text === undefined ? [] : [[path, text]];
+      const isCopied = path.startsWith('files/');
+      const text = isCopied ? directory.read(path, maxAssetBytes) : readText(directory, path);
+      return text === undefined ? [] : [[path, isCopied ? decodeUnlessBinary(text) : text]];
     }),
   );
 }

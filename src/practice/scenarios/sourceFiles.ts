@@ -13,9 +13,15 @@ export function isStrayPath(path: string): boolean {
 
 /**
  * Converts the bytes of a file, as `fromBytes` represents them, to text with LF line endings and no byte order mark.
- * Binary data is unchanged. So are invalid bytes, which a parser can then report with their position.
+ * Invalid bytes are kept, so that a parser can report their position.
  */
-export function decodeSourceText(raw: string): string {
-  const text = decodeStrictly(toBytes(raw));
-  return text.includes('\0') ? raw : text.replace(/^\ufeff/, '').replace(/\r\r?\n|\r/g, '\n');
+export const decodeSourceText = (raw: string): string =>
+  decodeStrictly(toBytes(raw))
+    .replace(/^\ufeff/, '')
+    .replace(/\r\r?\n|\r/g, '\n');
+
+/** For a file that is only copied to a host, and so may be binary. */
+export function decodeUnlessBinary(raw: string): string {
+  const text = decodeSourceText(raw);
+  return text.includes('\0') ? raw : text;
 }

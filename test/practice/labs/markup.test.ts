@@ -60,3 +60,9 @@ describe('HTML', () => {
 it.each(['>', '- ', '*a ', '`', '<a ', '[', '<br> ', '| '])('a page that repeats %j endlessly is shown', (part) => {
   expect(show(`${part.repeat(5_000)}x\n\nEnd.`)).toContain('End.');
 });
+
+it('renders a long quote whose lines alternately omit the marker in parts, and loses no word', () => {
+  const lines = renderMarkdown('> a\nb\n'.repeat(40), 100, plainTheme);
+  const part = `│ ${'a b '.repeat(20).trim()}`;
+  expect(lines).toEqual([part, '', part]);
+});

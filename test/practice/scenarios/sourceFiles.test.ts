@@ -50,6 +50,16 @@ describe.each<[string, (text: string) => Buffer]>([
     ]));
 });
 
+it('refuses UTF-16 without a byte order mark, but reads a page with a stray NUL', () => {
+  expect(refusalOf(writeScenario({ 'step.md': 'A\0b\0' }))).toContain(
+    'step.md has an unknown encoding; save it as UTF-8',
+  );
+  expect(loadPlayed(writeScenario({ 'step.md': 'Café\0\r\n' })).steps?.[0]?.text).toBe('Café\\x00\n');
+});
+
+it('accepts spaces after the dashes of front matter', () =>
+  expect(loadPages(writeDirectory({ 'pages/storage/a.md': page.replaceAll('---', '--- ') }))).toHaveLength(1));
+
 it.each([
   ['LF', '\n', 'A=b\r\n'],
   ['CRLF', '\r\n', 'A=b\n'],

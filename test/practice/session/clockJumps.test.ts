@@ -49,7 +49,10 @@ const plan: ExamPlan = {
 
 function openComputer() {
   const clock = { now: Date.parse('2026-03-02T18:00:00Z') };
-  const store = createMemorySessionStore(labs, initialClusterState, () => clock.now, { exams: [plan], drills: readDrills() });
+  const store = createMemorySessionStore(labs, initialClusterState, () => clock.now, {
+    exams: [plan],
+    drills: readDrills(),
+  });
   const session = new Session(store);
   const solve = () => store.withCluster((cluster) => createLabWorld(cluster).kubectl(['create', 'ns', 'made'], {}));
   /** Moves the clock by each amount in turn, and returns what the timer shows after each. */

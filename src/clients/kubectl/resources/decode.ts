@@ -1,6 +1,7 @@
 // Decodes the JSON or YAML documents in a file or stream.
 import { errorMessage } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
+import { isNestedDeeperThan, type Json } from '#lib/json.ts';
+import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import { parseYaml, SeparatorError, yamlDocuments } from '#lib/yaml/yaml.ts';
 import { readJson } from '#lib/go/goJson.ts';
 
@@ -35,6 +36,8 @@ export function* decodeStream(text: string): Generator<DecodedDocument> {
       yield 'error' in first.value ? { error: new Error(read.error) } : first.value;
       return yield* rest;
     }
+    if (isNestedDeeperThan(read.value, maxNestingDepth))
+      return yield { error: new Error(`json: the document ${nestingLimitMessage}`) };
     yield { document: read.value, json: text.slice(at, read.end).trim() };
     at = read.end;
   }

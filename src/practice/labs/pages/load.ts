@@ -39,7 +39,7 @@ function validateCodeFences(body: string, before: number): string | undefined {
  * `file` is the name used in error messages, and its directory is the page's group: `labs/pages/storage/volumes.md`.
  */
 export function loadPage(file: string, source: string, skills?: readonly Skill[]): DocsPage {
-  const [, front, body] = /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(source) ?? [];
+  const [, front, body] = /^--- *\n([\s\S]*?\n)--- *\n([\s\S]*)$/.exec(source) ?? [];
   if (front === undefined || body === undefined)
     throw new LabError([`${file}:1:1: a page must start with YAML front matter between two lines of three dashes`]);
   // A blank line replaces the opening dashes, so that line numbers match the file.
