@@ -77,14 +77,6 @@ export function withoutNulls<Value extends Json>(value: Value): Value {
   ) as Value;
 }
 
-/** Returns a copy in which the keys of every object are sorted. */
-export function sortKeys(value: Json): Json {
-  if (Array.isArray(value)) return value.map(sortKeys);
-  if (!isObject(value)) return value;
-  const keys = Object.keys(value).sort();
-  return Object.fromEntries(keys.map((key) => [key, sortKeys(value[key])]));
-}
-
 /** Whether lists and objects are nested more than `levels` deep. Safe for any depth, and for cycles. */
 export const isNestedDeeperThan = (value: unknown, levels: number): boolean =>
   typeof value === 'object' &&

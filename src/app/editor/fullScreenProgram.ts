@@ -1,8 +1,9 @@
 // Runs a real program that takes over the terminal until it exits or is suspended. Ctrl-Z returns to the lab's shell.
 import { type ChildProcess, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import spawn from 'cross-spawn';
+import { removeFile } from '../system/remove.ts';
 
 export interface FullScreenLaunch {
   program: string;
@@ -124,7 +125,7 @@ export class FullScreenProgram {
     const pid = this.child?.pid;
     if (existsSync(stopNote)) {
       this.child?.kill('SIGSTOP');
-      rmSync(stopNote);
+      removeFile(stopNote);
       return true;
     }
     if (pid === undefined || process.platform === 'win32') return false;

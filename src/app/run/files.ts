@@ -1,18 +1,10 @@
 // Gives kubectl access to the user's real file system, with Go's error messages.
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readlinkSync,
-  realpathSync,
-  statSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readlinkSync, realpathSync, statSync, unlinkSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listHelmPaths } from '#clients/helm/settings.ts';
 import type { KubectlFileSystem, SymbolicLink } from '#clients/kubectl/environment.ts';
 import { errorCode, errorField } from '../system/errors.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 import { FileTooLargeError, readPastLimit, readUserFile } from '../system/userFile.ts';
 
 /** Go's message for each errno (syscall.Errno.Error on Linux). */
@@ -86,7 +78,7 @@ export function createRealFileSystem(
       const place = at(path);
       // The caller created only the directory of the original path, so create the redirected one here.
       if (place !== resolve(cwd, path)) mkdirSync(dirname(place), { recursive: true });
-      writeFileSync(place, content, { mode });
+      overwriteFile(place, content, mode);
     });
   return {
     readFile: (path) => read(path, () => readUserFile(at(path), path).toString()),

@@ -11,10 +11,10 @@ import {
   symlinkSync,
   unlinkSync,
   utimesSync,
-  writeFileSync,
 } from 'node:fs';
 import { FileError, type FileInfo, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
 import { errorCode } from '../system/errors.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
 import { fileLimitMessage, FileTooLargeError, readUserFile } from '../system/userFile.ts';
 
 const mappedErrorCodes = new Set([
@@ -71,7 +71,7 @@ export const localFiles: ShellFileSystem = {
         .sort(),
     ),
   read: (path) => withFileErrors(() => fromBytes(readUserFile(path))),
-  write: (path, text) => withFileErrors(() => writeFileSync(path, toBytes(text))),
+  write: (path, text) => withFileErrors(() => overwriteFile(path, toBytes(text))),
   // Simulated programs never use up space on a real disk.
   fill: () => 0,
   makeDirectory: (path) => withFileErrors(() => void mkdirSync(path)),

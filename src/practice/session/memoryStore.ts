@@ -41,10 +41,9 @@ function createClusterSlot(
   let cluster: Cluster | undefined;
   let end: (ClusterDeadline & { setBack: number }) | undefined;
   return {
-    enter: (state, note, until) => {
-      cluster = new Cluster(typeof state === 'function' ? state() : state, false);
+    enter: (state, until) => {
+      cluster = new Cluster(state, false);
       end = until && { ...until, setBack: readClock().setBack };
-      note?.();
     },
     withCluster: (action) => {
       cluster ??= new Cluster(createCluster('standard', currentRelease), false);
@@ -101,6 +100,8 @@ export function createMemorySessionStore(
       exam = change(exam);
     },
     createCluster,
+    // Writing to memory cannot fail, and there is no other process.
+    transact: (action) => action(),
     ...createClusterSlot(createCluster, readClock, suspend),
     suspend,
     loadSuspended: (name) => structuredClone(suspended.get(name)),

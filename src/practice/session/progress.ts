@@ -1,5 +1,6 @@
 // The user's progress statistics, and their export and import.
-import { isNestedDeeperThan, isObject, sortKeys } from '#lib/json.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import { isNestedDeeperThan, isObject } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import {
   dailyMinutesRange,
@@ -143,6 +144,8 @@ function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number):
 
 /** Format 2 added the goal and the score at the first check. Both are optional, so format 1 is read as it is. */
 const exportFormatVersion = 2;
+
+const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
 interface ProgressExportFile {
   'cka-lab': 'progress';
