@@ -142,7 +142,7 @@ describe('an invalid page', () => {
       group: 'storage',
       title: 'Claims',
       profile: 'standard',
-      words: [],
+      keywords: [],
       text: 'A claim.\n\n```yaml\nkind: Pod\n```',
     });
     expect(faults('A claim.')).toEqual([
