@@ -4,6 +4,7 @@ import http, { createServer, type IncomingMessage, ServerResponse } from 'node:h
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { LocalProxyResponse, ProxyService } from '#kubernetes/client/localPortServices.ts';
+import { tryOr } from '#lib/errors.ts';
 import type { ServerContext } from './serverContext.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
@@ -13,13 +14,7 @@ import { handleUpgrade } from './websocket/upgrade.ts';
 function createServerContext(service: ProxyService, turns: ClusterTurnQueue): ServerContext {
   return {
     turns,
-    transport: () => {
-      try {
-        return service.transport();
-      } catch {
-        return undefined;
-      }
-    },
+    transport: () => tryOr(() => service.transport(), undefined),
     sign: (request) => service.prepare(request),
     unreachable: (_, response) => {
       const text = `${service.failed()}\n`;
@@ -55,14 +50,6 @@ function cleanPath(path: string): string {
   return `/${parts.join('/')}${path.endsWith('/') && parts.length > 0 ? '/' : ''}`;
 }
 
-function decodePath(path: string): string | undefined {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return undefined;
-  }
-}
-
 /**
  * Ensures that the filters see the same path as the API server: paths are decoded first, and noncanonical ones are
  * redirected (upstream: http.ServeMux).
@@ -71,7 +58,7 @@ function route(service: ProxyService, incoming: IncomingMessage): ProxyResponse 
   const url = (incoming.url ?? '/').replace(/^https?:\/\/[^/?#]*/i, '') || '/';
   const end = url.indexOf('?');
   const [raw, rest] = end < 0 ? [url, ''] : [url.slice(0, end), url.slice(end)];
-  const path = decodePath(raw);
+  const path = tryOr(() => decodeURIComponent(raw), undefined);
   if (path === undefined || !raw.startsWith('/')) return { code: 400, text: '400 Bad Request' };
   const canonical = cleanPath(raw);
   if (canonical !== raw)

@@ -1,18 +1,13 @@
 // Implements the Client interface with kubectl's requests, for describers and other code that reads objects by resource
 // name.
+import { patchContentTypes } from '#kubernetes/client/patchTypes.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import type { KubeList } from '#kubernetes/apimachinery/object.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
+import { ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { ObjectFor, ObjectOf, ResourceName } from '#kubernetes/apis/types.ts';
 import type { ApiRequest, Client, ClientDeleteOptions, ListOptions, PatchOptions } from '#kubernetes/client/index.ts';
 import { type RestMapping, buildResourcePath } from './discovery/mapping.ts';
 import type { KubectlFactory } from './factoryTypes.ts';
-
-const patchTypes = {
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-} as const;
 
 export const createKubectlClient = (factory: KubectlFactory): Client => new KubectlClient(factory);
 
@@ -35,12 +30,7 @@ class KubectlClient implements Client {
   }
 
   find<R extends string>(resource: ResourceName<R>, name: string, namespace?: string): ObjectOf<R> | undefined {
-    try {
-      return this.get<R>(resource, name, namespace);
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    return ignoreNotFound(() => this.get<R>(resource, name, namespace));
   }
 
   list<R extends string>(resource: ResourceName<R>, options: ListOptions = {}): ObjectOf<R>[] {
@@ -98,7 +88,7 @@ class KubectlClient implements Client {
     patch: Json,
     options: PatchOptions = {},
   ): ObjectOf<R> {
-    const headers = { contentType: patchTypes[options.type ?? 'strategic'] };
+    const headers = { contentType: patchContentTypes[options.type ?? 'strategic'] };
     return this.factory.request(
       'PATCH',
       buildResourcePath(this.mapping(resource), namespace, name, options.subresource),

@@ -2,17 +2,17 @@
 // pkg/controller/garbagecollector.
 import { deepEqual } from '#lib/json.ts';
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
+import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { ObjectChange, Client, Component, ComponentContext, PropagationPolicy } from '../../client/index.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
-import { tryRecordEvent } from '../shared/events.ts';
+import { eventRecorderFor } from '../shared/events.ts';
+import { hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { ignoreNotFound } from '../shared/owners.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 import { untilThrottled } from '../shared/throttling.ts';
 import {
   dependentsOf,
   foregroundFinalizer,
-  hasFinalizer,
   type GarbageCollectorItem,
   isWaitingForDependents,
   orphanFinalizer,
@@ -21,6 +21,7 @@ import {
 } from './graph.ts';
 
 const name = 'garbage-collector-controller';
+const recordEvent = eventRecorderFor(name);
 
 export const garbageCollector: Component = {
   name,
@@ -120,12 +121,7 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
 function warnOnInvalidOwnerScope(object: KubeObject, ref: OwnerReference, context: ComponentContext): void {
   if (object.metadata.namespace || !resourceOfKind(context.client, ref)?.namespaced) return;
   const message = `ownerRef [${ref.apiVersion}/${ref.kind}, namespace: , name: ${ref.name}, uid: ${ref.uid}] does not exist in namespace ""`;
-  tryRecordEvent(context, name, {
-    involvedObject: object,
-    type: 'Warning',
-    reason: 'OwnerRefInvalidNamespace',
-    message,
-  });
+  recordEvent(object, 'Warning', 'OwnerRefInvalidNamespace', message, context);
 }
 
 /** Foreground deletion: keeps the owner until its blocking dependents are gone. */
@@ -136,7 +132,7 @@ function awaitDependents(owner: GarbageCollectorItem, context: ComponentContext)
     ({ object }) => findOwnerReference(object, uid)?.blockOwnerDeletion,
   );
   if (blocking.length === 0) {
-    removeFinalizer(owner, foregroundFinalizer, client);
+    removeFinalizer(client, owner.at.resource, owner.object, foregroundFinalizer);
     return;
   }
   for (const dependent of untilThrottled(blocking, context))
@@ -153,7 +149,7 @@ function orphanDependents(owner: GarbageCollectorItem, { client, shouldYield }: 
       client,
     );
   }
-  removeFinalizer(owner, orphanFinalizer, client);
+  removeFinalizer(client, owner.at.resource, owner.object, orphanFinalizer);
 }
 
 function setOwnerReferences(
@@ -165,16 +161,6 @@ function setOwnerReferences(
     client.update(at.resource, object, (draft) => {
       if (refs.length > 0) draft.metadata.ownerReferences = [...refs];
       else delete draft.metadata.ownerReferences;
-    }),
-  );
-}
-
-function removeFinalizer({ at, object }: GarbageCollectorItem, finalizer: string, client: Client): void {
-  ignoreNotFound(() =>
-    client.update(at.resource, object, (draft) => {
-      const left = (draft.metadata.finalizers ?? []).filter((f) => f !== finalizer);
-      if (left.length > 0) draft.metadata.finalizers = left;
-      else delete draft.metadata.finalizers;
     }),
   );
 }

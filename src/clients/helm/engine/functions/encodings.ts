@@ -1,11 +1,11 @@
 // Template functions that encode and decode YAML, JSON, TOML, base64 and base32.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { checkJson, jsonKind, findUnmarshalMapError } from '#lib/go/goJson.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, GoInt, isList, isMap, taggedGoTypeOf } from '#lib/go/goValues.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
 import { toStyledYaml, type YamlStyle } from '#lib/yaml/yamlPrint.ts';
 import { readYaml, readYamlMapping } from '../../yaml.ts';
@@ -19,18 +19,13 @@ function toPlainJson(value: Json): Json {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
   if (isList(value)) return value.map(toPlainJson);
   if (!isMap(value) && taggedGoTypeOf(value)?.text) return taggedGoTypeOf(value)?.text?.(value);
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, toPlainJson(each)]));
+  return mapValues(value, (each) => toPlainJson(each));
 }
 
 const orEmptyString =
   (write: (value: Json) => string) =>
-  (value: Json): string => {
-    try {
-      return write(value);
-    } catch {
-      return '';
-    }
-  };
+  (value: Json): string =>
+    tryOr(() => write(value), '');
 
 /** The output style of go-yaml v3, used by toYamlPretty. */
 const pretty: YamlStyle = { listIndent: 2, width: Number.POSITIVE_INFINITY, hasFloats: true };

@@ -1,6 +1,7 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -8,7 +9,6 @@ import { podSpecPath } from '#kubernetes/apis/podSpecs.ts';
 import { type RolloutHandler, rolloutOf } from '#kubernetes/apis/rollouts.ts';
 import { type KubectlCall, CommandError, type Program } from '../../call.ts';
 import { type RestMapping, buildResourcePath } from '../../factory.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import {
   buildResources,
   fileOptionsOf,
@@ -16,7 +16,7 @@ import {
   type ResourceInfo,
   type ResourceResult,
 } from '../../resources/index.ts';
-import { type PatchType, patchInfo, pathOfInfo } from '../write.ts';
+import { patchInfo, pathOfInfo } from '../write.ts';
 
 export function requireResource(call: KubectlCall): void {
   if (call.args.length === 0 && !hasFiles(fileOptionsOf(call)))
@@ -80,14 +80,6 @@ export const readerOf = (call: KubectlCall) => ({
 /** The patch for one object, or the reason it cannot be changed. */
 export type RolloutChange = { patch: Json } | { refusal: string };
 
-function patchOne(call: KubectlCall, info: ResourceInfo, patch: Json, type: PatchType = 'strategic'): Json {
-  try {
-    return patchInfo(call, info, type, patch);
-  } catch (error) {
-    throw new CommandError(`failed to patch: ${errorMessage(error)}`);
-  }
-}
-
 /** Shared by pause, resume and restart: patches each object independently and reports all errors at the end. */
 export function* patchEachTarget(
   call: KubectlCall,
@@ -102,14 +94,14 @@ export function* patchEachTarget(
     return 0;
   }
   for (const info of infos) {
-    try {
+    collectError(errors, () => {
       const outcome = change(info);
       if ('refusal' in outcome)
         throw new CommandError(`error: ${formatGroupResource(info.mapping)} ${goQuote(info.name)} ${outcome.refusal}`);
-      print(patchOne(call, info, outcome.patch));
-    } catch (error) {
-      errors.push(toError(error));
-    }
+      print(
+        withErrorPrefix('failed to patch: ', () => patchInfo(call, info, 'strategic', outcome.patch), CommandError),
+      );
+    });
   }
   if (errors.length > 0) throw new AggregateError(errors);
   return 0;
