@@ -39,7 +39,17 @@ const commandTime = (line: string): number => (/\bhelm\b/.test(line) ? 5000 : 15
 
 /** Bash stub for kubectl and helm: forwards its arguments to this process and prints the responses in order. */
 const client = `#!/bin/bash
-exec 3<>/dev/tcp/127.0.0.1/$PERSON_PORT
+# The test cannot open this shell's file descriptors, so a process substitution is copied to a file.
+args=()
+for arg; do
+  if [[ $arg =~ ^(.*)(/dev/fd/[0-9]+)$ ]]; then
+    arg=\${BASH_REMATCH[1]}$HOME/fd-$$-\${#args[@]}
+    cat "\${BASH_REMATCH[2]}" > "$HOME/fd-$$-\${#args[@]}"
+  fi
+  args+=("$arg")
+done
+set -- "\${args[@]}"
+exec 3<>/dev/tcp/127.0.0.1/$STUB_PORT
 { printf '%s\\0' "\${0##*/}" "$PWD" "$#" "$@"; env -0; } | base64 -w0 >&3
 echo >&3
 while read -r kind text <&3; do
@@ -163,7 +173,7 @@ export class SimulatedUser {
 
   private async inBash(line: string): Promise<UserCommandResult> {
     const port = await this.listen();
-    const env = { ...this.baseEnv(), PERSON_PORT: String(port) };
+    const env = { ...this.baseEnv(), STUB_PORT: String(port) };
     return new Promise((done) => {
       const child = spawn('bash', ['-c', line], { cwd: this.cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
       const limit = setTimeout(() => child.kill('SIGKILL'), 300_000);

@@ -1,28 +1,38 @@
+// Tests which chunks of the built programs a command loads.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { node, programs } from './package.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'parts-'));
+const home = mkdtempSync(join(tmpdir(), 'chunks-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
+// The clock stands still, because work that becomes due between two commands would load more chunks.
+const clock = join(home, 'clock');
+writeFileSync(clock, String(Date.now()));
+const preloads = [
+  ...['--import', pathToFileURL(join(import.meta.dirname, 'clock.mjs')).href],
+  ...['--require', join(import.meta.dirname, 'reads.cjs')],
+];
+
 /** Returns the lazily loaded bundles that a command reads, and whether it reads the documentation. */
-function partsFor(line: string, program: keyof typeof programs = 'kubectl'): string[] {
-  const words = ['--require', join(import.meta.dirname, 'reads.cjs'), programs[program], ...line.split(' ')];
+function listLoadedChunks(line: string, program: keyof typeof programs = 'kubectl'): string[] {
+  const words = [...preloads, programs[program], ...line.split(' ')];
   const { stderr } = spawnSync(node, words, {
-    env: { ...process.env, HOME: home, CKA_LAB_HOME: join(home, 'lab'), KUBECONFIG: '' },
+    env: { ...process.env, HOME: home, CKA_LAB_HOME: join(home, 'lab'), KUBECONFIG: '', CLOCK: clock },
     encoding: 'utf8',
   });
   return [
-    ...['verbs', 'writing', 'hosts', 'helm'].filter((part) => stderr.includes(`${program}-${part}.cjs`)),
+    ...['verbs', 'writing', 'hosts', 'helm'].filter((chunk) => stderr.includes(`${program}-${chunk}.cjs`)),
     ...(stderr.includes('pages.json') ? ['pages'] : []),
   ];
 }
 
 test('a command loads only the bundles that it needs', () => {
-  partsFor('get pods');
+  listLoadedChunks('get pods');
   const lines = [
     'get pods',
     'get pods -A',
@@ -31,7 +41,7 @@ test('a command loads only the bundles that it needs', () => {
     'create configmap a',
     'run web --image=nginx',
   ];
-  expect(lines.map((line) => [line, ...partsFor(line)].join(': '))).toEqual([
+  expect(lines.map((line) => [line, ...listLoadedChunks(line)].join(': '))).toEqual([
     'get pods',
     'get pods -A',
     'version --client: verbs',
@@ -40,5 +50,5 @@ test('a command loads only the bundles that it needs', () => {
     // A write returns before the controllers and the kubelet react.
     'run web --image=nginx: verbs: writing',
   ]);
-  expect(partsFor('--help', 'cka-lab')).toEqual([]);
+  expect(listLoadedChunks('--help', 'cka-lab')).toEqual([]);
 });

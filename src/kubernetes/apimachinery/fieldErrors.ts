@@ -57,6 +57,8 @@ export class FieldPath {
   }
 }
 
+export const specPath = FieldPath.root('spec');
+
 type At = FieldPath | string;
 
 export const required = (at: At, detail = ''): FieldError => ({

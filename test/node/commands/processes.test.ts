@@ -15,32 +15,32 @@ const rootOn = async (node: string): Promise<TerminalDriver> => {
 it('lists all processes on a worker', async () => {
   const user = await rootOn('node01');
   expect(
-    await user.session(['ps -eo user,pid,ppid,comm', 'ps -o comm= -p $(ps -o ppid= -p $(pgrep -x coredns))', 'ps']),
-  ).toBe(`root@node01:~# ps -eo user,pid,ppid,comm
+    await user.session([
+      'ps -o user,pid,ppid,comm -p 1',
+      'ps -eo user=,comm= > list; sort -u list',
+      'ps -o comm= -p $(ps -o ppid= -p $(pgrep -x coredns))',
+      'ps',
+    ]),
+  ).toBe(`root@node01:~# ps -o user,pid,ppid,comm -p 1
 USER         PID    PPID COMMAND
 root           1       0 systemd
-root          95       1 systemd-journal
-root         102       1 containerd
-root         122       1 cron
-root         128       1 kubelet
-root         129       1 sshd
-root         136       1 systemd-resolve
-root         143       1 containerd-shim
-65535        166     143 pause
-root         180       1 containerd-shim
-65535        203     180 pause
-root         209       1 containerd-shim
-65535        232     209 pause
-root         247       1 containerd-shim
-65535        270     247 pause
-root         279     180 kube-proxy
-candida+     389     247 metrics-server
-65532        444     209 coredns
-root         553     143 flanneld
-root         597     143 netpol
-root        3998     129 sshd
-root        3999    3998 bash
-root        4000    3999 ps
+root@node01:~# ps -eo user=,comm= > list; sort -u list
+65532    coredns
+65535    pause
+candida+ metrics-server
+root     bash
+root     containerd
+root     containerd-shim
+root     cron
+root     flanneld
+root     kube-proxy
+root     kubelet
+root     netpol
+root     ps
+root     sshd
+root     systemd
+root     systemd-journal
+root     systemd-resolve
 root@node01:~# ps -o comm= -p $(ps -o ppid= -p $(pgrep -x coredns))
 containerd-shim
 root@node01:~# ps

@@ -4,11 +4,12 @@ import { dynType, objectType } from '../../apimachinery/cel/celTypes.ts';
 import {
   duplicate,
   type FieldError,
-  FieldPath,
+  type FieldPath,
   forbiddenField,
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../apimachinery/fieldErrors.ts';
 import { formatLabels } from '../../apimachinery/labels.ts';
 import { isDNS1035Label, isDNS1123Subdomain } from '../../apimachinery/names.ts';
@@ -32,7 +33,6 @@ import type {
 import { expressionErrors, type AdmissionCelScope, createAdmissionScope, withVariables } from './expressions.ts';
 import { applyMatchDefaults, validateMatchConditions, validateMatchResources } from './matching.ts';
 
-export const specPath = FieldPath.root('spec');
 const noVariables = objectType('kubernetes.variables', {});
 
 export function applyPolicyDefaults({ spec }: Json): void {

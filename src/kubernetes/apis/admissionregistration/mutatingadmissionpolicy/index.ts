@@ -5,6 +5,7 @@ import {
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
@@ -12,7 +13,7 @@ import { validateOneOf } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import type { MutatingAdmissionPolicy } from '../../types.ts';
 import { expressionErrors, withVariables } from '../expressions.ts';
-import { applyPolicyDefaults, policyErrors, policyRow, policyScope, specPath } from '../policies.ts';
+import { applyPolicyDefaults, policyErrors, policyRow, policyScope } from '../policies.ts';
 
 const forms: Readonly<Record<string, readonly [field: string, other: string]>> = {
   ApplyConfiguration: ['applyConfiguration', 'jsonPatch'],

@@ -1,5 +1,12 @@
 // ValidatingAdmissionPolicy: CEL conditions that requests must satisfy.
-import { duplicate, type FieldError, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+import {
+  duplicate,
+  type FieldError,
+  invalidValue,
+  notSupported,
+  required,
+  specPath,
+} from '../../../apimachinery/fieldErrors.ts';
 import type { FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
@@ -7,7 +14,7 @@ import { validateQualifiedName } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import type { ValidatingAdmissionPolicy } from '../../types.ts';
 import { expressionErrors, withVariables } from '../expressions.ts';
-import { applyPolicyDefaults, policyErrors, policyRow, policyScope, specPath } from '../policies.ts';
+import { applyPolicyDefaults, policyErrors, policyRow, policyScope } from '../policies.ts';
 
 const reasons = ['Forbidden', 'Invalid', 'RequestEntityTooLarge'];
 const maxAnnotations = 20;

@@ -5,9 +5,10 @@ import {
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
-import { specPath, validatePodTemplate } from '../../core/pod/spec.ts';
+import { validatePodTemplate } from '../../core/pod/spec.ts';
 import {
   tryParseLabelSelector,
   validateLongRunning,

@@ -6,9 +6,9 @@ import {
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
-import { specPath } from '../../core/pod/spec.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { toGoStruct } from '../../support/goStructs.ts';

@@ -1,10 +1,9 @@
 // ReplicaSet: maintains a number of Pods from one template.
-import type { FieldError } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, specPath } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
-import { specPath } from '../../core/pod/spec.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
 import type { TableRowCell, Kind, TableContext } from '../../kind.ts';

@@ -6,11 +6,12 @@ import {
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { validateClaimSpec } from '../../core/persistentvolumeclaim/validation.ts';
 import { validatePodAnnotations } from '../../core/pod/annotations.ts';
-import { specPath, validatePodTemplate } from '../../core/pod/spec.ts';
+import { validatePodTemplate } from '../../core/pod/spec.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { validateDns1123Label, validateNonNegative } from '../../support/checks.ts';
 import { type FieldValidator, validateEach } from '../../validation/each.ts';

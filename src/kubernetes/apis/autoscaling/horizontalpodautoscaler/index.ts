@@ -1,7 +1,6 @@
 // HorizontalPodAutoscaler: scales a workload between a minimum and a maximum based on metrics.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, FieldPath, invalidValue, required, specPath } from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
-import { specPath } from '../../core/pod/spec.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import type { Kind } from '../../kind.ts';
 import { setDefaults } from '../../core/pod/defaults.ts';

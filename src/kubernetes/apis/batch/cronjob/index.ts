@@ -6,13 +6,13 @@ import {
   invalidValue,
   notSupported,
   required,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
 import { isTimeZone } from '#lib/go/timeZone.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
-import { specPath } from '../../core/pod/spec.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
 import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
 import { validateNonNegative, validateOneOf } from '../../support/checks.ts';

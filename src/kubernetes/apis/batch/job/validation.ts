@@ -7,11 +7,12 @@ import {
   notSupported,
   required,
   tooLong,
+  specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label } from '../../../apimachinery/names.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { toGoPodSpec, toGoPodTemplate } from '../../core/pod/goShapes.ts';
-import { specPath, validatePodTemplate } from '../../core/pod/spec.ts';
+import { validatePodTemplate } from '../../core/pod/spec.ts';
 import { selectorMismatchMessage, tryParseLabelSelector } from '../../core/pod/templateOwner.ts';
 import {
   validateDns1123Subdomain,

@@ -1,5 +1,11 @@
 // Validates updates through a Pod's ephemeralcontainers and resize subresources.
-import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+import {
+  type FieldError,
+  type FieldPath,
+  forbiddenField,
+  invalidValue,
+  specPath,
+} from '../../../apimachinery/fieldErrors.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { goDiff } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
@@ -7,7 +13,6 @@ import { mirrorAnnotation } from './annotations.ts';
 import { isSidecar } from './context.ts';
 import { toGoEphemeralContainer } from './goShapes.ts';
 import { qosClass } from './qos.ts';
-import { specPath } from './spec.ts';
 
 const isStatic = (pod: Json): boolean => pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
 

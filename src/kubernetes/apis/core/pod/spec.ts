@@ -1,7 +1,7 @@
 // Validates Pod specs and Pod templates, in the API server's order.
 import {
   type FieldError,
-  FieldPath,
+  type FieldPath,
   forbiddenField,
   invalidValue,
   notSupported,
@@ -181,5 +181,3 @@ export function validatePodTemplate(at: FieldPath, template: Json): FieldError[]
       : []),
   ];
 }
-
-export const specPath = FieldPath.root('spec');

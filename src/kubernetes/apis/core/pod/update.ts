@@ -1,5 +1,11 @@
 // Validates which fields of an existing Pod an update may change.
-import { type FieldError, forbiddenField, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+import {
+  type FieldError,
+  forbiddenField,
+  invalidValue,
+  required,
+  specPath,
+} from '../../../apimachinery/fieldErrors.ts';
 import { inclusiveRangeError } from '../../../apimachinery/names.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { goDiff } from '../../support/goStructs.ts';
@@ -7,7 +13,6 @@ import { validateEach } from '../../validation/each.ts';
 import { toGoPodSpec } from './goShapes.ts';
 import { validateImageWhitespace } from './containers.ts';
 import { validateTolerations } from './placement.ts';
-import { specPath } from './spec.ts';
 
 const mutableFields = [
   '`spec.containers[*].image`',

@@ -1,12 +1,18 @@
 // Create, update and status validation of Pods.
-import { type FieldError, FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+import {
+  type FieldError,
+  FieldPath,
+  forbiddenField,
+  invalidValue,
+  specPath,
+} from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
 import { validateEach } from '../../validation/each.ts';
 import { validatePodAnnotations } from './annotations.ts';
 import { validateImageWhitespace } from './containers.ts';
 import { validateImmutableAnnotations, validateProfilesMatch } from './profiles.ts';
 import { shouldRestartContainer, mayRestartAll } from './restartPolicy.ts';
-import { specPath, validatePodSpec } from './spec.ts';
+import { validatePodSpec } from './spec.ts';
 import { validatePodChange } from './update.ts';
 
 const annotationsPath = FieldPath.root('metadata').child('annotations');

@@ -1,5 +1,5 @@
 // ReplicationController: the predecessor of ReplicaSet, with equality-based selectors only.
-import { type FieldError, required } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, required, specPath } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabels, selectorFromSet } from '../../../apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
 import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
@@ -9,7 +9,7 @@ import { ageOf } from '../../support/columns.ts';
 import type { ReplicationController } from '../../types.ts';
 import { containerCells } from '../pod/columns.ts';
 import { applyTemplateDefaults } from '../pod/defaults.ts';
-import { specPath, validatePodTemplate } from '../pod/spec.ts';
+import { validatePodTemplate } from '../pod/spec.ts';
 import { validateLongRunning, validateTemplateMatchesSelector } from '../pod/templateOwner.ts';
 import { workloadWarnings } from '../pod/warnings.ts';
 

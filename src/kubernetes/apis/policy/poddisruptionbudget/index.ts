@@ -1,7 +1,6 @@
 // PodDisruptionBudget: how many of the selected Pods must remain available during evictions.
-import { type FieldError, FieldPath, invalidValue, notSupported } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, specPath } from '../../../apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
-import { specPath } from '../../core/pod/spec.ts';
 import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';

@@ -1,11 +1,9 @@
 // StorageVersionMigration: a request to rewrite all objects of a resource in etcd, such as after a key rotation.
 import type { Json } from '#lib/json.ts';
-import { type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, required, specPath } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1035Label, validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import type { StorageVersionMigration } from '../../types.ts';
-
-const specPath = FieldPath.root('spec');
 
 function validateMigration({
   spec: {
