@@ -74,7 +74,7 @@ export const sharedChunks = {
     'src/kubernetes/apiserver/handlers/patch.ts',
     'src/kubernetes/apiserver/handlers/watch.ts',
     'src/kubernetes/apiserver/handlers/write.ts',
-    /^src\/kubernetes\/apis\/[^/]+\/[^/]+\/(?!index|columns|context|metrics)[^/]+\.ts$/,
+    /^src\/kubernetes\/apis\/[^/]+\/[^/]+\/(?!index|columns|context|metrics|phase)[^/]+\.ts$/,
     'src/kubernetes/apis/admissionregistration/',
     'src/kubernetes/apis/protobuf.ts',
     'src/kubernetes/apis/rbac/rules.ts',
