@@ -1,4 +1,4 @@
-// Narrows caught values, which TypeScript types as unknown, and formats their messages.
+// Catches errors, narrows caught values, which TypeScript types as unknown, and formats their messages.
 import { hasLength } from './tuples.ts';
 
 export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)));
@@ -14,3 +14,50 @@ export const errorCode = (thrown: unknown): string | undefined =>
 /** Formats messages like Kubernetes' aggregate error: a single one as it is, and several in brackets. */
 export const joinErrorMessages = (messages: readonly string[]): string =>
   hasLength(messages, 1) ? messages[0] : `[${messages.join(', ')}]`;
+
+/** Runs a function and rethrows its error with a prefix, like Go's `fmt.Errorf("prefix: %w", err)`. */
+export function withErrorPrefix<T>(
+  prefix: string,
+  run: () => T,
+  ErrorClass: new (message: string) => Error = Error,
+): T {
+  try {
+    return run();
+  } catch (error) {
+    throw new ErrorClass(`${prefix}${errorMessage(error)}`);
+  }
+}
+
+/** Returns the result of a function, or the fallback if it throws. */
+export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fallback {
+  try {
+    return run();
+  } catch {
+    return fallback;
+  }
+}
+
+/** Whether an error is one that the program raises on purpose, as opposed to a bug. */
+export const isExpectedError = (thrown: unknown): thrown is Error =>
+  thrown instanceof Error && ![TypeError, RangeError, ReferenceError].some((bug) => thrown instanceof bug);
+
+/** Runs a function and returns the message of the error that it throws, if any. */
+export function findErrorMessage(run: () => unknown): string | undefined {
+  try {
+    run();
+    return undefined;
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
+export const succeeds = (run: () => unknown): boolean => findErrorMessage(run) === undefined;
+
+/** Runs an action and appends its error, if any, to `errors`. */
+export function collectError(errors: Error[], action: () => void): void {
+  try {
+    action();
+  } catch (error) {
+    errors.push(toError(error));
+  }
+}

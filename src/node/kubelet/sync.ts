@@ -3,7 +3,7 @@ import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { splitKey } from '#kubernetes/apimachinery/object.ts';
-import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
+import { ApiError, ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { removePodLogs, type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
@@ -121,10 +121,20 @@ function ensurePodRecord(host: HostState, pod: Pod, now: Instant, manifest?: str
   return record;
 }
 
+/** An API server that cannot read its storage counts as unreachable, so that editing its manifest can still fix it. */
+function findApiPod(namespace: string | undefined, name: string, { client }: KubeletContext): Pod | undefined | 'away' {
+  try {
+    return tryApiRequest(() => client.find('pods', name, namespace));
+  } catch (error) {
+    if (error instanceof ApiError && error.status.code === 500) return 'away';
+    throw error;
+  }
+}
+
 function syncPod(host: HostState, key: string, context: KubeletContext): RequeueAt {
   const { namespace, name } = splitKey(key);
   const manifest = findStaticPod(host, key);
-  const found = tryApiRequest(() => context.client.find('pods', name, namespace));
+  const found = findApiPod(namespace, name, context);
   const pod = found === 'away' ? undefined : found;
   const wanted =
     manifest?.pod.metadata.uid ??
@@ -228,19 +238,12 @@ function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): Requeue
 function writeStatus(sync: PodSyncContext, { client }: ComponentContext): Pod | undefined {
   const status = generatePodStatus(sync);
   if (deepEqual(status, sync.pod.status)) return sync.pod;
-  try {
-    return client.replace('pods', { ...sync.pod, status }, 'status');
-  } catch (error) {
-    if (isReason(error, 'NotFound')) return undefined;
-    throw error;
-  }
+  return ignoreNotFound(() => client.replace('pods', { ...sync.pod, status }, 'status'));
 }
 
 function deletePodObject(pod: Pod, { client }: ComponentContext): void {
   const { name, namespace, uid } = pod.metadata;
-  try {
-    client.delete('pods', name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) });
-  } catch (error) {
-    if (!isReason(error, 'NotFound')) throw error;
-  }
+  ignoreNotFound(() =>
+    client.delete('pods', name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) }),
+  );
 }

@@ -1,4 +1,5 @@
 // Types and validation for chart metadata (Chart.yaml), dependencies and the lock file (Chart.lock).
+import { succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goStringMap } from '#lib/go/goValues.ts';
 import { getOwn, type Json } from '#lib/json.ts';
@@ -133,15 +134,6 @@ function checkDependencies(dependencies: readonly (ChartDependency | undefined)[
   }
 }
 
-function isVersion(text: string): boolean {
-  try {
-    parseVersion(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Sanitizes the metadata's strings in place and throws if the metadata is invalid. */
 export function checkMetadata(metadata: ChartMetadata): void {
   for (const key of [
@@ -165,7 +157,7 @@ export function checkMetadata(metadata: ChartMetadata): void {
   if (name.includes('/') || name.split('\\').includes('..'))
     throw invalid(`chart.metadata.name ${goQuote(name)} is invalid`);
   if (!version) throw invalid('chart.metadata.version is required');
-  if (!isVersion(version)) throw invalid(`chart.metadata.version ${goQuote(version)} is invalid`);
+  if (!succeeds(() => parseVersion(version))) throw invalid(`chart.metadata.version ${goQuote(version)} is invalid`);
   if (!['', 'application', 'library'].includes(type))
     throw invalid('chart.metadata.type must be application or library');
   if (metadata.maintainers?.some((each) => !each)) throw invalid('maintainers must not contain empty or null nodes');

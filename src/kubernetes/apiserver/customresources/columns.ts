@@ -1,15 +1,12 @@
 // Table columns for custom resources. Each cell is the result of a JSONPath, formatted according to the column type.
+import { tryOr } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { type JsonPath, parseJsonPath } from '../../apimachinery/jsonpath.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { TableRowCell } from '../../apis/kind.ts';
 import type { ColumnDefinition } from '../../apis/resources.ts';
 
-export interface PrinterColumn {
-  name: string;
-  type: string;
-  format?: string;
-  priority?: number;
+export interface PrinterColumn extends ColumnDefinition {
   jsonPath: string;
 }
 
@@ -34,14 +31,6 @@ function pathOf(text: string): JsonPath {
   return path;
 }
 
-function evaluateJsonPath(text: string, object: Json): Json {
-  try {
-    return pathOf(text).findResults(object)[0]?.[0];
-  } catch {
-    return undefined;
-  }
-}
-
 function dateCell(value: Json, now: number): TableRowCell {
   if (value === '') return '<unknown>';
   const at = parseTime(value);
@@ -49,7 +38,7 @@ function dateCell(value: Json, now: number): TableRowCell {
 }
 
 function cellOf(column: PrinterColumn, object: Json, now: number): TableRowCell {
-  const value = evaluateJsonPath(column.jsonPath, object);
+  const value = tryOr(() => pathOf(column.jsonPath).findResults(object)[0]?.[0], undefined);
   if (value === undefined) return null;
   if (value === null) return column.type === 'string' ? '<no value>' : null;
   if (column.type === 'string') return typeof value === 'object' ? JSON.stringify(value) : String(value);
