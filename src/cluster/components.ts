@@ -20,6 +20,7 @@ import {
   type ComponentWatch,
 } from '#kubernetes/client/index.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
+import { groupBy } from '#lib/groupBy.ts';
 import { runningInstalledComponents } from './instances.ts';
 import { allMachines, type ClusterState } from './state.ts';
 import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
@@ -71,12 +72,6 @@ export function keysForChange(
   }
 }
 
-function watchesOf(component: Component): Map<string, ComponentWatch[]> {
-  const found = new Map<string, ComponentWatch[]>();
-  for (const watch of component.watches) found.set(watch.resource, [...(found.get(watch.resource) ?? []), watch]);
-  return found;
-}
-
 export interface Watcher {
   part: RegisteredComponent;
   watch: ComponentWatch;
@@ -119,7 +114,8 @@ export function createClusterComponents(
       sleeps,
       recorder: new EventRecorder(recorded),
     };
-    parts.set(component.name, { component, program, context, watches: watchesOf(component) });
+    const watches = groupBy(component.watches, (watch) => watch.resource);
+    parts.set(component.name, { component, program, context, watches });
   };
   // Controllers write as their individual ServiceAccounts, while their informers use the controller manager's
   // credential.

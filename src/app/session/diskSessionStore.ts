@@ -29,6 +29,7 @@ import { readOfferedLabs } from '../content/offeredLabs.ts';
 import { packCluster } from '../store/pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from '../store/progress.ts';
 import { warn } from '../system/report.ts';
+import { readSavedClock } from '../store/savedClock.ts';
 import { decodeSavedCluster } from '../store/savedCluster.ts';
 import { SaveFile } from '../store/saveFile.ts';
 import { localDayOf } from '../system/localTime.ts';
@@ -141,6 +142,7 @@ export function createDiskSessionStore(
       lease.transact((transaction) => replaceWorkDirectory(transaction, directoryOf(place), files)),
     readFile: (place, path, until) => readWorkFile(directoryOf(place), path, until),
     now: () => Date.now(),
+    readClock: () => readSavedClock(home),
     day: localDayOf,
   };
 }

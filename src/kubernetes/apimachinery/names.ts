@@ -1,6 +1,5 @@
 // Validators for names, label values, ports and addresses, with the messages of
 // k8s.io/apimachinery/pkg/util/validation. Each returns a list of errors, which is empty for a valid value.
-import { parseIpAddress } from '#lib/formats/ip.ts';
 import { hasLength } from '#lib/tuples.ts';
 
 export type NameRule = (value: string) => string[];
@@ -175,11 +174,21 @@ export function isValidPortName(port: string): string[] {
   return errors;
 }
 
-export const isValidIP = (value: string): string[] =>
-  parseIpAddress(value) ? [] : ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
-
 /** Validates a name that is used as a URL path segment, such as an RBAC role name. */
 export function isPathSegmentName(name: string): string[] {
   if (name === '.' || name === '..') return [`may not be '${name}'`];
   return ['/', '%'].filter((illegal) => name.includes(illegal)).map((illegal) => `may not contain '${illegal}'`);
 }
+
+/** The quota resources that count objects and have no `count/` prefix. */
+export const countedQuotaResources = [
+  'pods',
+  'resourcequotas',
+  'services',
+  'replicationcontrollers',
+  'secrets',
+  'configmaps',
+  'persistentvolumeclaims',
+  'services.nodeports',
+  'services.loadbalancers',
+];

@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { badRequest } from '#kubernetes/apimachinery/status.ts';
 import type { ApiRequest, RequestHeaders } from '#kubernetes/client/index.ts';
+import { tryOr } from '#lib/errors.ts';
 
 export interface HttpRequestTarget {
   /** The path, decoded and then re-encoded by segment, so that `%2F` separates segments like a slash. */
@@ -21,11 +22,10 @@ export function parseRequestTarget(url: string): HttpRequestTarget | undefined {
     query[key] ??= [];
     query[key].push(value);
   }
-  try {
-    return { path: decodeURIComponent(text).split('/').map(encodeURIComponent).join('/') || '/', query };
-  } catch {
-    return undefined;
-  }
+  return tryOr(
+    () => ({ path: decodeURIComponent(text).split('/').map(encodeURIComponent).join('/') || '/', query }),
+    undefined,
+  );
 }
 
 const methods: Readonly<Record<string, ApiRequest['method']>> = {
@@ -55,7 +55,8 @@ export function parseImpersonationHeaders(
     const [name, value] = [(rawHeaders[i] as string).toLowerCase(), rawHeaders[i + 1] as string];
     if (name === 'impersonate-group') groups.push(value);
     if (!name.startsWith('impersonate-extra-')) continue;
-    const key = decodeLeniently(name.slice('impersonate-extra-'.length));
+    const encodedKey = name.slice('impersonate-extra-'.length);
+    const key = tryOr(() => decodeURIComponent(encodedKey), encodedKey);
     extra[key] = [...(extra[key] ?? []), value];
   }
   const [uid] = splitHeaderValues(headers['impersonate-uid']);
@@ -67,12 +68,4 @@ export function parseImpersonationHeaders(
     return undefined;
   }
   return { user: String(user), groups, ...(uid ? { uid } : {}), ...(Object.keys(extra).length > 0 ? { extra } : {}) };
-}
-
-function decodeLeniently(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -1,4 +1,5 @@
 // helm dependency: lists, builds and updates a chart's dependencies.
+import { tryOr } from '#lib/errors.ts';
 import { clean } from '../../kubectl/kubeconfig/paths.ts';
 import { atMost, type HelmCall, type HelmCommand } from '../call.ts';
 import { type ChartDependency, loadChart } from '../chart/chart.ts';
@@ -12,14 +13,6 @@ import { isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
 type Files = HelmCall['environment']['files'];
 
 const chartPathOf = ({ args }: HelmCall): string => clean(args[0] ?? '.');
-
-function readDirOrEmpty(files: Files, directory: string): string[] {
-  try {
-    return files.readDir(directory);
-  } catch {
-    return [];
-  }
-}
 
 /** Returns the status for a version mismatch, or undefined if the version satisfies the dependency. */
 function checkVersion(found: string, { version = '' }: ChartDependency): string | undefined {
@@ -45,7 +38,7 @@ function archiveStatus(files: Files, path: string, dependency: ChartDependency):
 
 function statusOf(files: Files, directory: string, dependency: ChartDependency, chart: Chart): string {
   const fits = compilePathPattern(`${dependency.name}-*.tgz`);
-  const archives = readDirOrEmpty(files, directory).filter(fits);
+  const archives = tryOr(() => files.readDir(directory), []).filter(fits);
   const exact =
     archives.length > 1
       ? archives.filter((name) => isStrictVersion(name.slice(dependency.name.length + 1, -'.tgz'.length)))
@@ -58,7 +51,7 @@ function statusOf(files: Files, directory: string, dependency: ChartDependency, 
 
 /** Returns warnings for entries in charts/ that are not charts or are not listed in Chart.yaml. */
 function formatUnlistedChartWarnings(files: Files, directory: string, declared: readonly ChartDependency[]): string {
-  return readDirOrEmpty(files, directory)
+  return tryOr(() => files.readDir(directory), [])
     .map((name) => `${directory}/${name}`)
     .filter((path) => path.endsWith('.tgz') || files.stat(path).directory)
     .map((path) => {

@@ -1,5 +1,5 @@
 // Locates kubeconfig files and merges them. Mirrors clientcmd.ClientConfigLoadingRules.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, succeeds, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -20,12 +20,7 @@ export interface LoadingRules {
 }
 
 export function exists(environment: KubectlEnvironment, path: string): boolean {
-  try {
-    environment.files.stat(path);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => environment.files.stat(path));
 }
 
 export function loadingRules(environment: KubectlEnvironment, explicit: string): LoadingRules {
@@ -51,18 +46,16 @@ const parseShared = memoizeByText((text: string) => parseYaml(text));
 export function readConfigFile(environment: KubectlEnvironment, path: string): KubeconfigModel {
   let text: string;
   try {
-    text = readYamlText(environment, path);
+    text = readYamlText(environment, path, 'kubeconfig');
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return emptyConfig();
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
   }
-  try {
+  return withErrorPrefix(`error loading config file "${path}": `, () => {
     const raw = deepCopy(parseShared(text));
     validateKubeconfigFile(raw);
     return decodeKubeconfig(raw, path);
-  } catch (error) {
-    throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);
-  }
+  });
 }
 
 /** Makes the file paths in the config absolute. */

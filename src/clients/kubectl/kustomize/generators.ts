@@ -1,12 +1,13 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
+import { configMapData } from '../verbs/create/sources.ts';
 import { resolveKustomizePath, loadFile, loadBytes } from './files.ts';
 import { newResource, type KustomizeResource } from './resource.ts';
-import { textAfterLast } from '#lib/formats/cut.ts';
 import { hasLength } from '#lib/tuples.ts';
 
 type Pair = [key: string, value: Uint8Array];
@@ -64,13 +65,9 @@ function envPairs({ environment, path }: GeneratorDirectory, source: string): Pa
 }
 
 function readSources<T>(subject: string, sources: readonly string[], read: (source: string) => T): T[] {
-  return sources.map((source) => {
-    try {
-      return read(source);
-    } catch (error) {
-      throw new CommandError(`loading KV pairs: ${subject}: [${sources.join(' ')}]: ${errorMessage(error)}`);
-    }
-  });
+  return sources.map((source) =>
+    withErrorPrefix(`loading KV pairs: ${subject}: [${sources.join(' ')}]: `, () => read(source), CommandError),
+  );
 }
 
 function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<string, Uint8Array> {
@@ -78,13 +75,13 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
   const literals: string[] = args.literals ?? [];
   const pairs = [
     ...readSources('env source files', envs, (source) => envPairs(directory, source)).flat(),
-    ...literals.map((source) => {
-      try {
-        return literalPair(source);
-      } catch (error) {
-        throw new CommandError(`loading KV pairs: literal sources [${literals.join(' ')}]: ${errorMessage(error)}`);
-      }
-    }),
+    ...literals.map((source) =>
+      withErrorPrefix(
+        `loading KV pairs: literal sources [${literals.join(' ')}]: `,
+        () => literalPair(source),
+        CommandError,
+      ),
+    ),
     ...readSources('file sources', args.files ?? [], (source) => filePair(directory, source)),
   ];
   const data = new Map<string, Uint8Array>();
@@ -95,34 +92,12 @@ function pairsOf(directory: GeneratorDirectory, args: Json, kind: string): Map<s
   return data;
 }
 
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
-}
-
 const lineLength = 70;
 
 /** Encodes as base64 in newline-terminated lines of 70 characters. Shorter output has no newline. */
 function base64(bytes: Uint8Array): string {
   const text = Buffer.from(bytes).toString('base64');
   return text.length < lineLength ? text : text.replace(/.{1,70}/g, '$&\n');
-}
-
-function configMapData(pairs: ReadonlyMap<string, Uint8Array>): Json {
-  const data: Record<string, string> = {};
-  const binaryData: Record<string, string> = {};
-  for (const [key, bytes] of pairs) {
-    const text = decodeUtf8(bytes);
-    if (text === undefined) binaryData[key] = base64(bytes);
-    else data[key] = text;
-  }
-  return {
-    ...(Object.keys(data).length > 0 ? { data } : {}),
-    ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
-  };
 }
 
 const secretData = (pairs: ReadonlyMap<string, Uint8Array>): Json =>
@@ -160,7 +135,8 @@ export function generateResource(
   const metadata: Json = { name: args.name, ...(args.namespace ? { namespace: args.namespace } : {}) };
   if (Object.keys(labels).length > 0) metadata.labels = labels;
   if (Object.keys(annotations).length > 0) metadata.annotations = annotations;
-  const content = kind === 'ConfigMap' ? configMapData(pairs) : { ...secretData(pairs), type: args.type || 'Opaque' };
+  const content =
+    kind === 'ConfigMap' ? configMapData(pairs, base64) : { ...secretData(pairs), type: args.type || 'Opaque' };
   const resource = newResource({
     apiVersion: 'v1',
     kind,

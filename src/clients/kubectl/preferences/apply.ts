@@ -1,12 +1,11 @@
 // Applies the user's kuberc preferences to a command line: expands aliases and overrides flag defaults.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { KubectlEnvironment } from '../environment.ts';
+import { type KubectlEnvironment, clientReleaseOf } from '../environment.ts';
 import { CommandError, exitError, UnknownCommand } from '../errors.ts';
 import { findCommand, type ResolvedKubectlCommand } from '../grammar/find.ts';
 import type { FlagDefinition } from '../grammar/flagTypes.ts';
 import { type KubercAlias, type KubercOption, type KubercPreferences, readPreferences } from './file.ts';
-import { clientReleaseOf } from '../environment.ts';
 import type { Release } from '#releases/index.ts';
 
 export interface CommandWithPreferences {
@@ -48,12 +47,7 @@ function withoutPreferences(argv: readonly string[], release: Release): CommandW
 }
 
 function isCommand(words: readonly string[]): boolean {
-  try {
-    findCommand(words);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => findCommand(words));
 }
 
 /** Finds the alias in the arguments. Aliases never override built-in commands. */

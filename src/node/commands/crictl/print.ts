@@ -1,11 +1,11 @@
 // Formats runtime responses for crictl as tables, JSON, YAML or Go templates.
 import { machineOf } from '../commandEnvironment.ts';
-import { errorMessage } from '#lib/errors.ts';
+import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
 import type { Json } from '#lib/json.ts';
-import { TabWriter } from '#lib/go/tabwriter.ts';
+import { alignRows } from '#lib/go/tabwriter.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
 import { type CriVerboseInfo, nanosecondsToInstant, type CriLabels, type Nanoseconds } from '../../runtime/index.ts';
 import { humanDuration } from '../goUnits.ts';
@@ -18,9 +18,7 @@ export const formatTimeAgo = ({ call }: UrfaveContext, at: Nanoseconds): string 
   `${humanDuration(machineOf(call).now() - nanosecondsToInstant(at))} ago`;
 
 export function formatCrictlTable(rows: readonly (readonly string[])[], minwidth = 20): string {
-  const writer = new TabWriter({ minwidth, tabwidth: 1, padding: 3 });
-  writer.write(rows.map((row) => `${row.join('\t')}\n`).join(''));
-  return writer.flush();
+  return alignRows(rows, { minwidth, tabwidth: 1, padding: 3 });
 }
 
 export const clearScreen = '\x1b[2J\x1b[H';
@@ -56,12 +54,11 @@ const functions = {
 const templateName = 'tmplExecuteRawJSON';
 
 function renderTemplate(text: string, data: Json): string {
-  let template: ReturnType<typeof parseGoTemplate>;
-  try {
-    template = parseGoTemplate(text, { name: templateName, missingKey: 'error', functions });
-  } catch (error) {
-    throw new UrfaveCommandError(`execute template: failed to generate go-template: ${errorMessage(error)}`);
-  }
+  const template = withErrorPrefix(
+    'execute template: failed to generate go-template: ',
+    () => parseGoTemplate(text, { name: templateName, missingKey: 'error', functions }),
+    UrfaveCommandError,
+  );
   try {
     return template.execute(data);
   } catch (error) {
@@ -110,11 +107,7 @@ export function parseLabelFlags({ flags }: UrfaveContext): CriLabels {
  */
 export function matchesRegexp(pattern: string, text: string): boolean {
   if (pattern === '') return true;
-  try {
-    return goRegexp(pattern).test(text);
-  } catch {
-    return false;
-  }
+  return tryOr(() => goRegexp(pattern).test(text), false);
 }
 
 /** Sorts newest first and applies --last or --latest. */

@@ -1,12 +1,12 @@
 // kubectl set selector: sets the Pod selector of a Service.
-import { errorMessage, toError } from '#lib/errors.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { selectorPaths } from '#kubernetes/apis/settable.ts';
 import { ensurePodSpec } from '#kubernetes/apis/podSpecs.ts';
 import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { formatGroupResource } from '../../discovery/mapping.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { patchInfo } from '../write.ts';
@@ -14,11 +14,11 @@ import { calculatePatch, findObjects, isLocal } from './shared.ts';
 import { typedPrinter } from '../../typedObjects.ts';
 
 function selectorOf(text: string): Json {
-  try {
-    return toLabelSelector(parseSelector(text));
-  } catch (error) {
-    throw new CommandError(`couldn't parse the selector string "${text}": ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(
+    `couldn't parse the selector string "${text}": `,
+    () => toLabelSelector(parseSelector(text)),
+    CommandError,
+  );
 }
 
 const requirementText = ({ key, operator, values }: Json): string => `{${key} ${operator} ${goValue(values ?? [])}}`;
@@ -54,13 +54,8 @@ export const selector: KubectlVerb = {
     const printer = typedPrinter(call, 'selector updated');
     if (!desired) throw new CommandError('one selector is required');
     const errors: Error[] = [];
-    for (const info of yield* findObjects(call, call.args.slice(0, -1))) {
-      try {
-        printer.print(changeOne(call, info, desired), call.environment.stdout);
-      } catch (error) {
-        errors.push(toError(error));
-      }
-    }
+    for (const info of yield* findObjects(call, call.args.slice(0, -1)))
+      collectError(errors, () => printer.print(changeOne(call, info, desired), call.environment.stdout));
     if (errors.length > 0) throw new AggregateError(errors);
     return 0;
   },

@@ -1,4 +1,5 @@
 // Interprets the spec of a Certificate: its validity, its signing request, its renewal time and its unsimulated fields.
+import { encodeBase64 } from '#lib/formats/base64.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import {
@@ -7,7 +8,7 @@ import {
   type DistinguishedNameAttributes,
   type KeyPair,
 } from '#lib/pki/x509.ts';
-import { defaultDurationMs, encodeBase64, parseDuration } from './common.ts';
+import { defaultDurationMs, parseDuration } from './common.ts';
 import { parseLiteralSubject } from './literalSubject.ts';
 
 /** The attributes of a subject with their object identifiers, in the order in which Go encodes them. */
