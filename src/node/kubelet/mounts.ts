@@ -22,6 +22,7 @@ import {
 import { readConfigVolumeFile, listConfigVolumePaths, isConfigVolume } from './configFiles.ts';
 import {
   hostDirectory,
+  isReadOnlyMount,
   isScratch,
   mountsIn,
   containerPathsOf,
@@ -151,7 +152,7 @@ export const mountPoints = (sync: PodSyncContext, container: Container, run: Con
   { path: container.terminationMessagePath ?? '/dev/termination-log', readOnly: false, isFile: true },
   ...mountsIn(sync, container).map(({ mount, volume, root }) => ({
     path: trimTrailingSlash(mount.mountPath) || '/',
-    readOnly: mount.readOnly === true || isConfigVolume(volume),
+    readOnly: isReadOnlyMount(mount, volume) || isConfigVolume(volume),
     ...ownership(sync, container, volume),
     ...(isConfigVolume(volume) && !volume.image && root === ''
       ? { dataDirectory: timestampedDirName(sync.record.seenAt) }

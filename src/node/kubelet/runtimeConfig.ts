@@ -12,7 +12,7 @@ import {
   podLogDirectoryOf,
   type SandboxConfig,
 } from '#linux/host/index.ts';
-import { hostDirectory, trimTrailingSlash } from './volumePaths.ts';
+import { hostDirectory, isReadOnlyMount, trimTrailingSlash } from './volumePaths.ts';
 import { allContainers, isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
 import { backfillConfig } from '../runtime/migrations.ts';
 
@@ -85,7 +85,7 @@ function mountsOf(sync: PodSyncContext, container: Container): ContainerConfig['
       {
         containerPath: trimTrailingSlash(mount.mountPath) || '/',
         hostPath,
-        ...(mount.readOnly ? { readonly: true as const } : {}),
+        ...(isReadOnlyMount(mount, volume) ? { readonly: true as const } : {}),
       },
     ];
   });

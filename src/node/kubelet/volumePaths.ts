@@ -3,6 +3,10 @@ import { getOwn } from '#lib/json.ts';
 import type { Container, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
+/** A volume that is declared read-only overrides the setting of its mounts. */
+export const isReadOnlyMount = (mount: VolumeMount, volume: Volume): boolean =>
+  Boolean(mount.readOnly || volume.persistentVolumeClaim?.readOnly || volume.nfs?.readOnly);
+
 export const trimTrailingSlash = (path: string): string => path.replace(/\/$/, '');
 
 export interface VolumeLocation {
