@@ -118,12 +118,13 @@ checks:
     name: closed
   - id: closed-back
     kind: unchanged
-    title: NetworkPolicy closed in __BACK__ is unchanged
+    title: NetworkPolicy closed in __BACK__ and the files are unchanged
     why: Without the default deny policy, the other Pods in the namespace accept connections from any source.
     weight: 5
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
     name: closed
+    paths: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
 explanation: |
   `__FITS__.yaml` has both selectors in a single item of `from`, so a client must have the label and be in the
   namespace. In `__JOINED__.yaml`, they are separate items, which allows every Pod in `__FRONT__` as well as any Pod

@@ -87,7 +87,7 @@ checks:
         expect: exactly one new NetworkPolicy, from the least permissive draft that works
   - id: deny
     kind: unchanged
-    title: The default deny policy and the labels are unchanged
+    title: The default deny policy, the labels and the drafts are unchanged
     why: Pods that no policy selects accept all traffic.
     weight: 5
     resource: networkpolicies.networking.k8s.io
@@ -95,6 +95,7 @@ checks:
     name: default-deny
     allowRecreate: true
     fields: [spec]
+    paths: [__RIGHT__.yaml, __TEAM__.yaml, __RANGE__.yaml, __UDP__.yaml]
     objects:
       - {resource: namespaces, fields: [metadata.labels], allowDelete: true}
       - {resource: pods, fields: [metadata.labels], allowDelete: true, allowRecreate: true}

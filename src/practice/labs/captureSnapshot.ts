@@ -15,10 +15,11 @@ export function captureLabSnapshot(
   const readFile = createCheckFileReader(world, readUserFile);
   const snapshot: LabSnapshot = { objects: {}, files: {} };
   for (const spec of lab.checks) {
-    const { object, file, machines } =
+    const { object, file, files, machines } =
       getCheckKind(spec.kind).remember?.(spec, { world, readFile, files: lab.files }) ?? {};
     if (object !== undefined) snapshot.objects[spec.id] = object;
     if (file !== undefined) snapshot.files[spec.id] = file;
+    Object.assign(snapshot.files, files);
     if (machines !== undefined) snapshot.machines = { ...snapshot.machines, [spec.id]: machines };
     const baseline = getCheckKind(spec.kind).baseline?.(spec, world);
     if (baseline) snapshot.baselines = { ...snapshot.baselines, [spec.id]: packBaseline(baseline) };

@@ -104,7 +104,12 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
   remember?(
     spec: Spec,
     scene: Omit<CheckContext, 'before'>,
-  ): Partial<{ object: LabSnapshot['objects'][string]; file: string | null; machines: string[][] }>;
+  ): Partial<{
+    object: LabSnapshot['objects'][string];
+    file: string | null;
+    files: LabSnapshot['files'];
+    machines: string[][];
+  }>;
   /** Returns the JSON value with which a comparison of sets starts. Called after the lab's setup. */
   baseline?(spec: Spec, world: LabCluster): object | undefined;
   /** The objects for which every version must be recorded after the lab's setup. */

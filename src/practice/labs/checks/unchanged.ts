@@ -18,6 +18,7 @@ interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
   /** Allow the object to be deleted and recreated with the same content. */
   allowRecreate?: boolean;
   path?: string;
+  paths?: string[];
   host?: string;
   objects?: ProtectedSelection[];
 }
@@ -74,14 +75,23 @@ function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): 
     .map((path) => ({ expected: `${path} of ${what} is unchanged`, found: 'it was modified', slip: 'changed' }));
 }
 
-function compareSingleTarget(spec: UnchangedSpec, { world: { client }, before, readFile }: CheckContext): Finding[] {
-  const { id, path, host } = spec;
+/** The protected files, each with its key in the snapshot. */
+const protectedFiles = ({ id, path, paths = [] }: UnchangedSpec): { key: string; path: string }[] => [
+  ...(path === undefined ? [] : [{ key: id, path }]),
+  ...paths.map((each) => ({ key: `${id}:${each}`, path: each })),
+];
+
+/** Skips the files that were not yet protected when the attempt started. */
+const compareFiles = (spec: UnchangedSpec, { before, readFile }: CheckContext): Finding[] =>
+  protectedFiles(spec)
+    .filter(({ key }) => Object.hasOwn(before.files, key))
+    .filter(({ key, path }) => (readFile(path, spec.host) ?? null) !== (before.files[key] ?? null))
+    .map(({ path }) => ({ expected: `${path} is unchanged`, found: 'it was modified', slip: 'changed' }));
+
+function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }: CheckContext): Finding[] {
+  const { id, path } = spec;
   // An attempt that started before this check was added has no snapshot to compare with.
-  if (!Object.hasOwn(path === undefined ? before.objects : before.files, id)) return [];
-  if (path !== undefined)
-    return (readFile(path, host) ?? null) === (before.files[id] ?? null)
-      ? []
-      : [{ expected: `${path} is unchanged`, found: 'it was modified', slip: 'changed' }];
+  if (path !== undefined || !Object.hasOwn(before.objects, id)) return [];
   // Snapshots saved by older versions contain null fields.
   const old = withoutNulls(before.objects[id]);
   const object = lookUpTarget(client, spec as CheckTarget) as KubeObject | null;
@@ -116,6 +126,12 @@ export const unchanged: CheckKind<UnchangedSpec> = {
       description: 'True if the object may be deleted and recreated with the same content',
     }),
     path: { type: 'string', minLength: 1, description: 'A file, instead of an object' },
+    paths: {
+      type: 'array',
+      minItems: 1,
+      items: { type: 'string', minLength: 1 },
+      description: 'Files that must not change, alone or in addition to the other targets',
+    },
     host: {
       type: 'string',
       minLength: 1,
@@ -124,18 +140,22 @@ export const unchanged: CheckKind<UnchangedSpec> = {
     objects: selectionsField,
   },
   required: [],
-  validate: ({ resource, path, objects }) =>
-    (resource ?? path ?? objects) ? validateSelections(objects ?? []) : ['resource, path or objects is missing'],
+  validate: ({ resource, path, paths, objects }) =>
+    (resource ?? path ?? paths ?? objects)
+      ? validateSelections(objects ?? [])
+      : ['resource, path or objects is missing'],
   baseline: ({ objects }, world) => objects && recordSelections(objects, world),
   expressions: ({ condition }) => (condition ? [condition.that] : []),
   variables: () => ['old', 'object'],
-  remember({ path, host, resource, ...target }, { world, readFile }) {
-    if (path !== undefined) return { file: readFile(path, host) ?? null };
-    return resource === undefined ? {} : { object: lookUpTarget(world.client, { ...target, resource }) };
+  remember(spec, { world, readFile }) {
+    const { path, host, resource, ...target } = spec;
+    const files = Object.fromEntries(protectedFiles(spec).map((file) => [file.key, readFile(file.path, host) ?? null]));
+    if (path !== undefined || resource === undefined) return { files };
+    return { files, object: lookUpTarget(world.client, { ...target, resource }) };
   },
   anywhere: isInWorkingDirectory,
   run(spec, context) {
-    const findings = compareSingleTarget(spec, context);
+    const findings = [...compareSingleObject(spec, context), ...compareFiles(spec, context)];
     return findings.length > 0 || !spec.objects
       ? findings
       : compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
