@@ -47,10 +47,14 @@ checks:
     host: __NODE__
     run:
       driver: crictl --runtime-endpoint unix:///run/containerd/containerd.sock info | jq .config.containerd.runtimes.runc.options.SystemdCgroup
+      restarted: systemctl restart containerd && crictl --runtime-endpoint unix:///run/containerd/containerd.sock info | jq .config.containerd.runtimes.runc.options.SystemdCgroup
     conditions:
       - that: driver.stdout.trim() == "true"
         expect: containerd running with SystemdCgroup = true
         found: 'driver.stdout.trim() == "" ? "containerd is not responding" : "containerd is running with SystemdCgroup = false"'
+      - that: driver.stdout.trim() != "true" || restarted.stdout.trim() == "true"
+        expect: SystemdCgroup = true in the configuration of containerd
+        found: '"the setting is lost when containerd restarts"'
   - id: crictl
     kind: host
     title: crictl works without flags or warnings

@@ -69,6 +69,12 @@ checks:
       - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).exists(c, c.name.upperAscii() == "COLOR" && c.jsonPath.matches("^[{]?[.]spec[.]color[}]?$"))
         expect: a COLOR column that shows .spec.color
         found: object.spec.versions[0].?additionalPrinterColumns.orValue([]).map(c, c.name + " showing " + c.jsonPath)
+      - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).filter(c, c.name.upperAscii() == "COLOR").all(c, c.?priority.orValue(0) == 0)
+        expect: a COLOR column in the default output
+        found: '"its priority shows it only with -o wide"'
+      - that: object.spec.versions[0].?additionalPrinterColumns.orValue([]).filter(c, c.name.upperAscii() == "COLOR").all(c, c.type == "string")
+        expect: a COLOR column of type string
+        found: '"a column of another type, which cannot show the color"'
   - id: accepted
     kind: converge
     title: Valid Beacons are accepted

@@ -58,6 +58,7 @@ checks:
     within: 120
     with:
       dns: {resource: deployments.apps, namespace: kube-system, name: coredns}
+      flannel: {resource: daemonsets.apps, namespace: kube-flannel, name: kube-flannel-ds}
     conditions:
       - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
         expect: Ready=True
@@ -65,6 +66,9 @@ checks:
       - that: dns != null && dns.status.?availableReplicas.orValue(0) == 2
         expect: 2 available CoreDNS replicas
         found: 'dns == null ? "CoreDNS is not installed" : string(dns.status.?availableReplicas.orValue(0))'
+      - that: flannel != null && flannel.status.?numberReady.orValue(0) > 0
+        expect: a ready Flannel Pod
+        found: 'flannel == null ? "Flannel is not installed" : "no Flannel Pod is ready"'
   - id: networks
     kind: object
     title: The cluster uses the required CIDRs and endpoint

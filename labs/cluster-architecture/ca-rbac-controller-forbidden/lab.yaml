@@ -26,8 +26,8 @@ task: |
   1. Investigate and fix the problem so that the controller annotates all current and future Pods in `__NS__`.
   2. Grant its ServiceAccount, `trimmer`, only the permissions that it needs, and only in `__NS__`.
 
-  Do not modify the ServiceAccount: other Pods also use it and must not receive a token. Do not annotate the Pods
-  manually.
+  Do not modify the ServiceAccount or the Deployment `display`, which also uses it and must not receive a token. Do
+  not annotate the Pods manually.
 hints:
   - Check `kubectl logs deployment/trimmer -n lantern`. kubectl falls back to `localhost:8080` when it has no credentials. Is a token mounted in the Pod?
   - A Pod can override its ServiceAccount's setting; see `kubectl explain pod.spec.automountServiceAccountToken`. Once the Pod has a token, the log shows which requests are forbidden.
@@ -70,7 +70,7 @@ checks:
       - {verbs: [get, watch], resources: [pods], namespace: __NS__}
   - id: account
     kind: unchanged
-    title: The ServiceAccount is unchanged
+    title: The ServiceAccount and the Deployment display are unchanged
     why: Enabling automounting on the ServiceAccount exposes its token to every Pod that uses it.
     weight: 20
     resource: serviceaccounts
@@ -79,6 +79,7 @@ checks:
     fields: [automountServiceAccountToken]
     objects:
       - {resource: serviceaccounts, namespace: lantern, name: trimmer}
+      - {resource: deployments.apps, namespace: lantern, name: display}
 explanation: |
   There were two problems, and the first one hid the second. Without a ServiceAccount token, kubectl in a Pod does not
   use the in-cluster configuration and falls back to `localhost:8080`. `automountServiceAccountToken` in the Pod spec

@@ -50,15 +50,23 @@ checks:
         to: {host: __APP__.__NS__, port: 9100, status: 200, body: figures of __APP__}
   - id: ports
     kind: object
-    title: The Service is internal and has two named ports
+    title: There is one internal Service, with two named ports
     why: Ingresses and monitoring tools refer to ports by name, and metrics should not be exposed outside the cluster.
     weight: 20
     resource: services
     namespace: __NS__
     name: __APP__
+    with:
+      services: {resource: services, namespace: __NS__}
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: type ClusterIP
+      - that: object.spec.?externalIPs.orValue([]) == []
+        expect: no external IP addresses
+        found: object.spec.externalIPs
+      - that: services.filter(s, s.spec.?selector.?paper.orValue("") == "__APP__").all(s, s.metadata.name == "__APP__")
+        expect: no other Service for the Deployment
+        found: services.filter(s, s.spec.?selector.?paper.orValue("") == "__APP__" && s.metadata.name != "__APP__").map(s, "Service " + s.metadata.name)
       - that: object.spec.ports.map(p, p.?name.orValue("unnamed") + " " + string(p.port)).sort() == ["figures 9100", "page 80"]
         expect: the ports page (80) and figures (9100)
         found: object.spec.ports.map(p, p.?name.orValue("unnamed") + " (" + string(p.port) + ")")

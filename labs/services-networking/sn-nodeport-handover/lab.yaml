@@ -58,6 +58,9 @@ checks:
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: a Service that is reachable only inside the cluster
+      - that: object.spec.?externalIPs.orValue([]) == []
+        expect: no external IP addresses
+        found: object.spec.externalIPs
   - id: service
     kind: object
     title: The Service seeds has the required type and ports
