@@ -1,7 +1,8 @@
 // Applies JSON patches (RFC 6902) with the error messages and leniency of the library that Kubernetes uses.
-import { errorMessage } from '#lib/errors.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { atoi } from '#lib/go/strconv.ts';
 import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
 
 interface PatchLocation {
@@ -33,14 +34,9 @@ function resolvePath(document: Json, path: string): PatchLocation | undefined {
 const invalidIndex = (key: string): Error =>
   new Error(`Unable to access invalid index: ${key}: invalid index referenced`);
 
-function parseIndex(key: string): number {
-  if (!/^[+-]?\d+$/.test(key)) throw new Error(`strconv.Atoi: parsing ${goQuote(key)}: invalid syntax`);
-  return Number(key);
-}
-
 /** Converts a key to a list index. Negative indexes count from the end. */
 function position(key: string, length: number): number {
-  const index = parseIndex(key);
+  const index = atoi(key);
   if (index >= length || index < -length) throw invalidIndex(key);
   return index < 0 ? index + length : index;
 }
@@ -53,12 +49,7 @@ function addAt({ container, key }: PatchLocation, value: Json): void {
   if (!Array.isArray(container)) container[key] = value;
   else if (key === '-') container.push(value);
   else {
-    let index: number;
-    try {
-      index = parseIndex(key);
-    } catch (error) {
-      throw new Error(`value was not a proper array index: '${key}': ${errorMessage(error)}`);
-    }
+    const index = withErrorPrefix(`value was not a proper array index: '${key}': `, () => atoi(key));
     const length = container.length + 1;
     if (index >= length || index < -length) throw invalidIndex(key);
     container.splice(index < 0 ? index + length : index, 0, value);
@@ -72,11 +63,7 @@ function removeAt({ container, key }: PatchLocation): void {
 }
 
 function withErrorContext<T>(action: string, path: string, apply: () => T): T {
-  try {
-    return apply();
-  } catch (error) {
-    throw new Error(`error in ${action} for path: '${path}': ${errorMessage(error)}`);
-  }
+  return withErrorPrefix(`error in ${action} for path: '${path}': `, apply);
 }
 
 function textOf(operation: Json, field: 'path' | 'from'): string {
@@ -93,6 +80,13 @@ function requirePath(document: Json, path: string, message: string): PatchLocati
   if (!location) throw new Error(message);
   return location;
 }
+
+const requireOperand = (document: Json, action: string, role: 'from' | 'destination', path: string): PatchLocation =>
+  requirePath(
+    document,
+    path,
+    `${action} operation does not apply: doc is missing ${role} path: ${path}: missing value`,
+  );
 
 const operations: Readonly<Record<string, Operation>> = {
   add(document, operation) {
@@ -133,37 +127,19 @@ const operations: Readonly<Record<string, Operation>> = {
     return document;
   },
   move(document, operation) {
-    const from = textOf(operation, 'from');
-    const source = requirePath(
-      document,
-      from,
-      `move operation does not apply: doc is missing from path: ${from}: missing value`,
-    );
+    const source = requireOperand(document, 'move', 'from', textOf(operation, 'from'));
     const value = withErrorContext('move', source.key, () => getAt(source));
     withErrorContext('move', source.key, () => removeAt(source));
     const path = textOf(operation, 'path');
-    const target = requirePath(
-      document,
-      path,
-      `move operation does not apply: doc is missing destination path: ${path}: missing value`,
-    );
+    const target = requireOperand(document, 'move', 'destination', path);
     withErrorContext('move', path, () => addAt(target, value));
     return document;
   },
   copy(document, operation) {
-    const from = textOf(operation, 'from');
-    const source = requirePath(
-      document,
-      from,
-      `copy operation does not apply: doc is missing from path: ${from}: missing value`,
-    );
+    const source = requireOperand(document, 'copy', 'from', textOf(operation, 'from'));
     const value = withErrorContext('copy', source.key, () => getAt(source));
     const path = textOf(operation, 'path');
-    const target = requirePath(
-      document,
-      path,
-      `copy operation does not apply: doc is missing destination path: ${path}: missing value`,
-    );
+    const target = requireOperand(document, 'copy', 'destination', path);
     withErrorContext('copy', path, () => addAt(target, deepCopy(value ?? null)));
     return document;
   },

@@ -1,6 +1,6 @@
 // Simulates the errors of the API server's conversion from maps to Go structs for strategic merge patches. Field paths
 // are not tracked because upstream's messages omit them.
-import { errorMessage } from '#lib/errors.ts';
+import { findErrorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
@@ -23,21 +23,12 @@ const jsonNames: Readonly<Record<string, string>> = {
 const cannotUnmarshal = (value: Json, type: string): string =>
   `json: cannot unmarshal ${jsonNames[goKind(value)] ?? goKind(value)} into Go value of type ${type}`;
 
-function quantityError(value: Json): string | undefined {
-  try {
-    parseQuantity(value);
-    return undefined;
-  } catch (error) {
-    return errorMessage(error);
-  }
-}
-
 /**
  * Checks types with a custom unmarshaler. Returns undefined for other types; otherwise `fault` holds the error, if any.
  */
 function checkCustomUnmarshal(name: string | undefined, value: Json): { fault: string | undefined } | undefined {
   const kind = goKind(value);
-  if (name === specialTypeNames.quantity) return { fault: quantityError(value) };
+  if (name === specialTypeNames.quantity) return { fault: findErrorMessage(() => parseQuantity(value)) };
   if (name === specialTypeNames.intOrString)
     return { fault: kind === 'string' || kind === 'int64' ? undefined : cannotUnmarshal(value, 'int32') };
   if (name === specialTypeNames.time || name === specialTypeNames.microTime)

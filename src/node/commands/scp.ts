@@ -4,13 +4,14 @@ import {
   type CommandCall,
   type ShellCommand,
   printToolError,
-  FileError,
   type FileInfo,
   resolveShellPath,
   type ToolOptions,
   type ShellProgram,
   defineTool,
 } from '#linux/shell/index.ts';
+import { ignoreFileError } from '#linux/shell/tools/fileErrors.ts';
+import { baseNameOf } from '#linux/shell/tools/pathHelpers.ts';
 import { type HostMachine, getUserAccount, machineOf } from './commandEnvironment.ts';
 import { connectOverSsh } from './logins.ts';
 
@@ -28,7 +29,6 @@ interface CopyOptions {
   quiet: boolean;
 }
 
-const basename = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
 const childLocation = (location: ScpLocation, name: string): ScpLocation => ({
   ...location,
   shown: `${location.shown.replace(/\/$/, '')}/${name}`,
@@ -37,12 +37,7 @@ const childLocation = (location: ScpLocation, name: string): ScpLocation => ({
 
 /** Returns undefined if stat fails, including when a path component is a file. */
 function tryStat({ machine, path }: ScpLocation): FileInfo | undefined {
-  try {
-    return machine.files.stat(path);
-  } catch (error) {
-    if (error instanceof FileError) return undefined;
-    throw error;
-  }
+  return ignoreFileError(() => machine.files.stat(path));
 }
 
 /** Parses a local path or `[user@]host:path`. A colon after a slash is part of a file name. */
@@ -102,7 +97,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
   const own = machine.user === 'root' || machine.files.stat(path)?.owner === machine.user;
   if (own && (isNew || keep)) machine.files.chmod(path, info.mode & (keep ? 0o777 : 0o755));
   if (keep) machine.files.touch(path, info.at);
-  if (!quiet) call.out.push(formatProgressMeter(basename(from.path), info.size, machine.columns));
+  if (!quiet) call.out.push(formatProgressMeter(baseNameOf(from.path), info.size, machine.columns));
   return true;
 }
 
@@ -146,7 +141,7 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
 function copySource(copyOptions: CopyOptions, from: ScpLocation, target: ScpLocation, recursive: boolean): boolean {
   const { call } = copyOptions;
   const info = tryStat(from);
-  const to = tryStat(target)?.directory ? childLocation(target, basename(from.path)) : target;
+  const to = tryStat(target)?.directory ? childLocation(target, baseNameOf(from.path)) : target;
   if (!info)
     return (
       printToolError(

@@ -1,6 +1,6 @@
 // Parses and searches index.yaml, which lists the charts of a repository and their URLs.
-import { getOwn } from '#lib/json.ts';
-import type { Json } from '#lib/json.ts';
+import { tryOr } from '#lib/errors.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import type { ChartMetadata } from '../chart/metadata.ts';
 import { compareVersions, parseVersion, SemverRange } from '../semver.ts';
@@ -22,11 +22,7 @@ export interface HelmRepositoryIndex {
 }
 
 function compareNewestFirst(a: ChartVersion, b: ChartVersion): number {
-  try {
-    return compareVersions(parseVersion(b.version), parseVersion(a.version));
-  } catch {
-    return 0;
-  }
+  return tryOr(() => compareVersions(parseVersion(b.version), parseVersion(a.version)), 0);
 }
 
 export const sortIndex = (index: HelmRepositoryIndex): HelmRepositoryIndex => ({
@@ -74,13 +70,7 @@ export function findVersion(
   if (exact) return exact;
   const unlisted = findUnlistedVersion(versions, version);
   if (unlisted) return unlisted;
-  const found = versions.find((each) => {
-    try {
-      return range.has(parseVersion(each.version));
-    } catch {
-      return false;
-    }
-  });
+  const found = versions.find((each) => tryOr(() => range.has(parseVersion(each.version)), false));
   if (!found)
     throw new Error(versions.length === 0 ? 'no chart version found' : `no chart version found for ${name}-${version}`);
   if (version && !isRange(version)) onFallback(found);

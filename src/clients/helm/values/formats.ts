@@ -1,5 +1,5 @@
 // Validators for the JSON Schema `format` keyword, with the messages of santhosh-tekuri/jsonschema.
-import { errorMessage } from '#lib/errors.ts';
+import { findErrorMessage } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
@@ -83,15 +83,6 @@ function validateUuid(text: string): string | undefined {
   return invalidCharacter ? `non-hex character '${invalidCharacter[0]}'` : undefined;
 }
 
-function validateSemver(text: string): string | undefined {
-  try {
-    parseVersion(text);
-    return undefined;
-  } catch (error) {
-    return errorMessage(error);
-  }
-}
-
 const formatValidators: Readonly<Record<string, (text: string) => string | undefined>> = {
   ipv4: validateIpv4,
   ipv6: validateIpv6,
@@ -101,7 +92,7 @@ const formatValidators: Readonly<Record<string, (text: string) => string | undef
   'date-time': validateDateTime,
   uri: validateUri,
   uuid: validateUuid,
-  semver: validateSemver,
+  semver: (text) => findErrorMessage(() => parseVersion(text)),
 };
 
 /** Returns the reason why a string does not match a format, or undefined if it matches or the format is unknown. */

@@ -1,7 +1,7 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { readYamlText } from '../textFiles.ts';
@@ -120,18 +120,10 @@ function isPreference(document: Json): boolean {
   return isListOf(document.defaults ?? document.overrides, isDefault) && isListOf(document.aliases, isAlias);
 }
 
-function tryParseYaml(document: string): Json {
-  try {
-    return parseYaml(document);
-  } catch {
-    return undefined;
-  }
-}
-
 /** Returns the first Preference document; undefined for an empty file. */
 function findPreferenceDocument(path: string, text: string): Json | undefined {
   const documents = splitYamlDocuments(text).filter((document) => document.trim() !== '');
-  const found = documents.map(tryParseYaml).find(isPreference);
+  const found = documents.map((document) => tryOr(() => parseYaml(document), undefined)).find(isPreference);
   if (!found && documents.length > 0)
     throw new Error(`no valid preferences found in ${path}, use --v=5 to see details`);
   return found;
@@ -186,14 +178,10 @@ export function readPreferences(
 function stringifyScalars(value: Json): Json {
   if (Array.isArray(value)) return value.map(stringifyScalars);
   if (value === null || typeof value !== 'object') return value === null ? null : String(value);
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, stringifyScalars(each)]));
+  return mapValues(value, (each) => stringifyScalars(each));
 }
 
 /** Parses the file without validation, for the commands that view and modify it. */
 export function parseRawPreferences(text: string): Json {
-  try {
-    return stringifyScalars(parseYaml(text) ?? null);
-  } catch (error) {
-    throw new Error(`error parsing kuberc file: ${errorMessage(error)}`);
-  }
+  return withErrorPrefix('error parsing kuberc file: ', () => stringifyScalars(parseYaml(text) ?? null));
 }

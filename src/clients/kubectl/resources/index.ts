@@ -1,8 +1,10 @@
 // The resource builder: resolves files, types, names and selectors to objects. Mirrors cli-runtime's resource.Builder.
-import { toError } from '#lib/errors.ts';
+import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
+import { collectError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { KubectlCall } from '../call.ts';
-import { groupVersionOf, type RestMapping, formatGroupResource } from '../discovery/mapping.ts';
+import type { RestMapping } from '../discovery/mapping.ts';
 import { aggregateErrors, CommandError, Unreachable } from '../errors.ts';
 import { dnsLookupError } from '../dnsLookup.ts';
 import type { Program } from '#lib/sim/index.ts';
@@ -13,8 +15,7 @@ import { buildKustomization } from '../kustomize/index.ts';
 import { type ResourceVisitPlan, VisitorResult } from './result.ts';
 import type { ResourceBuilderContext } from './infos.ts';
 import { readManifestInput } from '../textFiles.ts';
-import { fileSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
-import { textBefore } from '#lib/formats/cut.ts';
+import { fileSource, lazyTextSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
 
 export type {
   FilenameOptions,
@@ -70,14 +71,6 @@ export function* buildResources(
   return new VisitorResult(context, options, planVisit(context, options, parsedArgs, sources));
 }
 
-function collect(errors: Error[], action: () => void): void {
-  try {
-    action();
-  } catch (error) {
-    errors.push(toError(error));
-  }
-}
-
 function readNames(context: ResourceBuilderContext, options: ResourceBuilderOptions): ResourceArguments {
   if (options.resourceNames) return { types: [], names: [], pairs: parseResourceNames(options.resourceNames) };
   return parseResourceArguments(options.args ?? [], () => context.factory.mapper());
@@ -112,7 +105,7 @@ function* fileSources(
       else sources.push(textSource(context, options, yield* readManifestInput(), 'STDIN'));
       stream = true;
     } else if (/^https?:\/\//.test(name)) sources.push(urlSource(context, options, name));
-    else collect(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));
+    else collectError(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));
   }
   if (files.kustomize) sources.push(kustomizeSource(context, options, files.kustomize));
   return { sources, single: !stream && sources.length === 1 };
@@ -147,22 +140,12 @@ function urlSource(context: ResourceBuilderContext, options: ResourceBuilderOpti
   };
 }
 
-function kustomizeSource(
+const kustomizeSource = (
   context: ResourceBuilderContext,
   options: ResourceBuilderOptions,
   directory: string,
-): ResourceSource {
-  return function* () {
-    let text: string;
-    try {
-      text = buildKustomization(context.environment, directory);
-    } catch (error) {
-      yield { error: toError(error) };
-      return;
-    }
-    yield* textSource(context, options, text, directory)();
-  };
-}
+): ResourceSource =>
+  lazyTextSource(context, options, () => buildKustomization(context.environment, directory), directory);
 
 /** Chooses between files, selectors and names, and rejects invalid combinations. Mirrors Builder.visitorResult. */
 function planVisit(
@@ -232,7 +215,7 @@ function typeMappings(
     throw new CommandError('you may only specify a single resource type');
   const found = types.map((type) => context.factory.mapper().forArgument(type));
   // Removes duplicates: a kind may be given by both its short name and its plural.
-  return [...new Map(found.map((mapping) => [`${groupVersionOf(mapping)}/${mapping.kind}`, mapping])).values()];
+  return [...new Map(found.map((mapping) => [`${formatGroupVersion(mapping)}/${mapping.kind}`, mapping])).values()];
 }
 
 function planSelector(

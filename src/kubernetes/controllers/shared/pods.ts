@@ -10,10 +10,6 @@ export const isActive = (pod: Pod): boolean => !isPodTerminal(pod) && !pod.metad
 /** Whether a Pod is being deleted and has not reached a terminal phase. */
 export const isPodTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isPodTerminal(pod);
 
-export const conditionOf = <C extends { type: string }>(
-  object: { status?: { conditions?: C[] } },
-  type: string,
-): C | undefined => object.status?.conditions?.find((c) => c.type === type);
 export const isReady = (pod: Pod): boolean => conditionOf(pod, 'Ready')?.status === 'True';
 
 /** The current time and the calling controller's suspended periods. */
@@ -71,3 +67,8 @@ export function podFromTemplate(
 
 /** A Pod that has not been created yet. It has no name if it uses `generateName`. */
 export type NewPod = Omit<Pod, 'metadata'> & Required<Pick<PodTemplateSpec, 'metadata'>>;
+
+export const conditionOf = <C extends { type: string }>(
+  object: { status?: { conditions?: C[] } },
+  type: string,
+): C | undefined => object.status?.conditions?.find((c) => c.type === type);

@@ -1,5 +1,6 @@
 // Issues and renews Certificates. As upstream, each step is one write: a temporary key, a CertificateRequest, and then
 // the Secret.
+import { decodeBase64, encodeBase64 } from '#lib/formats/base64.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
@@ -10,8 +11,6 @@ import type { Secret } from '../../../apis/types.ts';
 import { buildRequestSpec, commonNameOf, renewalTimeOf, validateCertificateSpec } from './certificateSpec.ts';
 import {
   type CertManagerContext,
-  decodeBase64,
-  encodeBase64,
   findCondition,
   findSecret,
   readKeyPair,
