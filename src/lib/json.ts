@@ -77,6 +77,12 @@ export function withoutNulls<Value extends Json>(value: Value): Value {
   ) as Value;
 }
 
+/** Whether lists and objects are nested more than `levels` deep. Safe for any depth, and for cycles. */
+export const isNestedDeeperThan = (value: unknown, levels: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((item) => isNestedDeeperThan(item, levels - 1)));
+
 /** Serializes to single-line JSON with sorted keys, as Go does for maps. */
 export const toSortedJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner) => (isObject(inner) ? sortKeys(inner) : inner));

@@ -13,8 +13,19 @@ import {
 } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { labForTask, sshHostsOfTask, withExamBastion, withTaskHosts } from './hosts.ts';
-import { examEndTime, isOver, minute, accrueTaskTime, sinceOpened, elapsedExamTime, examDeadline } from './clock.ts';
+import {
+  examEndTime,
+  isOver,
+  minute,
+  accrueTaskTime,
+  sinceOpened,
+  elapsedExamTime,
+  examDeadline,
+  readExamClock,
+  wallDeadline,
+} from './clock.ts';
 import { type PreparedLabCluster, prepareLabCluster } from '../labs/prepare.ts';
+import { describeMissingLab } from '../labs/selection.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab, unopenedScore } from '../labs/score.ts';
 import { copyClusterState } from '../world.ts';
@@ -53,14 +64,14 @@ export class ExamTasks {
     const template = this.store.labInUse(task.lab);
     if (!template)
       throw new SessionError(
-        `This exam uses the lab ${task.lab}, which is not included in this version of cka-lab. Run \`cka-lab exam finish\` to finish the exam.`,
+        `This exam uses the lab ${task.lab}, which ${describeMissingLab(task.lab)}. Run \`cka-lab exam finish\` to finish the exam.`,
       );
     return labForTask(template, task);
   }
 
   /** Creates the cluster of a task that has not been opened yet. Saves nothing. */
   prepare(exam: RunningExam, task: RunningTask): PreparedTask {
-    const startedAt = this.store.now();
+    const startedAt = readExamClock(this.store);
     const lab = this.labOf(task);
     const state = this.store.createCluster(lab.profile, declaredReleaseOf(lab));
     return { ...prepareLabCluster(lab, withTaskHosts(state, exam, task)), startedAt };
@@ -70,7 +81,7 @@ export class ExamTasks {
   switchTo(exam: RunningExam, n: number, prepared: PreparedTask | undefined): void {
     // Another window may have opened the task during the preparation.
     const first = taskIn(exam, n).before ? undefined : prepared;
-    if (exam.current !== undefined) this.suspend(exam.current, first?.startedAt ?? this.store.now());
+    if (exam.current !== undefined) this.suspend(exam.current, first?.startedAt ?? readExamClock(this.store));
     if (first) this.savePrepared(exam, taskIn(exam, n), first);
     this.enter(n);
   }
@@ -98,7 +109,7 @@ export class ExamTasks {
       exam: { title: exam.title, startedAt: exam.startedAt, task: n },
     });
     store.suspend(taskStorageKey(n), state);
-    const now = store.now();
+    const now = readExamClock(store);
     this.save((draft) => {
       draft.paused += Math.max(0, now - startedAt);
       Object.assign(taskIn(draft, n), { before, asideAt: elapsedExamTime(draft, now) });
@@ -111,7 +122,7 @@ export class ExamTasks {
     const exam = store.readExam();
     const task = exam?.tasks.find(({ n }) => n === number);
     if (!exam || !task) return;
-    const now = store.now();
+    const now = readExamClock(store);
     const state = store.loadSuspended(taskStorageKey(task.n));
     if (!state) throw new SessionError(`The saved cluster for task ${task.n} was not found.`);
     this.save((draft) => {
@@ -121,7 +132,7 @@ export class ExamTasks {
       delete taskIn(draft, task.n).ahead;
     });
     store.enter(catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now)), {
-      at: examDeadline(exam),
+      at: wallDeadline(store, exam),
       name: taskStorageKey(task.n),
     });
   }
@@ -129,7 +140,7 @@ export class ExamTasks {
   /** Grades the tasks in order, yielding before each one. Saves nothing. */
   *graded(exam: RunningExam): Generator<{ n: number; of: number }, GradedExam> {
     const { store } = this;
-    const now = store.now();
+    const now = readExamClock(store);
     const duration = exam.minutes * minute;
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
@@ -145,7 +156,7 @@ export class ExamTasks {
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
     const { title, seed, practice, part, startedAt, pass, notes, notepad } = exam;
-    const at = examEndTime(exam, now);
+    const at = Math.min(examEndTime(exam, now), store.now());
     const record: ExamRecord = {
       ...{
         exam: exam.exam,
