@@ -150,7 +150,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session'] },
 
-  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:tty'] },
+  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {
     imports: [
       ...below('app/store'),
@@ -198,7 +198,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/editor': {
     imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', 'practice/session'],
-    packages: [...files, 'node:child_process'],
+    packages: [...files, 'cross-spawn', 'node:child_process'],
   },
   'app/session': {
     imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],

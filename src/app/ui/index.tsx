@@ -4,6 +4,7 @@ import { AppController } from './app.ts';
 import { AppView } from './appView.tsx';
 import type { AppDeps, TerminalWindow } from './appDeps.ts';
 import type { ScreenName, TerminalSize } from './context.ts';
+import { ActionRunner } from './screen/actionRunner.ts';
 import { handleJobControl } from './screen/jobControl.ts';
 import { Keyboard } from './screen/keyboard.ts';
 import { AlternateScreen } from './screen/screen.ts';
@@ -86,6 +87,7 @@ class AppWindow {
   private readonly app: AppController;
   private readonly screen: AlternateScreen;
   private readonly keyboard = new Keyboard((key) => this.app.press(key));
+  private readonly actions = new ActionRunner((keys) => this.feed(keys));
   private ink: { unmount(): void } | undefined;
   private endJobControl: (() => void) | undefined;
 
@@ -102,6 +104,7 @@ class AppWindow {
       size: this.size,
       first,
       handOver,
+      runAction: (action) => this.actions.run(action),
       showNotice: drawNotice,
       copy,
       quit: () => this.close(this.closed),
@@ -164,6 +167,7 @@ class AppWindow {
 
   private releaseTerminal(): void {
     this.endJobControl?.();
+    this.actions.releaseTerminal();
     this.screen.leave();
     process.stdin.off('data', this.feed).pause();
     process.stdin.setRawMode(false);

@@ -165,8 +165,20 @@ describe('a setup script', () => {
     'grow() { [ "$1" -gt 30 ] || { grow $(($1 + 1)); grow $(($1 + 1)); }; }; grow 0',
   ])('is stopped if it never ends: %s', async (line) => {
     const { setup, type } = play(writeScenario({ 'foreground.sh': `cd /opt\n${line}\n` }));
-    expect(setup()).toBe('Setup: foreground.sh, line 2: the script did not finish and was stopped.');
+    expect(setup()).toBe(
+      'Setup: foreground.sh, line 2: the script was stopped at the limit of 10 simulated minutes without progress.',
+    );
     expect(await type('pwd')).toBe('/opt\n');
+  });
+
+  it.each([
+    'echo a | sed ":a;ba"',
+    'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done',
+    'while true; do kubectl -n kube-system rollout restart deployment/coredns; sleep 2; done',
+  ])('is stopped at the limit on work: %s', { tags: 'long' }, (line) => {
+    expect(play(writeScenario({ 'background.sh': `exec >/dev/null\n${line}` })).setup()).toBe(
+      'Setup: background.sh, line 2: the script was stopped at the limit of 400,000 units of work.',
+    );
   });
 
   it('may leave jobs that end later', async () => {

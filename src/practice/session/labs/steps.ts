@@ -1,4 +1,5 @@
 // Moves through the pages of the open lab, if it has steps.
+import { runCancelable } from '#lib/sim/index.ts';
 import {
   isScriptCheck,
   type Lab,
@@ -8,6 +9,7 @@ import {
   type StepPosition,
 } from '../../labs/index.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
+import { stopTimer } from './results.ts';
 import { fillOpenedLab } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
@@ -77,10 +79,12 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
   const { page, skipped, earlierHints, isFinished, count } = viewSteps(lab, opened.position);
   if (isFinished) return undefined;
   const { before, setup } = store.withCluster((cluster) =>
-    openLabPage(cluster, lab, page + 1, {
-      readUserFile: (path) => store.readFile(lab.id, path),
-      terminal: opened.terminal as TerminalState | undefined,
-    }),
+    runCancelable(() =>
+      openLabPage(cluster, lab, page + 1, {
+        readUserFile: (path) => store.readFile(lab.id, path),
+        terminal: opened.terminal as TerminalState | undefined,
+      }),
+    ),
   );
   const position: StepPosition = {
     page: page + 1,
@@ -93,7 +97,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     if (!draft.opened) return;
     Object.assign(draft.opened, { position, before, hints: 0 } satisfies Partial<Opened>);
     if (page < count) return;
-    draft.opened.solvedAt ??= store.now();
+    stopTimer(draft.opened, store.readClock());
     if (lab.source && position.skipped.length === 0)
       draft.played = [...new Set(draft.played).add(lab.source.directory)];
   });
