@@ -41,13 +41,18 @@ export function programReleaseOf(running: RunningProgram): Release {
   return release;
 }
 
+/** Parses `FIRST-LAST`, `FIRST+OFFSET` or a single port. */
+function parsePortRange(text: string): ApiServerFlags['nodePorts'] {
+  const [first = 0, second = first] = text.split(/[-+]/).map(Number);
+  return { first, last: text.includes('+') ? first + second : second };
+}
+
 /** `fallback` is the release of a server that runs without an image, or whose tag is not a version. */
 function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiServerFlags {
   const tag = (running && imageOf(running)?.replace(/^.*:/, '')) ?? '';
   const version = /^v1\.\d+\./.test(tag) ? tag : fallback.build.gitVersion;
   const host = running?.host;
   const flags = getProgramCommandLine(running);
-  const [first = 30000, last = 32767] = (flags.text('service-node-port-range') ?? '30000-32767').split('-').map(Number);
   const [policy, path] = [flags.file('audit-policy-file'), flags.text('audit-log-path')];
   const [encryption, reloadsEncryption] = [
     flags.file('encryption-provider-config'),
@@ -66,7 +71,7 @@ function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiS
       unreachable: flags.number('default-unreachable-toleration-seconds', 300),
     },
     serviceCIDR: flags.text('service-cluster-ip-range') ?? '10.96.0.0/12',
-    nodePorts: { first, last },
+    nodePorts: parsePortRange(flags.text('service-node-port-range') ?? '30000-32767'),
     anonymousAuth: flags.isOn('anonymous-auth', true),
     tokens: flags.file('token-auth-file'),
     bootstrapTokens: flags.isOn('enable-bootstrap-token-auth', false),

@@ -29,7 +29,7 @@ task: |
   2. Ensure that the setting persists after the next `kubeadm upgrade`.
   3. Change the node port of the Service `lamps` to `__PORT__`.
 
-  Do not recreate the Service or change any of its other settings.
+  Do not recreate the Service. Do not change its other settings or those of the cluster.
 hints:
   - The range is set by the kube-apiserver flag `--service-node-port-range`. The API server is a static Pod, so it restarts when its manifest changes.
   - '`kubeadm upgrade` regenerates the manifests from the ConfigMap `kubeadm-config` in `kube-system`.'
@@ -45,7 +45,7 @@ checks:
     host: controlplane
     within: 90
     conditions:
-      - that: 'host.processes["kube-apiserver"].flags[?"service-node-port-range"].orValue("") == "30000-__LAST__"'
+      - that: 'host.processes["kube-apiserver"].flags[?"service-node-port-range"].orValue("") in ["30000-__LAST__", "30000+" + string(__LAST__ - 30000)]'
         expect: the NodePort range 30000-__LAST__
         found: '"kube-apiserver" in host.processes ? host.processes["kube-apiserver"].flags[?"service-node-port-range"].orValue("the default range, 30000-32767") : "kube-apiserver is not running"'
   - id: upgrade
@@ -60,11 +60,18 @@ checks:
     resource: pods
     namespace: kube-system
     name: kube-apiserver-controlplane
+    with:
+      config: {resource: configmaps, namespace: kube-system, name: kubeadm-config}
+      original: {resource: configmaps, namespace: kube-system, name: kubeadm-config, when: start}
     within: 90
     conditions:
-      - that: '"--service-node-port-range=30000-__LAST__" in object.spec.containers[0].command'
+      - that: '["30000-__LAST__", "30000+" + string(__LAST__ - 30000)].exists(r, "--service-node-port-range=" + r in object.spec.containers[0].command)'
         expect: the NodePort range 30000-__LAST__ after an upgrade
         found: (object.spec.containers[0].command.filter(a, a.startsWith("--service-node-port-range")) + ["the default range, 30000-32767"])[0]
+      - that: original.data.ClusterConfiguration.split("\n").all(l, l.endsWith("{}") || config.data.ClusterConfiguration.contains(l.trim()))
+        expect: the other settings in kubeadm-config unchanged
+        found: >-
+          original.data.ClusterConfiguration.split("\n").filter(l, !l.endsWith("{}") && !config.data.ClusterConfiguration.contains(l.trim())).map(l, l.trim() + " is missing")
   - id: answers
     kind: probe
     title: The Service is reachable on every node

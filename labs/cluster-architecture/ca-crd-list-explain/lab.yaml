@@ -49,6 +49,9 @@ checks:
           crds.filter(c, c.spec.group == "orchard.example.com").map(c, c.metadata.name).sort()
         expect: the CRDs of orchard.example.com, one per line
         found: value.filter(l, !l.startsWith("NAME")).map(l, l.split(" ")[0])
+      - that: value.all(l, l.startsWith("NAME") || l.matches("^[^/ ]+ .*[0-9]{4}-[0-9]{2}-[0-9]{2}T"))
+        expect: kubectl's default output format
+        found: '"a list without the default columns"'
   - id: field
     kind: file
     title: field.txt documents the field

@@ -44,6 +44,7 @@ checks:
     name: __NODE__
     with:
       pods: {resource: pods}
+      other: {resource: deployments.apps, namespace: __SPACE__, name: pigeonhole}
     conditions:
       - that: object.spec.?unschedulable.orValue(false)
         expect: __NODE__ unschedulable
@@ -52,6 +53,9 @@ checks:
         expect: only DaemonSet Pods on __NODE__
         found: >-
           pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet" || o.kind == "Node")).map(p, p.metadata.name)
+      - that: other != null && other.spec.replicas >= 2
+        expect: the Pods of the Deployment pigeonhole moved to other nodes
+        found: 'other == null ? "the Deployment was deleted" : "the Deployment was scaled down"'
   - id: never-fewer
     kind: history
     title: At least 2 replicas were ready at all times

@@ -67,6 +67,7 @@ checks:
     weight: 30
     host: controlplane
     within: 120
+    remember: [/var/lib/etcd/member]
     run:
       original: etcdutl snapshot status /var/lib/etcd/member/snap/db -w json | jq -j .revision
       snapshot: etcdutl snapshot status /srv/backup/nightly.db -w json | jq -j .revision
@@ -77,6 +78,9 @@ checks:
       - that: '"/var/lib/etcd/member/snap/db" in host.files && (original.stdout == "" || original.stdout != snapshot.stdout)'
         expect: the original database in /var/lib/etcd
         found: '"/var/lib/etcd/member/snap/db" in host.files ? "it was replaced with the snapshot" : "/var/lib/etcd/member/snap/db does not exist"'
+      - that: '!("/var/lib/etcd/member" in old) || host.files["/var/lib/etcd/member"].at == old["/var/lib/etcd/member"].at'
+        expect: the original directory /var/lib/etcd/member
+        found: '"it was replaced"'
   - id: works
     kind: converge
     title: The restored cluster is working

@@ -49,6 +49,9 @@ checks:
       - that: 'value.exists(l, l == "namespace: __SPACE__")'
         expect: resources in namespace __SPACE__
         found: '(value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
+      - that: 'size(value.filter(l, l == "kind: Deployment")) == 2 && "kind: Service" in value'
+        expect: the whole chart, with both Deployments and the Service
+        found: 'value.filter(l, l.startsWith("kind: ")).map(l, l.replace("kind: ", ""))'
       - that: '!value.exists(l, l == "kind: CustomResourceDefinition")'
         expect: no CRDs
         found: '"flagship.yaml contains a CustomResourceDefinition"'

@@ -46,7 +46,7 @@ checks:
     why: Without --kubeconfig, kubectl reads your own kubeconfig instead of the file under review.
     weight: 20
     path: contexts.txt
-    as: names
+    as: column
     conditions:
       - that: value.sort() == ["cellar-audit", "cellar-deploy", "__EXTRA__", "terrace-support"].sort()
         expect: the names of all contexts in vineyard.conf

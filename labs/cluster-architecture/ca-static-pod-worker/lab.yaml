@@ -61,7 +61,7 @@ checks:
     namespace: default
     name: beacon-__NODE__
     conditions:
-      - that: object.spec.containers.map(c, c.image) == ["__IMAGE__"]
+      - that: object.spec.containers.map(c, c.image.replace("docker.io/", "").replace("library/", "")) == ["__IMAGE__"]
         expect: one container with the image __IMAGE__
       - that: object.spec.containers[0].?ports.orValue([]).exists(p, p.containerPort == 80)
         expect: container port 80
@@ -92,6 +92,7 @@ checks:
     namespace: default
     selector: kubernetes.io/service-name=beacon-svc
     within: 60
+    hold: 70
     conditions:
       - that: 'objects.exists(s, s.?endpoints.orValue([]).exists(e, e.targetRef.name == "beacon-__NODE__" && e.conditions.ready) && s.ports.exists(p, p.port == 80))'
         expect: port 80 of beacon-__NODE__ as a ready endpoint

@@ -54,7 +54,7 @@ checks:
     namespace: exchange
     name: line-c
     conditions:
-      - that: object.spec.containers.map(c, c.image) == ["nginx:1.29"]
+      - that: object.spec.containers.map(c, c.image.replace("docker.io/", "").replace("library/", "")) == ["nginx:1.29"]
         expect: one container with the image nginx:1.29
   - id: service
     kind: file
@@ -62,7 +62,7 @@ checks:
     why: A short name depends on the search domains of the client, whereas a fully qualified name works in every namespace.
     weight: 18
     path: names.txt
-    as: names
+    as: column
     conditions:
       - that: size(value) <= 4
         expect: at most four names
@@ -77,7 +77,7 @@ checks:
     why: An SRV record lets a client look up the number of a named port.
     weight: 18
     path: names.txt
-    as: names
+    as: column
     conditions:
       - that: size(value) <= 4
         expect: at most four names
@@ -92,7 +92,7 @@ checks:
     why: A client that uses a name derived from an IP address loses the Pod when it is recreated.
     weight: 18
     path: names.txt
-    as: names
+    as: column
     conditions:
       - that: size(value) <= 4
         expect: at most four names
@@ -107,7 +107,7 @@ checks:
     why: A Pod that no Service selects has only the name that is derived from its IP address.
     weight: 18
     path: names.txt
-    as: names
+    as: column
     with:
       pod: {resource: pods, namespace: __NS__, name: switchboard}
     conditions:

@@ -79,9 +79,10 @@ checks:
         found: 'pods.map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
       - that: >-
           object.spec.template.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
+          !v.persistentVolumeClaim.?readOnly.orValue(false) &&
           object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^/hymns/?$") && !m.?readOnly.orValue(false)))
         expect: PVC __CLAIM__ mounted read-write at /hymns
-        found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? (v.persistentVolumeClaim.?readOnly.orValue(false) ? "read-only PVC " : "PVC ") + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
   - id: apart
     kind: unchanged
     allowRecreate: true

@@ -26,7 +26,7 @@ task: |
 
   1. Create a PVC named `__CLAIM__` in `__SPACE__` that requests `400Mi` with the access mode `ReadWriteOnce`. Ensure
      that it binds to `__DISK__`.
-  2. Edit the Deployment manifest `~/deploy.yaml` to mount the PVC at `/var/ledger`, and apply it.
+  2. Create the Deployment from `~/deploy.yaml`, with the PVC mounted at `/var/ledger`.
   3. Ensure that the Pod is running and can read the existing `records.csv`.
 
   Do not delete or recreate the PersistentVolume, and do not change its reclaim policy, class, capacity, access modes or

@@ -89,9 +89,10 @@ checks:
         found: object.status.?phase.orValue("Pending") + " and not ready"
       - that: >-
           object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
+          !v.persistentVolumeClaim.?readOnly.orValue(false) &&
           object.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath.matches("^__MOUNT__/?$") && !m.?readOnly.orValue(false)))
         expect: PVC __CLAIM__ mounted read-write at __MOUNT__
-        found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? (v.persistentVolumeClaim.?readOnly.orValue(false) ? "read-only PVC " : "PVC ") + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
       - that: object.spec.containers[0].image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$")
         expect: the image busybox:1.37
         found: object.spec.containers[0].image
@@ -114,6 +115,15 @@ checks:
       - run: kubectl exec -n __SPACE__ miller -- grep -q __WORD__ __MOUNT__/first.txt
         expect: a running Pod miller with the word __WORD__ in __MOUNT__/first.txt
         found: the Pod is not running, or the file is missing or lacks the word
+      - run: >-
+          ssh controlplane 'kubectl exec -n __SPACE__ miller -- rm __MOUNT__/first.txt;
+          kubectl get pod miller -n __SPACE__ -o yaml | kubectl replace --force --grace-period=0 -f -'
+        expect: a Pod miller that can be recreated
+        found: the Pod cannot be recreated
+      - sleep 30
+      - run: kubectl exec -n __SPACE__ miller -- grep -q __WORD__ __MOUNT__/first.txt
+        expect: a container that writes the word __WORD__ to __MOUNT__/first.txt on startup
+        found: a new container does not write the file
     conditions:
       - that: object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__")
         expect: a volume that uses PVC __CLAIM__

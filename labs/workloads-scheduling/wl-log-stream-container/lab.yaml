@@ -69,7 +69,7 @@ checks:
           ["no container named __NAME__"])[0]
       - that: >-
           (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).filter(c,
-          c.name == "__NAME__").map(c, c.image) == ["busybox:1.37"]
+          c.name == "__NAME__").map(c, c.image.replace("docker.io/", "").replace("library/", "")) == ["busybox:1.37"]
         expect: the image busybox:1.37 for __NAME__
   - id: volume
     kind: object

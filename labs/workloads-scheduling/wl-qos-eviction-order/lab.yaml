@@ -42,7 +42,7 @@ checks:
     why: A Pod without requests exceeds them as soon as it uses any memory, so the kubelet evicts it first.
     weight: 45
     path: evicted-first.txt
-    as: names
+    as: column
     with:
       original: {resource: pods, namespace: __NS__, when: start}
       pods: {resource: pods, namespace: __NS__}

@@ -32,6 +32,15 @@ function parseYamlIfValid(text: string): Json {
   }
 }
 
+const parseNames = (text: string): Json =>
+  normalizeLines(text)
+    .filter((line, i) => i > 0 || !/^[A-Z][A-Z-]*$/.test(line))
+    .flatMap((line) => line.split(/[ ,]+/))
+    .filter((name) => name !== '')
+    .map((name) => name.replace(/^[a-z0-9.]+\//, ''));
+
+const findCrowdedLine = (text: string): string | undefined => normalizeLines(text).find((line) => /[ ,]./.test(line));
+
 /** The parsers for file contents. Each returns undefined if the contents are not in its format. */
 const parsers = {
   text: (text: string): Json => text.trim(),
@@ -41,12 +50,9 @@ const parsers = {
    * Names separated by newlines, spaces or commas. A kind prefix and a header line, as kubectl prints them, are
    * ignored.
    */
-  names: (text: string): Json =>
-    normalizeLines(text)
-      .filter((line, i) => i > 0 || !/^[A-Z][A-Z-]*$/.test(line))
-      .flatMap((line) => line.split(/[ ,]+/))
-      .filter((name) => name !== '')
-      .map((name) => name.replace(/^[a-z0-9.]+\//, '')),
+  names: parseNames,
+  /** Like `names`, but with one name per line. */
+  column: (text: string): Json => (findCrowdedLine(text) === undefined ? parseNames(text) : undefined),
   /** One word, such as a number or a quantity. */
   word: (text: string): Json => (/^\S+$/.test(text.trim()) ? text.trim() : undefined),
   yaml: parseYamlIfValid,
@@ -134,6 +140,8 @@ export const file: CheckKind<FileSpec> = {
     if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));
     const value = parsers[as](text);
+    if (value === undefined && as === 'column')
+      return [{ expected: `one name per line in ${expected}`, found: `the line "${findCrowdedLine(text)}"` }];
     if (value === undefined)
       return [
         as === 'word'
