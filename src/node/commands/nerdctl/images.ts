@@ -2,7 +2,6 @@
 import { machineOf } from '../commandEnvironment.ts';
 import { findImage, normalizeImageReference, imageId, imagesIn, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
-import { digestOf } from '../ctr/images.ts';
 import { binarySize, humanDuration, humanSize } from '../goUnits.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 import { formatNerdctlTable } from './containers.ts';
@@ -13,6 +12,10 @@ const listNamespaceImages = ({ call, namespace }: NerdctlContext): HostImage[] =
 
 /** Strips the default Docker Hub registry from a name. */
 const toFamiliarName = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '');
+
+/** Returns the image's digest without its `sha256:` prefix. */
+const digestOf = ({ names }: HostImage): string =>
+  names.find((name) => name.includes('@'))?.replace(/^.*@sha256:/, '') ?? '';
 
 function requireImage(context: NerdctlContext, text: string): HostImage {
   const found =
