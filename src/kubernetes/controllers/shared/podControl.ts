@@ -6,15 +6,16 @@ import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from './events.ts';
 import type { NewPod } from './pods.ts';
 
-/** Rethrows an API error after recording it, unless the Namespace is terminating. */
-export function createOwnedPod(component: string, owner: KubeObject, draft: NewPod, context: ComponentContext): void {
+/** Returns false if the Namespace is terminating. Any other API error is recorded and rethrown. */
+export function createOwnedPod(component: string, owner: KubeObject, draft: NewPod, context: ComponentContext): boolean {
   const record = eventRecorderFor(component);
   try {
     const pod = context.client.create('pods', draft);
     record(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${pod.metadata.name}`, context);
+    return true;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (isNamespaceTerminating(error)) return;
+    if (isNamespaceTerminating(error)) return false;
     record(owner, 'Warning', 'FailedCreate', `Error creating: ${error.message}`, context);
     throw error;
   }

@@ -97,8 +97,10 @@ function manageReplicas(
 }
 
 function createPods(of: ReplicaKind, set: ReplicaOwner, count: number, context: ComponentContext): void {
-  for (let i = 0; i < count && !context.shouldYield?.(); i++)
-    createOwnedPod(of.name, set, podFromTemplate(set.spec.template, set, controllerReference(set)), context);
+  for (let i = 0; i < count && !context.shouldYield?.(); i++) {
+    const draft = podFromTemplate(set.spec.template, set, controllerReference(set));
+    if (!createOwnedPod(of.name, set, draft, context)) return;
+  }
 }
 
 function deletePod(of: ReplicaKind, set: ReplicaOwner, pod: Pod, context: ComponentContext): void {
