@@ -1,4 +1,5 @@
 // Tests the API that v1.37 serves, side by side with that of v1.36 in one process.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import { getSchemaByName, typeNames } from '#kubernetes/apis/schema.ts';

@@ -1,4 +1,5 @@
 // Tests what the controllers, the scheduler, kube-proxy and the kubelet of v1.37 do differently.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { compareReleases, create, createPod, createStatefulSet, logIn } from './transcript.ts';
 

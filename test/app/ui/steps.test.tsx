@@ -1,4 +1,5 @@
 // Tests full frames of a course and a scenario at 80x24, without function keys.
+// @module-tag long
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
 import { readScenarioOrCourse } from '#app/content/scenarios.ts';

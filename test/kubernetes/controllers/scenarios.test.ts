@@ -223,6 +223,17 @@ test('a CronJob creates a Job every minute, and waits while one is active', () =
   ]);
 });
 
+test.each([0, 1, 2])('a CronJob with a history limit of %i keeps that many finished Jobs', (limit) => {
+  const story = new ControllerScenario();
+  story.make('cronjobs.batch', 'batch/v1', 'CronJob', 'tick', {
+    schedule: '* * * * *',
+    failedJobsHistoryLimit: limit,
+    jobTemplate: { spec: { activeDeadlineSeconds: 10, template: template({}, { restartPolicy: 'Never' }) } },
+  });
+  expect(story.after(230).messages('SawCompletedJob')).toHaveLength(3);
+  expect(story.names('jobs.batch')).toHaveLength(limit);
+});
+
 test("a pending PersistentVolumeClaim is retried on the binder's next sync", () => {
   const story = new ControllerScenario();
   const size = { storage: '1Gi' };

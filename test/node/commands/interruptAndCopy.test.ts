@@ -1,4 +1,5 @@
 // Everyday commands on a host: interrupting helm, and copying binary files with kubectl cp.
+// @module-tag long
 import { expect, it } from 'vitest';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';

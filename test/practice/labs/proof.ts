@@ -60,7 +60,7 @@ export function proveDomain(domain: ExamDomain): void {
   let sampled = 0;
   for (const [name, lab, isFirst, tier] of variants)
     describe(name, tier, () => {
-      const nextTier = () => (isFirst ? sampledTier(30, sampled++) : tier);
+      const nextTier = () => (isFirst ? sampledTier(90, sampled++) : tier);
       for (const proof of listProofs(lab, isFirst && lab.steps !== undefined))
         it(proof.name, proof.kind === 'solution' || proof.kind === 'steps' ? quickTier : nextTier(), () => {
           if (isFirst && proof.kind === 'wrong') expectProvedAndExplained(lab, proof);

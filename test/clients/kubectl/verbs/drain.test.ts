@@ -1,4 +1,4 @@
-// Tests which volumes make kubectl drain refuse to evict a Pod.
+// Tests which Pods kubectl drain refuses to evict.
 import { expect, test } from 'vitest';
 import { createKubectlTerminal, type KubectlTestTerminal } from '../../../node/containers/clusterSession.ts';
 
@@ -44,4 +44,24 @@ test('a Pod with a hostPath volume is evicted without the flag', () => {
   const { type } = startPodWith('hostPath: {path: /tmp}');
   expect(type(drain)).toBe(`node/node01 cordoned\n${evicted}`);
   expect(type(getPlacement)).toBe('Pending/');
+});
+
+test('a Pod without a controller needs --force only until it has finished', () => {
+  const { type, apply } = createKubectlTerminal();
+  apply(`
+apiVersion: v1
+kind: Pod
+metadata: {name: once, labels: {app: cache}}
+spec:
+  nodeName: node01
+  restartPolicy: Never
+  containers: [{name: sleep, image: busybox, command: [sleep, '90']}]
+`);
+  expect(type(drain)).toContain(
+    'cannot delete Pods that declare no controller (use --force to override): default/once',
+  );
+  type('wait pod once --for=jsonpath={.status.phase}=Succeeded --timeout=3m');
+  expect(type(drain)).toBe(
+    'node/node01 already cordoned\nevicting pod default/once\npod/once evicted\nnode/node01 drained\n',
+  );
 });

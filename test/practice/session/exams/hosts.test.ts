@@ -1,4 +1,5 @@
 // Tests exam navigation between the base host, each task's host, and nodes.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import type { ExamTask } from '#practice/session/labs/index.ts';

@@ -1,4 +1,5 @@
 // Tests labs on a user's real cluster, represented by a second simulated one: object creation, refusals and cleanup.
+// @module-tag long
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
