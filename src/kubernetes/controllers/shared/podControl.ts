@@ -7,7 +7,12 @@ import { eventRecorderFor } from './events.ts';
 import type { NewPod } from './pods.ts';
 
 /** Returns false if the Namespace is terminating. Any other API error is recorded and rethrown. */
-export function createOwnedPod(component: string, owner: KubeObject, draft: NewPod, context: ComponentContext): boolean {
+export function createOwnedPod(
+  component: string,
+  owner: KubeObject,
+  draft: NewPod,
+  context: ComponentContext,
+): boolean {
   const record = eventRecorderFor(component);
   try {
     const pod = context.client.create('pods', draft);
