@@ -72,6 +72,11 @@ checks:
       - that: '!secure.stdout.startsWith("3")'
         expect: no redirect for https://museum.lab/hours
         found: '"status " + secure.stdout'
+      - that: >-
+          route != null && route.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
+          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+        expect: a redirect for requests with any method, headers and query parameters
+        found: '"no rule that matches all of them"'
   - id: route
     kind: object
     title: HTTPRoute catalog is attached to the Gateway
@@ -84,6 +89,11 @@ checks:
       - that: object.spec.?parentRefs.orValue([]).exists(p, p.name == "museum-gw")
         expect: the parent museum-gw
         found: object.spec.?parentRefs.orValue([]).map(p, p.name)
+      - that: >-
+          object.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
+          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+        expect: a rule for requests with any method, headers and query parameters
+        found: '"no rule that matches all of them"'
   - id: rewrite
     kind: probe
     title: catalog responds to the rewritten path

@@ -62,6 +62,16 @@ checks:
       - that: route != null && route.spec.?parentRefs.orValue([]).exists(p, p.name == "parcel-gw")
         expect: HTTPRoute parcel-route with the parent parcel-gw
         found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + "]"'
+      - that: >-
+          route != null && ["letters", "parcels"].all(name, route.spec.?rules.orValue([]).exists(r, r.?matches.orValue([]).exists(m,
+          m.?path.?value.orValue("/").contains(name) && !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0)))
+        expect: rules for /letters and /parcels that match any method, headers and query parameters
+        found: '"a rule that is missing or matches fewer requests"'
+      - that: >-
+          route != null && route.spec.?rules.orValue([]).all(r, size(r.?backendRefs.orValue([])) == 0 || r.?matches.orValue([]).all(m,
+          m.?path.?type.orValue("") == "RegularExpression" || m.?path.?value.orValue("/").matches("^/(letters|parcels)(/|$)")))
+        expect: only the paths of the Ingress
+        found: 'route == null ? [] : route.spec.?rules.orValue([]).map(r, r.?matches.orValue([]).map(m, m.?path.?value.orValue("/"))).flatten()'
   - id: answers
     kind: probe
     title: The Gateway serves the same paths and certificate

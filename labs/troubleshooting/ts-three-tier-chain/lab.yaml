@@ -63,7 +63,7 @@ checks:
     conditions:
       - that: >-
           object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == "STORE_HOST" && e.?value.orValue("") in
-          ["store.__NS__.svc.cluster.local", "store.__NS__.svc.cluster.local."]))
+          ["store.__NS__.svc.cluster.local", "store.__NS__.svc.cluster.local.", "store.__NS__.svc.cluster.local:80", "store.__NS__.svc.cluster.local.:80"]))
         expect: STORE_HOST set to the fully qualified name of the Service store
         found: object.spec.template.spec.containers.map(c, c.?env.orValue([]).filter(e, e.name == "STORE_HOST").map(e, "STORE_HOST=" + e.?value.orValue("(no literal value)"))).flatten()[?0].orValue("STORE_HOST is not set")
   - id: port

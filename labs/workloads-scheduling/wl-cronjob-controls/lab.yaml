@@ -47,7 +47,7 @@ checks:
     namespace: __NS__
     name: __JOB__
     conditions:
-      - that: object.spec.schedule.matches("^\\s*((\\*|0|0-5[0-9])/__EVERY__|" + {10:"0,10,20,30,40,50", 15:"0,15,30,45", 20:"0,20,40"}[__EVERY__] + ")(\\s+\\*(/1)?){4}\\s*$")
+      - that: object.spec.schedule.matches("^\\s*((\\*|0|0-5[0-9])/__EVERY__|" + {10:"0,10,20,30,40,50", 15:"0,15,30,45", 20:"0,20,40"}[__EVERY__] + ")(\\s+[*?](/1)?){4}\\s*$")
         expect: a schedule of every __EVERY__ minutes
         found: object.spec.schedule
       - that: object.spec.concurrencyPolicy == "Forbid"

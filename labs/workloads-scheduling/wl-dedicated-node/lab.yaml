@@ -77,6 +77,9 @@ checks:
       - that: size(pods) == 2 && pods.all(p, p.spec.?nodeName.orValue("") == "__NODE__")
         expect: both Pods on __NODE__
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
+      - that: '!object.spec.template.spec.?tolerations.orValue([]).exists(t, has(t.tolerationSeconds) && t.?key.orValue("") in ["", "__KEY__"])'
+        expect: Pods that can stay on __NODE__
+        found: '"a toleration with tolerationSeconds, after which the Pods are evicted"'
   - id: bound
     kind: object
     title: __APP__ is restricted to nodes with the label
