@@ -22,6 +22,17 @@ it('shares the limit between the hosts of a cluster', async () => {
   await expectScreen(user, 'kubectl apply -f - < a', 'error: STDIN exceeds the cka-lab limit of 16 MiB per manifest\n');
 });
 
+it('stops an endless pipeline at the limit, and stores a large stream whole', async () => {
+  const user = new TerminalDriver(initialClusterState('standard'));
+  await user.type('ssh node01');
+  await expectScreen(user, 'yes ab | head -c 3M > big; wc -lc < big', '1048576 3145728\n');
+  await expectScreen(
+    user,
+    'yes | head -c 70M > big',
+    'head: No space left on device (cka-lab stores at most 64 MiB of files per cluster)\n',
+  );
+});
+
 it('limits the files of a container', async () => {
   const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web');

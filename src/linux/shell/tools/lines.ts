@@ -1,5 +1,5 @@
 // Small line-oriented commands: uniq, seq, yes.
-import { BufferedWriter, write } from '../streams.ts';
+import { BufferedWriter, Pipe, write } from '../streams.ts';
 import { formatAwkPrintf } from './awk/values.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import {
@@ -156,10 +156,16 @@ export const seq = defineTool(
   { inOrder: false },
 );
 
+/** Each write of `yes` is followed by a wait, whose cost does not depend on the size of the write. */
+const maxYesChunk = 128 * 1024;
+
 export const yes = defineTool([], function* (call, { words }) {
   const line = `${words.length > 0 ? words.join(' ') : 'y'}\n`;
+  const isBulk = call.out instanceof Pipe || call.out.path !== undefined;
+  let chunk = line.repeat(1000);
   for (;;) {
-    yield* write(call.out, line.repeat(1000));
+    yield* write(call.out, chunk);
+    if (isBulk && 2 * chunk.length <= maxYesChunk) chunk += chunk;
     // Writing to a file never blocks, so yield to the shell's scheduler explicitly.
     yield { for: 'instant', at: call.shell.machine.now() };
   }
