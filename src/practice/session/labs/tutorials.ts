@@ -2,6 +2,7 @@
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { deepEqual } from '#lib/json.ts';
+import { runCancelable } from '#lib/sim/index.ts';
 import type { Cluster } from '#cluster/index.ts';
 import {
   commandsOf,
@@ -137,10 +138,11 @@ export class TutorialRunner {
     this.entered = lab;
   }
 
-  /** Starts the current tutorial from its first step. Call it after the cluster has been replaced. */
-  restart(): void {
+  /** Starts the current tutorial from its first step. `replaceCluster` runs in the same transaction. */
+  restart(replaceCluster: () => void): void {
     const { lab } = this.current();
     this.store.transact(() => {
+      replaceCluster();
       this.store.changeProgress(forgetTutorialPositions);
       this.openStep(lab, 1);
     });
@@ -161,7 +163,9 @@ export class TutorialRunner {
     const isCleaned = this.store.transact(() => {
       const page =
         lab.cleanup &&
-        this.store.withCluster((cluster) => openLabPage(cluster, lab, steps.count + 1, { readUserFile }));
+        this.store.withCluster((cluster) =>
+          runCancelable(() => openLabPage(cluster, lab, steps.count + 1, { readUserFile })),
+        );
       this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
       return page?.setup.problems.length === 0;
     });
@@ -171,14 +175,17 @@ export class TutorialRunner {
 
   private openStep(lab: Tutorial, page: number): void {
     const step = tutorialStepAt(lab, page);
-    this.hasOutput = false;
-    this.store.transact(() => {
-      this.unmet = this.store.withCluster((cluster) => {
-        openLabPage(cluster, lab, page, { readUserFile });
-        return checkTutorialStep(cluster, lab, step);
-      });
-      this.save(lab, { ...positionAt(page), ...(this.unmet || step.output ? {} : { done: 'before' }) });
+    this.unmet = this.store.transact(() => {
+      const unmet = this.store.withCluster((cluster) =>
+        runCancelable(() => {
+          openLabPage(cluster, lab, page, { readUserFile });
+          return checkTutorialStep(cluster, lab, step);
+        }),
+      );
+      this.save(lab, { ...positionAt(page), ...(unmet || step.output ? {} : { done: 'before' }) });
+      return unmet;
     });
+    this.hasOutput = false;
   }
 
   /** Call with the plain output of each command line, before `recheck`. */

@@ -52,6 +52,10 @@ const inTutorial: Action = (home) => {
   inSandbox(home);
   home.session.tutorial.enter('tiny');
 };
+const atSecondStep: Action = (home) => {
+  inTutorial(home);
+  home.session.tutorial.move(1);
+};
 const inExam: Action = (home) => {
   inSandbox(home);
   home.session.exam.start('mock-x', { practice: true });
@@ -80,6 +84,11 @@ const actions: [name: string, arrange: Action, act: Action][] = [
   ['passing a step', inScenario, ({ session }) => session.check(() => ({ points: 100, passed: true, results: [] }))],
   ['skipping a step', inScenario, ({ session }) => session.skipStep()],
   ['opening a step of a tutorial', inTutorial, ({ session }) => session.tutorial.move(1)],
+  [
+    'restarting a tutorial',
+    atSecondStep,
+    ({ session, lease }) => session.tutorial.restart(() => replaceCluster(lease, { state: createTinyCluster() })),
+  ],
   ['starting an exam', inLab, ({ session }) => session.exam.start('mock-x')],
   ['opening the first task', inExam, ({ session }) => session.exam.open(1)],
   ['switching to a new task', atTask(1), ({ session }) => session.exam.open(2)],

@@ -158,7 +158,7 @@ it('keeps a position in each tutorial, starting from the progress of an earlier 
   runner.finish();
   expect([runner.find().id, statesOf(runner)[1]]).toEqual(['first', { state: 'finished', finishedAt: 5000 }]);
   runner.enter('second');
-  runner.restart();
+  runner.restart(() => {});
   expect(statesOf(runner)).toEqual([{ state: 'new' }, { state: 'started', step: 1, finishedAt: 5000 }]);
 });
 
@@ -169,7 +169,7 @@ it('keeps a tutorial finished that was finished in an earlier release', () => {
   });
   const runner = new TutorialRunner(store);
   runner.enter();
-  runner.restart();
+  runner.restart(() => {});
   expect(statesOf(runner)).toEqual([{ state: 'finished' }, { state: 'started', step: 1 }]);
 });
 

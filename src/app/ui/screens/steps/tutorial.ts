@@ -158,8 +158,7 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     const { app } = this;
     app.busy('...', () => {
       app.closeWork();
-      app.deps.newCluster();
-      app.session.tutorial.restart();
+      app.session.tutorial.restart(() => app.deps.newCluster());
       app.work('tutorial', `tutorial/${this.open.lab.id}`);
     });
   }
