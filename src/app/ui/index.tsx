@@ -7,7 +7,7 @@ import type { ScreenName, TerminalSize } from './context.ts';
 import { ActionRunner } from './screen/actionRunner.ts';
 import { handleJobControl } from './screen/jobControl.ts';
 import { Keyboard } from './screen/keyboard.ts';
-import { AlternateScreen } from './screen/screen.ts';
+import { AlternateScreen, restoreSequence } from './screen/screen.ts';
 import { type EntryPoint, entryPoints, type EntrySubject } from './screens/home/entryPoints.ts';
 import { themeFromEnv } from './text/theme.ts';
 
@@ -87,7 +87,7 @@ class AppWindow {
   private readonly app: AppController;
   private readonly screen: AlternateScreen;
   private readonly keyboard = new Keyboard((key) => this.app.press(key));
-  private readonly actions = new ActionRunner((keys) => this.feed(keys));
+  private readonly actions = new ActionRunner((keys) => this.feed(keys), restoreSequence);
   private ink: { unmount(): void } | undefined;
   private endJobControl: (() => void) | undefined;
 

@@ -1,4 +1,5 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
+import { CanceledError } from '#lib/sim/index.ts';
 import { searchDrills, Session } from '#practice/session/labs/index.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
@@ -79,6 +80,7 @@ async function runInTerminal(shell: DrillShell): Promise<void> {
     try {
       reportOn(shell, line, keys, print);
     } catch (error) {
+      if (error instanceof CanceledError) return print('Canceled. Run any command to continue.');
       // Leave raw mode before the error is reported.
       failure = error;
       shell.close();

@@ -1,5 +1,6 @@
 // Runs a lab shell directly in the user's terminal, without the app's screens or Ink.
 import type { TerminalWindow, AppShell } from '../appDeps.ts';
+import { ActionRunner } from '../screen/actionRunner.ts';
 import { handleJobControl } from '../screen/jobControl.ts';
 import { Keyboard } from '../screen/keyboard.ts';
 import { Terminal } from '../terminal/terminal.ts';
@@ -8,7 +9,12 @@ import { InlineDisplay } from './display.ts';
 const noEditor =
   'no editor was found on your computer. Install vim or nano, or run `cka-lab` and use the built-in editor.';
 
-/** Called after each command line, with the keystrokes that it took and a function that prints a message. */
+const bracketedPasteOff = '\x1b[?2004l';
+
+/**
+ * Called after each command line, with the keystrokes that it took and a function that prints a message. It runs as an
+ * action that the user can cancel, so it must handle `CanceledError`.
+ */
 type CommandLineListener = (line: string, keys: number, print: (text: string) => void) => void;
 
 /** Runs the shell until it exits. */
@@ -31,6 +37,9 @@ export const plainOutlet: TerminalWindow = {
 class InlineSession {
   private readonly display = new InlineDisplay((text) => void process.stdout.write(text));
   private readonly keyboard = new Keyboard((key) => this.terminal.press(key));
+  private readonly actions = new ActionRunner((keys) => {
+    if (!this.isClosed) this.feed(keys);
+  }, bracketedPasteOff);
   private readonly terminal: Terminal;
   private waiting: NodeJS.Immediate | undefined;
   private isClosed = false;
@@ -56,7 +65,9 @@ class InlineSession {
         handOver,
         edit: plainOutlet.edit,
         onExit: () => this.close(),
-        onCommand: (line, keys) => listener?.(line, keys, (text) => this.terminal.printMessage(text)),
+        onCommand: (line, keys) => {
+          if (listener) this.runAction(() => listener(line, keys, (text) => this.terminal.printMessage(text)));
+        },
       },
       this.display,
     );
@@ -68,6 +79,14 @@ class InlineSession {
     process.stdout.on('resize', this.changed);
     this.acquireTerminal();
     this.changed();
+  }
+
+  private runAction(action: () => void): void {
+    try {
+      this.actions.run(action);
+    } finally {
+      this.actions.releaseTerminal();
+    }
   }
 
   private close(): void {
@@ -98,7 +117,7 @@ class InlineSession {
 
   private releaseTerminal(): void {
     this.endJobControl?.();
-    process.stdout.write('\x1b[?2004l');
+    process.stdout.write(bracketedPasteOff);
     process.stdin.off('data', this.feed).pause();
     process.stdin.setRawMode(false);
   }

@@ -3,7 +3,6 @@
 import { withCancellation } from '#lib/sim/index.ts';
 import { printIfKilled, readTypedBytes } from '../../system/busyTerminal.ts';
 import { monotonicNow } from '../../system/sleep.ts';
-import { restoreSequence } from './screen.ts';
 
 /** The time between two reads of the keyboard, in milliseconds. */
 const sliceDuration = 50;
@@ -25,8 +24,14 @@ export class ActionRunner {
   private cancelRestore: (() => void) | undefined;
   private isRunning = false;
 
-  /** `feed` receives the keys that were typed during an action, after it has ended. */
-  constructor(private readonly feed: (keys: string) => void) {}
+  /**
+   * `feed` receives the keys that were typed during an action, after it has ended. `restoreSequence` is printed if the
+   * process dies.
+   */
+  constructor(
+    private readonly feed: (keys: string) => void,
+    private readonly restoreSequence: string,
+  ) {}
 
   /**
    * Throws a `CanceledError` if the user cancels the action. A signal ends the process at once, which is safe because an
@@ -35,7 +40,7 @@ export class ActionRunner {
   run<Result>(action: () => Result): Result {
     // A Windows console cannot be read without waiting.
     if (this.isRunning || process.platform === 'win32') return action();
-    this.cancelRestore ??= printIfKilled(restoreSequence);
+    this.cancelRestore ??= printIfKilled(this.restoreSequence);
     let typed = Buffer.alloc(0);
     let sliceEnd = monotonicNow() + sliceDuration;
     const isCancelRequested = (): boolean => {
