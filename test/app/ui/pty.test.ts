@@ -316,6 +316,24 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expectNoChange(home);
   });
 
+  it('killing a start during its setup keeps the sandbox and later work in it', async () => {
+    const home = mkdtempSync(join(tmpdir(), 'pty-'));
+    run(home, 'kubectl', 'create', 'configmap', 'before');
+    const scenario = writeScenario({ 'setup.sh': endless }, { intro: { text: 'step.md', background: 'setup.sh' } });
+    const { child, see, exit } = start(100, 30, home, ['play', scenario]);
+    await see('Preparing');
+    child.kill('SIGKILL');
+    await exit();
+    expect(run(home, 'cka-lab', 'task')).toContain('No lab is in progress');
+    run(home, 'kubectl', 'create', 'configmap', 'later');
+    const listConfigMaps = () =>
+      run(home, 'kubectl', 'get', 'configmap', 'before', 'later', '-o', 'name', '--ignore-not-found');
+    run(home, 'cka-lab', 'start', 'wl-config-env-and-files');
+    expect(listConfigMaps()).toBe('');
+    run(home, 'cka-lab', 'stop');
+    expect(listConfigMaps()).toBe('configmap/before\nconfigmap/later\n');
+  });
+
   it('Ctrl-C cancels the start of a scenario', async () => {
     const scenario = writeScenario({ 'setup.sh': endless }, { intro: { text: 'step.md', background: 'setup.sh' } });
     const { child, see, home } = start(100, 30, undefined, ['play', scenario]);
