@@ -39,7 +39,7 @@ const pollInterval = 500;
 const isNamespace = ({ resource }: ClusterObjectRef): boolean => resource === 'namespaces';
 
 export class RealLabs {
-  /** `desk` must be the separate session store for real-cluster labs. */
+  /** `store` must be the separate session store for real-cluster labs. */
   constructor(private readonly store: SessionStore) {}
 
   get isOpen(): boolean {
