@@ -53,6 +53,11 @@ function cel(): Environment {
 /** A check that waits evaluates the same conditions once per simulated second. */
 const parseCel = memoizeByText((expression: string) => cel().parse(expression));
 
+/** The words of an expression, which include the names of all variables that it reads. */
+export const listCelWords = memoizeByText(
+  (expression: string): ReadonlySet<string> => new Set(expression.match(/\w+/g)),
+);
+
 /**
  * Type-checks an expression. Returns its type (`bool`, or `dyn` if it depends on the objects) or the error. `variables`
  * are the names that it may use.

@@ -1,10 +1,10 @@
 // Grades a lab. All checks run on the same copy of the cluster, except that checks that advance time use
-// further copies.
+// further copies, which those that only observe share.
 import { readFile } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
 import { getCheckKind } from './checks/index.ts';
 import type { CheckSpec, Finding, CheckContext } from './checks/kind.ts';
+import { pollOnCopy, pollTogether } from './checks/polling.ts';
 import type { Lab } from './lab.ts';
 import { type CheckResult, type LabScore, computeScore } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
@@ -26,24 +26,34 @@ export function gradeLab(
     readFile: createCheckFileReader(world, readUserFile),
     onOutput: (id, output) => outputs.set(id, output),
   };
-  // Checks that only observe the cluster share one copy, so that the time they wait for is simulated once.
-  const observers = lab.checks.filter((spec) => isWaiting(spec) && canGradeOnRealCluster(spec));
-  const followed =
-    observers.length > 0 ? pollChecksTogether(observers, { ...context, world: world.fork() }) : undefined;
+  const polled = new Map<CheckSpec, readonly Finding[]>();
+  /** Runs a check, together with the remaining checks that need the same copy of the cluster. */
+  const run = (spec: CheckSpec): readonly Finding[] => {
+    const kind = getCheckKind(spec.kind);
+    if (kind.polling && !polled.has(spec)) {
+      const others = lab.checks.filter((other) => other !== spec && !polled.has(other) && sharesCopy(spec, other));
+      for (const entry of pollOnCopy(kind.polling, [spec, ...others], context)) polled.set(...entry);
+    }
+    return polled.get(spec) ?? kind.run(spec, context);
+  };
+  // These copy the cluster before any other check reads it, which runs the programs in Pods up to now.
+  for (const spec of lab.checks) if (isWaiting(spec) && canGradeOnRealCluster(spec)) run(spec);
   return computeScore(
-    toCheckResults(
-      lab.checks.map((spec) => ({
-        spec,
-        findings: followed?.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
-      })),
-    ).map((result) => {
-      const output = outputs.get(result.id);
-      return output ? { ...result, output } : result;
-    }),
+    toCheckResults(lab.checks.map((spec) => ({ spec, findings: catchApiErrors(spec, () => run(spec)) }))).map(
+      (result) => {
+        const output = outputs.get(result.id);
+        return output ? { ...result, output } : result;
+      },
+    ),
   );
 }
 
-const isWaiting = (spec: CheckSpec): boolean => getCheckKind(spec.kind).follow !== undefined;
+function sharesCopy(a: CheckSpec, b: CheckSpec): boolean {
+  const { polling } = getCheckKind(a.kind);
+  return a.kind === b.kind && polling !== undefined && polling.copyKey(a) === polling.copyKey(b);
+}
+
+const isWaiting = (spec: CheckSpec): boolean => getCheckKind(spec.kind).polling !== undefined;
 
 /** Whether a check can also be graded on a real cluster: it only reads from the API and changes no state. */
 export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(spec.kind).anywhere?.(spec) ?? false;
@@ -72,7 +82,11 @@ export function gradeOnRealCluster(
   const titles = specs.filter(isWaiting).map(({ title }) => title);
   if (titles.length > 0) onWaiting(titles);
   const startedAt = world.now;
-  const followed = pollChecksTogether(specs, context, () => world.now > startedAt + grace && !world.isMoving());
+  const polls = specs.flatMap((spec) => {
+    const { polling } = getCheckKind(spec.kind);
+    return polling ? [[spec, polling.poll(spec, world, world)] as const] : [];
+  });
+  const followed = pollTogether(new Map(polls), world, () => world.now > startedAt + grace && !world.isMoving());
   // Checks that do not wait run last, so that they see any state that became true in the meantime.
   const found = specs.map((spec) => ({
     spec,
@@ -86,32 +100,6 @@ export function gradeOnRealCluster(
 
 /** How long controllers may take to start acting on a change, in milliseconds. */
 const grace = 5_000;
-
-/** Polls all waiting checks together, and gives up on the failing ones once `isSettled` returns true. */
-function pollChecksTogether(
-  specs: readonly CheckSpec[],
-  context: CheckContext,
-  isSettled = (): boolean => false,
-): Map<CheckSpec, readonly Finding[]> {
-  const found = new Map<CheckSpec, readonly Finding[]>();
-  let waiting = specs.flatMap((spec) => {
-    const observer = getCheckKind(spec.kind).follow?.(spec, context);
-    return observer ? [{ spec, looks: observer }] : [];
-  });
-  while (waiting.length > 0) {
-    const hasSettled = isSettled();
-    const times: Instant[] = [];
-    waiting = waiting.filter(({ spec, looks: observer }) => {
-      const { done, value } = observer.next();
-      const isOver = done || (hasSettled && value.findings.length > 0);
-      if (isOver) found.set(spec, done ? value : value.findings);
-      else times.push(value.again);
-      return !isOver;
-    });
-    if (times.length > 0) context.world.advance(Math.min(...times));
-  }
-  return found;
-}
 
 /** Converts findings to results. Protective checks earn points only if at least one goal check passes. */
 function toCheckResults(found: readonly { spec: CheckSpec; findings: readonly Finding[] }[]): CheckResult[] {

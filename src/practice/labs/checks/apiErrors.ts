@@ -12,18 +12,20 @@ const unknownKind = ({ resource }: CheckSpec & { resource?: string }): Finding =
   found: 'the API server does not have this resource type',
 });
 
-/**
- * Returns the findings of `evaluate`, or a finding for the API failure that prevented it. A check that polls therefore
- * also waits for the API server.
- */
+/** Returns the finding for an API failure, and rethrows any other error. */
+export function describeApiError(spec: CheckSpec, error: unknown): Finding {
+  if (error instanceof ConnectionRefusedError) return { expected, found: 'the API server is not reachable' };
+  if (error instanceof SearchLimitError)
+    return { expected: 'rules that can be compared with the task', found: 'the rules are too complex' };
+  if (error instanceof ApiError) return error.code === 404 ? unknownKind(spec) : { expected, found: error.message };
+  throw error;
+}
+
+/** Returns the findings of `evaluate`, or a finding for the API failure that prevented it. */
 export function catchApiErrors(spec: CheckSpec, evaluate: () => readonly Finding[]): readonly Finding[] {
   try {
     return evaluate();
   } catch (error) {
-    if (error instanceof ConnectionRefusedError) return [{ expected, found: 'the API server is not reachable' }];
-    if (error instanceof SearchLimitError)
-      return [{ expected: 'rules that can be compared with the task', found: 'the rules are too complex' }];
-    if (error instanceof ApiError) return [error.code === 404 ? unknownKind(spec) : { expected, found: error.message }];
-    throw error;
+    return [describeApiError(spec, error)];
   }
 }

@@ -159,16 +159,18 @@ const statusesOf = (pod: KubeObject | undefined): Json[] => [
   ...(pod?.status?.ephemeralContainerStatuses ?? []),
 ];
 
+export const retryIntervalMs = 5_000;
+
 /** Repeats `attempt` until it returns no findings or `within` seconds of simulated time have passed. */
-export function retryUntilPassing<Failure = Finding>(
+export function retryUntilPassing(
   world: LabCluster,
   within: number,
-  attempt: () => readonly Failure[],
-): readonly Failure[] {
+  attempt: () => readonly Finding[],
+): readonly Finding[] {
   const last = world.now + within * 1000;
   let findings = attempt();
   while (findings.length > 0 && world.now < last) {
-    world.advance(Math.min(world.now + 5 * stepMs, last));
+    world.advance(Math.min(world.now + retryIntervalMs, last));
     findings = attempt();
   }
   return findings;

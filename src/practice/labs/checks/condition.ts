@@ -1,6 +1,6 @@
 // The conditions of a check: CEL expressions, each with the text that describes the expected result.
-import { evaluateCel, describeFoundValue, isCelTrue, formatCelValue } from '../cel.ts';
-import type { Finding, JsonSchema } from './kind.ts';
+import { evaluateCel, describeFoundValue, isCelTrue, formatCelValue, listCelWords } from '../cel.ts';
+import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
 
 export interface CheckCondition {
   /** A CEL expression that must be true. */
@@ -48,3 +48,32 @@ export const evaluateConditions = (
   conditions
     .filter(({ that }) => !isCelTrue(that, variables))
     .map((condition) => ({ expected: condition.expect, found: describeFound(condition, variables) }));
+
+const isSameValue = (a: unknown, b: unknown): boolean =>
+  a === b || (Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => item === b[i]));
+
+/**
+ * Returns a function that tests the conditions at each poll. A condition is evaluated again only if a variable that it
+ * names has changed, so a value that can change must be a new object each time.
+ */
+export function createConditionObserver(
+  conditions: readonly CheckCondition[],
+): (variables: Readonly<Record<string, unknown>>) => CheckObservation {
+  const known = new Map<string, { variables: Readonly<Record<string, unknown>>; isTrue: boolean }>();
+  const isTrue = (expression: string, variables: Readonly<Record<string, unknown>>): boolean => {
+    const last = known.get(expression);
+    const words = listCelWords(expression);
+    if (
+      last &&
+      Object.keys(variables).every((name) => !words.has(name) || isSameValue(variables[name], last.variables[name]))
+    )
+      return last.isTrue;
+    const result = { variables, isTrue: isCelTrue(expression, variables) };
+    known.set(expression, result);
+    return result.isTrue;
+  };
+  return (variables) => ({
+    passes: conditions.every(({ that }) => isTrue(that, variables)),
+    describe: () => evaluateConditions(conditions, variables),
+  });
+}

@@ -2,11 +2,19 @@
 // cluster.
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
-import { catchApiErrors } from './apiErrors.ts';
-import { conditionNotMet, expressionsOf } from './condition.ts';
-import type { CheckKind, Finding, JsonSchema, CheckPollResult, CheckContext } from './kind.ts';
-import { evaluateObjectCheck, type ObjectCheckSpec, objectFields } from './object.ts';
-import { targetVariableName } from './target.ts';
+import { conditionNotMet, createConditionObserver, expressionsOf } from './condition.ts';
+import type {
+  CheckContext,
+  CheckKind,
+  CheckObservation,
+  CheckPolling,
+  CheckPolls,
+  Finding,
+  JsonSchema,
+} from './kind.ts';
+import { type ObjectCheckSpec, objectFields, readObjectVariables } from './object.ts';
+import { failedObservation, observeWithApi, pollIntervalMs, runAlone } from './polling.ts';
+import { missingObjectFinding, targetVariableName } from './target.ts';
 
 /** A command of `first`, with the text to show if it fails. */
 export interface TestStep {
@@ -24,19 +32,23 @@ export interface ConvergeSpec extends ObjectCheckSpec {
 }
 
 const defaults = { within: 60, hold: 10 };
-const stepMs = 1000;
 
-function* pollConditions(spec: ConvergeSpec, world: LabCluster): Generator<CheckPollResult, readonly Finding[], void> {
+function* pollConditions(spec: ConvergeSpec, world: LabCluster): CheckPolls {
   const { within = defaults.within, hold = defaults.hold } = spec;
-  const evaluateOnce = (): readonly Finding[] => catchApiErrors(spec, () => evaluateObjectCheck(spec, world));
+  const observeConditions = createConditionObserver(spec.conditions);
+  const observe = (): CheckObservation =>
+    observeWithApi(spec, () => {
+      const variables = readObjectVariables(spec, world);
+      return variables
+        ? observeConditions(variables)
+        : failedObservation(() => [missingObjectFinding(world.client, spec)]);
+    });
   const last = world.now + within * 1000;
-  let findings = evaluateOnce();
-  for (; findings.length > 0 && world.now < last; findings = evaluateOnce())
-    yield { findings, again: world.now + stepMs };
+  let seen = observe();
+  for (; !seen.passes && world.now < last; seen = observe()) yield { ...seen, again: world.now + pollIntervalMs };
   const end = world.now + hold * 1000;
-  for (; findings.length === 0 && world.now < end; findings = evaluateOnce())
-    yield { findings, again: world.now + stepMs };
-  return findings;
+  for (; seen.passes && world.now < end; seen = observe()) yield { ...seen, again: world.now + pollIntervalMs };
+  return seen.describe();
 }
 
 const nonEmpty: JsonSchema = { type: 'string', minLength: 1 };
@@ -84,6 +96,12 @@ export function runTestSteps(
   return undefined;
 }
 
+const polling: CheckPolling<ConvergeSpec> = {
+  copyKey: ({ first = [] }) => JSON.stringify(first.map((step) => (typeof step === 'string' ? step : step.run))),
+  prepareCopy: runTestSteps,
+  poll: pollConditions,
+};
+
 export const converge: CheckKind<ConvergeSpec> = {
   kind: 'converge',
   description:
@@ -108,16 +126,6 @@ export const converge: CheckKind<ConvergeSpec> = {
   expressions: ({ conditions }) => expressionsOf(conditions),
   variables: (spec) => [targetVariableName(spec)],
   anywhere: ({ first }) => first === undefined,
-  follow: (spec, { world }) => pollConditions(spec, world),
-  run(spec, { world, files }) {
-    const copy = world.fork();
-    const failure = runTestSteps(spec, copy, files);
-    if (failure) return [failure];
-    const polls = pollConditions(spec, copy);
-    for (;;) {
-      const { done, value } = polls.next();
-      if (done) return value;
-      copy.advance(value.again);
-    }
-  },
+  polling,
+  run: runAlone(polling),
 };

@@ -1,7 +1,7 @@
 // The `host` check: conditions on a host's units, files, processes, kernel and packages, and on the output of commands
 // run there.
 import { fileAt, type HostState } from '#linux/host/index.ts';
-import { isCelTrue, toCel, toCelVariables } from '../cel.ts';
+import { isCelTrue, listCelWords, toCel, toCelVariables } from '../cel.ts';
 import type { LabSnapshot } from '../snapshot.ts';
 import {
   type LabCommandResult,
@@ -13,7 +13,7 @@ import {
   type LabCluster,
 } from '../labCluster.ts';
 import { unpackBaseline } from './baseline.ts';
-import { retryUntilPassing, keptField, withinField } from './client.ts';
+import { keptField, retryIntervalMs, withinField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
@@ -35,18 +35,6 @@ export const hostField = {
   description: 'The host: base, controlplane, node01, ...',
 } as const;
 
-/** Runs the check's commands as root on a copy of the host and returns their results. */
-function runCheckCommands(
-  run: Readonly<Record<string, string>>,
-  world: LabCluster,
-  host: string,
-): Record<string, LabCommandResult> {
-  const commands = Object.entries(run);
-  if (commands.length === 0) return {};
-  const copy = world.fork();
-  return Object.fromEntries(commands.map(([name, line]) => [name, copy.shell(host, line)]));
-}
-
 type HostFiles = HostState['files'];
 
 const readRememberedFiles = (machine: HostState, { remember = [] }: HostSpec): HostFiles =>
@@ -57,34 +45,64 @@ const readRememberedFiles = (machine: HostState, { remember = [] }: HostSpec): H
     }),
   );
 
-/** The CEL variables for evaluating the conditions on this host. Without `start`, `old` has the current files. */
-function variablesOn(
-  machine: HostState,
-  spec: HostSpec,
-  world: LabCluster,
-  results = runCheckCommands(spec.run ?? {}, world, machine.name),
-  start = readRememberedFiles(machine, spec),
-): Record<string, unknown> {
-  const objects = spec.with ? toCelVariables(resolveWithVariables(world, spec.with)) : {};
-  const old = spec.remember && { old: buildHostVariable({ ...machine, files: start }, world.now).files };
-  return {
-    ...objects,
-    ...old,
-    ...(toCel(results) as Record<string, unknown>),
-    host: buildHostVariable(machine, world.now),
-  };
+/** One host at one instant, as the conditions see it. Its commands run as root on a copy, and only when needed. */
+class HostInspection {
+  private readonly commands: [name: string, line: string][];
+  private readonly results: Record<string, LabCommandResult> = {};
+  private copy: LabCluster | undefined;
+  private state: Record<string, unknown> | undefined;
+  private readonly host: Record<string, unknown>;
+
+  /** Without `start`, `old` has the current files. */
+  constructor(
+    private readonly machine: HostState,
+    private readonly spec: HostSpec,
+    private readonly world: LabCluster,
+    private readonly start = readRememberedFiles(machine, spec),
+  ) {
+    this.commands = Object.entries(spec.run ?? {});
+    this.host = buildHostVariable(machine, world.now);
+  }
+
+  /** A command may depend on those before it, so they always run in order. */
+  runCommands(count = this.commands.length): LabCommandResult[] {
+    for (const [name, line] of this.commands.slice(0, count)) {
+      this.copy ??= this.world.fork();
+      if (!Object.hasOwn(this.results, name)) this.results[name] = this.copy.shell(this.machine.name, line);
+    }
+    return Object.values(this.results);
+  }
+
+  /** The CEL variables, with the results of the commands that have run. */
+  variables(): Record<string, unknown> {
+    const { machine, spec, world } = this;
+    this.state ??= {
+      ...(spec.with && toCelVariables(resolveWithVariables(world, spec.with))),
+      ...(spec.remember && { old: buildHostVariable({ ...machine, files: this.start }, world.now).files }),
+    };
+    return { ...this.state, ...(toCel(this.results) as Record<string, unknown>), host: this.host };
+  }
+
+  meets({ that }: CheckCondition): boolean {
+    this.runCommands(this.commands.findLastIndex(([name]) => listCelWords(that).has(name)) + 1);
+    return isCelTrue(that, this.variables());
+  }
 }
 
-/** For each condition, the hosts on which it holds. Uses the names that checks use, since an exam renames hosts. */
-const hostsMeetingConditions = (spec: HostSpec, world: LabCluster): string[][] => {
-  const seen = listLabHosts(world).map((machine) => ({
+/** Inspects every host, by the name that checks use, since an exam renames hosts. */
+const inspectHosts = (spec: HostSpec, world: LabCluster): { name: string; inspection: HostInspection }[] =>
+  listLabHosts(world).map((machine) => ({
     name: machine === world.base ? 'base' : machine.name,
-    variables: variablesOn(machine, spec, world),
+    inspection: new HostInspection(machine, spec, world),
   }));
-  return spec.conditions.map(({ that }) =>
-    seen.flatMap(({ name, variables }) => (isCelTrue(that, variables) ? [name] : [])),
+
+/** For each condition, the hosts on which it holds. */
+function hostsMeetingConditions(spec: HostSpec, world: LabCluster): string[][] {
+  const hosts = inspectHosts(spec, world);
+  return spec.conditions.map((condition) =>
+    hosts.flatMap(({ name, inspection }) => (inspection.meets(condition) ? [name] : [])),
   );
-};
+}
 
 /** A finding, with the index of the condition that produced it. */
 interface HostFinding {
@@ -101,31 +119,45 @@ function explainWrongHosts(
   world: LabCluster,
   before: LabSnapshot,
 ): Finding[] {
-  let meeting: string[][] | undefined;
+  const hosts = inspectHosts(spec, world);
   return failures.map(({ finding, condition = -1 }) => {
     const known = before.machines?.[spec.id]?.[condition];
-    if (!known) return finding;
-    meeting ??= hostsMeetingConditions(spec, world);
-    const other = meeting[condition]?.find((name) => name !== spec.host && !known.includes(name));
+    const failed = spec.conditions[condition];
+    if (!known || !failed) return finding;
+    const other = hosts.find(
+      ({ name, inspection }) => name !== spec.host && !known.includes(name) && inspection.meets(failed),
+    )?.name;
     if (!other) return finding;
     const [used, expected] = [other, spec.host].map((name) => resolveLabHostname(world, name));
     return { ...finding, found: `this was done on ${used} instead of ${expected}`, slip: 'machine' };
   });
 }
 
-function evaluateHostCheck(spec: HostSpec, world: LabCluster, start: HostFiles | undefined): HostFinding[] {
-  const machine = findLabHost(world, spec.host);
-  if (!machine) return [{ finding: { expected: `host ${spec.host}`, found: 'it does not exist' } }];
-  const { run = {} } = spec;
-  const results = runCheckCommands(run, world, machine.name);
-  const unknown = Object.keys(run).flatMap((name): HostFinding[] =>
-    results[name]?.givenUp === undefined ? [] : [{ finding: { expected: spec.title, found: results[name].givenUp } }],
-  );
+function listFailures(spec: HostSpec, inspection: HostInspection): HostFinding[] {
+  const unknown = inspection
+    .runCommands()
+    .flatMap(({ givenUp }) => (givenUp === undefined ? [] : [{ finding: { expected: spec.title, found: givenUp } }]));
   if (unknown.length > 0) return unknown;
-  const variables = variablesOn(machine, spec, world, results, start);
+  const variables = inspection.variables();
   return spec.conditions.flatMap((each, condition) =>
     evaluateConditions([each], variables).map((finding) => ({ finding, condition })),
   );
+}
+
+/** Inspects the host until the conditions hold or `within` has passed, and returns the last failures. */
+function awaitConditions(spec: HostSpec, world: LabCluster, start: HostFiles | undefined): HostFinding[] {
+  const machine = findLabHost(world, spec.host);
+  if (!machine) return [{ finding: { expected: `host ${spec.host}`, found: 'it does not exist' } }];
+  const last = world.now + (spec.within ?? 0) * 1000;
+  for (; ; world.advance(Math.min(world.now + retryIntervalMs, last))) {
+    const inspection = new HostInspection(machine, spec, world, start);
+    const isLast = world.now >= last;
+    // One failed condition decides an earlier attempt. A check that reads objects is always evaluated in full, because
+    // an API error ends it.
+    if (!isLast && !spec.with && !spec.conditions.every((condition) => inspection.meets(condition))) continue;
+    const failures = listFailures(spec, inspection);
+    if (isLast || failures.length === 0) return failures;
+  }
 }
 
 export const host: CheckKind<HostSpec> = {
@@ -165,7 +197,6 @@ export const host: CheckKind<HostSpec> = {
     const seen = within > 0 || isHostDown(world, spec.host) ? world.fork() : world;
     waitForHost(seen, spec.host);
     const start = unpackBaseline<HostFiles>(before, spec.id);
-    const failures = retryUntilPassing(seen, within, () => evaluateHostCheck(spec, seen, start));
-    return explainWrongHosts(spec, failures, seen, before);
+    return explainWrongHosts(spec, awaitConditions(spec, seen, start), seen, before);
   },
 };

@@ -35,13 +35,12 @@ const createLazyMap = <Value>(names: readonly string[], make: (name: string) => 
 
 function unit(host: HostState, name: string): Json {
   const known = getOwn(host.units, name);
-  const state = unitFileState(host, name);
-  return {
-    active: known?.active ?? 'inactive',
-    enabled: state === 'enabled',
-    masked: state === 'masked',
-    since: new Date(known?.since ?? 0),
-  };
+  return createLazyObject({
+    active: () => known?.active ?? 'inactive',
+    enabled: () => unitFileState(host, name) === 'enabled',
+    masked: () => unitFileState(host, name) === 'masked',
+    since: () => new Date(known?.since ?? 0),
+  });
 }
 
 /** The certificates in a file, including those embedded as base64 in a kubeconfig. */
@@ -166,8 +165,10 @@ export function buildHostVariable(host: HostState, now: Instant): Record<string,
         (name) => unit(host, name),
       ),
     files: () => createLazyMap(Object.keys(host.files), (path) => file(host, path)),
-    processes: () =>
-      Object.fromEntries(Object.entries(processes(host, now)).map(([name, running]) => [name, process(running)])),
+    processes: () => {
+      const running = processes(host, now);
+      return createLazyMap(Object.keys(running), (name) => process(running[name] as ProcessInfo));
+    },
     parameters: () => host.kernel?.parameters ?? {},
     modules: () => host.kernel?.modules ?? [],
     swaps: () => host.kernel?.swaps ?? [],

@@ -63,9 +63,24 @@ export interface Finding {
   maxPoints?: number;
 }
 
-export interface CheckPollResult {
-  findings: readonly Finding[];
-  again: Instant;
+/** The verdict on the state of a cluster at one instant. */
+export interface CheckObservation {
+  passes: boolean;
+  /** Computes the findings. Call it before the cluster changes. */
+  describe(): readonly Finding[];
+}
+
+/** Yields each observation with the time at which to poll again, and returns the check's findings. */
+export type CheckPolls = Generator<CheckObservation & { again: Instant }, readonly Finding[], void>;
+
+/** How a check observes a cluster while time passes. */
+export interface CheckPolling<Spec extends CheckSpec = CheckSpec> {
+  /** Checks of one kind with the same key share a copy, so the key must cover everything that they do to it. */
+  copyKey(spec: Spec): string;
+  /** Changes the copy before the first poll. Returns a finding if that fails. */
+  prepareCopy(spec: Spec, copy: LabCluster, files: CheckContext['files']): Finding | undefined;
+  /** Must not change or advance `observed`. `original` is the cluster that it was copied from. */
+  poll(spec: Spec, observed: LabCluster, original: LabCluster): CheckPolls;
 }
 
 /** A recognized kind of mistake: correct work in the wrong place, or an unwanted side effect. */
@@ -118,6 +133,6 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
   records?(spec: Spec): readonly ObjectSelection[];
   /** Evaluates the check. Returns no findings if it passes. */
   run(spec: Spec, scene: CheckContext): readonly Finding[];
-  /** Like `run`, for a check that waits: yields the findings so far and the time at which to poll again. */
-  follow?(spec: Spec, scene: CheckContext): Generator<CheckPollResult, readonly Finding[], void>;
+  /** Lets the grader run the check together with others, instead of calling `run`. */
+  polling?: CheckPolling<Spec>;
 }

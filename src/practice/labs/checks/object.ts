@@ -21,14 +21,16 @@ export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
 
 export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
 
-/** Evaluates the conditions against the current state of the target. */
-export function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[] {
+/** Reads the variables of the conditions. Returns undefined if the target is one object that does not exist. */
+export function readObjectVariables(spec: ObjectCheckSpec, world: LabCluster): Record<string, unknown> | undefined {
   const found = resolveTarget(world, spec);
-  if (found === null) return [missingObjectFinding(world.client, spec)];
-  return evaluateConditions(
-    spec.conditions,
-    toCelVariables({ ...resolveWithVariables(world, spec.with), [targetVariableName(spec)]: found }),
-  );
+  if (found === null) return undefined;
+  return toCelVariables({ ...resolveWithVariables(world, spec.with), [targetVariableName(spec)]: found });
+}
+
+function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[] {
+  const variables = readObjectVariables(spec, world);
+  return variables ? evaluateConditions(spec.conditions, variables) : [missingObjectFinding(world.client, spec)];
 }
 
 export const objectFields = { ...targetFields, when: whenField, with: withField, conditions: conditionsField };

@@ -2,12 +2,12 @@
 // the cluster.
 import { toCelVariables } from '../cel.ts';
 import { waitForHost, findLabHost, resolveLabHostname, type LabCluster } from '../labCluster.ts';
-import { catchApiErrors } from './apiErrors.ts';
 import { keptField } from './client.ts';
-import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { type CheckCondition, conditionsField, createConditionObserver, expressionsOf } from './condition.ts';
 import { hostField } from './host.ts';
-import type { CheckKind, CheckSpec, Finding } from './kind.ts';
+import type { CheckKind, CheckObservation, CheckPolling, CheckPolls, CheckSpec } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
+import { failedObservation, observeWithApi, pollIntervalMs, runAlone } from './polling.ts';
 import {
   lookUpTarget,
   missingObjectFinding,
@@ -31,23 +31,54 @@ export interface RebootSpec extends CheckSpec, Partial<CheckTarget> {
  * A node that fails to come back still shows as Ready for 40 seconds, so a hold of one minute is enough to detect it.
  */
 const defaults = { within: 120, hold: 60 };
-const stepMs = 1000;
 
-function evaluateRebootCheck(spec: RebootSpec, world: LabCluster): Finding[] {
-  const machine = findLabHost(world, spec.host);
-  if (!machine) return [{ expected: `host ${spec.host}`, found: 'it does not exist' }];
+function createObserver(spec: RebootSpec, world: LabCluster): () => CheckObservation {
+  const observeConditions = createConditionObserver(spec.conditions);
   const target = spec.resource === undefined ? undefined : (spec as CheckTarget);
-  const object = target && lookUpTarget(world.client, target);
-  if (target && object === null) return [missingObjectFinding(world.client, target)];
-  const objects = {
-    ...resolveWithVariables(world, spec.with),
-    ...(target ? { [targetVariableName(target)]: object } : {}),
-  };
-  return evaluateConditions(spec.conditions, {
-    ...toCelVariables(objects),
-    host: buildHostVariable(machine, world.now),
-  });
+  return () =>
+    observeWithApi(spec, () => {
+      const machine = findLabHost(world, spec.host);
+      if (!machine) return failedObservation(() => [{ expected: `host ${spec.host}`, found: 'it does not exist' }]);
+      const object = target && lookUpTarget(world.client, target);
+      if (target && object === null) return failedObservation(() => [missingObjectFinding(world.client, target)]);
+      const objects = {
+        ...resolveWithVariables(world, spec.with),
+        ...(target ? { [targetVariableName(target)]: object } : {}),
+      };
+      return observeConditions({ ...toCelVariables(objects), host: buildHostVariable(machine, world.now) });
+    });
 }
+
+function* pollAfterReboot(spec: RebootSpec, copy: LabCluster, original: LabCluster): CheckPolls {
+  const { host, within = defaults.within, hold = defaults.hold } = spec;
+  const observe = createObserver(spec, copy);
+  const last = copy.now + within * 1000;
+  for (let since: number | undefined; ; ) {
+    const seen = observe();
+    since = seen.passes ? (since ?? copy.now) : undefined;
+    if (since !== undefined && copy.now - since >= hold * 1000) return [];
+    if (since === undefined && copy.now >= last) {
+      const passesBeforeReboot = createObserver(spec, original)().passes;
+      return seen.describe().map(({ expected, found }) => ({
+        expected: `${expected} (after rebooting ${resolveLabHostname(copy, host)})`,
+        found,
+        ...(passesBeforeReboot ? { slip: 'reboot' } : {}),
+      }));
+    }
+    yield { ...seen, again: copy.now + pollIntervalMs };
+  }
+}
+
+const polling: CheckPolling<RebootSpec> = {
+  // Reading an object runs the programs in Pods up to that time, which can write files on the host.
+  copyKey: (spec) => JSON.stringify([spec.host, (spec.resource ?? spec.with) !== undefined]),
+  prepareCopy({ host }, copy) {
+    copy.reboot(resolveLabHostname(copy, host));
+    waitForHost(copy, host);
+    return undefined;
+  },
+  poll: pollAfterReboot,
+};
 
 export const reboot: CheckKind<RebootSpec> = {
   kind: 'reboot',
@@ -76,23 +107,6 @@ export const reboot: CheckKind<RebootSpec> = {
   required: ['host', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
   variables: (spec) => ['host', ...(spec.resource === undefined ? [] : [targetVariableName(spec as CheckTarget)])],
-  run(spec, { world }) {
-    const { host, within = defaults.within, hold = defaults.hold } = spec;
-    const copy = world.fork();
-    copy.reboot(resolveLabHostname(copy, host));
-    waitForHost(copy, host);
-    const last = copy.now + within * 1000;
-    for (let since: number | undefined; ; copy.advance(copy.now + stepMs)) {
-      const findings = catchApiErrors(spec, () => evaluateRebootCheck(spec, copy));
-      since = findings.length > 0 ? undefined : (since ?? copy.now);
-      if (since !== undefined && copy.now - since >= hold * 1000) return [];
-      if (since !== undefined || copy.now < last) continue;
-      const passesBeforeReboot = catchApiErrors(spec, () => evaluateRebootCheck(spec, world)).length === 0;
-      return findings.map(({ expected, found }) => ({
-        expected: `${expected} (after rebooting ${resolveLabHostname(copy, host)})`,
-        found,
-        ...(passesBeforeReboot ? { slip: 'reboot' } : {}),
-      }));
-    }
-  },
+  polling,
+  run: runAlone(polling),
 };
