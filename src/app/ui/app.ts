@@ -187,12 +187,16 @@ export class AppController implements App {
     return this.deps.translations.format(key, params);
   }
 
-  textStyle(width: number): TextStyle {
-    return { width, theme: this.theme, translations: this.deps.translations };
+  textStyle(width: number, theme = this.theme): TextStyle {
+    return { width, theme, translations: this.deps.translations };
   }
 
   navigate(name: ScreenName): void {
     this.show(screens[name](this));
+  }
+
+  load(name: ScreenName): void {
+    this.busy('', () => this.navigate(name));
   }
 
   work(name: ScreenName, about: string): void {

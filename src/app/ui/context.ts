@@ -86,7 +86,7 @@ export interface KeptPage {
 /** The work screen underneath the documentation. Its terminal receives copied examples. */
 export interface DocsTarget {
   readonly terminal: Terminal;
-  readonly assignment: { clock?(theme: Theme): string };
+  readonly assignment?: { readonly clock?: string };
   /** The percentage of a wide window that the user chose for the pane beside the terminal. */
   readonly share?: number | undefined;
   keepPage?(page: KeptPage): void;
@@ -131,11 +131,13 @@ export interface App {
   /** Formats a message of locales/*.yaml in the user's language. */
   translate(key: string, params?: MessageParams): string;
   /** Returns what a text renderer needs for this width. */
-  textStyle(width: number): TextStyle;
+  textStyle(width: number, theme?: Theme): TextStyle;
   /** Handles a key as if the user had pressed it. */
   press(key: KeyPress): void;
   /** Switches to another screen and closes any page shown over the current one. */
   navigate(name: ScreenName): void;
+  /** Navigates to a screen whose data may be slow to read, or unavailable. See `busy`. */
+  load(name: ScreenName): void;
   show(screen: AppScreen): void;
   /** Shows a screen with a terminal, reusing the existing one if `about` still identifies the same work. */
   work(name: ScreenName, about: string): void;

@@ -17,7 +17,7 @@ it('lists labs by domain and filters them as the user types', async () => {
     ' cka-lab: labs                                              1 of 3 labs matches',
     expect.stringContaining(' Filter: claim'),
     expect.stringContaining(' level  state '),
-    ' > A claim that is bound                    easy   new         -     - /  6 min',
+    ' > A claim that is bound                      easy   new       -     - /  6 min',
     '',
   ]);
   await type(keys.escape, keys.escape);

@@ -7,7 +7,7 @@ import { Screen } from '#app/ui/frame/screen.tsx';
 import { Line, Paragraph } from '#app/ui/frame/text.tsx';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
-const rows = Array.from({ length: 30 }, (_, item) => ({ text: `Pod ${item}`, right: 'ready', item }));
+const rows = Array.from({ length: 30 }, (_, item) => ({ cells: [`Pod ${item}`, 'ready'], item }));
 
 function Pods({ onOpen }: { onOpen(item: number): void }) {
   const [selected, setSelected] = useState(0);
@@ -15,16 +15,13 @@ function Pods({ onOpen }: { onOpen(item: number): void }) {
     <Screen title="Pods" margin={1} actions={[{ name: 'open', keys: ['enter'], run: () => onOpen(selected) }]}>
       <Split
         leftWidth={20}
-        left={<List rows={rows} selected={selected} onSelect={setSelected} />}
-        right={
-          <>
-            <Paragraph>{`The selected Pod is number ${selected} of this list.`}</Paragraph>
-            <Region cursor={{ x: 2, y: 0 }}>
-              <Line>$</Line>
-            </Region>
-          </>
-        }
-      />
+        left={<List columns={['fill', 'right']} rows={rows} selected={selected} onSelect={setSelected} />}
+      >
+        <Paragraph>{`The selected Pod is number ${selected} of this list.`}</Paragraph>
+        <Region cursor={{ x: 2, y: 0 }}>
+          <Line>$</Line>
+        </Region>
+      </Split>
     </Screen>
   );
 }

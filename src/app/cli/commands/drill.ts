@@ -10,7 +10,8 @@ import type { LabLease } from '../../cluster/index.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
-import { type DrillTextStyle, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
+import { renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
+import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseNumber } from './exam.ts';
@@ -53,7 +54,7 @@ async function runLine(shell: DrillShell, line: string): Promise<void> {
   process.off('SIGINT', interrupt);
 }
 
-const detectDrillStyle = (): DrillTextStyle => ({
+const detectDrillStyle = (): TextStyle => ({
   ...detectOutputStyle(),
   translations: loadTranslations(defaultLanguage),
 });

@@ -2,9 +2,9 @@
 import { withLocalPaths } from '#practice/session/labs/index.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { formatHintTitle } from '../../ui/text/hint.ts';
+import { formatHintTitle } from '../../ui/text/task.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
-import { inEnglish, detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
 export const hint: AddCommand = (program) => {

@@ -32,7 +32,7 @@ export const solution: AddCommand = (program) => {
       const english = loadTranslations(defaultLanguage);
       const lines = [
         ...renderMarkdown(withLocalPaths(explanation, lab), width, theme),
-        ...renderAlternatives(session.reviews.alternativesOfOpenLab(lab), width, theme, (key) => english.format(key)),
+        ...renderAlternatives(session.reviews.alternativesOfOpenLab(lab), { width, theme, translations: english }),
       ];
       writeOut(`${script.trimEnd()}\n\n${lines.join('\n')}\n${formatRelatedPages(session.pages.for(lab), style)}`);
     });

@@ -1,7 +1,8 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
 import Table from 'cli-table3';
 import { type DrillSummary, type DrillRound, type DrillView, drillGroups } from '#practice/session/labs/index.ts';
-import { type DrillTextStyle, renderRoundTotals } from '../../ui/text/drillFeedback.ts';
+import { renderRoundTotals } from '../../ui/text/drillFeedback.ts';
+import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
@@ -51,7 +52,7 @@ export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle):
   return ['', heading, ...renderMarkdown(goal, width, theme)].join('\n');
 }
 
-export function formatDrillRound(round: DrillRound, style: DrillTextStyle): string {
+export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   const { theme } = style;
   if (round.results.length === 0) return `\n${theme.title(`${round.title}:`)} no drills attempted.\n`;
   const offer = [

@@ -29,7 +29,7 @@ export function formatReview(review: AttemptReview, output: OutputStyle): string
     '',
     theme.strong('Reference solution'),
     ...renderSolution(review, style),
-    ...renderAlternatives(review, style.width, theme, (key) => style.translations.format(key)),
+    ...renderAlternatives(review, style),
   ];
   const retry = `\nRun \`cka-lab review ${id} --retry N\` to practice from the state before command N.\n`;
   return `${lines.map((line) => line.trimEnd()).join('\n')}\n${review.canRetry ? formatUserMessage(retry) : ''}`;

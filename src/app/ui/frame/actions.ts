@@ -53,6 +53,12 @@ export const backAction = (run: () => void, name = 'back', moreKeys: readonly st
   run,
 });
 
+export const homeAction = (app: { navigate(name: 'home'): void }, moreKeys?: readonly string[]): Action =>
+  backAction(() => app.navigate('home'), 'home', moreKeys);
+
+/** The main action of a screen, on Enter. */
+export const enterAction = (run: () => void, name = 'open'): Action => ({ name, keys: ['enter'], priority: 9, run });
+
 export const docsAction = (run: () => void): Action => ({ name: 'docs', letter: 'o', keys: ['f8'], priority: 3, run });
 
 /** Returns the name that `Action.keys` uses for a key. Alt with a digit is the matching function key. */

@@ -22,23 +22,22 @@ export function Column({ width, children, ...box }: ContainerProps & { width: nu
 
 interface SplitProps {
   leftWidth: number;
-  /** The space between the left pane and the line. */
-  gap?: number;
   left: ReactNode;
-  right: ReactNode;
+  /** The right pane. */
+  children: ReactNode;
 }
 
 /** Fills the rest of a `Column` with two panes that a vertical line separates. */
-export function Split({ leftWidth, gap = 1, left, right }: SplitProps) {
-  const rightWidth = useColumnWidth() - leftWidth - gap - 2;
+export function Split({ leftWidth, left, children }: SplitProps) {
+  const rightWidth = useColumnWidth() - leftWidth - 3;
   return (
     <Box flexGrow={1} flexBasis={0}>
-      <Column width={leftWidth} marginRight={gap}>
+      <Column width={leftWidth} marginRight={1}>
         {left}
       </Column>
       <Box borderStyle="single" borderDimColor borderTop={false} borderBottom={false} borderRight={false}>
         <Column width={rightWidth} marginLeft={1}>
-          {right}
+          {children}
         </Column>
       </Box>
     </Box>

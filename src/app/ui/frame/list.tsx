@@ -1,28 +1,32 @@
-// A scrolling list of headings and items. The screen owns the selection, which the keys and the mouse change.
+// A scrolling table of headings and items. The screen owns the selection, which the keys and the mouse change.
+import type { BoxProps } from 'ink';
 import type { KeyPress } from '../screen/keyboard.ts';
-import { alignLeftRight, fitToWidth } from '../text/width.ts';
+import { widthOf } from '../text/width.ts';
 import type { Action } from './actions.ts';
 import { useApp, useKeys } from './hooks.ts';
-import { type BoxSize, Region, Viewport } from './layout.tsx';
+import { type BoxSize, Viewport } from './layout.tsx';
+import { Cell, Row } from './row.tsx';
 import { firstVisibleRow, scrollStepOf } from './scrolling.ts';
-import { Line } from './text.tsx';
 
 export interface ListRow<Item> {
-  text: string;
-  /** Shown at the right end. `text` is truncated to make room for it. */
-  right?: string;
+  cells: readonly string[];
+  /** Ignores the columns, as a heading does: the first cell fills the row, and a second one is at its right end. */
+  isSpanning?: boolean;
   /** Undefined for a heading. Items are compared by identity. */
   item?: Item;
-  /** Shows a heading as quiet instead of strong. */
-  isSubheading?: boolean;
 }
 
-interface ListProps<Item> {
+export interface ListContent<Item> {
   rows: readonly ListRow<Item>[];
+  /** A `fill` column takes the width that the others leave. The others are as wide as their widest cell. */
+  columns?: readonly ('left' | 'right' | 'fill')[];
+  /** The titles of the columns. */
+  header?: readonly string[];
+}
+
+interface ListProps<Item> extends ListContent<Item> {
   selected: Item | undefined;
   onSelect(item: Item): void;
-  /** The columns by which the selection bar extends into the left margin. */
-  overhang?: number;
 }
 
 /** Documents the keys that a list handles. */
@@ -41,40 +45,75 @@ export function moveSelection<Item>(
   return items[Math.max(0, Math.min(items.length - 1, index + step))];
 }
 
-function VisibleRows<Item>({ rows, selected, onSelect, overhang = 0, width, height }: ListProps<Item> & BoxSize) {
+function VisibleRows<Item>(props: ListProps<Item> & BoxSize) {
+  const { rows, columns = ['fill'], header, selected, onSelect, width } = props;
   const app = useApp();
   const { theme } = app;
+  const height = props.height - (header ? 1 : 0);
   useKeys((key) => {
-    const items = rows.flatMap(({ item }) => (item === undefined ? [] : [item]));
+    const items = rows.flatMap(({ item }) => item ?? []);
     const next = moveSelection(items, selected, key, height);
     if (next !== undefined) onSelect(next);
     return next !== undefined;
   });
+  const measure = (x: number): number =>
+    Math.max(
+      widthOf(header?.[x] ?? ''),
+      ...rows.map(({ cells, item, isSpanning }) => (item === undefined || isSpanning ? 0 : widthOf(cells[x] ?? ''))),
+    );
+  const layouts = columns.map((column, x): BoxProps & { fills?: boolean } =>
+    column === 'fill'
+      ? { fills: true }
+      : { width: Math.min(measure(x), width - 3), justifyContent: column === 'right' ? 'flex-end' : 'flex-start' },
+  );
+  // The first cell follows the mark of the selection, and an empty column takes no space.
+  const renderCells = (cells: readonly string[]) =>
+    layouts.map(
+      (layout, x) =>
+        layout.width !== 0 && (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its position
+          <Cell key={x} marginLeft={x === 0 ? 3 : 2} {...layout}>
+            {cells[x] ?? ''}
+          </Cell>
+        ),
+    );
   const selectedRow = rows.findIndex(({ item }) => item !== undefined && item === selected);
   const first = firstVisibleRow(rows.length, height, selectedRow);
-  const margin = ' '.repeat(overhang);
-  return rows.slice(first, first + height).map(({ text, right, item, isSubheading }, y) => {
-    const index = first + y;
+  const renderRow = ({ cells, item, isSpanning }: ListRow<Item>, index: number) => {
     if (item === undefined)
-      return <Line key={index}>{(isSubheading ? theme.quiet : theme.strong)(margin + text)}</Line>;
+      return (
+        <Row key={index} width={width}>
+          <SpanningCells cells={cells.map(theme.strong)} indent={1} />
+        </Row>
+      );
     const isSelected = index === selectedRow;
-    const left = `${margin}${isSelected ? '>' : ' '} ${text}`;
-    // The selection bar includes the space between the two ends, so the row is one string.
-    const row = right === undefined ? fitToWidth(left, width) : alignLeftRight(left, right, width);
     // The first click selects a row, and the second one opens it.
+    const click = (): void => (isSelected ? app.press({ name: 'enter', text: '' }) : onSelect(item));
     return (
-      <Region key={index} onClick={() => (isSelected ? app.press({ name: 'enter', text: '' }) : onSelect(item))}>
-        <Line>{isSelected ? theme.chosen(row) : row}</Line>
-      </Region>
+      <Row key={index} width={width} highlight={isSelected ? theme.chosen : undefined} onClick={click}>
+        {isSelected && <Cell position="absolute">{' >'}</Cell>}
+        {isSpanning ? <SpanningCells cells={cells} indent={3} /> : renderCells(cells)}
+      </Row>
     );
-  });
-}
-
-/** Takes the rows that its siblings leave. */
-export function List<Item>({ overhang = 1, marginTop = 0, ...list }: ListProps<Item> & { marginTop?: number }) {
+  };
   return (
-    <Viewport marginLeft={-overhang} marginTop={marginTop}>
-      {(size) => <VisibleRows {...list} {...size} overhang={overhang} />}
-    </Viewport>
+    <>
+      {header && <Row width={width}>{renderCells(header.map(theme.quiet))}</Row>}
+      {rows.slice(first, first + height).map((row, y) => renderRow(row, first + y))}
+    </>
   );
 }
+
+const SpanningCells = ({ cells: [text = '', note = ''], indent }: { cells: readonly string[]; indent: number }) => (
+  <>
+    <Cell fills marginLeft={indent}>
+      {text}
+    </Cell>
+    {note !== '' && <Cell marginLeft={2}>{note}</Cell>}
+  </>
+);
+
+/** Takes the rows that its siblings leave. The selection bar extends one column into the left margin. */
+export const List = <Item,>(list: ListProps<Item>) => (
+  <Viewport marginLeft={-1}>{(size) => <VisibleRows {...list} {...size} />}</Viewport>
+);

@@ -1,22 +1,37 @@
 // The Ctrl-G menu: the current screen's actions in columns at the bottom of the window, each selected by its letter.
 import { Box } from 'ink';
 import { useState } from 'react';
-import type { App } from '../context.ts';
-import { alignLeftRight, fitToWidth, widthOf } from '../text/width.ts';
+import { widthOf } from '../text/width.ts';
 import { type Action, actionHelp, actionLabel, directKeys, formatKey, menuKey, shortcutOf } from './actions.ts';
 import { Shortcuts } from './footer.tsx';
 import { useApp, useKeys } from './hooks.ts';
 import { Column, Region } from './layout.tsx';
-import { Line, Lines, Rule } from './text.tsx';
+import { Cell, Row } from './row.tsx';
+import { Lines, Rule } from './text.tsx';
 
 const preferredColumnWidth = 32;
 const maxColumns = 4;
 
-function formatEntry({ theme, deps }: App, action: Action, width: number): string {
-  const label = ` ${theme.key(action.letter ?? '')}  ${actionLabel(action, deps.translations)}`;
-  const [direct = ''] = directKeys(action, true).filter((key) => key !== action.letter);
-  const key = `${theme.quiet(formatKey(direct))} `;
-  return widthOf(label) + widthOf(key) < width ? alignLeftRight(label, key, width) : fitToWidth(label, width);
+interface MenuEntryProps {
+  action: Action;
+  width: number;
+  isSelected: boolean;
+  onClick(): void;
+}
+
+function MenuEntry({ action, width, isSelected, onClick }: MenuEntryProps) {
+  const { theme, deps } = useApp();
+  const label = actionLabel(action, deps.translations);
+  const key = formatKey(directKeys(action, true).find((one) => one !== action.letter) ?? '');
+  return (
+    <Row width={width - 1} marginRight={1} highlight={isSelected ? theme.chosen : undefined} onClick={onClick}>
+      <Cell width={3} marginLeft={1}>
+        {theme.key(action.letter ?? '')}
+      </Cell>
+      <Cell fills>{label}</Cell>
+      {widthOf(label + key) + 6 < width && <Cell marginRight={1}>{theme.quiet(key)}</Cell>}
+    </Row>
+  );
 }
 
 export function Menu({ actions }: { actions: readonly Action[] }) {
@@ -57,15 +72,17 @@ export function Menu({ actions }: { actions: readonly Action[] }) {
         <Rule left={theme.key(app.translate('app.menu'))} />
         <Box flexDirection="column" flexWrap="wrap" height={height}>
           {actions.map((action) => (
-            <Region key={action.letter} width={width} onClick={() => run(action)}>
-              <Line>{(action === selected ? theme.chosen : String)(formatEntry(app, action, width - 1))}</Line>
-            </Region>
+            <MenuEntry
+              key={action.letter}
+              action={action}
+              width={width}
+              isSelected={action === selected}
+              onClick={() => run(action)}
+            />
           ))}
         </Box>
         <Box paddingX={1} columnGap={1}>
-          <Line flexGrow={1} flexBasis={0}>
-            {theme.quiet(help)}
-          </Line>
+          <Cell fills>{theme.quiet(help)}</Cell>
           <Shortcuts items={[{ key: 'Esc', label: app.translate('app.close'), run: input.closeMenu }]} />
         </Box>
       </Column>

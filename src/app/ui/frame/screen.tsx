@@ -2,14 +2,13 @@
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
 import type { TerminalSize } from '../context.ts';
-import { alignLeftRight } from '../text/width.ts';
 import type { InputScope } from './actions.ts';
 import { Footer } from './footer.tsx';
 import { useActions, useApp } from './hooks.ts';
 import { Column } from './layout.tsx';
-import { Line } from './text.tsx';
+import { Cell, Row } from './row.tsx';
 
-interface ScreenProps extends InputScope {
+export interface ScreenProps extends InputScope {
   title: string;
   /** Shown at the right end of the header, before the clock of an exam in progress. */
   note?: string | undefined;
@@ -31,7 +30,14 @@ export function Screen({ title, note, margin = 0, width, footer, children, ...sc
   const notes = [note, exam.text].filter(Boolean).join('  ');
   return (
     <Box flexDirection="column" height={size.rows}>
-      <Line>{theme.bar(alignLeftRight(` ${title}`, `${notes} `, size.columns))}</Line>
+      <Row width={size.columns} highlight={theme.bar}>
+        <Cell fills marginX={1}>
+          {title}
+        </Cell>
+        <Cell marginRight={1} flexShrink={1}>
+          {notes}
+        </Cell>
+      </Row>
       <Column
         width={width ?? size.columns - 2 * margin}
         height={bodyHeight(size)}

@@ -1,15 +1,13 @@
 // Components that show text. The text carries its own styles, which come from the theme.
 import { Box, type BoxProps, Text } from 'ink';
 import { memo } from 'react';
-import type { App } from '../context.ts';
-import type { TextStyle } from '../text/textStyle.ts';
 import { renderRule } from '../text/rule.ts';
-import { wrapSpans } from '../text/wrap.ts';
+import { type TextStyle, wrapText } from '../text/textStyle.ts';
 import { useApp } from './hooks.ts';
 import { useColumnWidth } from './layout.tsx';
 
 /** React and the layout skip a row whose text has not changed. */
-const Row = memo(({ text }: { text: string }) => <Text wrap="truncate">{text === '' ? ' ' : text}</Text>);
+const TextRow = memo(({ text }: { text: string }) => <Text wrap="truncate">{text === '' ? ' ' : text}</Text>);
 
 type TextBoxProps = BoxProps & { height?: number };
 
@@ -19,7 +17,7 @@ export function Lines({ lines, ...box }: TextBoxProps & { lines: readonly string
     <Box flexDirection="column" flexShrink={0} {...box}>
       {lines.slice(0, box.height).map((text, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a row is identified by its position
-        <Row key={index} text={text} />
+        <TextRow key={index} text={text} />
       ))}
     </Box>
   );
@@ -32,17 +30,11 @@ export const Line = ({ children, ...box }: TextBoxProps & { children: string }) 
 
 /** Wraps plain text as the commands do. Ink's own wrapping can start a row with a space. */
 export function Paragraph({ children, indent = 0, ...box }: TextBoxProps & { children: string; indent?: number }) {
-  return <Lines lines={wrapSpans([{ text: children }], useColumnWidth() - indent)} marginLeft={indent} {...box} />;
+  return <Lines lines={wrapText(children, useColumnWidth() - indent)} marginLeft={indent} {...box} />;
 }
 
-export const textStyleOf = ({ theme, deps }: App, width: number): TextStyle => ({
-  theme,
-  width,
-  translations: deps.translations,
-});
-
 /** The style for the renderers that the commands use too, in the width of the enclosing `Column`. */
-export const useTextStyle = (indent = 0): TextStyle => textStyleOf(useApp(), useColumnWidth() - indent);
+export const useTextStyle = (indent = 0): TextStyle => useApp().textStyle(useColumnWidth() - indent);
 
 /** A horizontal line with optional labels at its ends. */
 export function Rule({ left, right }: { left?: string | undefined; right?: string }) {

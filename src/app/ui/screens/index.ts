@@ -1,5 +1,6 @@
 // The screen registry. Screens refer to each other only by these names.
 import type { App, AppScreen, ScreenName } from '../context.ts';
+import { componentsScreen } from './components/screen.tsx';
 import { dashboardScreen } from './dashboard/screen.tsx';
 import { customExamScreen } from './draw/screen.tsx';
 import { drillScreen } from './drill/screen.tsx';
@@ -9,14 +10,13 @@ import { examScreen } from './exam/screen.tsx';
 import { examTaskScreen } from './exam/task.ts';
 import { examsScreen } from './exams/screen.tsx';
 import { homeScreen } from './home/screen.tsx';
+import { summaryScreen } from './home/summary.tsx';
 import { labScreen } from './lab/screen.ts';
 import { labsScreen } from './labs/screen.tsx';
-import { componentsScreen } from './components/screen.tsx';
-import { summaryScreen } from './home/summary.tsx';
 import { progressScreen } from './progress/screen.tsx';
+import { sandboxScreen } from './sandbox/screen.ts';
 import { settingsScreen } from './settings/screen.tsx';
-import { sandboxScreen } from './sandbox/screen.tsx';
-import { tutorialScreen } from './steps/tutorial.tsx';
+import { tutorialScreen } from './steps/tutorial.ts';
 import { tutorialsScreen } from './tutorial/list.tsx';
 
 export const screens: Readonly<Record<ScreenName, (app: App) => AppScreen>> = {

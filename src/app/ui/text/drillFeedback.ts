@@ -9,15 +9,10 @@ import type {
 } from '#practice/session/labs/index.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
+import { type TextStyle, wrapText } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { formatSkillTitle, translateContent } from './titles.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
-
-export interface DrillTextStyle {
-  width: number;
-  theme: Theme;
-  translations: Translations;
-}
 
 /** The most unmet requirements that one near miss lists. */
 const maxMissing = 2;
@@ -54,7 +49,7 @@ function renderDiffLine(line: string, theme: Theme): string {
 }
 
 /** The solution and the tip. The tip precedes a diff, which can be too long for the screen. */
-export function renderSolution({ solution = [], tip }: DrillResult, { width, theme }: DrillTextStyle): string[] {
+export function renderSolution({ solution = [], tip }: DrillResult, { width, theme }: TextStyle): string[] {
   const commands = solution.flatMap((line) => [
     ...renderCommand(line, width, theme),
     ...(line.diff ?? []).map((row) => renderDiffLine(row, theme)),
@@ -63,7 +58,7 @@ export function renderSolution({ solution = [], tip }: DrillResult, { width, the
   return solution.some(({ diff }) => diff) ? [...advice, ...commands] : [...commands, ...advice];
 }
 
-function describeSuccess(result: DrillResult, { theme, translations }: DrillTextStyle): TextSpan[] {
+function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
   const { time, par, inPar, missed, isBest, keys, fewestKeys } = result;
   const remark = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
   const keystrokes = translations.format(`drill.${(fewestKeys ?? keys) < keys ? 'extraKeystrokes' : 'keystrokes'}`, {
@@ -81,7 +76,7 @@ function describeSuccess(result: DrillResult, { theme, translations }: DrillText
 }
 
 /** The one-line verdict of a drill, followed by the solution if there is something to learn from it. */
-export function renderVerdict(view: DrillView, style: DrillTextStyle): string[] {
+export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   const { result, phase, isRepeat, isPracticed } = view;
   const { width, theme, translations } = style;
   if (!result) return [];
@@ -98,7 +93,7 @@ export function renderVerdict(view: DrillView, style: DrillTextStyle): string[] 
   return [...wrapSpans(verdict, width), ...renderSolution(result, style)];
 }
 
-export function renderNearMiss({ missing }: DrillView, { width, theme, translations }: DrillTextStyle): string[] {
+export function renderNearMiss({ missing }: DrillView, { width, theme, translations }: TextStyle): string[] {
   if (missing.length === 0) return [];
   const lines = missing.slice(0, maxMissing).map(({ subject, expected, found }) => {
     const finding = translations.format('drill.finding', { expected, found });
@@ -137,7 +132,7 @@ export function translateRoundTitle(
 }
 
 /** The totals of a round, compared with earlier rounds of the same kind. */
-export function renderRoundTotals(round: DrillRound, { width, theme, translations }: DrillTextStyle): string[] {
+export function renderRoundTotals(round: DrillRound, { width, theme, translations }: TextStyle): string[] {
   const previous = round.earlier.at(-1);
   const comparison = previous
     ? [
@@ -148,6 +143,6 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
   const title = { text: `${translateRoundTitle(round, translations)}:`, style: theme.title };
   return [
     ...wrapSpans([title, { text: ` ${describeTotals(round.totals, translations)}` }], width),
-    ...[...comparison, ...describeSlowest(round, translations)].flatMap((text) => wrapSpans([{ text }], width)),
+    ...[...comparison, ...describeSlowest(round, translations)].flatMap((text) => wrapText(text, width)),
   ];
 }

@@ -19,23 +19,23 @@ import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignLeftRight } from './width.ts';
 
 interface ReadinessRow {
-  title: string;
-  score: string;
+  cells: [title: string, score: string];
   /** Undefined in the row of a domain. */
-  skill?: SkillReadiness;
+  item?: SkillReadiness;
 }
 
 /** Each domain, followed by its skills. */
 export const listReadinessRows = ({ domains, skills }: Readiness, style: TextStyle): ReadinessRow[] =>
   domains
     .toSorted((a, b) => b.weight - a.weight)
-    .flatMap((domain) => [
-      { title: formatDomainTitle(style.translations, domain.domain), score: renderDomainScore(domain, style) },
-      ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map((skill) => ({
-        title: formatSkillTitle(style.translations, skill),
-        score: renderSkillScore(skill, style),
-        skill,
-      })),
+    .flatMap((domain): ReadinessRow[] => [
+      { cells: [formatDomainTitle(style.translations, domain.domain), renderDomainScore(domain, style)] },
+      ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map(
+        (item): ReadinessRow => ({
+          cells: [formatSkillTitle(style.translations, item), renderSkillScore(item, style)],
+          item,
+        }),
+      ),
     ]);
 
 export function describeStreak({ days, longest }: ProgressOverview['streak'], { translations }: TextStyle): string {
@@ -96,8 +96,8 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
 }
 
 export const renderSkillTable = (readiness: Readiness, style: TextStyle): string[] =>
-  listReadinessRows(readiness, style).flatMap(({ title, score, skill }) =>
-    skill
+  listReadinessRows(readiness, style).flatMap(({ cells: [title, score], item }) =>
+    item
       ? [alignLeftRight(`  ${title}`, score, style.width)]
       : ['', alignLeftRight(style.theme.strong(title), score, style.width)],
   );

@@ -1,4 +1,4 @@
-// The standard text around a task: how to reach its hosts, and its links to the official documentation.
+// The standard text around a task: how to reach its hosts, its links to the documentation, and the title of a hint.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { DocsLink } from '#practice/session/labs/index.ts';
 import type { TextStyle } from './textStyle.ts';
@@ -32,3 +32,7 @@ export function docsLinkLines(
 
 /** A task as one line, without its headings. */
 export const taskSummary = (task: string): string => plainText(task.replace(/^\*\*(Context|Task)\*\*$/gm, ''));
+
+/** An incident has no fixed number of hints, so its `total` is undefined or 0. */
+export const formatHintTitle = (number: number, total: number | undefined, translations: Translations): string =>
+  total ? translations.format('lab.hintOf', { number, total }) : translations.format('lab.hint', { number });

@@ -1,12 +1,12 @@
 // Renders the components view at any size: the component boxes, the list of steps, and the explanation of the selected
 // step.
 import { Box } from 'ink';
-import type { ComponentBox, ClusterComponent } from '#practice/trace/index.ts';
+import type { ClusterComponent, ComponentBox } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
+import { wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
-import { wrapSpans } from '../../text/wrap.ts';
 import {
   Arrow,
   arrowWidth,
@@ -98,7 +98,7 @@ function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene
 export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; height: number }) {
   const { theme } = useApp();
   const width = useColumnWidth();
-  const explanation = scene.explanation.flatMap((text) => wrapSpans([{ text }], width));
+  const explanation = scene.explanation.flatMap((text) => wrapText(text, width));
   const actorWidth = Math.min(28, Math.max(0, ...scene.rows.map(({ actor }) => widthOf(actor))));
   const formatStep = ({ number, revision, actor, action, later }: StepRow): string => {
     const numbers = `${String(number).padStart(3)} ${String(Number.isInteger(revision) ? revision : '✗').padStart(6)}`;

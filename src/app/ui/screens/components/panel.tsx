@@ -3,15 +3,14 @@ import { memo, useLayoutEffect, useState } from 'react';
 import { TraceStepCache } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Viewport } from '../../frame/layout.tsx';
-import { Lines } from '../../frame/text.tsx';
 import { ComponentsDiagram } from './drawing.tsx';
 import { type ComponentsScene, liveSelection, viewTrace } from './state.ts';
 
 /** Typing in the terminal does not render the diagram again. */
 const MemoizedDiagram = memo(ComponentsDiagram);
 
-/** Shows `text` above the diagram. The cluster is watched while the panel is visible. */
-export function ComponentsPanel({ text }: { text: readonly string[] }) {
+/** The cluster is watched while the panel is visible. */
+export function ComponentsPanel() {
   const app = useApp();
   const [scene, setScene] = useState<ComponentsScene>();
   useLayoutEffect(() => {
@@ -28,9 +27,8 @@ export function ComponentsPanel({ text }: { text: readonly string[] }) {
     return () => poller.close();
   }, [app]);
   return (
-    <>
-      <Lines lines={text} marginBottom={1} />
-      <Viewport minHeight={0}>{({ height }) => scene && <MemoizedDiagram scene={scene} height={height} />}</Viewport>
-    </>
+    <Viewport minHeight={0} marginTop={1}>
+      {({ height }) => scene && <MemoizedDiagram scene={scene} height={height} />}
+    </Viewport>
   );
 }

@@ -1,6 +1,6 @@
 // The dashboard: a live view of the cluster. Enter shows `kubectl describe` for the selection.
 import { Box, Text } from 'ink';
-import type { DashboardHealth, ClusterOverview } from '#practice/dashboard/index.ts';
+import type { ClusterOverview, DashboardHealth } from '#practice/dashboard/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -9,14 +9,14 @@ import { Screen } from '../../frame/screen.tsx';
 import { firstVisibleRow } from '../../frame/scrolling.ts';
 import { Line, Lines, Rule } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
-import { wrapSpans } from '../../text/wrap.ts';
 import {
-  isUnhealthy,
-  type DashboardLine,
-  layOutDashboard,
-  type DashboardSegment,
   type DashboardItem,
+  type DashboardLine,
+  type DashboardSegment,
+  isUnhealthy,
+  layOutDashboard,
 } from './layout.ts';
 import { useDashboardSelection } from './selection.ts';
 
@@ -123,7 +123,7 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
     height,
     lines.findIndex((line) => line.some(({ item }) => item && item === selected)),
   );
-  const details = selected ? detailLines(app, selected).flatMap((text) => wrapSpans([{ text }], size.columns - 2)) : [];
+  const details = selected ? detailLines(app, selected).flatMap((text) => wrapText(text, size.columns - 2)) : [];
   // The first click selects a Node or Pod, and the second one describes it.
   const click = (item: DashboardItem): void => (item === selected ? describe() : select(item));
   return (

@@ -1,14 +1,14 @@
 // The custom exam screen: selects domains, skills, previously failed labs and the time limit.
 import { useMemo, useState } from 'react';
-import { type ExamSelection, type ExamDomain, SessionError } from '#practice/session/labs/index.ts';
+import { type ExamDomain, type ExamSelection, SessionError } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { List, type ListRow, selectAction } from '../../frame/list.tsx';
-import { Panel } from '../../frame/screen.tsx';
+import type { ListRow } from '../../frame/list.tsx';
+import { ListScreen } from '../../frame/listScreen.tsx';
 import { Line, Paragraph } from '../../frame/text.tsx';
 import { formatDomainTitle, formatSkillTitle } from '../../text/titles.ts';
-import { startExam } from '../exams/start.ts';
+import { startExam } from '../exam/actions.ts';
 
 /** A domain, or one of its skills. */
 interface TopicItem {
@@ -71,7 +71,7 @@ function toggleItem(
 function topicRow(app: App, item: TopicItem, options: CustomExamOptions): ListRow<TopicItem> {
   const some = !item.skill && options.topics.some(({ domain }) => domain === item.domain);
   const text = `${item.skill ? '    ' : ''}${checkbox(isChecked(item, options), some)} ${item.title}`;
-  return { text, right: ` ${app.translate('exam.custom.labs', { count: item.labs })}`, item };
+  return { cells: [text, app.translate('exam.custom.labs', { count: item.labs })], item };
 }
 
 /** Describes the exam for the options. `minutes` is set only if an exam can be drawn. */
@@ -97,7 +97,6 @@ function previewExam(app: App, { topics, ...options }: CustomExamOptions, seed: 
 
 function CustomExam({ topics, seed }: { topics: readonly TopicItem[]; seed: number }) {
   const app = useApp();
-  const [selected, setSelected] = useState<TopicItem | 'failed'>('failed');
   const [options, setOptions] = useState<CustomExamOptions>({ topics: [], failed: false });
   const [practice, setPractice] = useState(false);
   const { selection, description, minutes } = useMemo(() => previewExam(app, options, seed), [app, options, seed]);
@@ -109,26 +108,30 @@ function CustomExam({ topics, seed }: { topics: readonly TopicItem[]; seed: numb
     if (minutes !== undefined)
       setOptions({ ...options, minutes: Math.max(1, Math.round(minutes / minutesStep) + steps) * minutesStep });
   };
-  const actions = [
+  const actions = (selected: TopicItem | 'failed' = 'failed') => [
     { name: 'exam.topic', keys: [' '], priority: 9, run: () => setOptions(toggleItem(options, selected, topics)) },
-    { name: 'start', keys: ['enter'], priority: 9, run: start },
-    { ...selectAction, priority: undefined },
     { name: 'exam.longer', letter: '+', priority: 5, run: () => addSteps(1) },
     { name: 'exam.shorter', letter: '-', priority: 5, run: () => addSteps(-1) },
     { name: 'exam.practice', letter: 'p', priority: 4, run: () => setPractice(!practice) },
     backAction(() => app.navigate('exams')),
   ];
   const rows: ListRow<TopicItem | 'failed'>[] = [
-    { text: `${checkbox(options.failed)} ${app.translate('exam.failedOnly')}`, item: 'failed' },
+    { cells: [`${checkbox(options.failed)} ${app.translate('exam.failedOnly')}`], item: 'failed' },
     ...topics.map((topic) => topicRow(app, topic, options)),
   ];
   return (
-    <Panel title={app.translate('exam.title.custom')} actions={actions}>
-      <Paragraph marginY={1}>{app.translate('exam.customIntro')}</Paragraph>
-      <Line marginBottom={1}>{`${checkbox(practice)} ${app.translate('exam.practiceMode')}`}</Line>
-      <List rows={rows} selected={selected} onSelect={setSelected} />
-      <Paragraph marginTop={1}>{description}</Paragraph>
-    </Panel>
+    <ListScreen
+      title={app.translate('exam.title.custom')}
+      columns={['fill', 'right']}
+      rows={rows}
+      onOpen={start}
+      openName="start"
+      actions={actions}
+      describe={() => description}
+    >
+      <Paragraph>{app.translate('exam.customIntro')}</Paragraph>
+      <Line>{`${checkbox(practice)} ${app.translate('exam.practiceMode')}`}</Line>
+    </ListScreen>
   );
 }
 

@@ -3,16 +3,15 @@ import type { DrillRound } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
-import { renderResultDetails } from './results.ts';
 import { continueDayAction } from '../home/today.ts';
+import { renderResultDetails } from './results.ts';
 import { startDrills } from './start.ts';
 import type { DrillScreenState } from './state.ts';
-import { drillStyleOf } from './style.ts';
 
 /** Shows the last verdict on a page, because a long diff does not fit above the terminal. */
 function wholeSolutionActions(app: App, { verdict }: DrillScreenState): Action[] {
   if (!verdict?.result?.solution || (verdict.phase === 'finished' && !verdict.result.done)) return [];
-  const page = { title: verdict.title, lines: (width: number) => renderVerdict(verdict, drillStyleOf(app, width)) };
+  const page = { title: verdict.title, lines: (width: number) => renderVerdict(verdict, app.textStyle(width)) };
   return [{ name: 'drill.wholeSolution', letter: 'd', run: () => app.read(page) }];
 }
 
@@ -20,7 +19,7 @@ export function roundActions(app: App, state: DrillScreenState): Action[] {
   const name = state.drill?.phase === 'practicing' ? 'drill.skip' : 'drill.solution';
   const common: Action[] = [
     { name: 'drill.end', letter: 'b', keys: ['f6'], keyLabel: 'Ctrl-D', priority: 8, run: () => state.finish() },
-    docsAction(() => app.docs.open({ terminal: state.terminal, assignment: {} })),
+    docsAction(() => app.docs.open({ terminal: state.terminal })),
     ...wholeSolutionActions(app, state),
   ];
   if (state.isPaused)
@@ -38,7 +37,7 @@ export function summaryActions(app: App, round: DrillRound): Action[] {
   const showResults = (): void =>
     app.read({
       title: translateRoundTitle(round, app.deps.translations),
-      lines: (width) => renderResultDetails(round, drillStyleOf(app, width)),
+      lines: (width) => renderResultDetails(round, app.textStyle(width)),
     });
   return [
     continueDayAction(app),

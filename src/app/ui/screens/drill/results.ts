@@ -1,9 +1,10 @@
 // Renders the results of a round, as a row of marks and as a table.
 import type { DrillResult, DrillRound, DrillView } from '#practice/session/labs/index.ts';
-import { type DrillTextStyle, renderSolution } from '../../text/drillFeedback.ts';
+import { renderSolution } from '../../text/drillFeedback.ts';
 import { formatShortDuration } from '../../text/duration.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
-import { alignLeftRight, widthOf } from '../../text/width.ts';
+import { alignLeftRight, alignRight } from '../../text/width.ts';
 
 const markOf = ({ done, inPar }: DrillResult, theme: Theme): string =>
   done ? (inPar ? theme.success : theme.warning)('✓') : theme.failure('✗');
@@ -22,12 +23,10 @@ export function renderMarks(
   return marks.slice(-Math.floor(width / 2)).join(' ');
 }
 
-const alignRight = (text: string, width: number): string => ' '.repeat(Math.max(0, width - widthOf(text))) + text;
-
 const formatColumns = (time: string, target: string, keys: string): string =>
   alignRight(time, 8) + alignRight(target, 7) + alignRight(keys, 8);
 
-function renderResultRow(result: DrillResult, { width, theme, translations }: DrillTextStyle): string {
+function renderResultRow(result: DrillResult, { width, theme, translations }: TextStyle): string {
   const { done, time, par, keys, fewestKeys, title } = result;
   const columns = formatColumns(
     done ? formatShortDuration(time) : translations.format('drill.columns.skipped'),
@@ -37,17 +36,13 @@ function renderResultRow(result: DrillResult, { width, theme, translations }: Dr
   return alignLeftRight(`${markOf(result, theme)} ${title}`, columns, width);
 }
 
-function renderHeading({ width, theme, translations }: DrillTextStyle): string {
+function renderHeading({ width, theme, translations }: TextStyle): string {
   const label = (name: string): string => translations.format(`drill.columns.${name}`);
   return theme.quiet(alignLeftRight('', formatColumns(label('time'), label('target'), label('keys')), width));
 }
 
 /** Returns the heading and then one row per drill. */
-export function renderResultTable(
-  { results }: DrillRound,
-  drill: DrillView | undefined,
-  style: DrillTextStyle,
-): string[] {
+export function renderResultTable({ results }: DrillRound, drill: DrillView | undefined, style: TextStyle): string[] {
   const { width, theme, translations } = style;
   // The title names the command, so it would give the solution away.
   const current = unsolved(drill).map(({ par }) =>
@@ -61,7 +56,7 @@ export function renderResultTable(
 }
 
 /** The table of a finished round, with the solution below each result that has one. */
-export function renderResultDetails({ results }: DrillRound, style: DrillTextStyle): string[] {
+export function renderResultDetails({ results }: DrillRound, style: TextStyle): string[] {
   const table = { ...style, width: Math.min(60, style.width) };
   const rows = results.flatMap((result) => {
     const solution = renderSolution(result, style);

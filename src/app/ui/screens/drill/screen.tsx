@@ -8,22 +8,15 @@ import { Split, useColumnWidth } from '../../frame/layout.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { TerminalPane, useTerminalFrame } from '../../frame/terminalPane.tsx';
 import { Line, Lines, Rule } from '../../frame/text.tsx';
-import { renderRule } from '../../text/rule.ts';
-import { renderBar } from '../../text/bar.ts';
-import {
-  type DrillTextStyle,
-  renderRoundTotals,
-  renderVerdict,
-  translateRoundTitle,
-} from '../../text/drillFeedback.ts';
+import { renderRoundTotals, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
+import { renderBar, renderRule } from '../../text/rule.ts';
+import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { widthOf } from '../../text/width.ts';
-import { wrapSpans } from '../../text/wrap.ts';
 import { roundActions, summaryActions } from './actions.ts';
 import { renderMarks, renderResultTable } from './results.ts';
 import { DrillScreenState } from './state.ts';
-import { drillStyleOf } from './style.ts';
 
 const resultsWidth = 46;
 /** The results appear beside the terminal only if that leaves it 80 columns. */
@@ -40,7 +33,7 @@ function formatStatus(app: App, { totals }: DrillRound, drill: DrillView | undef
 }
 
 /** The line above the terminal. While the clock runs, it fills up until the target time. */
-function renderDivider({ drill, isPaused }: DrillScreenState, rowsBelow: number, style: DrillTextStyle): string {
+function renderDivider({ drill, isPaused }: DrillScreenState, rowsBelow: number, style: TextStyle): string {
   const { width, theme, translations } = style;
   if (rowsBelow > 0) return renderRule(theme, width, '', translations.format('drill.moreBelow', { count: rowsBelow }));
   if (isPaused) return renderRule(theme, width, translations.format('drill.paused'));
@@ -51,19 +44,14 @@ function renderDivider({ drill, isPaused }: DrillScreenState, rowsBelow: number,
   return renderBar(fraction, width - widthOf(label), theme, fraction > 1 ? theme.warning : theme.accent) + label;
 }
 
-function renderSummary(round: DrillRound, style: DrillTextStyle): string[] {
+function renderSummary(round: DrillRound, style: TextStyle): string[] {
   const count = round.missed.length;
   const text = style.translations.format('drill.missedFirst', { count });
-  return [...renderRoundTotals(round, style), ...(count > 0 ? wrapSpans([{ text }], style.width) : [])];
+  return [...renderRoundTotals(round, style), ...(count > 0 ? wrapText(text, style.width) : [])];
 }
 
 /** Cuts the rows to the height. The last row then tells the user how to see the rest. */
-function shortenVerdict(
-  rows: readonly string[],
-  height: number,
-  isRoundOver: boolean,
-  style: DrillTextStyle,
-): string[] {
+function shortenVerdict(rows: readonly string[], height: number, isRoundOver: boolean, style: TextStyle): string[] {
   if (rows.length <= height || height < 2) return rows.slice(0, height);
   const key = isRoundOver ? 'drill.moreInDetails' : 'drill.moreLines';
   const note = style.translations.format(key, { count: rows.length - height + 1 });
@@ -75,7 +63,7 @@ function DrillPane({ state }: { state: DrillScreenState }) {
   const app = useApp();
   const { size, theme } = app;
   const width = useColumnWidth();
-  const style = drillStyleOf(app, width - 2);
+  const style = app.textStyle(width - 2);
   const { round, drill, verdict, insertedName, terminal } = state;
   const available = bodyHeight(size) - 2 - minTerminalRows;
   const goalTheme = insertedName === undefined ? theme : { ...theme, marked: insertedName };
@@ -105,7 +93,7 @@ function DrillPane({ state }: { state: DrillScreenState }) {
 
 function Results({ state }: { state: DrillScreenState }) {
   const app = useApp();
-  const [heading = '', ...results] = renderResultTable(state.round, state.drill, drillStyleOf(app, resultsWidth));
+  const [heading = '', ...results] = renderResultTable(state.round, state.drill, app.textStyle(resultsWidth));
   return <Lines lines={[heading, ...results.slice(1 - bodyHeight(app.size))]} />;
 }
 
@@ -134,7 +122,9 @@ function Round({ state }: { state: DrillScreenState }) {
       hasPrompt={isTyping}
     >
       {columns >= minWideColumns ? (
-        <Split leftWidth={columns - resultsWidth - 4} left={pane} right={<Results state={state} />} />
+        <Split leftWidth={columns - resultsWidth - 4} left={pane}>
+          <Results state={state} />
+        </Split>
       ) : (
         pane
       )}

@@ -8,7 +8,6 @@ import { renderNearMiss, renderVerdict } from '../../text/drillFeedback.ts';
 import { extractTaskNames, renderMarkdown } from '../../text/markdown.ts';
 import { createTheme } from '../../text/theme.ts';
 import { createEditorReference } from '../pages/editorReference.ts';
-import { drillStyleOf } from './style.ts';
 
 export class DrillScreenState {
   readonly terminal: Terminal;
@@ -34,7 +33,7 @@ export class DrillScreenState {
     this.terminal.reference = () => {
       const [theme, view] = [createTheme(0), app.session.drills.view()];
       const { columns } = app.size;
-      const verdict = renderVerdict(view, { ...drillStyleOf(app, columns), theme });
+      const verdict = renderVerdict(view, { ...app.textStyle(columns), theme });
       return createEditorReference(app, [...renderMarkdown(view.goal, columns, theme), ...verdict]);
     };
   }
@@ -100,8 +99,7 @@ export class DrillScreenState {
     if (!view) return;
     if (hasVerdict) this.showVerdict(view);
     else
-      for (const row of renderNearMiss(view, drillStyleOf(this.app, this.terminal.width)))
-        this.terminal.printMessage(row);
+      for (const row of renderNearMiss(view, this.app.textStyle(this.terminal.width))) this.terminal.printMessage(row);
   }
 
   private showVerdict(view: DrillView): void {

@@ -1,11 +1,11 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
-import { type DrillSummary, drillGroups, searchDrills } from '#practice/session/labs/index.ts';
+import { drillGroups, type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
 import type { ListRow } from '../../frame/list.tsx';
-import { renderBar } from '../../text/bar.ts';
-import type { DrillTextStyle } from '../../text/drillFeedback.ts';
 import { formatShortDuration } from '../../text/duration.ts';
 import { plainText } from '../../text/inlineText.ts';
-import { alignLeftRight, fitToWidth } from '../../text/width.ts';
+import { renderBar } from '../../text/rule.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
+import { alignRight } from '../../text/width.ts';
 
 /** Each item is the name of a round: a drill, a group, `mixed`, or `missed`. */
 type DrillListRow = ListRow<string>;
@@ -16,46 +16,43 @@ interface DrillListState {
   readonly query: string;
 }
 
-const titleWidth = 28;
-
-function statusOf({ missed, isDue, runs }: DrillSummary, { theme, translations }: DrillTextStyle): string {
+function statusOf({ missed, isDue, runs }: DrillSummary, { theme, translations }: TextStyle): string {
   const label = (name: string): string => translations.format(`drills.status.${name}`);
   if (runs === 0) return theme.quiet(label('new'));
   if (missed) return theme.failure(label('missed'));
   return isDue ? theme.warning(label('due')) : theme.success(label('done'));
 }
 
-function drillRow(offer: DrillSummary, style: DrillTextStyle): DrillListRow {
+function drillRow(offer: DrillSummary, style: TextStyle): DrillListRow {
   const { width, theme, translations } = style;
   const best = offer.best === undefined ? '-' : formatShortDuration(offer.best);
   const target = translations.format('drill.seconds', { seconds: String(offer.par).padStart(3) });
-  const right = `  ${fitToWidth(statusOf(offer, style), 6)}${best.padStart(7)} / ${target}`;
-  const left = `  ${offer.title.padEnd(titleWidth)}${width >= 100 ? theme.quiet(plainText(offer.goal)) : ''}`;
-  return { text: left, right, item: offer.id };
+  const goal = width >= 100 ? theme.quiet(plainText(offer.goal)) : '';
+  return { cells: [`  ${offer.title}`, goal, statusOf(offer, style), `${best} / ${target}`], item: offer.id };
 }
 
-function formatGroupProgress(offers: readonly DrillSummary[], { theme, translations }: DrillTextStyle): string {
+function formatGroupProgress(offers: readonly DrillSummary[], { theme, translations }: TextStyle): string {
   const done = offers.filter((offer) => offer.done > 0).length;
-  const count = alignLeftRight('', translations.format('drills.progress', { done, total: offers.length }), 9);
-  return `  ${renderBar(done / offers.length, 11, theme, theme.success)}${count}`;
+  const count = alignRight(translations.format('drills.progress', { done, total: offers.length }), 9);
+  return renderBar(done / offers.length, 11, theme, theme.success) + count;
 }
 
-function roundRows(offers: readonly DrillSummary[], { translations }: DrillTextStyle): DrillListRow[] {
+function roundRows(offers: readonly DrillSummary[], { translations }: TextStyle): DrillListRow[] {
   const count = offers.filter((offer) => offer.missed).length;
   const row = (item: string, right: string): DrillListRow => ({
-    text: translations.format(`drills.groups.${item}`),
-    right,
+    cells: [translations.format(`drills.groups.${item}`), right],
+    isSpanning: true,
     item,
   });
   return [
     row('mixed', translations.format('drills.mixedDuration')),
     ...(count > 0 ? [row('missed', translations.format('drills.count', { count }))] : []),
-    { text: '' },
+    { cells: [] },
   ];
 }
 
 /** A search shows the matching drills, with their groups as headings. */
-export function listRows({ offers, openGroups, query }: DrillListState, style: DrillTextStyle): DrillListRow[] {
+export function listRows({ offers, openGroups, query }: DrillListState, style: TextStyle): DrillListRow[] {
   const matches = searchDrills(offers, query);
   const groups = Object.keys(drillGroups).flatMap((group): DrillListRow[] => {
     const own = matches.filter((offer) => offer.group === group);
@@ -63,8 +60,9 @@ export function listRows({ offers, openGroups, query }: DrillListState, style: D
     const title = style.translations.format(`drills.groups.${group}`);
     const isOpen = query !== '' || openGroups.includes(group);
     const drills = isOpen ? own.map((offer) => drillRow(offer, style)) : [];
-    if (query !== '') return [{ text: title }, ...drills];
-    return [{ text: `${isOpen ? '▾' : '▸'} ${title}`, right: formatGroupProgress(own, style), item: group }, ...drills];
+    if (query !== '') return [{ cells: [title] }, ...drills];
+    const cells = [`${isOpen ? '▾' : '▸'} ${title}`, formatGroupProgress(own, style)];
+    return [{ cells, isSpanning: true, item: group }, ...drills];
   });
   return query === '' ? [...roundRows(offers, style), ...groups] : groups;
 }

@@ -2,26 +2,19 @@
 import { useState } from 'react';
 import { type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
-import { useApp, useKeys } from '../../frame/hooks.ts';
-import { Region } from '../../frame/layout.tsx';
+import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
+import { useApp } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
-import { Line, Lines, Rule } from '../../frame/text.tsx';
+import { SearchField } from '../../frame/searchField.tsx';
+import { Lines, Rule } from '../../frame/text.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
-import { widthOf } from '../../text/width.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { startDrills } from '../drill/start.ts';
-import { drillStyleOf } from '../drill/style.ts';
 import { listRows } from './rows.ts';
 
 /** The number of lines that describe the selected row. */
 const previewHeight = 3;
-
-interface DrillsProps {
-  offers: readonly DrillSummary[];
-  lastRound: string | undefined;
-}
 
 function renderPreview(app: App, offers: readonly DrillSummary[], selected: string | undefined, query: string) {
   const width = panelWidth(app.size.columns) - 2;
@@ -32,7 +25,7 @@ function renderPreview(app: App, offers: readonly DrillSummary[], selected: stri
     titles.length > 0 && selected !== 'lookup'
       ? titles.join(', ')
       : app.translate(`drills.${selected ?? 'noMatch'}`, { query });
-  return wrapSpans([{ text }], width);
+  return wrapText(text, width);
 }
 
 function summarize(app: App, offers: readonly DrillSummary[], query: string): string {
@@ -42,7 +35,7 @@ function summarize(app: App, offers: readonly DrillSummary[], query: string): st
   return app.translate('drills.summary', { total, done, due: offers.filter(({ isDue }) => isDue).length });
 }
 
-function Drills({ offers, lastRound }: DrillsProps) {
+function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRound: string | undefined }) {
   const app = useApp();
   const width = panelWidth(app.size.columns);
   const groupOf = (name = ''): string => offers.find(({ id }) => id === name)?.group ?? name;
@@ -51,23 +44,19 @@ function Drills({ offers, lastRound }: DrillsProps) {
     offers.filter(({ id }) => id === lastRound).map(({ group }) => group),
   );
   const [chosen, setChosen] = useState(lastRound);
-  const rows = listRows({ offers, openGroups, query }, drillStyleOf(app, width - 2));
+  const rows = listRows({ offers, openGroups, query }, app.textStyle(width - 2));
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
   const search = (text: string): void => {
-    setQuery(text.trimStart());
+    setQuery(text);
     setChosen(undefined);
   };
-  useKeys(({ name, text }) => {
-    if (name === 'text' || name === 'paste') search(query + text.replace(/[\s\p{Cc}]+/gu, ' '));
-    else if (name === 'backspace') search([...query].slice(0, -1).join(''));
-  });
   const expand = (): void => setOpenGroups([...openGroups, groupOf(selected)]);
   const collapse = (): void => {
     setOpenGroups(openGroups.filter((group) => group !== groupOf(selected)));
     setChosen(groupOf(selected));
   };
-  const home = backAction(() => app.navigate('home'), 'home');
+  const home = homeAction(app);
   const browsing: Action[] = [
     { name: 'drills.expand', letter: 'e', keys: ['right'], priority: 7, run: expand },
     { name: 'drills.collapse', letter: 'c', keys: ['left'], run: collapse },
@@ -76,11 +65,10 @@ function Drills({ offers, lastRound }: DrillsProps) {
   ];
   const clear = { name: 'drills.clear', letter: 'c', keys: ['escape', 'ctrl-u'], priority: 8, run: () => search('') };
   const actions = [
-    { name: 'start', keys: ['enter'], priority: 9, run: () => selected && startDrills(app, selected) },
+    enterAction(() => selected && startDrills(app, selected), 'start'),
     selectAction,
     ...(query === '' ? browsing : [clear, { ...home, priority: undefined }]),
   ];
-  const prompt = `${app.translate('drills.search')} ${query}`;
   return (
     <Panel
       title={app.translate('drills.title')}
@@ -89,10 +77,8 @@ function Drills({ offers, lastRound }: DrillsProps) {
       about={['help.drills']}
       acceptsText
     >
-      <Region cursor={{ x: Math.min(width, widthOf(prompt)), y: 0 }}>
-        <Line>{prompt}</Line>
-      </Region>
-      <List rows={rows} selected={selected} onSelect={setChosen} />
+      <SearchField prompt={app.translate('drills.search')} query={query} onChange={search} />
+      <List columns={['left', 'fill', 'left', 'right']} rows={rows} selected={selected} onSelect={setChosen} />
       <Rule />
       <Lines lines={renderPreview(app, offers, selected, query)} height={previewHeight} />
     </Panel>

@@ -1,6 +1,6 @@
 // Finishes an exam on request or when time is up.
-import type { ExamView } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
+import type { Action } from '../../frame/actions.ts';
 import { resultsScreen } from '../results/screen.tsx';
 import { showGrading } from './grading.tsx';
 
@@ -11,8 +11,8 @@ export function finishExam(app: App, notice = ''): void {
   showGrading(app, steps, notice, (report) => app.show(resultsScreen(report)));
 }
 
-export function confirmFinishExam(app: App, { tasks }: ExamView): void {
-  const count = tasks.filter(({ answered }) => !answered).length;
+export function finishAction(app: App, priority: number): Action {
+  const count = app.exam.running.tasks.filter(({ answered }) => !answered).length;
   const question = app.translate(count === 0 ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', { count });
-  app.confirm(question, () => finishExam(app));
+  return { name: 'exam.finish', letter: 'x', priority, run: () => app.confirm(question, () => finishExam(app)) };
 }

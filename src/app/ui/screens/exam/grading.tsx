@@ -4,7 +4,7 @@ import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
-import { renderBar } from '../../text/bar.ts';
+import { renderBar } from '../../text/rule.ts';
 
 interface GradingProgress {
   n: number;

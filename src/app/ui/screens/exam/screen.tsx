@@ -1,24 +1,17 @@
 // The task list of the exam in progress, with each task's marks, weight, host, time and opening words.
 import { useRef, useState } from 'react';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction, docsAction } from '../../frame/actions.ts';
+import { type Action, docsAction, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
-import { confirmFinishExam } from './finish.ts';
-import { openTask } from './open.ts';
+import { changeExam, markActions, openTask } from './actions.ts';
+import { finishAction } from './finish.ts';
 import { formatTaskTable } from './taskText.ts';
 
 /** Digits typed within this many milliseconds form one number. */
 const multiDigitTimeout = 1000;
-
-function changeExam(app: App, message: string, action: () => unknown): void {
-  app.busy(message, () => {
-    action();
-    app.exam.refresh();
-  });
-}
 
 /** Pausing suspends the exam's clusters, so the terminal must be closed first. */
 function togglePause(app: App): void {
@@ -36,7 +29,7 @@ function togglePause(app: App): void {
 /** Esc returns to the open task, if there is one. */
 function leaveActions(app: App): Action[] {
   const { current, state } = app.exam.running;
-  const home = backAction(() => app.navigate('home'), 'home');
+  const home = homeAction(app);
   if (current === undefined || state === 'paused') return [home];
   return [
     { name: 'exam.back', keys: ['escape'], priority: 8, run: () => openTask(app, current) },
@@ -46,20 +39,13 @@ function leaveActions(app: App): Action[] {
 
 /** `n` is the number of the selected task. */
 function listActions(app: App, n: number): Action[] {
-  const { exam } = app.session;
   const { practice, state } = app.exam.running;
   const open = (): void => (state === 'paused' ? app.showMessage(app.translate('exam.isPaused')) : openTask(app, n));
   return [
-    { name: 'open', keys: ['enter'], priority: 9, run: open },
+    enterAction(open),
     { ...selectAction, priority: undefined },
     { name: 'exam.number', keyLabel: '0-9' },
-    { name: 'exam.flag', letter: 'f', priority: 7, run: () => changeExam(app, '', () => exam.flag(n)) },
-    {
-      name: 'exam.done',
-      letter: 'd',
-      priority: 7,
-      run: () => changeExam(app, '', () => exam.markDone(n)),
-    },
+    ...markActions(app, n),
     { name: 'exam.notes', letter: 'e', priority: 4, run: () => app.navigate('notepad') },
     docsAction(() => app.docs.open()),
     {
@@ -68,19 +54,14 @@ function listActions(app: App, n: number): Action[] {
       priority: practice ? 6 : undefined,
       run: () => togglePause(app),
     },
-    {
-      name: 'exam.finish',
-      letter: 'x',
-      priority: 8,
-      run: () => confirmFinishExam(app, app.exam.running),
-    },
+    finishAction(app, 8),
     ...leaveActions(app),
   ];
 }
 
 function ExamTasks() {
   const app = useApp();
-  const { exam, theme } = app;
+  const { exam } = app;
   const { tasks, current } = exam.running;
   const [selected, setSelected] = useState(current ?? 1);
   const typed = useRef({ digits: '', at: 0 });
@@ -103,9 +84,9 @@ function ExamTasks() {
   return (
     <Panel title={app.translate('exam.title.tasks')} actions={listActions(app, selected)}>
       <Line marginBottom={1}>{app.translate('exam.summary', { count: tasks.length, done, flagged })}</Line>
-      <Line marginLeft={2}>{theme.quiet(head)}</Line>
       <List
-        rows={tasks.map(({ n }, i) => ({ text: rows[i] ?? '', item: n }))}
+        header={[head]}
+        rows={tasks.map(({ n }, i) => ({ cells: rows.slice(i, i + 1), item: n }))}
         selected={selected}
         onSelect={setSelected}
       />

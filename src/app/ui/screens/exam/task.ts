@@ -2,12 +2,11 @@
 import type { ExamTask, Lab } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import type { Theme } from '../../text/theme.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
-import { createWorkTerminal } from '../work/workTerminal.ts';
-import { confirmFinishExam } from './finish.ts';
-import { openTask } from './open.ts';
+import { markActions, openTask } from './actions.ts';
+import { finishAction } from './finish.ts';
 import { formatTaskHeading, formatTaskText, renderExamTask } from './taskText.ts';
 
 class TaskAssignment implements Assignment {
@@ -29,53 +28,33 @@ class TaskAssignment implements Assignment {
     return formatTaskText(this.shown, this.app.deps.translations);
   }
 
-  lines(width: number, theme: Theme): readonly string[] {
-    return renderExamTask(this.shown, { ...this.app.textStyle(width), theme });
+  lines(style: TextStyle): readonly string[] {
+    return renderExamTask(this.shown, style);
   }
 
-  compactLines(width: number, height: number, theme: Theme): readonly string[] {
-    const style = { ...this.app.textStyle(width), theme };
+  compactLines(style: TextStyle, height: number): readonly string[] {
     const withTitles = renderExamTask(this.shown, style, 'titles');
     return withTitles.length <= height ? withTitles : renderExamTask(this.shown, style, 'none');
+  }
+
+  follow(task: number, line: string): void {
+    this.app.session.exam.reach(task, line);
+    openTask(this.app, task);
   }
 
   readonly about = ['help.examTask'];
 
   actions(): Action[] {
     const { app } = this;
-    const { exam } = app.session;
     const { n, flagged, answered } = this.shown;
     return [
-      {
-        name: flagged ? 'exam.unflag' : 'exam.flag',
-        letter: 'f',
-        priority: 7,
-        run: () => this.mark(() => exam.flag(n)),
-      },
-      {
-        name: answered ? 'exam.unmark' : 'exam.done',
-        letter: 'd',
-        priority: 7,
-        run: () => this.mark(() => exam.markDone(n)),
-      },
+      ...markActions(app, n, flagged ? 'exam.unflag' : 'exam.flag', answered ? 'exam.unmark' : 'exam.done'),
       { name: 'exam.previous', letter: 'p', keys: ['f5'], priority: 5, run: () => this.step(-1) },
       { name: 'exam.tasks', letter: 'l', keys: ['f6'], priority: 8, run: () => app.navigate('exam') },
       { name: 'exam.next', letter: 'n', keys: ['f7'], priority: 9, run: () => this.step(1) },
       { name: 'exam.notes', letter: 'e', priority: 3, run: () => app.navigate('notepad') },
-      {
-        name: 'exam.finish',
-        letter: 'x',
-        priority: 2,
-        run: () => confirmFinishExam(app, app.exam.running),
-      },
+      finishAction(app, 2),
     ];
-  }
-
-  private mark(action: () => unknown): void {
-    this.app.busy('', () => {
-      action();
-      this.app.exam.refresh();
-    });
   }
 
   private step(by: -1 | 1): void {
@@ -89,19 +68,6 @@ class TaskAssignment implements Assignment {
 /** The screen for the current exam task. */
 export function examTaskScreen(app: App): AppScreen {
   app.exam.enter();
-  const assignment = new TaskAssignment(app);
-  const left = (): void => {
-    app.closeWork();
-    app.navigate('exam');
-  };
-  const follow = (task: number, line: string): void => {
-    app.session.exam.reach(task, line);
-    openTask(app, task);
-  };
-  const terminal = createWorkTerminal(app, left, { follow });
-  return workScreen(app, new WorkScreenState(assignment, terminal), {
-    isOfExam: true,
-    shown: () => app.exam.refresh(),
-    close: () => terminal.close(),
-  });
+  const work = new WorkScreenState(app, new TaskAssignment(app), 'exam');
+  return workScreen(app, work, { isOfExam: true, shown: () => app.exam.refresh() });
 }

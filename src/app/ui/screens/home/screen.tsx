@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { experienceLevels, type Readiness, type StudyPlan } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { actionLabel, docsAction } from '../../frame/actions.ts';
+import { actionLabel, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { moveSelection, selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Panel } from '../../frame/screen.tsx';
@@ -59,7 +59,7 @@ function readStudy(app: App, plan: StudyPlan, resume: HomeMenuItem | undefined):
   const summary = {
     text: formatRowLabel(app, ' ', app.translate('home.kinds.summary')) + app.translate('home.summary'),
     about: app.translate(items.some(isToDo) ? 'home.summarySoFar' : 'home.summaryReady'),
-    run: () => app.busy('', () => app.navigate('summary')),
+    run: () => app.load('summary'),
   };
   return {
     study: { readiness: app.session.progress.readiness(), plan },
@@ -81,7 +81,7 @@ function Home({ study, choices, initial, menu }: HomeContent & { menu: readonly 
       );
   });
   const actions = [
-    { name: 'open', keys: ['enter'], priority: 9, run: () => selected?.run() },
+    enterAction(() => selected?.run()),
     selectAction,
     ...menu,
     docsAction(() => app.docs.open()),

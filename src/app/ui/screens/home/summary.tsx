@@ -2,18 +2,17 @@
 import type { SkillChange } from '#practice/session/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { backAction } from '../../frame/actions.ts';
+import { homeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight, Panel, panelWidth } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
-import { textStyleOf } from '../../frame/text.tsx';
 import { describeStreak } from '../../text/progress.ts';
 import { renderEstimate, renderWeakestSkill } from '../../text/readiness.ts';
 import { renderRule } from '../../text/rule.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { alignLeftRight } from '../../text/width.ts';
-import { openLab } from '../labs/open.ts';
+import { openLab } from '../lab/start.ts';
 import { formatItemRow } from './itemText.ts';
 import { isToDo, readToday } from './today.ts';
 
@@ -46,7 +45,7 @@ function renderChange(change: SkillChange, { theme, translations, width }: TextS
 
 function renderSummary(app: App, { plan, tomorrow, changes, readiness, streak }: DaySummary, width: number): string[] {
   const { theme, size } = app;
-  const style = textStyleOf(app, width - 2);
+  const style = app.textStyle(width - 2);
   const section = (name: string, note: string, lines: readonly string[]): string[] => [
     '',
     renderRule(theme, width, theme.strong(app.translate(`summary.${name}`)), note),
@@ -85,8 +84,8 @@ function Summary({ summary }: { summary: DaySummary }) {
   const scroll = useScroll(lines.length, height);
   const { items, next } = summary.plan;
   const actions = [
-    backAction(() => app.navigate('home'), 'home', ['enter']),
-    { name: 'menu.progress', letter: 'p', priority: 7, run: () => app.busy('', () => app.navigate('progress')) },
+    homeAction(app, ['enter']),
+    { name: 'menu.progress', letter: 'p', priority: 7, run: () => app.load('progress') },
     ...(next ? [{ name: 'summary.more', letter: 'n', priority: 6, run: () => openLab(app, next.lab) }] : []),
     { name: 'quit', letter: 'q', keys: ['q'], priority: 7, run: () => app.quit() },
     { name: 'scroll', keyLabel: '↑↓', priority: lines.length > height ? 5 : undefined },

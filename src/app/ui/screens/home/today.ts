@@ -4,8 +4,8 @@ import { isPending, type PlanItem, type StudyPlan } from '#practice/study/index.
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { startDrills } from '../drill/start.ts';
-import { startExam } from '../exams/start.ts';
-import { openLab } from '../labs/open.ts';
+import { startExam } from '../exam/actions.ts';
+import { openLab } from '../lab/start.ts';
 import { openTutorial } from '../tutorial/open.ts';
 
 /** Reading is not part of the saved progress, so the app remembers the planned pages that it has opened. */

@@ -126,7 +126,7 @@ export function ReadinessSection({ readiness, plan }: { readiness: Readiness; pl
   const isTall = app.size.rows >= minRows.domains;
   return (
     <Section title={app.translate('home.readiness')} note={app.theme.quiet(app.translate('home.uncalibrated'))}>
-      <Region marginLeft={indent} onClick={() => app.busy('', () => app.navigate('progress'))}>
+      <Region marginLeft={indent} onClick={() => app.load('progress')}>
         <Lines lines={renderEstimate(readiness, style)} />
         <Lines lines={renderWeakestSkill(readiness, style)} />
         <Lines lines={renderTimeWarning(plan, style)} />

@@ -1,6 +1,7 @@
 // Starts a generated incident, and the page on which the user chooses its level.
 import { formatIncidentId, type IncidentOptions } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { startLab } from './start.ts';
 
@@ -18,7 +19,7 @@ export function chooseIncidentLevel(app: App): void {
     title: app.translate('incident.title'),
     lines: (width) => [
       '',
-      ...wrapSpans([{ text: app.translate('incident.intro') }], width),
+      ...wrapText(app.translate('incident.intro'), width),
       '',
       ...levels.flatMap((level) =>
         wrapSpans(

@@ -1,8 +1,8 @@
 // Renders the result of a check and the hints, which appear next to the task.
 import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/labs/index.ts';
-import { formatHintTitle } from '../../text/hint.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import type { TextStyle } from '../../text/textStyle.ts';
+import { formatHintTitle } from '../../text/task.ts';
+import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { type NotePart, optionalRank, type TaskNote } from '../work/fit.ts';
 
@@ -15,19 +15,14 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
   const mark = { passed: theme.success('✓'), failed: theme.failure('✗'), 'not scored': theme.quiet('-') }[status];
   const title =
     status === 'not scored' ? translations.format('check.deferredTitle', { title: result.title }) : result.title;
-  const heading = wrapSpans([{ text: printable(title) }], width - 2).map(
-    (line, i) => `${i === 0 ? mark : ' '} ${line}`,
-  );
+  const heading = hangIndent(`${mark} `, wrapText(printable(title), width - 2));
   if (status !== 'failed') return [{ lines: heading, rank: ranks.passed }];
   const wrap = (key: string, text: string): string[] =>
     wrapSpans([{ text: `${translations.format(key)} `, style: theme.quiet }, { text: printable(text) }], width - 2).map(
       (line) => `  ${line}`,
     );
-  const {
-    findings: [finding],
-    output,
-    why,
-  } = result;
+  const { findings, output, why } = result;
+  const [finding] = findings;
   const findingLines = [
     ...(finding ? [...wrap('check.expected', finding.expected), ...wrap('check.found', finding.found)] : []),
     ...(output ? wrap('check.output', output.slice(output.lastIndexOf('\n') + 1)) : []),

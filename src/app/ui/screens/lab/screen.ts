@@ -11,24 +11,20 @@ import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import { connectionNote, docsLinkLines } from '../../text/task.ts';
+import { connectionNote, docsLinkLines, formatHintTitle } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import type { Theme } from '../../text/theme.ts';
-import { formatHintTitle } from '../../text/hint.ts';
-import { stripStyles } from '../../text/width.ts';
-import { createLabCommandHandler, type LabCommands } from './commands.ts';
 import { continueDay } from '../home/today.ts';
-import { describeCosts, describeOutcome } from './costs.ts';
-import { hintNotes, scoreNote } from './notes.ts';
 import { scorePage } from '../pager/score.ts';
-import { renderAlternatives } from '../../text/alternatives.ts';
 import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
-import { ScenarioScreen } from '../steps/scenario.ts';
-import { showWholeTask, workScreen } from '../work/screen.tsx';
+import { scenarioScreen } from '../steps/scenario.ts';
 import type { TaskNote } from '../work/fit.ts';
+import { componentsAction, workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
-import { createWorkTerminal } from '../work/workTerminal.ts';
+import type { LabCommands } from './commands.ts';
+import { describeCosts, describeOutcome } from './costs.ts';
+import { hintNotes, scoreNote } from './notes.ts';
+import { resetAction } from './start.ts';
 
 /** A snapshot of the session's open lab, with a timer that keeps running between refreshes. */
 class LabAssignment implements Assignment {
@@ -40,12 +36,13 @@ class LabAssignment implements Assignment {
   private isScoreNewest = false;
   private costs: LabCosts;
   private hasShownSolution = false;
-  work: WorkScreenState | undefined;
+  readonly work: WorkScreenState;
 
   constructor(private readonly app: App) {
     this.open = app.session.opened();
     this.readAt = app.deps.now();
     this.costs = app.session.costs();
+    this.work = new WorkScreenState(app, this, 'labs');
   }
 
   get title(): string {
@@ -63,10 +60,10 @@ class LabAssignment implements Assignment {
   }
 
   /** The user's first change ends the free check. Until then, each command may have been that change. */
-  readonly updateCosts = (): void => {
+  onCommand(): void {
     const { session } = this.app;
     if (this.costs.check === 'free' && session.current()?.lab.id === this.lab.id) this.costs = session.costs();
-  };
+  }
 
   get lab(): Lab {
     return this.open.lab;
@@ -80,17 +77,21 @@ class LabAssignment implements Assignment {
     return this.open.lab.task;
   }
 
-  lines(width: number, theme: Theme): string[] {
-    return taskLines(this.open, { ...this.app.textStyle(width), theme });
+  lines({ width, theme, translations }: TextStyle): string[] {
+    const { namespace, task } = this.lab;
+    const header = [
+      connectionNote(taskHosts(this.lab), translations),
+      namespace && translations.format('lab.namespace', { namespace }),
+    ];
+    return [header.filter(Boolean).join(' '), task].flatMap((text) => renderMarkdown(text, width, theme));
   }
 
-  links(width: number, theme: Theme): string[] {
-    return docsLinkLines(this.open.lab.docs, { ...this.app.textStyle(width), theme });
+  links(style: TextStyle): string[] {
+    return docsLinkLines(this.lab.docs, style);
   }
 
-  notes(width: number, theme: Theme): TaskNote[] {
+  notes(style: TextStyle): TaskNote[] {
     const { score, open } = this;
-    const style = { ...this.app.textStyle(width), theme };
     const hints = hintNotes(open.hintsShown, open.lab.hints.length, style);
     if (!score) return hints;
     const result = scoreNote(score, this.summary, style);
@@ -99,14 +100,12 @@ class LabAssignment implements Assignment {
   }
 
   /** The timer stops when the lab is solved. */
-  clock(theme: Theme): string {
+  get clock(): string {
     const { timeUsed, solved, lab } = this.open;
     const used = timeUsed + (solved ? 0 : Math.max(0, this.app.deps.now() - this.readAt));
     const state = solved ? 'solved' : used > lab.minutes * 60_000 ? 'over' : 'running';
-    return this.app.translate(`lab.clock.${state}`, {
-      time: theme.strong(formatClockDuration(used)),
-      minutes: lab.minutes,
-    });
+    const time = this.app.theme.strong(formatClockDuration(used));
+    return this.app.translate(`lab.clock.${state}`, { time, minutes: lab.minutes });
   }
 
   readonly about = ['help.costs', 'help.labCommands', 'help.baseHost'];
@@ -114,15 +113,9 @@ class LabAssignment implements Assignment {
   actions(): Action[] {
     const { app, score } = this;
     const { hintsLeft, solved } = this.open;
-    const reset = (): void => app.busy(app.translate('lab.preparing', { title: this.heading }), () => this.reset());
+    const details = score && { name: 'lab.details', letter: 'd', run: () => this.showDetails(score) };
     return [
-      {
-        name: 'lab.check',
-        letter: 'c',
-        keys: ['f2'],
-        priority: 9,
-        run: () => app.busy('', () => this.requestCheck()),
-      },
+      { name: 'lab.check', letter: 'c', keys: ['f2'], priority: 9, run: () => app.busy('', () => this.requestCheck()) },
       {
         name: hintsLeft > 0 ? 'lab.hintsLeft' : 'lab.hint',
         params: { count: hintsLeft },
@@ -131,33 +124,13 @@ class LabAssignment implements Assignment {
         priority: (hintsLeft > 0 || this.open.lab.incident) && !solved ? 7 : undefined,
         run: () => app.busy('', () => this.hint()),
       },
-      ...(score
-        ? [
-            {
-              name: 'lab.details',
-              letter: 'd',
-              priority: score.passed ? undefined : 6,
-              run: () => this.showDetails(score),
-            },
-          ]
-        : []),
+      ...(details ? [{ ...details, priority: score.passed ? undefined : 6 }] : []),
       { name: 'lab.solution', letter: 's', keys: ['f4'], priority: 5, run: () => this.solution() },
       reviewAction(app, () => app.session.reviews.findCurrent(), solved ? 9 : undefined),
-      {
-        name: 'lab.reset',
-        letter: 'r',
-        priority: 1,
-        run: () => app.confirm(app.translate('lab.reset'), reset),
-      },
+      resetAction(app, this.lab, 1),
       { name: 'lab.next', letter: 'n', keys: ['f7'], priority: solved ? 10 : undefined, run: () => this.next() },
       { name: 'lab.list', letter: 'l', keys: ['f6'], priority: 4, run: () => app.navigate('labs') },
-      {
-        name: 'components',
-        letter: 'v',
-        keys: ['f9'],
-        priority: 1,
-        run: () => app.busy('', () => app.navigate('parts')),
-      },
+      componentsAction(app, 1),
     ];
   }
 
@@ -182,7 +155,7 @@ class LabAssignment implements Assignment {
     const { app } = this;
     const wasFree = this.costs.check === 'free';
     const run = (): void => app.busy(app.translate('lab.checking'), () => this.check());
-    this.updateCosts();
+    this.onCommand();
     if (wasFree && this.costs.check === 'submission' && this.costs.isUnseen)
       app.confirm(app.translate('lab.submit'), run);
     else run();
@@ -209,10 +182,8 @@ class LabAssignment implements Assignment {
   private showNotes(isScoreNewest: boolean): void {
     this.isScoreNewest = isScoreNewest;
     this.app.closePage();
-    if (this.work) {
-      this.work.expanded = 'notes';
-      this.work.keptPage = undefined;
-    }
+    this.work.expanded = 'notes';
+    this.work.keptPage = undefined;
     this.app.changed();
   }
 
@@ -221,31 +192,27 @@ class LabAssignment implements Assignment {
   }
 
   /** At a terminal, the commands show their results in the task pane. Redirected output gets the full text. */
-  readonly commands: LabCommands = {
-    check: () => {
-      const { points, passed } = this.check();
-      return {
-        status: passed ? 0 : 1,
-        stdout: `${this.app.translate(passed ? 'lab.commands.solved' : 'check.total', { points })}\n`,
-      };
-    },
-    hint: (isTerminal) => {
-      const { text, number, of } = this.hint();
-      return {
-        status: 0,
-        stdout: `${formatHintTitle(number, of, this.app.deps.translations)}\n${isTerminal ? '' : `${text.trimEnd()}\n`}`,
-      };
-    },
-    task: (isTerminal) => {
-      if (isTerminal && this.work) showWholeTask(this.app, this.work);
-      return { status: 0, stdout: isTerminal ? '' : `${stripStyles(this.lines(80, this.app.theme).join('\n'))}\n` };
-    },
-    next: () => {
-      if (!this.open.solved) throw new Error(this.app.translate('lab.unsolved'));
-      this.next();
-      return { status: 0 };
-    },
-  };
+  commands(): LabCommands {
+    const { app } = this;
+    return {
+      check: () => {
+        const { points, passed } = this.check();
+        const text = app.translate(passed ? 'lab.commands.solved' : 'check.total', { points });
+        return { status: passed ? 0 : 1, stdout: `${text}\n` };
+      },
+      hint: (isTerminal) => {
+        const { text, number, of } = this.hint();
+        const title = formatHintTitle(number, of, app.deps.translations);
+        return { status: 0, stdout: `${title}\n${isTerminal ? '' : `${text.trimEnd()}\n`}` };
+      },
+      task: (isTerminal) => this.work.taskCommand(isTerminal),
+      next: () => {
+        if (!this.open.solved) throw new Error(app.translate('lab.unsolved'));
+        this.next();
+        return { status: 0 };
+      },
+    };
+  }
 
   private solution(): void {
     const { app } = this;
@@ -254,11 +221,7 @@ class LabAssignment implements Assignment {
       this.hasShownSolution = true;
       this.refresh();
       const actions = (): Action[] => [...this.scriptActions(solution.script), ...this.pageActions()];
-      const alternatives = app.session.reviews.alternativesOfOpenLab(this.open.lab);
-      const page = solutionPage(this.open, solution, this.pages, app, (width) =>
-        renderAlternatives(alternatives, width, app.theme, (key) => app.translate(key)),
-      );
-      app.read({ ...page, actions });
+      app.read({ ...solutionPage(app, this.lab, solution, this.pages), actions });
     };
     const { check, solution: count, isUnseen } = this.costs;
     // The solution costs nothing more if it was shown before, also before a reset or a restart of the app.
@@ -273,25 +236,19 @@ class LabAssignment implements Assignment {
   private scriptActions(script: string): Action[] {
     const { app } = this;
     const text = extractScriptCommands(script).join('\n');
-    const terminal = this.work?.terminal;
+    const { terminal } = this.work;
     const copy = (): void => {
       app.copy(text);
       app.showMessage(app.translate('app.copied'));
     };
     const paste = (): void => {
       app.closePage();
-      terminal?.press({ name: 'paste', text });
+      terminal.press({ name: 'paste', text });
     };
     return [
-      ...(terminal?.isBusy ? [] : [{ name: 'pages.paste', letter: 'p', priority: 8, run: paste }]),
+      ...(terminal.isBusy ? [] : [{ name: 'pages.paste', letter: 'p', priority: 8, run: paste }]),
       { name: 'lab.copy', letter: 'y', priority: 8, run: copy },
     ];
-  }
-
-  private reset(): void {
-    this.app.closeWork();
-    this.app.session.reset();
-    this.app.work('lab', this.open.lab.id);
   }
 }
 
@@ -299,28 +256,7 @@ class LabAssignment implements Assignment {
 export function labScreen(app: App): AppScreen {
   app.session.taskShown();
   const { steps, ...open } = app.session.opened();
-  if (steps) return new ScenarioScreen(app, { ...open, steps }).start();
+  if (steps) return scenarioScreen(app, { ...open, steps });
   const assignment = new LabAssignment(app);
-  const left = (): void => {
-    app.closeWork();
-    app.navigate('labs');
-  };
-  const terminal = createWorkTerminal(app, left, {
-    labCommand: createLabCommandHandler(app, assignment.commands),
-    onCommand: assignment.updateCosts,
-  });
-  const work = new WorkScreenState(assignment, terminal);
-  assignment.work = work;
-  return workScreen(app, work, { isOfLab: true, shown: () => assignment.refresh(), close: () => terminal.close() });
-}
-
-function taskLines({ lab }: OpenLab, { width, theme, translations }: TextStyle): string[] {
-  const { namespace } = lab;
-  const header = [
-    connectionNote(taskHosts(lab), translations),
-    namespace && translations.format('lab.namespace', { namespace }),
-  ]
-    .filter(Boolean)
-    .join(' ');
-  return [...renderMarkdown(header, width, theme), ...renderMarkdown(lab.task, width, theme)];
+  return workScreen(app, assignment.work, { isOfLab: true, shown: () => assignment.refresh() });
 }

@@ -5,8 +5,8 @@ import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Lines, Rule } from '../../frame/text.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { formatDomainTitle } from '../../text/titles.ts';
-import { wrapSpans } from '../../text/wrap.ts';
 
 interface PreviewProps {
   lab: Pick<Lab, 'id' | 'title' | 'domain' | 'task'> | undefined;
@@ -22,9 +22,9 @@ const formatHiddenLines = (app: App, count: number): string =>
 export function SidePreview({ lab, height }: PreviewProps) {
   const app = useApp();
   const { theme } = app;
-  const width = Math.min(maxPreviewWidth, useColumnWidth() - 1);
+  const width = Math.min(maxPreviewWidth, useColumnWidth());
   if (!lab) return null;
-  const wrap = (text: string): string[] => wrapSpans([{ text }], width);
+  const wrap = (text: string): string[] => wrapText(text, width);
   const lines = [
     ...wrap(lab.title).map((line) => theme.title(line)),
     ...[lab.id, ...wrap(formatDomainTitle(app.deps.translations, lab.domain))].map((line) => theme.quiet(line)),
@@ -39,11 +39,11 @@ export function SidePreview({ lab, height }: PreviewProps) {
 export function BottomPreview({ lab, height }: PreviewProps) {
   const app = useApp();
   const task = lab?.task.replace(/^\*\*(Context|Task)\*\*$/gm, '') ?? '';
-  const lines = renderMarkdown(task, useColumnWidth() - 2, app.theme).filter(Boolean);
+  const lines = renderMarkdown(task, useColumnWidth(), app.theme).filter(Boolean);
   return (
     <>
       <Rule left={lab?.id} right={formatHiddenLines(app, lines.length - height + 1)} />
-      <Lines lines={lines} height={height - 1} marginLeft={1} />
+      <Lines lines={lines} height={height - 1} />
     </>
   );
 }

@@ -1,8 +1,8 @@
 // The lab list, with a preview of the selected lab.
 import { useState } from 'react';
-import { type Lab, previewLab, printable } from '#practice/session/labs/index.ts';
+import { type Lab, previewLab } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
+import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Split } from '../../frame/layout.tsx';
 import { selectAction } from '../../frame/list.tsx';
@@ -43,9 +43,9 @@ function stopAction(app: App, open: Lab, onStopped: () => void): Action {
 
 function listActions(app: App, search: LabSearch, stop: Action | undefined): Action[] {
   const clear = { name: 'labs.clear', letter: 'c', keys: ['escape', 'ctrl-u'], priority: 8, run: search.clear };
-  const home = backAction(() => app.navigate('home'), 'home', ['ctrl-d']);
+  const home = homeAction(app, ['ctrl-d']);
   return [
-    { name: 'open', keys: ['enter'], priority: 9, run: () => openSelection(app, search) },
+    enterAction(() => openSelection(app, search)),
     ...(search.selectedFamily ? [{ name: 'labs.level', keyLabel: '←→', priority: 9 }] : []),
     selectAction,
     { name: 'labs.filter', keyLabel: '', priority: 4 },
@@ -61,10 +61,8 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const { size } = app;
   const [{ labs, families, open, reserved }, setLabs] = useState(initial);
   const search = useLabSearch(labs, families, open?.id);
-  useKeys(({ name, text }) => {
-    if (name === 'text' || name === 'paste') search.type(printable(text.replace(/\s/g, ' ')));
-    else if (name === 'backspace') search.erase();
-    else if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
+  useKeys(({ name }) => {
+    if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
   });
   const { selected, selectedFamily: family, matches, level } = search;
   const lab = selected?.state === 'open' ? open : selected && previewLab(selected);
@@ -75,14 +73,17 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
     : app.translate(reserved > 0 ? 'labs.totalWithReserved' : 'labs.total', { count: labs.length, solved, reserved });
   const stop = open && stopAction(app, open, () => setLabs(readLabs(app)));
   return (
-    <Screen title={app.translate('labs.title')} note={note} actions={listActions(app, search, stop)} acceptsText>
+    <Screen
+      title={app.translate('labs.title')}
+      note={note}
+      actions={listActions(app, search, stop)}
+      margin={1}
+      acceptsText
+    >
       {size.columns >= 120 ? (
-        <Split
-          leftWidth={Math.min(92, Math.floor(size.columns * 0.62))}
-          gap={0}
-          left={<LabTable search={search} />}
-          right={<SidePreview lab={preview} height={bodyHeight(size)} />}
-        />
+        <Split leftWidth={Math.min(90, Math.floor(size.columns * 0.6))} left={<LabTable search={search} />}>
+          <SidePreview lab={preview} height={bodyHeight(size)} />
+        </Split>
       ) : (
         <>
           <LabTable search={search} />

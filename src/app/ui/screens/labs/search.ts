@@ -76,12 +76,11 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
     level,
     select,
     isFiltered: Object.values(filter).some(Boolean),
-    /** Selects the first match, since the earlier selection may match a partly typed word only by chance. */
-    type(text: string): void {
-      update({ query: filter.query + text });
-      select(undefined);
+    /** Typing selects the first match, since the earlier selection may match a partly typed word only by chance. */
+    setQuery(query: string): void {
+      update({ query });
+      if (query.length > filter.query.length) select(undefined);
     },
-    erase: () => update({ query: filter.query.replace(/.$/u, '') }),
     changeLevel: (step: number) => setLevel(taskLevels[level - 1 + step] ?? level),
     cycleDifficulty(): void {
       const difficulty = nextValue(difficultyNames, filter.difficulty);

@@ -1,6 +1,6 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
-import { type CheckResult, printable, checkStatusOf } from '#practice/session/labs/index.ts';
-import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { type CheckResult, checkStatusOf, printable } from '#practice/session/labs/index.ts';
+import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */
@@ -12,10 +12,8 @@ const labelWidth = 10;
 
 function renderDetail(text: string, { width, translations }: TextStyle, key?: string): string[] {
   const label = key === undefined ? '' : fitToWidth(translations.format(key), labelWidth);
-  const indent = detailIndent + widthOf(label);
-  return wrapText(printable(text), width - indent).map(
-    (line, index) => (index === 0 ? ' '.repeat(detailIndent) + label : ' '.repeat(indent)) + line,
-  );
+  const mark = ' '.repeat(detailIndent) + label;
+  return hangIndent(mark, wrapText(printable(text), width - widthOf(mark)));
 }
 
 function renderDetails(result: CheckResult, style: TextStyle): string[] {
@@ -46,10 +44,11 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
     failed: theme.failure(formatMark('✗', 'check.failed')),
     'not scored': theme.quiet(formatMark('-', 'check.notScored')),
   }[checkStatusOf(result)];
-  const [first, ...rest] = wrapText(title, width - titleIndent);
   return [
-    `${`${points}/${weight}`.padStart(7)} ${mark} ${theme.strong(first ?? '')}`,
-    ...rest.map((line) => `${' '.repeat(titleIndent)}${theme.strong(line)}`),
+    ...hangIndent(
+      `${`${points}/${weight}`.padStart(7)} ${mark} `,
+      wrapText(title, width - titleIndent).map(theme.strong),
+    ),
     ...renderDetails(result, style),
     ...(result.output ? renderDetail(result.output, style, 'check.output') : []),
     '',

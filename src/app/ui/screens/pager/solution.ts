@@ -1,10 +1,11 @@
 // The solution page: the commands, and why they solve the task.
-import type { DocsPage, OpenLab } from '#practice/session/labs/index.ts';
+import type { DocsPage, Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
+import { renderAlternatives } from '../../text/alternatives.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import { renderRelatedDocs } from './score.ts';
 import type { PagerPage } from './page.ts';
+import { renderRelatedDocs } from './score.ts';
 
 /** Returns the lines of a script without its shebang and `set -e` line. */
 export const extractScriptCommands = (script: string): string[] =>
@@ -15,21 +16,21 @@ export const extractScriptCommands = (script: string): string[] =>
     .split('\n');
 
 export function solutionPage(
-  open: OpenLab,
+  app: App,
+  lab: Lab,
   solution: { script: string; explanation: string },
   pages: readonly DocsPage[],
-  app: App,
-  renderAlternatives: (width: number) => string[],
 ): PagerPage {
   const { theme } = app;
+  const alternatives = app.session.reviews.alternativesOfOpenLab(lab);
   return {
-    title: app.translate('lab.solutionTitle', { title: open.lab.title }),
+    title: app.translate('lab.solutionTitle', { title: lab.title }),
     lines: (width) => [
       '',
       ...renderCodeLines(extractScriptCommands(solution.script), width, theme),
       '',
       ...renderMarkdown(solution.explanation, width, theme),
-      ...renderAlternatives(width),
+      ...renderAlternatives(alternatives, app.textStyle(width)),
       ...renderRelatedDocs(pages, app.textStyle(width)),
     ],
   };

@@ -49,7 +49,9 @@ export function DocsFrame({ docs, position, actions, children }: DocsFrameProps)
       width={beside ? app.size.columns - 1 : width}
     >
       {beside ? (
-        <Split leftWidth={width} left={children} right={<TerminalPreview terminal={beside.terminal} />} />
+        <Split leftWidth={width} left={children}>
+          <TerminalPreview terminal={beside.terminal} />
+        </Split>
       ) : (
         children
       )}

@@ -68,7 +68,7 @@ export class DocsOverlay {
 
   /** The clock of the task underneath, for the header. */
   get clock(): string {
-    return this.work?.assignment.clock?.(this.app.theme) ?? '';
+    return this.work?.assignment?.clock ?? '';
   }
 
   /**

@@ -1,13 +1,12 @@
 // The documentation: a list of pages that is searched as the user types, or one page.
 import { useMemo, useState } from 'react';
 import { type DocsPage, firstSentence, type FoundPage, pageGroups } from '#practice/session/labs/index.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
+import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
-import { Region } from '../../frame/layout.tsx';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
+import { SearchField } from '../../frame/searchField.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
-import { widthOf } from '../../text/width.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PageReader } from './pageReader.tsx';
@@ -18,26 +17,16 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   const { translations } = app.deps;
   const { pages } = app.session;
   return useMemo(() => {
-    const width = Math.max(0, ...pages.all().map(({ title }) => title.length));
-    const toRow = (item: FoundPage) => ({
-      text: `${item.page.title.padEnd(width)}  ${item.line ?? firstSentence(item.page)}`,
-      item,
-    });
+    const toRow = (item: FoundPage) => ({ cells: [item.page.title, item.line ?? firstSentence(item.page)], item });
     const rows = pages.search(query).map(toRow);
     if (query.trim() !== '') return rows;
     const toSection = (key: string, own: readonly ListRow<FoundPage>[]) =>
-      own.length === 0 ? [] : [{ text: translations.format(`docs.groups.${key}`) }, ...own];
+      own.length === 0 ? [] : [{ cells: [translations.format(`docs.groups.${key}`)] }, ...own];
+    const rowsOf = (group: string) => rows.filter(({ item }) => item.page.group === group);
+    const relatedRows = related.map((page) => toRow({ page, words: [] }));
     return [
-      ...toSection(
-        'task',
-        related.map((page) => toRow({ page, words: [] })),
-      ),
-      ...Object.keys(pageGroups).flatMap((group) =>
-        toSection(
-          group,
-          rows.filter(({ item }) => item.page.group === group),
-        ),
-      ),
+      ...toSection('task', relatedRows),
+      ...Object.keys(pageGroups).flatMap((key) => toSection(key, rowsOf(key))),
     ];
   }, [pages, query, related, translations]);
 }
@@ -64,37 +53,26 @@ function DocsBrowser({ docs }: { docs: DocsOverlay }) {
   };
   useKeys(({ name, text }) => {
     if (name === 'text' && reading && text !== ' ') search(text);
-    else if (reading) return;
-    else if (name === 'text' || name === 'paste') search(query + text.replace(/\s+/g, ' '));
-    else if (name === 'backspace') search(query.slice(0, -1));
   });
   const typing = { name: 'pages.search', keyLabel: '', priority: 4 };
   const close = backAction(docs.close, 'back', ['f8']);
   if (reading) {
-    const showList = {
-      name: 'pages.all',
-      letter: 'a',
-      keys: ['left', 'backspace'],
-      priority: 6,
-      run: () => setReading(undefined),
-    };
+    const run = (): void => setReading(undefined);
+    const showList = { name: 'pages.all', letter: 'a', keys: ['left', 'backspace'], priority: 6, run };
     const actions = [showList, { name: 'scroll', keyLabel: '↑↓ PgUp PgDn' }, close, typing];
     return <PageReader key={handled.count} docs={docs} found={reading} actions={actions} />;
   }
   const selected = chosen ?? rows.find(({ item }) => item)?.item;
-  const open = { name: 'pages.open', keys: ['enter'], priority: 9, run: () => setReading(selected) };
+  const open = enterAction(() => setReading(selected), 'pages.open');
   const clear = { name: 'pages.all', letter: 'a', keys: ['ctrl-u'], priority: 5, run: () => search('') };
   const actions: Action[] = [...(selected ? [open, selectAction] : []), typing, ...(query ? [clear] : []), close];
-  const prompt = `${app.translate('docs.search')} ${query}`;
   const warning = wrapText(app.translate('docs.examWarning'), docsWidth(app, docs)).map(app.theme.warning);
   return (
     <DocsFrame docs={docs} actions={actions}>
       {docs.showsWarning && <Lines lines={warning} marginBottom={1} />}
-      <Region cursor={{ x: widthOf(prompt), y: 0 }}>
-        <Line>{prompt}</Line>
-      </Region>
+      <SearchField prompt={app.translate('docs.search')} query={query} onChange={search} />
       {!selected && <Line marginTop={1}>{app.translate('docs.noMatch', { query: query.trim() })}</Line>}
-      <List rows={rows} selected={selected} onSelect={setChosen} />
+      <List columns={['left', 'fill']} rows={rows} selected={selected} onSelect={setChosen} />
     </DocsFrame>
   );
 }

@@ -3,42 +3,22 @@ import { Box } from 'ink';
 import { useState } from 'react';
 import type { ProgressOverview } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { backAction } from '../../frame/actions.ts';
+import { enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Split, useColumnWidth } from '../../frame/layout.tsx';
+import { Split } from '../../frame/layout.tsx';
 import { List, selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
-import { Lines, Rule, textStyleOf, useTextStyle } from '../../frame/text.tsx';
+import { Lines, Rule, useTextStyle } from '../../frame/text.tsx';
 import { renderChart } from '../../text/chart.ts';
 import { listReadinessRows, renderExamDates, renderOverview } from '../../text/progress.ts';
-import { renderEstimate, renderWeakestSkill, type SkillReadiness, sortSkills } from '../../text/readiness.ts';
-import { alignLeftRight } from '../../text/width.ts';
+import { renderEstimate, renderWeakestSkill, sortSkills } from '../../text/readiness.ts';
 import { skillScreen } from './skill.tsx';
 
 const chartHeights = { short: 4, page: 7, tall: 10 };
 /** A shorter window has the chart only on the details page. */
 const minRowsForChart = 22;
 const minColumnsForSplit = 140;
-
-interface SkillListProps {
-  overview: ProgressOverview;
-  selected: SkillReadiness | undefined;
-  onSelect(skill: SkillReadiness): void;
-}
-
-function SkillList({ overview, ...selection }: SkillListProps) {
-  const app = useApp();
-  const style = useTextStyle();
-  const rows = listReadinessRows(overview.readiness, style).map(({ title, score, skill }) =>
-    skill ? { text: title, right: score, item: skill } : { text: alignLeftRight(title, score, style.width) },
-  );
-  return (
-    <>
-      <Rule left={app.theme.strong(app.translate('progress.bySkill'))} />
-      <List rows={rows} {...selection} />
-    </>
-  );
-}
+const skillsWidth = 78;
 
 function BriefOverview({ overview }: { overview: ProgressOverview }) {
   const { size } = useApp();
@@ -56,35 +36,40 @@ function BriefOverview({ overview }: { overview: ProgressOverview }) {
 }
 
 function FullOverview({ overview }: { overview: ProgressOverview }) {
-  const app = useApp();
-  const lines = renderOverview(overview, chartHeights.tall, textStyleOf(app, useColumnWidth()));
-  return <Lines lines={lines} height={bodyHeight(app.size)} />;
+  return (
+    <Lines lines={renderOverview(overview, chartHeights.tall, useTextStyle())} height={bodyHeight(useApp().size)} />
+  );
 }
 
 function Progress({ overview }: { overview: ProgressOverview }) {
   const app = useApp();
-  const [selected, setSelected] = useState(() => {
-    const [weakest] = sortSkills(overview.readiness.skills);
-    return weakest;
-  });
+  const [selected, setSelected] = useState(sortSkills(overview.readiness.skills)[0]);
   const showDetails = (): void =>
     app.read({
       title: app.translate('progress.title'),
-      lines: (width) => ['', ...renderOverview(overview, chartHeights.page, textStyleOf(app, width))],
+      lines: (width) => ['', ...renderOverview(overview, chartHeights.page, app.textStyle(width))],
     });
   const practice = (): void => selected && app.busy('', () => app.show(skillScreen(app, selected)));
   const actions = [
-    { name: 'progress.practice', keys: ['enter'], priority: 9, run: practice },
+    enterAction(practice, 'progress.practice'),
     selectAction,
     { name: 'progress.details', letter: 'd', priority: 7, run: showDetails },
     { name: 'menu.settings', letter: 'g', priority: 5, run: () => app.navigate('settings') },
-    backAction(() => app.navigate('home'), 'home'),
+    homeAction(app),
   ];
-  const list = <SkillList overview={overview} selected={selected} onSelect={setSelected} />;
+  const rows = listReadinessRows(overview.readiness, app.textStyle(skillsWidth));
+  const list = (
+    <>
+      <Rule left={app.theme.strong(app.translate('progress.bySkill'))} />
+      <List columns={['fill', 'right']} rows={rows} selected={selected} onSelect={setSelected} />
+    </>
+  );
   return (
     <Screen title={app.translate('progress.title')} actions={actions} about={['help.progress']} margin={1}>
       {app.size.columns >= minColumnsForSplit ? (
-        <Split leftWidth={78} left={list} right={<FullOverview overview={overview} />} />
+        <Split leftWidth={skillsWidth} left={list}>
+          <FullOverview overview={overview} />
+        </Split>
       ) : (
         <>
           <BriefOverview overview={overview} />

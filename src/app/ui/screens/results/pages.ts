@@ -1,7 +1,6 @@
 // The pages of an exam result: a single task with its checks and solution, the analysis, and the user's notes.
 import type { DocsPage, ExamReport, TaskReport } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
-import { textStyleOf } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { describeTaskResult, renderAnalysis, renderTaskChecks, renderTaskSolution } from '../../text/report.ts';
 import { wrapText } from '../../text/textStyle.ts';
@@ -17,8 +16,8 @@ export function taskPage(app: App, task: TaskReport, pages: readonly DocsPage[])
       '',
       ...wrapText(describeTaskResult(task, app.deps.translations), width).map(color),
       '',
-      ...renderTaskChecks(task, textStyleOf(app, width)),
-      ...renderTaskSolution(task, textStyleOf(app, width), (commands) => renderCodeLines(commands, width, theme)),
+      ...renderTaskChecks(task, app.textStyle(width)),
+      ...renderTaskSolution(task, app.textStyle(width), (commands) => renderCodeLines(commands, width, theme)),
       ...(task.points < 100 && pages.length > 0 ? ['', ...wrapText(related, width)] : []),
     ],
   };
@@ -32,7 +31,7 @@ export const notesPage = (app: App, notepad: string): PagerPage => ({
 export const statisticsPage = (app: App, report: ExamReport): PagerPage => ({
   title: app.translate('actions.results.statistics.label'),
   lines: (width) => [
-    ...renderAnalysis(report, textStyleOf(app, width)),
+    ...renderAnalysis(report, app.textStyle(width)),
     ...(report.earlier.length === 0 ? ['', app.translate('report.first')] : []),
   ],
 });

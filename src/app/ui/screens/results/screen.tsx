@@ -1,25 +1,21 @@
 // The exam results screen: the score, a breakdown by domain, and a list of tasks to review.
-import { useState } from 'react';
 import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { List, type ListRow, selectAction } from '../../frame/list.tsx';
-import { Panel } from '../../frame/screen.tsx';
-import { Line, Lines, useTextStyle } from '../../frame/text.tsx';
+import type { ListRow } from '../../frame/list.tsx';
+import { ListScreen } from '../../frame/listScreen.tsx';
+import { panelWidth } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { plainText } from '../../text/inlineText.ts';
 import { describeSuggestion, formatReportTitle, renderDomainPoints, renderVerdict } from '../../text/report.ts';
 import { alignRight, fitToWidth } from '../../text/width.ts';
-import { continueDayAction } from '../home/today.ts';
 import { startDrills } from '../drill/start.ts';
+import { continueDayAction } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
 import { reviewAction } from '../review/screen.tsx';
-import { statisticsPage, notesPage, taskPage } from './pages.ts';
-
-/** Formats the right end of a row: the points, and the time used next to the target time. */
-const formatRowSummary = (mark: string, points: string, time: string): string =>
-  ` ${mark} ${fitToWidth(points, 12)}${alignRight(time, 16)}`;
+import { notesPage, statisticsPage, taskPage } from './pages.ts';
 
 function taskRow(app: App, item: TaskReport): ListRow<Item> {
   const { theme } = app;
@@ -29,12 +25,9 @@ function taskRow(app: App, item: TaskReport): ListRow<Item> {
     ? `${formatClockDuration(time)} / ${alignRight(app.translate('home.minutes', { count: minutes }), 6)}`
     : app.translate('report.task.neverOpened');
   const notes = [...(seen ? ['seen'] : []), ...(pages.length > 0 ? ['helped'] : [])];
-  const note = notes.map((name) => ` ${theme.quiet(app.translate(`report.marks.${name}`))}`).join('');
-  return {
-    text: `${String(n).padStart(2)}. ${title}`,
-    right: note + formatRowSummary(mark, app.translate('report.pointsOf', { earned, weight }), times),
-    item,
-  };
+  const note = theme.quiet(notes.map((name) => app.translate(`report.marks.${name}`)).join(' '));
+  const score = `${mark} ${app.translate('report.pointsOf', { earned, weight })}`;
+  return { cells: [`${String(n).padStart(2)}. ${title}`, note, score, times], item };
 }
 
 type Item = TaskReport | PracticeSuggestion;
@@ -44,23 +37,16 @@ const isPractice = (item: Item | undefined): item is PracticeSuggestion => item 
 /** The task rows, followed by recommendations for further practice. */
 const listRows = (app: App, { tasks, next }: ExamReport): ListRow<Item>[] => [
   ...tasks.map((task) => taskRow(app, task)),
-  ...(next.length > 0 ? [{ text: '' }, { text: app.translate('report.next') }] : []),
+  ...(next.length > 0 ? [{ cells: [] }, { cells: [app.translate('report.next')] }] : []),
   ...next.map((item) => ({
-    text: `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(item.title)}`,
-    right: ` ${describeSuggestion(item, app.deps.translations)}`,
+    cells: [
+      `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(item.title)}`,
+      describeSuggestion(item, app.deps.translations),
+    ],
+    isSpanning: true,
     item,
   })),
 ];
-
-function Scores({ report }: { report: ExamReport }) {
-  const style = useTextStyle();
-  return (
-    <>
-      <Lines lines={renderVerdict(report, style)} marginY={1} />
-      <Lines lines={renderDomainPoints(report, style)} />
-    </>
-  );
-}
 
 /** Opens a task's lab, or the recommended lab, drill or page. */
 function openForPractice(app: App, item: Item): void {
@@ -99,21 +85,9 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
   const { notepad } = report;
   const readNotes = (): void => app.read(notesPage(app, notepad ?? ''));
   return [
-    {
-      name: 'open',
-      keys: ['enter'],
-      priority: 9,
-      run: () => item && (isPractice(item) ? openForPractice(app, item) : readTask(app, report, item)),
-    },
-    { ...selectAction, priority: undefined },
     continueDayAction(app, []),
     ...(item && !isPractice(item) ? [reviewTaskAction(app, report, item)] : []),
-    {
-      name: 'results.statistics',
-      letter: 's',
-      priority: 7,
-      run: () => app.read(statisticsPage(app, report)),
-    },
+    { name: 'results.statistics', letter: 's', priority: 7, run: () => app.read(statisticsPage(app, report)) },
     { name: 'results.nextSteps', letter: 'n', priority: 5, run: onNextSteps },
     { name: 'results.save', letter: 'w', priority: 4, run: saveReport },
     { name: 'results.retry', letter: 'r', priority: 6, run: () => item && openForPractice(app, item) },
@@ -124,18 +98,19 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
 
 function Results({ report }: { report: ExamReport }) {
   const app = useApp();
-  const [selected, setSelected] = useState<Item | undefined>(report.tasks[0] ?? report.next[0]);
-  const title = app.translate('exam.title.results', { title: formatReportTitle(report, app.deps.translations) });
+  const style = app.textStyle(panelWidth(app.size.columns));
   return (
-    <Panel title={title} actions={listActions(app, report, selected, () => setSelected(report.next[0] ?? selected))}>
-      <Scores report={report} />
-      <Line marginTop={1} alignSelf="flex-end">
-        {app.theme.quiet(
-          formatRowSummary(' ', app.translate('report.columns.points'), app.translate('labs.columns.times')),
-        )}
-      </Line>
-      <List rows={listRows(app, report)} selected={selected} onSelect={setSelected} />
-    </Panel>
+    <ListScreen
+      title={app.translate('exam.title.results', { title: formatReportTitle(report, style.translations) })}
+      columns={['fill', 'right', 'left', 'right']}
+      header={['', '', `  ${app.translate('report.columns.points')}`, app.translate('labs.columns.times')]}
+      rows={listRows(app, report)}
+      onOpen={(item) => (isPractice(item) ? openForPractice(app, item) : readTask(app, report, item))}
+      actions={(item, select) => listActions(app, report, item, () => select(report.next[0] ?? item))}
+    >
+      <Lines lines={renderVerdict(report, style)} />
+      <Lines lines={renderDomainPoints(report, style)} />
+    </ListScreen>
   );
 }
 

@@ -7,8 +7,8 @@ import { useApp } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
-import { renderBar } from '../../text/bar.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
+import { renderBar } from '../../text/rule.ts';
 import { formatReviewTitle, renderCommandDetails, renderHeadline, renderSolution, renderSummary } from './text.ts';
 import { ReviewPanes } from './view.tsx';
 
@@ -51,7 +51,7 @@ function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
   ]);
   const showSolution = showPage('review.solution', (width) => [
     ...renderSolution(review, app.textStyle(width)),
-    ...renderAlternatives(review, width, app.theme, (key) => app.translate(key)),
+    ...renderAlternatives(review, app.textStyle(width)),
   ]);
 
   const commandActions = (command: ReviewedCommand): Action[] => [

@@ -9,7 +9,7 @@ import {
 } from '#practice/session/review/index.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
-import { renderSection, type TextStyle } from '../../text/textStyle.ts';
+import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight, alignRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
@@ -19,7 +19,7 @@ const toLines = (text: string): string[] => printable(text).replaceAll('\t', '  
 
 /** Wraps text with a hanging indent after a mark of one column. */
 const renderNote = (mark: string, text: string, width: number): string[] =>
-  wrapSpans([{ text: printable(text) }], width - 2).map((line, i) => `${i === 0 ? mark : ' '} ${line}`);
+  hangIndent(`${mark} `, wrapText(printable(text), width - 2));
 
 function describeStep({ kind, line, continued }: ReviewedCommand, translations: Translations): string {
   if (kind !== 'command') return translations.format(`review.step.${kind}`, { line });
@@ -131,7 +131,7 @@ export function renderCommandFacts(command: ReviewedCommand, { width, translatio
     ...(duration === null ? [] : [translations.format('review.note.end', end)]),
     ...(points === null ? [] : [translations.format('review.note.score', { points })]),
   ];
-  return wrapSpans([{ text: facts.join(' ') }], width);
+  return wrapText(facts.join(' '), width);
 }
 
 /** Renders a whole command with its notes and its input. */

@@ -45,12 +45,11 @@ function Commands({ review, selected, onSelect, height }: ReviewProps & { height
   const minNotesHeight = Math.min(height > 20 ? 8 : 4, Math.floor(height / 3));
   return (
     <Box flexDirection="column" flexShrink={0} height={height}>
-      <Line marginLeft={2}>{heading}</Line>
       <List
-        rows={review.commands.map((item, i) => ({ text: rows[i] ?? '', item }))}
+        header={[heading]}
+        rows={review.commands.map((item, i) => ({ cells: rows.slice(i, i + 1), item }))}
         selected={selected}
         onSelect={onSelect}
-        overhang={0}
       />
       <Section
         title={app.translate('review.command', { number: selected.number })}
@@ -98,11 +97,9 @@ export function ReviewPanes(props: ReviewProps) {
       <Viewport>
         {({ height }) =>
           size.columns >= minWideColumns ? (
-            <Split
-              leftWidth={Math.floor(size.columns * 0.55)}
-              left={<Commands {...props} height={height} />}
-              right={<SolutionAndSummary review={props.review} height={height} />}
-            />
+            <Split leftWidth={Math.floor(size.columns * 0.55)} left={<Commands {...props} height={height} />}>
+              <SolutionAndSummary review={props.review} height={height} />
+            </Split>
           ) : (
             <Stacked {...props} height={height} />
           )

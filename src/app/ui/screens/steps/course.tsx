@@ -1,28 +1,14 @@
 // The list of a course's scenarios.
-import { useState } from 'react';
 import type { Course, CourseEntry } from '#practice/scenarios/course.ts';
-import type { OpenLab } from '#practice/session/labs/index.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario } from '../../../content/scenarios.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { backAction } from '../../frame/actions.ts';
-import { useApp } from '../../frame/hooks.ts';
-import { List, selectAction } from '../../frame/list.tsx';
-import { Panel } from '../../frame/screen.tsx';
-import { Paragraph } from '../../frame/text.tsx';
+import { homeAction } from '../../frame/actions.ts';
+import { ListScreen } from '../../frame/listScreen.tsx';
 import { startScenario } from './start.ts';
 
-const descriptionRows = 3;
-
-interface CourseProps {
-  course: Course;
-  /** The directories of the completed scenarios. */
-  completed: readonly string[];
-  open: OpenLab | undefined;
-}
-
-function Scenarios({ course, completed, open }: CourseProps) {
-  const app = useApp();
-  const { theme } = app;
+export function courseScreen(app: App, course: Course): AppScreen {
+  const { theme, session } = app;
+  const [completed, open] = [session.completedScenarios(), session.current()];
   const { entries } = course;
   const isCompleted = (entry: CourseEntry): boolean => completed.includes(directoryOfEntry(course, entry));
   const isOpen = (entry: CourseEntry): boolean =>
@@ -32,34 +18,19 @@ function Scenarios({ course, completed, open }: CourseProps) {
     if (isOpen(entry)) return theme.warning(app.translate('steps.course.open'));
     return isCompleted(entry) ? theme.success(app.translate('steps.course.completed')) : '';
   };
-  const [selected, setSelected] = useState(entries.find(isOpen) ?? findNextEntry(course, completed) ?? entries[0]);
-  const digits = String(entries.length).length;
-  const rows = entries.map((item, i) => ({
-    text: `${String(i + 1).padStart(digits)}  ${item.title}`,
-    right: ` ${statusOf(item)}`,
-    item,
-  }));
-  const openSelected = (): void => {
-    if (selected && open && isOpen(selected)) app.work('lab', open.lab.id);
-    else if (selected) startScenario(app, readCourseScenario(course, selected));
-  };
-  const actions = [
-    { name: 'open', keys: ['enter'], priority: 9, run: () => app.busy('', openSelected) },
-    selectAction,
-    backAction(() => app.navigate('home'), 'home'),
-  ];
-  const note = app.translate('steps.course.note', { count: entries.filter(isCompleted).length, total: entries.length });
-  return (
-    <Panel title={`cka-lab: ${course.title}`} note={note} actions={actions}>
-      <List marginTop={1} rows={rows} selected={selected} onSelect={setSelected} />
-      <Paragraph marginTop={1} height={descriptionRows}>
-        {selected?.error ?? selected?.description ?? ''}
-      </Paragraph>
-    </Panel>
+  const openEntry = (entry: CourseEntry): void =>
+    open && isOpen(entry) ? app.work('lab', open.lab.id) : startScenario(app, readCourseScenario(course, entry));
+  const view = () => (
+    <ListScreen
+      title={`cka-lab: ${course.title}`}
+      note={app.translate('steps.course.note', { count: entries.filter(isCompleted).length, total: entries.length })}
+      columns={['right', 'fill', 'right']}
+      rows={entries.map((item, index) => ({ cells: [String(index + 1), item.title, statusOf(item)], item }))}
+      initial={entries.find(isOpen) ?? findNextEntry(course, completed)}
+      onOpen={(entry) => app.busy('', () => openEntry(entry))}
+      actions={() => [homeAction(app)]}
+      describe={({ error, description }) => error ?? description ?? ''}
+    />
   );
-}
-
-export function courseScreen({ session }: App, course: Course): AppScreen {
-  const [completed, open] = [session.completedScenarios(), session.current()];
-  return { view: () => <Scenarios course={course} completed={completed} open={open} /> };
+  return { view };
 }

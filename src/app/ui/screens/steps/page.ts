@@ -8,13 +8,11 @@ import {
   type RunnableBlock,
 } from '#practice/session/labs/steps.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import type { Theme } from '../../text/theme.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 
 export class PageView {
   private readonly parsed: ParsedPage;
   private rendered: ReturnType<typeof renderPage>;
-  /** The lines of the last frame. */
-  private shownLines: readonly string[] = [];
   private typed: RunnableBlock | undefined;
 
   /** `foldedNote` tells the user how to unfold the next section. */
@@ -52,20 +50,19 @@ export class PageView {
     return this.unfolded;
   }
 
-  lines(width: number, theme: Theme): readonly string[] {
+  lines({ width, theme }: TextStyle): readonly string[] {
     const typed = this.typed && formatBlockLabel(this.typed.number);
-    this.shownLines = renderMarkdown(this.markdown, width, theme).map((line) =>
+    return renderMarkdown(this.markdown, width, theme).map((line) =>
       line.replace(/\[\u25ba\d+\]/g, (label) => (label === typed ? theme.chosen(label) : theme.key(label))),
     );
-    return this.shownLines;
   }
 
-  /** Selects the previous or the next block. Blocks that the user has scrolled past are skipped. */
-  selectBlock(direction: -1 | 1, firstVisibleLine: number): RunnableBlock | undefined {
+  /** Selects the previous or the next block. Blocks above the `visible` lines are skipped. */
+  selectBlock(direction: -1 | 1, visible: readonly string[]): RunnableBlock | undefined {
     const { blocks } = this.rendered;
     const last = this.typed?.number ?? 0;
     const later = blocks.filter(({ number }) => number > last);
-    const below = this.shownLines.slice(firstVisibleLine).join('\n');
+    const below = visible.join('\n');
     const next = later.find(({ number }) => below.includes(formatBlockLabel(number))) ?? later[0] ?? blocks[0];
     this.typed = direction > 0 ? next : (blocks.findLast(({ number }) => number < last) ?? blocks.at(-1));
     return this.typed;

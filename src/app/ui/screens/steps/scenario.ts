@@ -3,14 +3,15 @@
 import type { LabScore, OpenLab } from '#practice/session/labs/index.ts';
 import { formatBlockLabel, labPageAt, type OpenSteps, type SetupReport } from '#practice/session/labs/steps.ts';
 import { readScenarioOrCourse } from '../../../content/scenarios.ts';
-import type { AppScreen } from '../../context.ts';
+import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { formatPreflight, formatSetupProblems } from '../../text/setup.ts';
 import { renderStepScore } from '../../text/stepScore.ts';
-import type { Theme } from '../../text/theme.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { stripStyles } from '../../text/width.ts';
 import type { LabCommands } from '../lab/commands.ts';
-import { showWholeTask } from '../work/screen.tsx';
+import { resetAction } from '../lab/start.ts';
+import { componentsAction, workScreen } from '../work/screen.tsx';
 import { courseScreen } from './course.tsx';
 import { PageView } from './page.ts';
 import { StepsScreen } from './screen.ts';
@@ -18,16 +19,15 @@ import { wrapIndented } from './start.ts';
 
 type OpenScenario = OpenLab & OpenSteps;
 
-export class ScenarioScreen extends StepsScreen<OpenScenario> {
+class ScenarioScreen extends StepsScreen<OpenScenario> {
   private readonly pages = new Map<number, PageView>();
   readonly about = ['help.steps'];
 
-  start(): AppScreen {
-    const isNew = this.app.session.terminal() === undefined;
+  /** `isNew` is false if the terminal was restored, and so already shows the output of the setup. */
+  start(isNew: boolean): AppScreen {
     const follow = (): void => this.showSetup(this.refresh());
-    const screen = this.createScreen(this.commands, { isOfLab: true, shown: follow, tick: follow });
     this.showSetup(isNew);
-    return screen;
+    return workScreen(this.app, this.work, { isOfLab: true, shown: follow, tick: follow });
   }
 
   private get page(): PageView {
@@ -50,11 +50,11 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
     return this.page.markdown;
   }
 
-  lines(width: number, theme: Theme): readonly string[] {
-    return this.page.lines(width, theme);
+  lines(style: TextStyle): readonly string[] {
+    return this.page.lines(style);
   }
 
-  clock(): string {
+  get clock(): string {
     const { viewed, app } = this;
     const { count, page } = this.steps;
     if (viewed === 0 || viewed > count) return app.translate(viewed === 0 ? 'steps.intro' : 'steps.finished');
@@ -67,7 +67,7 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
   }
 
   private print(lines: readonly string[]): void {
-    if (lines.length > 0) this.work?.terminal.printMessage(lines.join('\n'));
+    if (lines.length > 0) this.work.terminal.printMessage(lines.join('\n'));
   }
 
   private formatSetup({ output, problems }: SetupReport): string[] {
@@ -95,7 +95,7 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
     const hasMoved = this.refresh();
     const result = score?.results.length ? renderStepScore(score, before, this.app.textStyle(size.columns)) : [];
     const setup = hasMoved ? this.formatSetup(fromIntro ?? this.steps.setup) : [];
-    if (!hasMoved && this.work) this.work.expanded = undefined;
+    if (!hasMoved) this.work.expanded = undefined;
     return { passed: hasMoved, lines: [...result, ...setup] };
   }
 
@@ -109,7 +109,7 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
     const count = page.toggleFold();
     if (this.viewed === this.steps.page && count > this.open.hintsShown.length) this.app.session.hint();
     this.refresh();
-    if (count === 0 || !work) return;
+    if (count === 0) return;
     work.reveal(
       (lines) => lines.flatMap((line, i) => (stripStyles(line).startsWith('▾') ? [i] : [])).at(-1) ?? -1,
       true,
@@ -119,7 +119,7 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
 
   private typeBlock(direction: -1 | 1): void {
     const { work } = this;
-    const block = work && this.page.selectBlock(direction, work.firstVisibleLine);
+    const block = this.page.selectBlock(direction, this.lines(this.app.textStyle(work.width)).slice(work.first));
     if (!block) return;
     work.reveal((lines) => lines.findIndex((line) => line.includes(formatBlockLabel(block.number))));
     work.expanded = undefined;
@@ -173,57 +173,45 @@ export class ScenarioScreen extends StepsScreen<OpenScenario> {
   actions(): Action[] {
     const { app, viewed } = this;
     const { lab } = this.open;
-    const reset = (): void => app.busy(app.translate('lab.preparing', { title: lab.title }), () => this.reset());
     const skip = (): void => app.busy(app.translate('steps.opening'), () => this.skip());
     const notes = [
       ...(lab.source ? formatPreflight(lab.source, app.deps.translations) : []),
       ...formatSetupProblems(this.steps.setup.problems, app.deps.translations),
     ];
     const showNotes = (): void => app.read({ title: lab.title, lines: (width) => ['', ...wrapIndented(notes, width)] });
-    const previous = {
-      name: 'steps.previous',
-      letter: 'p',
-      keys: ['f5'],
-      priority: 5,
-      run: () => this.view(viewed - 1),
-    };
+    const previous = (): void => this.view(viewed - 1);
     return [
       this.forwardAction(),
       ...this.pageActions(),
-      ...(viewed > (lab.intro ? 0 : 1) ? [previous] : []),
+      ...(viewed > (lab.intro ? 0 : 1)
+        ? [{ name: 'steps.previous', letter: 'p', keys: ['f5'], priority: 5, run: previous }]
+        : []),
       ...(viewed === this.steps.page && lab.checks.length > 0
         ? [{ name: 'steps.skip', letter: 's', run: () => app.confirm(app.translate('steps.skip'), skip) }]
         : []),
       ...(notes.length > 0 ? [{ name: 'steps.warnings', letter: 'd', run: showNotes }] : []),
-      { name: 'lab.reset', letter: 'r', run: () => app.confirm(app.translate('lab.reset'), reset) },
+      resetAction(app, lab),
       { ...this.leaveAction(), ...(viewed > this.steps.count ? { priority: undefined } : {}) },
-      this.componentsAction,
+      componentsAction(app),
     ];
   }
 
-  private reset(): void {
-    this.app.closeWork();
-    this.app.session.reset();
-    this.app.work('lab', this.open.lab.id);
-  }
-
-  private readonly advanceCommand: LabCommands['check'] = (isTerminal) => {
-    const { passed, lines } = this.advance();
-    const stdout = lines.map((line) => `${line}\n`).join('');
-    return { status: passed ? 0 : 1, stdout: isTerminal ? stdout : stripStyles(stdout) };
-  };
-
-  private readonly commands: LabCommands = {
-    check: this.advanceCommand,
-    next: this.advanceCommand,
-    hint: () => {
+  commands(): LabCommands {
+    const advance: LabCommands['check'] = (isTerminal) => {
+      const { passed, lines } = this.advance();
+      const stdout = lines.map((line) => `${line}\n`).join('');
+      return { status: passed ? 0 : 1, stdout: isTerminal ? stdout : stripStyles(stdout) };
+    };
+    const hint: LabCommands['hint'] = () => {
       if (!this.page.hasFolded) throw new Error(this.app.translate('steps.noHints'));
       this.unfold();
       return { status: 0 };
-    },
-    task: (isTerminal) => {
-      if (isTerminal && this.work) showWholeTask(this.app, this.work);
-      return { status: 0, stdout: isTerminal ? '' : `${stripStyles(this.lines(80, this.app.theme).join('\n'))}\n` };
-    },
-  };
+    };
+    return { check: advance, next: advance, hint, task: (isTerminal) => this.work.taskCommand(isTerminal) };
+  }
+}
+
+export function scenarioScreen(app: App, open: OpenScenario): AppScreen {
+  const isNew = app.session.terminal() === undefined;
+  return new ScenarioScreen(app, open).start(isNew);
 }

@@ -2,23 +2,19 @@
 import type { Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { formatPreflight } from '../../text/setup.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import { wrapText } from '../../text/textStyle.ts';
+import { enterLab } from '../lab/start.ts';
 
 /** Wraps each line, and keeps its indentation. */
 export const wrapIndented = (lines: readonly string[], width: number): string[] =>
   lines.flatMap((line) => {
     const indent = line.startsWith(' ') ? '  ' : '';
-    return wrapSpans([{ text: line }], width - indent.length).map((row) => indent + row);
+    return wrapText(line, width - indent.length).map((row) => indent + row);
   });
 
 export function startScenario(app: App, lab: Lab): void {
   const { session } = app;
-  const begin = (): void =>
-    app.busy(app.translate('lab.preparing', { title: lab.title }), () => {
-      app.closeWork();
-      session.play(lab);
-      app.work('lab', lab.id);
-    });
+  const begin = (): void => enterLab(app, lab, () => session.play(lab));
   const confirm = (): void => {
     const open = session.current();
     if (!open || open.solved) begin();

@@ -1,14 +1,9 @@
 // The screen after a tutorial, which offers its drills, its lab and the next tutorial.
-import { Box } from 'ink';
-import { useState } from 'react';
 import type { Tutorial } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, actionLabel, backAction } from '../../frame/actions.ts';
-import { useApp } from '../../frame/hooks.ts';
-import { List, selectAction } from '../../frame/list.tsx';
-import { Panel } from '../../frame/screen.tsx';
-import { Line } from '../../frame/text.tsx';
-import { fitToWidth } from '../../text/width.ts';
+import { type Action, actionLabel, homeAction } from '../../frame/actions.ts';
+import { ListScreen } from '../../frame/listScreen.tsx';
+import { Lines } from '../../frame/text.tsx';
 import { startDrills } from '../drill/start.ts';
 import { continueDayAction } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
@@ -38,35 +33,28 @@ function listOffers(app: App, tutorial: Tutorial): Offer[] {
   return [{ ...continueDayAction(app, []), priority: undefined, about: app.translate('home.continueDay') }, ...offers];
 }
 
-function FinishedTutorial({ title, offers, isCleaned }: { title: string; offers: Offer[]; isCleaned: boolean }) {
-  const app = useApp();
+/** `isCleaned` is true if the objects of the tutorial were deleted. */
+export function finishedTutorialScreen(app: App, tutorial: Tutorial, isCleaned: boolean): AppScreen {
   const { theme, deps } = app;
-  const [selected, setSelected] = useState(offers[0]);
+  const [title, offers] = [tutorialText(deps.translations, tutorial, 'title'), listOffers(app, tutorial)];
   const actions = [
-    { name: 'open', keys: ['enter'], priority: 9, run: () => selected?.run?.() },
-    selectAction,
     ...offers,
     { name: 'tutorial.list', letter: 't', priority: 6, run: () => app.navigate('tutorials') },
     { name: 'menu.sandbox', letter: 's', priority: 5, run: () => app.busy('', () => app.work('sandbox', 'sandbox')) },
-    backAction(() => app.navigate('home'), 'home'),
+    homeAction(app),
   ];
-  const rows = offers.map((item) => ({
-    text: `${theme.key(item.letter)}  ${fitToWidth(actionLabel(item, deps.translations), 14)} ${item.about}`,
-    item,
-  }));
-  return (
-    <Panel title={app.translate('tutorial.finished.title')} actions={actions}>
-      <Box flexDirection="column" flexShrink={0} marginY={1}>
-        <Line>{theme.success(`✓ ${app.translate('tutorial.finished.heading', { title })}`)}</Line>
-        {isCleaned && <Line>{app.translate('tutorial.finished.cleaned')}</Line>}
-      </Box>
-      <List rows={rows} selected={selected} onSelect={setSelected} />
-    </Panel>
+  const cellsOf = (offer: Offer) => [theme.key(offer.letter), actionLabel(offer, deps.translations), offer.about];
+  const heading = theme.success(`✓ ${app.translate('tutorial.finished.heading', { title })}`);
+  const view = () => (
+    <ListScreen
+      title={app.translate('tutorial.finished.title')}
+      columns={['left', 'left', 'fill']}
+      rows={offers.map((item) => ({ cells: cellsOf(item), item }))}
+      onOpen={(offer) => offer.run?.()}
+      actions={() => actions}
+    >
+      <Lines lines={[heading, ...(isCleaned ? [app.translate('tutorial.finished.cleaned')] : [])]} />
+    </ListScreen>
   );
-}
-
-/** `isCleaned` is true if the objects of the tutorial were deleted. */
-export function finishedTutorialScreen(app: App, tutorial: Tutorial, isCleaned: boolean): AppScreen {
-  const [title, offers] = [tutorialText(app.deps.translations, tutorial, 'title'), listOffers(app, tutorial)];
-  return { view: () => <FinishedTutorial title={title} offers={offers} isCleaned={isCleaned} /> };
+  return { view };
 }

@@ -1,13 +1,11 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
+import type { Translations } from '#practice/i18n/index.ts';
 import type { OpenTutorial, Tutorial } from '#practice/session/labs/index.ts';
 import { commandsOf, type StepView } from '#practice/session/labs/steps.ts';
-import type { App } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { Theme } from '../../text/theme.ts';
 import { fitToWidth } from '../../text/width.ts';
-
-type Translations = App['deps']['translations'];
 
 /** A step, its status, and what the user has done since entering it. */
 export interface ShownStep extends Pick<OpenTutorial, 'unmet'> {

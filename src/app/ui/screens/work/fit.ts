@@ -1,6 +1,6 @@
 // Shortens the task and its notes to the rows of the task pane, without ending in the middle of a sentence.
 import { renderRule } from '../../text/rule.ts';
-import type { Theme } from '../../text/theme.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
 
 /** Lines that are shown or hidden together. */
@@ -52,8 +52,7 @@ function selectParts(parts: readonly NotePart[], height: number): NotePart[] {
 /** Renders each note below a rule with its title. A note is left out unless those before it are complete. */
 export function renderNotes(
   notes: readonly TaskNote[],
-  width: number,
-  theme: Theme,
+  { width, theme }: TextStyle,
   height = Number.POSITIVE_INFINITY,
 ): string[] {
   const lines: string[] = [];

@@ -3,30 +3,19 @@ import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Screen } from '../../frame/screen.tsx';
+import { Lines } from '../../frame/text.tsx';
 import { createTheme } from '../../text/theme.ts';
 import { createEditorReference } from '../pages/editorReference.ts';
-import { minWideColumns } from './layout.ts';
 import type { WorkScreenState } from './state.ts';
-import { canShowWholeTask, panesHeight, scrollKeptPage, WorkPanes } from './view.tsx';
+import { SideBySide, Stacked } from './view.tsx';
 
-/** Inserts a name from the task and copies it to the clipboard, like clicking a name in the real exam. */
-function insertTaskName(app: App, work: WorkScreenState, step: -1 | 1): void {
-  const name = work.insertName(step);
-  if (name !== undefined) app.copy(name);
-}
-
-/** Shows the whole task with its notes: in the task pane if they fit, and otherwise as a page. */
-export function showWholeTask(app: App, work: WorkScreenState): void {
-  const { assignment } = work;
-  work.keptPage = undefined;
-  if (canShowWholeTask(app, work)) work.expanded = 'all';
-  else
-    app.read({
-      title: assignment.title,
-      lines: (width) => [...work.textLines(width, app.theme), ...work.noteLines(width, app.theme)],
-      actions: () => [{ name: 'back', keys: ['ctrl-t'], run: () => app.closePage() }],
-    });
-}
+export const componentsAction = (app: App, priority?: number): Action => ({
+  name: 'components',
+  letter: 'v',
+  keys: ['f9'],
+  priority,
+  run: () => app.load('parts'),
+});
 
 function tabActions(app: App, { tabs }: WorkScreenState): Action[] {
   const open = { name: 'work.newTab', letter: 't', priority: 2, run: () => app.busy('', () => tabs.open()) };
@@ -53,24 +42,20 @@ function tabActions(app: App, { tabs }: WorkScreenState): Action[] {
 }
 
 function workActions(app: App, work: WorkScreenState): Action[] {
-  const own = work.assignment.actions();
-  const page = app.size.columns >= minWideColumns ? work.keptPage : undefined;
   const toggleTask = (): void => {
-    if (page) work.keptPage = undefined;
+    if (work.isWide && work.keptPage) work.keptPage = undefined;
     else if (work.expanded === 'all') work.expanded = undefined;
-    else showWholeTask(app, work);
+    else work.showWholeTask();
   };
-  const scrollPage = (direction: -1 | 1): void =>
-    page ? scrollKeptPage(app, work, page, direction * (panesHeight(app, work) - 2)) : work.scrollPage(direction);
   return [
-    ...own,
-    ...(own.some(({ name }) => name === 'docs') ? [] : [docsAction(() => app.docs.open(work))]),
+    ...work.assignment.actions(),
+    docsAction(() => app.docs.open(work)),
     { name: 'work.wholeTask', letter: 'a', keys: ['ctrl-t'], run: toggleTask },
-    { name: 'work.insertName', letter: 'i', keys: ['shift-tab'], run: () => insertTaskName(app, work, 1) },
-    { name: 'work.insertPreviousName', keys: ['alt-,'], run: () => insertTaskName(app, work, -1) },
+    { name: 'work.insertName', letter: 'i', keys: ['shift-tab'], run: () => work.insertName(1) },
+    { name: 'work.insertPreviousName', keys: ['alt-,'], run: () => work.insertName(-1) },
     ...tabActions(app, work),
-    { name: 'work.scrollUp', keys: ['pageup'], run: () => scrollPage(-1) },
-    { name: 'work.scrollDown', keys: ['pagedown'], run: () => scrollPage(1) },
+    { name: 'work.scrollUp', keys: ['pageup'], run: () => work.scrollPage(-1) },
+    { name: 'work.scrollDown', keys: ['pagedown'], run: () => work.scrollPage(1) },
     { name: 'work.shrink', keys: ['alt-up'], run: () => work.widen(-1) },
     { name: 'work.enlarge', keys: ['alt-down'], run: () => work.widen(1) },
   ];
@@ -86,31 +71,34 @@ function Work({ work }: { work: WorkScreenState }) {
   return (
     <Screen
       title={assignment.title}
-      note={assignment.clock?.(app.theme)}
+      note={assignment.clock}
       actions={workActions(app, work)}
       about={assignment.about}
       claims={({ name }) => name.startsWith('ctrl-') && work.terminal.isAwaitingKey}
       acceptsText
       hasPrompt
     >
-      <WorkPanes work={work} />
+      {work.isWide ? <SideBySide work={work} /> : <Stacked work={work} />}
+      <Lines marginLeft={1} lines={work.statusLines.map(app.theme.quiet)} />
     </Screen>
   );
 }
 
 export function workScreen(app: App, work: WorkScreenState, more: Partial<AppScreen> = {}): AppScreen {
-  const listPages = () => (work.assignment.lab ? app.session.pages.forTask(work.assignment.lab) : []);
+  const { assignment, tabs } = work;
   // Editors show the task without colors.
-  work.tabs.reference = () => {
-    const { assignment } = work;
-    const theme = createTheme(0);
-    const { columns } = app.size;
+  tabs.reference = () => {
     const lines = [
       assignment.heading ?? assignment.title,
-      ...work.textLines(columns, theme),
-      ...work.noteLines(columns, theme),
+      ...work.allLines(app.textStyle(app.size.columns, createTheme(0))),
     ];
-    return createEditorReference(app, assignment.isFree ? [] : lines, () => assignment.clock?.(theme) ?? '');
+    return createEditorReference(app, assignment.isFree ? [] : lines, () => assignment.clock ?? '');
   };
-  return { ticks: true, view: () => <Work work={work} />, listPages, ...more };
+  return {
+    ticks: true,
+    view: () => <Work work={work} />,
+    listPages: () => (assignment.lab ? app.session.pages.forTask(assignment.lab) : []),
+    close: () => tabs.close(),
+    ...more,
+  };
 }

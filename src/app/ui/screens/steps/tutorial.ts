@@ -1,23 +1,24 @@
 // A tutorial in the sandbox's terminal: the next command to type and, once the step is complete, an explanation.
 import type { OpenTutorial } from '#practice/session/labs/index.ts';
 import { commandsOf, tutorialStepAt } from '#practice/session/labs/steps.ts';
+import type { AppDeps } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import type { AppDeps } from '../../appDeps.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import type { Theme } from '../../text/theme.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { stripStyles } from '../../text/width.ts';
-import { sandboxCommands } from '../lab/commands.ts';
-import { ComponentsPanel } from '../components/panel.tsx';
+import { type LabCommands, sandboxCommands } from '../lab/commands.ts';
 import { openSandbox } from '../sandbox/open.ts';
 import { finishedTutorialScreen } from '../tutorial/finished.tsx';
 import { renderStep, type ShownStep, stepText, tutorialText } from '../tutorial/text.ts';
+import { componentsAction, workScreen } from '../work/screen.tsx';
 import { StepsScreen } from './screen.ts';
 
 class TutorialScreen extends StepsScreen<OpenTutorial> {
   private watcher: ReturnType<AppDeps['watchTutorial']> | undefined;
   private activity: Pick<ShownStep, 'commands' | 'help'> = { commands: 0 };
+  readonly showsComponents = true;
   readonly about = ['help.baseHost'];
 
   /** The cluster is watched only while the screen is visible. */
@@ -30,7 +31,11 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
       this.watcher?.close();
       this.watcher = undefined;
     };
-    return this.createScreen(sandboxCommands(this.app), { ticks: false, leads: true, shown, hidden });
+    return workScreen(this.app, this.work, { ticks: false, leads: true, shown, hidden });
+  }
+
+  commands(): LabCommands {
+    return sandboxCommands(this.app);
   }
 
   protected read(): OpenTutorial {
@@ -42,7 +47,7 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     super.view(page);
   }
 
-  protected override onCommand(line: string, output: string): void {
+  onCommand(line: string, _keys: number, output: string): void {
     // Connecting to the step's host, or leaving another one, is not an attempt at the step.
     const isLogin = /^\s*(ssh +\S+|exit)\s*$/.test(line);
     if (!isLogin || commandsOf(this.shown.step.solution).includes(line.trim())) this.activity.commands += 1;
@@ -54,7 +59,7 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
   private get shown(): ShownStep {
     const { lab, unmet, steps } = this.open;
     const { done } = steps;
-    const remoteHost = this.work?.terminal.remoteHost;
+    const remoteHost = this.work.terminal.remoteHost;
     const step = tutorialStepAt(lab, this.viewed);
     return { tutorial: lab, step, done, unmet: done ? undefined : unmet, remoteHost, ...this.activity };
   }
@@ -63,8 +68,8 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     this.refresh();
     const { shown } = this;
     // If the text does not fit, the commands at its end matter most.
-    if (!shown.done) this.work?.showEnd();
-    else this.work?.scroll(Number.NEGATIVE_INFINITY);
+    if (!shown.done) this.work.showEnd();
+    else this.work.scroll(Number.NEGATIVE_INFINITY);
     this.app.changed();
   }
 
@@ -81,13 +86,8 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     return stepText(this.app.deps.translations, this.shown, 'text');
   }
 
-  lines(width: number, theme: Theme): readonly string[] {
-    return renderStep(this.app.deps.translations, this.shown, width, theme);
-  }
-
-  /** In a wide window, the components panel appears below the text. */
-  panel(width: number, theme: Theme) {
-    return <ComponentsPanel text={this.lines(width, theme)} />;
+  lines({ translations, width, theme }: TextStyle): readonly string[] {
+    return renderStep(translations, this.shown, width, theme);
   }
 
   /** The actions that help to complete the current step. */
@@ -102,7 +102,7 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     const show = (kind: 'hint' | 'answer') => (): void => {
       this.activity.help = kind;
       this.showStatus();
-      if (this.work) this.work.expanded = 'all';
+      this.work.expanded = 'all';
     };
     const giveUp = (): void => this.app.confirm(this.app.translate('tutorial.confirmGiveUp'), show('answer'));
     if (step.challenge)
@@ -130,7 +130,6 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
     const previous = (): void => app.busy('', () => this.move(-1));
     const question = this.open.lab.hasOwnCluster ? 'tutorial.confirmRestartOwn' : 'tutorial.confirmRestart';
     const restart = (): void => app.confirm(app.translate(question), () => this.restart());
-    const dashboard = (): void => app.busy('', () => app.navigate('dashboard'));
     const leaveFor = (name: 'home' | 'tutorials') => (): void => this.leave(() => app.navigate(name));
     const exit = (): void => this.leave(() => openSandbox(app, () => app.work('sandbox', 'sandbox')));
     const isAtAnEnd = viewed === 1 || (isLast && done !== undefined);
@@ -143,8 +142,8 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
       { name: 'home', letter: 'b', keys: ['f6'], priority: 5, run: leaveFor('home') },
       { name: 'tutorial.list', letter: 'l', priority: 4, run: leaveFor('tutorials') },
       { name: 'tutorial.restart', letter: 'r', priority: isAtAnEnd ? 1 : undefined, run: restart },
-      { name: 'dashboard', letter: 'd', priority: 4, run: dashboard },
-      { ...this.componentsAction, priority: 4 },
+      { name: 'dashboard', letter: 'd', priority: 4, run: () => app.load('dashboard') },
+      componentsAction(app, 4),
     ];
   }
 
