@@ -3,6 +3,7 @@
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { catchApiErrors } from './apiErrors.ts';
+import { keptField } from './client.ts';
 import { conditionNotMet, expressionsOf } from './condition.ts';
 import type { CheckKind, Finding, JsonSchema, CheckPollResult, CheckContext } from './kind.ts';
 import { evaluateObjectCheck, type ObjectCheckSpec, objectFields } from './object.ts';
@@ -21,6 +22,7 @@ export interface ConvergeSpec extends ObjectCheckSpec {
   /** The conditions must become true within `within` seconds and stay true for `hold` seconds. */
   within?: number;
   hold?: number;
+  kept?: boolean;
 }
 
 const defaults = { within: 60, hold: 10 };
@@ -88,8 +90,10 @@ export const converge: CheckKind<ConvergeSpec> = {
   kind: 'converge',
   description:
     'Like object, but evaluated on a copy of the cluster while time passes: the conditions must become true and stay true',
+  protects: ({ kept }) => kept === true,
   fields: {
     ...objectFields,
+    kept: keptField,
     first: firstField,
     within: {
       type: 'integer',

@@ -12,6 +12,7 @@ import {
   defaultWithinSeconds,
   withinField,
 } from './client.ts';
+import { type ConvergeSpec, firstField, runTestSteps } from './converge.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
 
@@ -23,7 +24,7 @@ interface Lookup {
   resolves?: boolean;
 }
 
-export interface DnsSpec extends CheckSpec {
+export interface DnsSpec extends CheckSpec, Pick<ConvergeSpec, 'first'> {
   lookups: Lookup[];
   with?: Record<string, CheckTarget>;
   within?: number;
@@ -85,13 +86,16 @@ export const dns: CheckKind<DnsSpec> = {
       },
     },
     with: withField,
+    first: firstField,
     within: withinField,
     kept: keptField,
   },
   required: ['lookups'],
   expressions: ({ lookups }) => lookups.flatMap(({ addresses }) => (addresses === undefined ? [] : [addresses])),
-  run(spec, { world }) {
+  run(spec, { world, files }) {
     const copy = world.fork();
+    const failure = runTestSteps(spec, copy, files);
+    if (failure) return [failure];
     const clients = new CheckClients(copy);
     return retryUntilPassing(copy, spec.within ?? defaultWithinSeconds, () =>
       spec.lookups.flatMap((each) =>

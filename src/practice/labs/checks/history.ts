@@ -107,7 +107,7 @@ function checkEver(condition: CheckCondition, spec: HistorySpec, past: RecordedH
     [last] = evaluateConditions([condition], variables);
   }
   return last
-    ? [{ expected: `${last.expected} at least once`, found: `not since the lab started; currently: ${last.found}` }]
+    ? [{ expected: `${last.expected} at least once`, found: `this has not happened (currently: ${last.found})` }]
     : [];
 }
 

@@ -80,8 +80,8 @@ it.each([
     {
       served: 'not scored',
       budget: 'not scored',
-      versions: ['nginx:1.28 at least once: not since the lab started; currently: nginx:1.27'],
-      three: ['three pods at least once: not since the lab started; currently: 2'],
+      versions: ['nginx:1.28 at least once: this has not happened (currently: nginx:1.27)'],
+      three: ['three pods at least once: this has not happened (currently: 2)'],
     },
   ],
   [
@@ -109,7 +109,7 @@ sleep 3600`,
       served: ['2 replicas at all times: 1 (at 10:01:05)'],
       budget: ['the budget at all times: 1 (at 10:01:05)'],
       versions: ['at most one new ReplicaSet at all times: 3 (at 10:01:15)'],
-      three: ['three pods at least once: not since the lab started; currently: 2'],
+      three: ['three pods at least once: this has not happened (currently: 2)'],
     },
   ],
   [
@@ -121,7 +121,7 @@ kubectl create -f pdb.yaml`,
     {
       served: 'passed',
       budget: ['the budget at all times: not set (at 10:01:05)'],
-      versions: ['nginx:1.28 at least once: not since the lab started; currently: nginx:1.27'],
+      versions: ['nginx:1.28 at least once: this has not happened (currently: nginx:1.27)'],
       three: 'passed',
     },
   ],
