@@ -49,15 +49,16 @@ export function formatExamStatus(view: ExamView, style: OutputStyle): string {
 
 export function formatExamTask(task: ExamTask, view: ExamView, style: OutputStyle): string {
   const { theme } = style;
-  const text = withLocalPaths(task.lab.task, task.lab);
+  // The files of a task with a host are in the home directory there.
+  const isLocal = task.hosts.length === 0;
+  const text = isLocal ? withLocalPaths(task.lab.task, task.lab) : task.lab.task;
   const body = renderExamTask({ ...task, lab: { ...task.lab, task: text } }, inEnglish(style));
   return [
     theme.title(formatTaskHeading(task, view.tasks, inEnglish(style).translations)),
     formatExamClock(view, style),
     '',
     ...body,
-    '',
-    theme.quiet(`Working directory: ${quoteShellArgument(task.directory)}`),
+    ...(isLocal ? ['', theme.quiet(`Working directory: ${quoteShellArgument(task.directory)}`)] : []),
     '',
   ].join('\n');
 }
