@@ -84,9 +84,9 @@ export const expectOfPods = (that: string, expect: string, found: string): Check
   found: `${livePods}.map(p, ${found}).distinct()`,
 });
 
-/** Passes if the rollout completes and the conditions hold. The Deployment is `object`. */
+/** Passes if the rollout completes and the conditions hold. The Deployment is `object`. Any scale passes without `replicas`. */
 export function createRolloutCheck(
-  { app, namespace, replicas }: TaskApp,
+  { app, namespace, replicas }: Omit<TaskApp, 'replicas'> & Partial<TaskApp>,
   { id = 'rollout', title, why, weight }: Pick<TaskCheck, 'title' | 'why' | 'weight'> & { id?: string },
   ...conditions: OptionalItems<CheckCondition>
 ): TaskCheck & { kind: 'converge' } {
@@ -94,9 +94,9 @@ export function createRolloutCheck(
     (field) => `object.status.?${field}.orValue(0)`,
   );
   const isComplete: CheckCondition = {
-    that: `[object.spec.replicas, ${updated}, ${available}, ${total}].all(count, count == ${replicas})`,
-    expect: `${replicas} updated and available ${replicas === 1 ? 'replica' : 'replicas'}`,
-    found: `string(${updated}) + " updated, " + string(${available}) + " available, " + string(${total}) + " total"`,
+    that: `[object.spec.replicas, ${updated}, ${available}, ${total}].all(count, count == ${replicas ?? 'object.spec.replicas && count > 0'})`,
+    expect: `${replicas ?? 'only'} updated and available ${replicas === 1 ? 'replica' : 'replicas'}`,
+    found: `string(${updated}) + " updated, " + string(${available}) + " available, " + string(${total}) + " total" + (object.spec.?paused.orValue(false) ? ", and the rollout is paused" : "")`,
   };
   return {
     id,
@@ -112,25 +112,19 @@ export function createRolloutCheck(
   };
 }
 
-/** For a Deployment that is healthy at the start. It is a `host` check because only those can wait and be `kept`. */
+/** For a Deployment that is healthy at the start. */
 export const createKeptRolloutCheck = ({ app, namespace }: TaskApp): TaskCheck => ({
-  id: 'rolled-out',
-  kind: 'host',
-  title: 'All replicas are up to date and available',
-  why: 'A change to the Pod template takes effect only when new Pods have replaced the old ones.',
-  weight: 15,
-  kept: true,
-  host: 'controlplane',
-  within: 90,
-  with: { deployment: deploymentTarget(app, namespace) },
-  conditions: [
+  ...createRolloutCheck(
+    { app, namespace },
     {
-      that: 'deployment.status.observedGeneration == deployment.metadata.generation && [deployment.status.replicas, deployment.status.updatedReplicas, deployment.status.availableReplicas].all(n, n == deployment.spec.replicas)',
-      expect: 'a complete rollout',
-      found:
-        'string(deployment.status.?updatedReplicas.orValue(0)) + " updated and " + string(deployment.status.?availableReplicas.orValue(0)) + " available replicas" + (deployment.spec.?paused.orValue(false) ? ", and the rollout is paused" : "")',
+      id: 'rolled-out',
+      title: 'All replicas are up to date and available',
+      why: 'A change to the Pod template takes effect only when new Pods have replaced the old ones.',
+      weight: 15,
     },
-  ],
+  ),
+  kept: true,
+  within: 120,
 });
 
 export const otherSettingsConstraint = 'Do not change any other settings of the Deployment.';

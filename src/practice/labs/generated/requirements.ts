@@ -63,8 +63,8 @@ export interface Setting extends Pick<ObjectRequirement, 'step' | 'title' | 'why
   value: string | number | boolean;
   /** A wrong value, and a sentence on it. */
   wrong?: [value: unknown, comment: string];
-  /** Other fields that would defeat the setting, and the condition that rules them out. It replaces `wrong`. */
-  conflict?: { condition: CheckCondition; fields: Fields; comment: string };
+  /** Other fields that would defeat the setting, and the condition that rules them out. A mistake replaces `wrong`. */
+  conflict?: { condition: CheckCondition; mistake?: Requirement['mistake'] };
 }
 
 /** A requirement that one field has a value. */
@@ -76,7 +76,7 @@ export const requireSetting = (target: CheckTarget, { path, value, wrong, confli
     conditions: [expectValue(`object.${path}`, value, String(value)), conflict?.condition],
     fields: fieldsAt(path, value),
     ...(wrong && { mistake: { comment: wrong[1], fields: fieldsAt(path, wrong[0]) } }),
-    ...(conflict && {
-      mistake: { comment: conflict.comment, fields: mergeFields(fieldsAt(path, value), conflict.fields) },
+    ...(conflict?.mistake && {
+      mistake: { ...conflict.mistake, fields: mergeFields(fieldsAt(path, value), conflict.mistake.fields) },
     }),
   });

@@ -31,8 +31,7 @@ const createNoNewPolicyCheck = ({ name, namespace }: Policy): TaskCheck => ({
   why: 'Rules that are spread over several policies are harder to audit, and a new policy cannot restrict an existing one.',
   weight: 5,
   resource: policyResource,
-  namespace,
-  where: `object.metadata.name != "${name}"`,
+  where: `object.metadata.name != "${name}" || object.metadata.namespace != "${namespace}"`,
   expect: `only the NetworkPolicy ${name}`,
 });
 

@@ -1,5 +1,5 @@
 // What the goals of the family have in common.
-import { protectObjects, selectExistingPods, type TaskCheck } from '../checks.ts';
+import { protectObjects, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 
 export const quickReference = kubernetesDocs(
@@ -10,7 +10,7 @@ export const quickReference = kubernetesDocs(
 
 export const jsonPathReference = kubernetesDocs('JSONPath Support', 'reference/kubectl/jsonpath', 'jsonpath');
 
-export const readOnlyConstraint = 'Do not modify or delete any existing resources.';
+export const readOnlyConstraint = 'Do not modify or delete the resources that you inspect.';
 
 /** Grades `readOnlyConstraint` for the objects of the setup. `resources` are cluster-scoped. */
 export const createReadOnlyCheck = (namespaces: readonly string[], ...resources: string[]): TaskCheck =>
@@ -18,6 +18,10 @@ export const createReadOnlyCheck = (namespaces: readonly string[], ...resources:
     'The existing resources are unchanged',
     'A report must describe the cluster as it is, and changing a workload can destroy the evidence.',
     3,
-    ...namespaces.flatMap((namespace) => [{ namespace, except: ['pods/*'] }, ...selectExistingPods(namespace)]),
-    ...resources.map((resource) => ({ resource })),
+    ...namespaces.flatMap((namespace) => [
+      { namespace, except: ['pods/*'] },
+      { resource: 'namespaces', name: namespace },
+      ...['pods', 'replicasets.apps'].map((resource) => ({ resource, namespace, includeOwned: true })),
+    ]),
+    ...['nodes', ...resources].map((resource) => ({ resource })),
   );

@@ -38,6 +38,7 @@ const targetOf = ({ kind, name, namespace }: Site) => ({ resource: resourceOf(ki
 function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rule['canary']>): TaskCheck {
   const { percent } = canary;
   const weighted = `a.name == "${backend.name}" && b.name == "${canary.backend.name}" && b.weight > 0 && a.weight * ${percent} == b.weight * ${100 - percent}`;
+  const splits = `object.spec.rules.filter(r, r.?backendRefs.orValue([]).exists(b, b.name == "${canary.backend.name}" && b.weight > 0))`;
   const isTrue = (type: string): string => `p.conditions.exists(c, c.type == "${type}" && c.status == "True")`;
   return {
     id: 'split',
@@ -50,7 +51,7 @@ function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rul
     hold: 0,
     conditions: [
       {
-        that: `object.spec.rules.exists(r, r.?backendRefs.orValue([]).exists(a, r.backendRefs.exists(b, ${weighted})))`,
+        that: `size(${splits}) > 0 && ${splits}.all(r, r.backendRefs.exists(a, r.backendRefs.exists(b, ${weighted})))`,
         expect: `a rule that sends ${percent}% to ${canary.backend.name} and the rest to ${backend.name}`,
         found:
           'object.spec.rules.map(r, r.?backendRefs.orValue([]).map(b, b.name + " with weight " + string(b.weight)))',
@@ -83,12 +84,12 @@ export function createRuleChecks(site: Site, worksAtStart: (rule: Rule) => boole
 }
 
 const listPairs = (field: string, name: string): string =>
-  `m.?${field}.orValue([]).map(h, " " + ${name} + "=" + h.value).join("")`;
+  `m.?${field}.orValue([]).map(h, " " + ${name} + (h.type == "Exact" ? "=" : " matching ") + h.value).join("")`;
 
 /** CEL for the filters of the rule `r`, including those of its backends. */
-const ruleFilters = `(r.?filters.orValue([]) + r.?backendRefs.orValue([]).map(b, b.?filters.orValue([])).flatten()).map(f, " with the filter " + f.type + (f.?urlRewrite.?hostname.hasValue() ? " for the hostname" : "")).join("")`;
+const ruleFilters = `(r.?filters.orValue([]) + r.?backendRefs.orValue([]).map(b, b.?filters.orValue([])).flatten()).map(f, " with the filter " + f.type + (f.?urlRewrite.?hostname.hasValue() ? " for the hostname" : "") + f.?urlRewrite.?path.?replacePrefixMatch.orValue("").findAll(".*[^/]").map(p, " to the prefix " + p).join("")).join("")`;
 
-const ruleBackends = `(size(r.?backendRefs.orValue([])) == 0 ? "no backend" : r.backendRefs.filter(b, b.weight > 0).map(b, b.name + ":" + string(b.port)).sort().join(" and "))`;
+const ruleBackends = `(size(r.?backendRefs.orValue([])) == 0 ? "no backend" : r.backendRefs.filter(b, b.weight > 0).map(b, b.name + (b.?namespace.orValue(object.metadata.namespace) == object.metadata.namespace ? "" : "." + b.namespace) + ":" + string(b.port)).sort().join(" and "))`;
 
 /** CEL for one line per match, such as `PathPrefix /cart header x-track=beta to cart:80`. */
 const routeLines = `object.spec.?rules.orValue([]).map(r, r.matches.map(m, m.path.type + " " + m.path.value + ${listPairs('headers', '"header " + h.name.lowerAscii()')} + ${listPairs('queryParams', '"query parameter " + h.name')} + (has(m.method) ? " " + m.method : "") + " to " + ${ruleBackends} + ${ruleFilters})).flatten()`;
@@ -96,7 +97,7 @@ const routeLines = `object.spec.?rules.orValue([]).map(r, r.matches.map(m, m.pat
 const formatIngressBackend = (backend: string): string =>
   `${backend}.service.name + ":" + (has(${backend}.service.port.number) ? string(${backend}.service.port.number) : ${backend}.service.port.name)`;
 
-const ingressLines = `object.spec.?rules.orValue([]).map(r, r.?http.?paths.orValue([]).map(p, p.pathType + " " + r.?host.orValue("*") + p.?path.orValue("") + " to " + ${formatIngressBackend('p.backend')})).flatten()`;
+const ingressLines = `object.spec.?rules.orValue([]).map(r, has(r.http) ? r.http.paths.map(p, p.pathType + " " + r.?host.orValue("*") + p.?path.orValue("") + " to " + ${formatIngressBackend('p.backend')}) : [r.?host.orValue("*") + " without paths"]).flatten()`;
 
 const listBackendSpellings = ({ name, port }: Backend): string[] => [`${name}:${port}`, `${name}:${portName}`];
 
@@ -104,13 +105,14 @@ const listBackendSpellings = ({ name, port }: Backend): string[] => [`${name}:${
 function listRuleSpellings({ kind }: Site, rule: Rule): string[] {
   const { host, path, isExact, condition, backend, canary, rewrite } = rule;
   const paths = isExact || path === '/' ? [path] : [path, `${path}/`];
-  if (kind === 'Ingress')
-    return paths.flatMap((each) =>
-      listBackendSpellings(backend).map((to) => `${isExact ? 'Exact' : 'Prefix'} ${host}${each} to ${to}`),
-    );
+  if (kind === 'Ingress') {
+    const matches = paths.map((each) => `${isExact ? 'Exact' : 'Prefix'} ${host}${each}`);
+    if (path === '/') matches.push(`ImplementationSpecific ${host}/`, `ImplementationSpecific ${host}`);
+    return matches.flatMap((match) => listBackendSpellings(backend).map((to) => `${match} to ${to}`));
+  }
   const extra = condition ? ` ${condition.type} ${condition.name}=${condition.value}` : '';
   const backends = presentItems([backend, canary?.backend]).map(({ name, port }) => `${name}:${port}`);
-  const action = `to ${backends.sort().join(' and ')}${rewrite ? ' with the filter URLRewrite' : ''}`;
+  const action = `to ${backends.sort().join(' and ')}${rewrite ? ` with the filter URLRewrite to the prefix ${rewrite}` : ''}`;
   return paths.map((each) => `${isExact ? 'Exact' : 'PathPrefix'} ${each}${extra} ${action}`);
 }
 
@@ -135,14 +137,19 @@ function listRouteConditions(site: Site, mayOmitHostname: boolean): CheckConditi
   ];
 }
 
+/** The annotations of ingress-nginx that rewrite, redirect, widen or reject requests. */
+const routingAnnotations =
+  'rewrite-target|app-root|upstream-vhost|(permanent|temporal|from-to-www)-redirect|use-regex|server-alias|default-backend|mirror-target|ssl-passthrough|auth-(type|url)|.*-source-range|.*-snippet';
+
 function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition[] {
   const found = `has(object.spec.defaultBackend) ? ${formatIngressBackend('object.spec.defaultBackend')} : "none"`;
   const allowed = defaultBackend ? listBackendSpellings(defaultBackend) : ['none'];
-  const rewrites =
-    'object.metadata.?annotations.orValue({}).filter(key, key.matches("/(rewrite-target|app-root|(permanent|temporal)-redirect)$"))';
+  const annotations = 'object.metadata.?annotations.orValue({})';
+  const changes = `${annotations}.filter(key, key.matches("^nginx.*/(${routingAnnotations})$") && ${annotations}[key] != "false")`;
+  const className = `object.spec.?ingressClassName.orValue(${annotations}[?"kubernetes.io/ingress.class"].orValue("none"))`;
   return [
-    { that: `size(${rewrites}) == 0`, expect: 'no annotation that rewrites or redirects requests', found: rewrites },
-    expectValue('object.spec.ingressClassName', parent.name, `the IngressClass ${parent.name}`),
+    { that: `size(${changes}) == 0`, expect: 'no annotation that changes how requests are routed', found: changes },
+    expectValue(className, parent.name, `the IngressClass ${parent.name}`),
     {
       that: `(${found}) in ${JSON.stringify(allowed)}`,
       expect: defaultBackend ? `the default backend ${allowed[0]}` : 'no default backend',
@@ -153,8 +160,11 @@ function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition
 
 function listTlsConditions(site: Site): CheckCondition[] {
   const entries = 'object.spec.?tls.orValue([])';
+  // An entry without hosts applies to all of them.
+  const entriesFor = (host: string): string =>
+    `${entries}.filter(t, !has(t.hosts) || t.hosts.exists(h, h in ["${host}", "${host.replace(/^[^.]+/, '*')}"]))`;
   return (site.secret ? hostsOf(site) : []).map((host) => ({
-    that: `${entries}.exists(t, t.?secretName.orValue("") == "${site.secret}" && "${host}" in t.?hosts.orValue([]))`,
+    that: `${entriesFor(host)}.map(t, t.?secretName.orValue("")).distinct() == ["${site.secret}"]`,
     expect: `TLS for ${host} with the Secret ${site.secret}`,
     found: `${entries}.map(t, t.?secretName.orValue("no Secret") + " for [" + t.?hosts.orValue([]).join(", ") + "]")`,
   }));
@@ -164,9 +174,12 @@ function listTlsConditions(site: Site): CheckCondition[] {
 export const forbidOtherRules = ({ kind }: Site): string =>
   `Do not add other ${kind === 'Ingress' ? 'Ingresses, rules, rewrites or redirects' : 'routes, rules or filters'}.`;
 
-function expectNoOtherRoutes({ kind, name, namespace }: Site, siblings: readonly string[]): CheckCondition {
-  const allowed = [name, ...siblings].map((each) => `${namespace}/${each}`);
-  const others = `all.map(o, o.metadata.namespace + "/" + o.metadata.name).filter(id, !(id in ${JSON.stringify(allowed)}))`;
+const listCompetingKinds = ({ kind }: Site): string[] => (kind === 'Ingress' ? [kind] : [kind, 'GRPCRoute', 'Ingress']);
+
+/** An Ingress with the name of an HTTPRoute is the one that is being migrated. */
+function expectNoOtherRoutes({ name, namespace }: Site, kind: string, siblings: readonly string[]): CheckCondition {
+  const allowed = (kind === 'GRPCRoute' ? [] : [name, ...siblings]).map((each) => `${namespace}/${each}`);
+  const others = `every${kind}.map(o, o.metadata.namespace + "/" + o.metadata.name).filter(id, !(id in ${JSON.stringify(allowed)}))`;
   return { that: `size(${others}) == 0`, expect: `no other ${kind}`, found: others };
 }
 
@@ -186,7 +199,7 @@ export function createSiteCheck(site: Site, mayOmitHostname = false, siblings: r
     why: 'Any difference in hosts, matches, backends or filters changes which requests arrive, and can expose internal endpoints.',
     weight: 30,
     ...targetOf(site),
-    with: { all: { resource: resourceOf(site.kind) } },
+    with: Object.fromEntries(listCompetingKinds(site).map((kind) => [`every${kind}`, { resource: resourceOf(kind) }])),
     conditions: [
       ...(isIngress
         ? [...listIngressConditions(site), ...listTlsConditions(site)]
@@ -197,7 +210,7 @@ export function createSiteCheck(site: Site, mayOmitHostname = false, siblings: r
         found: lines,
       })),
       { that: `size(${excess}) == 0`, expect: 'no other rules', found: excess },
-      expectNoOtherRoutes(site, siblings),
+      ...listCompetingKinds(site).map((kind) => expectNoOtherRoutes(site, kind, siblings)),
     ],
   };
 }

@@ -55,10 +55,13 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
   const allow = (namespaces: Fields): string =>
     `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p '${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
   const selector = { matchLabels: { [labelKey]: labelValue } };
-  const selectors = [selector, { matchExpressions: [{ key: labelKey, operator: 'In', values: [labelValue] }] }];
   const addLabel = `kubectl label namespace ${site.namespace} ${label}`;
-  const from = `l.allowedRoutes.namespaces.from == "${isLabeled ? 'Selector' : 'All'}"`;
-  const selects = isLabeled ? ` && l.allowedRoutes.namespaces.selector in ${JSON.stringify(selectors)}` : '';
+  const terms =
+    '(n.selector.?matchLabels.orValue({}).map(k, k + " In " + n.selector.matchLabels[k]) + n.selector.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))).distinct()';
+  // An empty selector matches all namespaces.
+  const accepts = isLabeled
+    ? `n.from == "Selector" && ${terms} == ["${labelKey} In ${labelValue}"]`
+    : `n.from == "All" || n.from == "Selector" && size(${terms}) == 0`;
   const scope = isLabeled ? `only from namespaces labeled ${label}` : 'from all namespaces';
   return {
     step: isLabeled
@@ -76,7 +79,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
       name: site.parent.name,
       conditions: [
         {
-          that: `object.spec.listeners.all(l, ${from}${selects})`,
+          that: `object.spec.listeners.map(l, l.allowedRoutes.namespaces).all(n, ${accepts})`,
           expect: `routes ${scope}`,
           found:
             'object.spec.listeners.map(l, l.allowedRoutes.namespaces).map(n, n.from == "Selector" ? "a different selector" : "from: " + n.from)',
@@ -105,7 +108,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
     );
   const id = to.kind.toLowerCase();
   return {
-    step: `Allow ${from.kind}s in ${code(from.namespace)} to reference the ${to.kind} ${code(to.name)} in namespace ${code(to.namespace)}. Grant no other access to that namespace.`,
+    step: `Allow ${from.kind}s in ${code(from.namespace)} to reference the ${to.kind} ${code(to.name)} in namespace ${code(to.namespace)}. Allow no other references to objects there.`,
     note: `A reference to a ${to.kind} in another namespace needs a ReferenceGrant in the namespace of the ${to.kind}. Without a \`name\` in \`to\`, it covers every ${to.kind} there.`,
     check: {
       id: `${id}-grant`,
@@ -134,7 +137,7 @@ const createProtectionCheck = ({ access }: SharingSpec): TaskCheck =>
     `The HTTPRoutes and the ${access ? 'other settings of the Gateway' : 'Gateway'} are unchanged`,
     'These objects belong to different teams, and already refer to the right targets.',
     10,
-    { resource: resourceOf('HTTPRoute'), forbidNew: true },
+    ...['HTTPRoute', 'GRPCRoute'].map((kind) => ({ resource: resourceOf(kind), forbidNew: true })),
     {
       resource: resourceOf('Gateway'),
       namespace: gatewayNamespace,

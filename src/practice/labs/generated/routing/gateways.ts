@@ -1,5 +1,5 @@
 // The goals that create a Gateway and its routes, from a description or from an Ingress.
-import { expectValue, type TaskCheck } from '../checks.ts';
+import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { applyCommand, script, taskScript } from '../scripts.ts';
@@ -70,8 +70,8 @@ function createListenerCheck(spec: GatewaySpec): TaskCheck {
         expectValue('object.spec.listeners.map(l, l.name + ":" + string(l.port)).sort()', names, names.join(', ')),
       secret !== undefined &&
         expectValue(
-          'object.spec.listeners.map(l, l.?tls.?certificateRefs.orValue([]).map(c, c.name)).flatten()',
-          [secret],
+          `object.spec.listeners.map(l, l.?tls.?certificateRefs.orValue([]).map(c, c.?namespace.orValue("${namespace}") + "/" + c.name)).flatten()`,
+          [`${namespace}/${secret}`],
           `the certificate in Secret ${secret}`,
         ),
     ]),
@@ -109,14 +109,19 @@ function listRedirectChecks(site: Site): TaskCheck[] {
           found: `${redirects}.map(f, f.requestRedirect)`,
         },
         {
-          that: `${filterTypes}.all(types, types == "RequestRedirect")`,
-          expect: 'only rules that redirect, without other filters',
+          that: `${filterTypes} == ["RequestRedirect"]`,
+          expect: 'one rule that redirects, without other filters',
           found: `${filterTypes}.map(types, types == "" ? "a rule without a filter" : types)`,
         },
+        expectThat(
+          'object.spec.rules.exists(r, r.matches.exists(m, size(m) == 1 && m.path.type == "PathPrefix" && m.path.value == "/"))',
+          'a rule that matches every request',
+          'only rules for certain paths, methods, headers or query parameters',
+        ),
         {
-          that: 'object.spec.parentRefs.all(p, p.?sectionName.orValue("") == "http" || p.?port.orValue(0) == 80)',
+          that: `object.spec.parentRefs.all(p, p.name == "${site.parent.name}" && (p.?sectionName.orValue("") == "http" || p.?port.orValue(0) == 80))`,
           expect: 'a route that is attached only to the listener http',
-          found: 'object.spec.parentRefs.map(p, p.?sectionName.orValue("all listeners"))',
+          found: 'object.spec.parentRefs.map(p, p.?sectionName.orValue("all listeners") + " of " + p.name)',
         },
       ],
     },
@@ -216,7 +221,7 @@ export const gatewayGoal = defineGoal<GatewaySpec>({
             ...rules.map((rule) => describeRule(rule)),
           ),
           redirects &&
-            `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests on the listener \`http\` to HTTPS, with status \`301\`.`,
+            `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests for that host on the listener \`http\` to HTTPS, with status \`301\`.`,
         ],
         constraints: [forbidOtherRules(site), protectSite(site, false).constraint],
       },

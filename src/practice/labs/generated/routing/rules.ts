@@ -173,7 +173,7 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
           context: [`The ${kind} ${code(name)} in namespace ${code(namespace)} serves ${code(`http://${host}`)}.`],
           lead: `Extend the ${kind} as follows:`,
           steps: [...rules.slice(1).map((rule) => describeRule(rule)), describeTls(site), describeDefault(site)],
-          constraints: ['Do not change or remove the existing rule.'],
+          constraints: ['Do not remove the existing rule or change its effect.'],
         },
         hint: `Use ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}, and start from a copy of the existing rule.`,
         // The controller serves HTTPS with a default certificate, so the existing rule also works before TLS is added.

@@ -26,7 +26,7 @@ interface Answer {
 function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Question): Answer {
   const podIp = `kubectl get pod ${name} -n ${namespace} -o jsonpath='{.status.podIP}'`;
   const domain = `${name}.${namespace}.svc.cluster.local`;
-  const isName = (expression: string): string => `value in [${expression}, ${expression} + "."]`;
+  const isName = (expression: string): string => `value.lowerAscii() in [${expression}, ${expression} + "."]`;
   const url = `http://$(${podIp}):${podPort}/clientip`;
   const answers: Record<Question, Answer> = {
     'pod-ip': {

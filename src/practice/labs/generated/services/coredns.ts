@@ -24,6 +24,8 @@ interface CorefileChange {
   /** An expression for sed. */
   edit: string;
   lookups: [name: string, addresses: string][];
+  /** The domain names and addresses that a correct Corefile may mention for it. */
+  names: string[];
 }
 
 const from = { namespace: 'default' };
@@ -45,18 +47,21 @@ function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
         [`db.${zone}.internal`, '["172.30.40.11"]'],
         [`mail.${zone}.internal`, '["172.30.40.12"]'],
       ],
+      names: [`${zone}.internal`, upstreamOf(spec)],
     },
     record: {
       step: `Resolve the name ${code(host)} to ${code(`192.0.2.${octet}`)}.`,
       why: 'The `hosts` plugin serves fixed records, and needs `fallthrough` to pass all other names on.',
       edit: addToMainBlock('hosts {', `    192.0.2.${octet} ${host}`, '    fallthrough', '}'),
       lookups: [[host, `["192.0.2.${octet}"]`]],
+      names: [host, `${namespace}.example`, `192.0.2.${octet}`],
     },
     alias: {
       step: `Rewrite queries for ${code(alias)} to the Service ${code(name)} in namespace ${code(namespace)}.`,
       why: '`rewrite name` replaces the name in a query before the `kubernetes` plugin looks it up.',
       edit: addToMainBlock(`rewrite name ${alias} ${service}.cluster.local`),
       lookups: [[alias, '[service.spec.clusterIP]']],
+      names: [alias, 'corp.example', `${service}.cluster.local`],
     },
     domain: {
       step: `Make every Service also resolve as ${code(`SERVICE.NAMESPACE.svc.${zone}.lan`)}.`,
@@ -66,6 +71,7 @@ function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
         [`${service}.${zone}.lan`, '[service.spec.clusterIP]'],
         [`kubernetes.default.svc.${zone}.lan`, '[api.spec.clusterIP]'],
       ],
+      names: [`${zone}.lan`, `svc.${zone}.lan`, 'svc.cluster.local'],
     },
   };
   return changes[feature];
@@ -94,6 +100,8 @@ function listUpstreamObjects(spec: CorednsSpec): Manifest[] {
   ];
 }
 
+const corefile = { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' };
+
 const backupCheck: TaskCheck = {
   id: 'backup',
   kind: 'file',
@@ -102,7 +110,7 @@ const backupCheck: TaskCheck = {
   weight: 15,
   path: 'coredns-backup.yaml',
   as: 'yaml',
-  with: { original: { resource: 'configmaps', namespace: 'kube-system', name: 'coredns', when: 'start' } },
+  with: { original: { ...corefile, when: 'start' } },
   conditions: [
     expectThat(
       'value.kind == "ConfigMap" && value.data.Corefile.trim() == original.data.Corefile.trim()',
@@ -122,8 +130,8 @@ function listChecks(spec: CorednsSpec): TaskCheck[] {
   } as const;
   const toLookups = (lookups: CorefileChange['lookups']): DnsSpec['lookups'] =>
     lookups.map(([host, addresses]) => ({ from, name: host, addresses }));
-  const directives = { forward: `forward[ \\\\t][^#]*${upstreamOf(spec)}`, alias: 'rewrite[ \\\\t]' };
-  const corefile = { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' };
+  const forward = `forward\\s+\\S+\\s+(dns://)?${upstreamOf(spec)}(:53)?\\s*([{}#]|$)`;
+  const directives = { forward, alias: 'rewrite\\s' };
   return features.flatMap((feature): TaskCheck[] => {
     const { why, lookups } = describeChange(spec, feature);
     const resolves: TaskCheck = {
@@ -135,7 +143,7 @@ function listChecks(spec: CorednsSpec): TaskCheck[] {
       lookups: toLookups(lookups),
     };
     if (feature !== 'forward' && feature !== 'alias') return [resolves];
-    const that = `object.data.Corefile.split("\\n").exists(line, line.matches("^[^#]*${directives[feature]}"))`;
+    const that = `object.data.Corefile.split("\\n").exists(line, line.matches(${JSON.stringify(`^[^#]*${directives[feature]}`)}))`;
     const title = `The queries are ${feature === 'alias' ? 'rewritten' : 'forwarded'}`;
     return [
       resolves,
@@ -160,14 +168,41 @@ const createOtherNamesCheck = ({ name, namespace, features }: CorednsSpec): Task
   why: 'Every Pod depends on CoreDNS, so a rule that covers more names than required affects other applications.',
   weight: 15,
   kept: true,
+  // The running Pods may not have loaded the last change yet.
+  first: ['kubectl delete pods -n kube-system -l k8s-app=kube-dns'],
+  within: 30,
   with: { service: serviceTarget(name, namespace) },
   lookups: [
     { from, name: `${name}.${namespace}.svc.cluster.local`, addresses: '[service.spec.clusterIP]' },
     { from, name: 'example.com' },
     ...(features.includes('forward') ? [{ from, name: foreignHost, resolves: false }] : []),
     ...(features.includes('alias') ? [{ from, name: 'other.corp.example', resolves: false }] : []),
+    ...(features.includes('record') ? [{ from, name: `other.${namespace}.example`, resolves: false }] : []),
   ],
 });
+
+/** Lookups are only samples, so this compares all domain names and addresses in the Corefile with the task's. */
+function protectOtherRules(spec: CorednsSpec): TaskCheck {
+  const wordsOf = (configMap: string): string =>
+    String.raw`${configMap}.data.Corefile.split("\n").map(line, line.split("#")[0].findAll("\\S+")).flatten()`;
+  const namesIn = (configMap: string): string =>
+    String.raw`${wordsOf(configMap)}.filter(w, !w.startsWith("/")).join(" ").replace("\\.", ".").replace("[.]", ".").findAll("[a-z0-9-]+([.][a-z0-9-]+)+")`;
+  const own = ['127.0.0.1', '10.96.0.10', ...spec.features.flatMap((feature) => describeChange(spec, feature).names)];
+  const keepsSettings = `["forward . /etc/resolv.conf", "pods insecure"].all(s, ${wordsOf('object')}.join(" ").contains(s))`;
+  return {
+    id: 'other-rules',
+    kind: 'unchanged',
+    title: 'The Corefile has no other new rules',
+    why: 'Every additional record, zone or upstream server changes name resolution for all Pods.',
+    weight: 8,
+    ...corefile,
+    allowRecreate: true,
+    condition: {
+      that: `${keepsSettings} && sets.contains(${namesIn('old')} + ${JSON.stringify(own)}, ${namesIn('object')})`,
+      expect: 'the original upstream servers and Pod records, and no name or address that the task does not require',
+    },
+  };
+}
 
 function editCorefile({ needsBackup }: CorednsSpec, expressions: readonly string[], restarts = true): string {
   const show = 'kubectl get configmap coredns -n kube-system -o yaml';
@@ -191,8 +226,13 @@ const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent[
     taskScript(
       'parent-zone',
       'Forwards all of `internal` instead of one zone in it.',
-      editCorefile(spec, [...edits, `s/^    ${spec.zone}.internal:53/    internal:53/`]),
+      editCorefile(spec, [...edits, `s/^    ${spec.zone}.internal:53/    internal:53/`], false),
     ),
+  taskScript(
+    'other-name',
+    'Also rewrites a name that the task does not mention.',
+    editCorefile(spec, [...edits, addToMainBlock('rewrite name example.org example.com')]),
+  ),
   taskScript(
     'not-applied',
     'Edits a copy of the ConfigMap, but does not apply it.',
@@ -235,6 +275,8 @@ export const corednsGoal = defineGoal<CorednsSpec>({
         namespaceManifest(namespace),
         serverPod(spec),
         serviceManifest(name, namespace, { ports: [{ port: 80, targetPort: podPort }] }),
+        // A rule for all of corp.example would also resolve this Service.
+        features.includes('alias') && serviceManifest('other', namespace, { ports: [{ port: 80 }] }),
         ...(features.includes('forward') ? listUpstreamObjects(spec) : []),
       ],
       task: {
@@ -243,13 +285,13 @@ export const corednsGoal = defineGoal<CorednsSpec>({
           needsBackup && 'Before you make any changes, save its ConfigMap as YAML to `~/coredns-backup.yaml`.',
           ...changes.map(({ step }) => step),
         ],
-        constraints: ['Do not change how `cluster.local` names and other external names are resolved.'],
+        constraints: ['Do not change how any other name is resolved, inside or outside the cluster.'],
       },
       hints: [
         'The Corefile is in the ConfigMap `coredns` in `kube-system`. Restart the Deployment `coredns` to apply a change at once.',
         notes,
       ],
-      checks: [needsBackup && backupCheck, ...listChecks(spec), createOtherNamesCheck(spec)],
+      checks: [needsBackup && backupCheck, ...listChecks(spec), createOtherNamesCheck(spec), protectOtherRules(spec)],
       solution: editCorefile(spec, edits),
       also: [
         taskScript(

@@ -1,6 +1,6 @@
 // The goals for Services whose endpoints are unusual: headless Services, and Services for hosts outside the cluster.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectValue, objectCheck, protectOtherSettings, type TaskCheck } from '../checks.ts';
+import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import {
@@ -14,7 +14,7 @@ import {
 import { neutralNames } from '../names.ts';
 import { applyCommand, applyFields, script, taskScript } from '../scripts.ts';
 import { code, codeList, paragraph, presentItems } from '../text.ts';
-import { drawServer, type Server, serviceDocs, serviceTarget } from './server.ts';
+import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
 
 interface HeadlessSpec extends Server {
   service: string;
@@ -49,7 +49,7 @@ function statefulSetManifest({ name, namespace, podPort, service, isUnready }: H
 const expectOnlyPort = (port: number): CheckCondition =>
   expectValue('object.spec.ports.map(p, string(p.port) + "/" + p.protocol)', [`${port}/TCP`], `the port ${port}/TCP`);
 
-function listHeadlessChecks({ name, namespace, podPort, service }: HeadlessSpec): TaskCheck[] {
+function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: HeadlessSpec): TaskCheck[] {
   return [
     objectCheck(
       serviceTarget(service, namespace),
@@ -58,7 +58,9 @@ function listHeadlessChecks({ name, namespace, podPort, service }: HeadlessSpec)
       'The name of a headless Service resolves to the addresses of its Pods instead of a virtual IP.',
       expectValue('object.spec.clusterIP', 'None', 'no cluster IP'),
       expectOnlyPort(podPort),
-      { that: 'size(object.spec.?selector.orValue({})) > 0', expect: 'a selector' },
+      expectValue('object.spec.ports[0].targetPort', podPort, `the target port ${podPort}`),
+      expectValue('object.spec.selector', { app: name }, 'the selector of the StatefulSet'),
+      isUnready && expectThat('object.spec.publishNotReadyAddresses', 'records for all Pods', 'only for ready Pods'),
     ),
     {
       id: 'records',
@@ -73,7 +75,7 @@ function listHeadlessChecks({ name, namespace, podPort, service }: HeadlessSpec)
         addresses: `pods.filter(p, p.metadata.name == "${name}-${i}").map(p, p.status.podIP)`,
       })),
     },
-    protectOtherSettings({ resource: 'statefulsets.apps', namespace, name }, 'StatefulSet', []),
+    protectObject({ resource: 'statefulsets.apps', namespace, name }, 'StatefulSet'),
   ];
 }
 
@@ -133,7 +135,7 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
         steps: [
           exists
             ? `Replace the Service with a headless Service that has the same name, selector and port.`
-            : `Create ${namesService ? `a headless Service named ${code(service)} for these Pods` : 'the headless Service that the StatefulSet refers to'}, with the TCP port ${code(podPort)}.`,
+            : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
           `Ensure that each Pod has its own DNS name under this Service${isUnready ? ', even while it is not ready' : ''}.`,
         ],
         constraints: ['Do not modify the StatefulSet.'],
@@ -211,6 +213,15 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
   };
 }
 
+const sliceConditions = [
+  expectThat('objects.all(s, s.addressType == "IPv4")', 'the address type IPv4', 'another address type'),
+  expectThat(
+    'objects.all(s, !s.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "Endpoints"))',
+    'an EndpointSlice that you created',
+    'one that mirrors a deprecated Endpoints object',
+  ),
+];
+
 function listSliceChecks({ name, namespace, addresses, hasService, podPort }: ExternalSpec): TaskCheck[] {
   const service = serviceTarget(name, namespace);
   const slices = {
@@ -223,7 +234,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
     'objects.map(s, s.?endpoints.orValue([]).filter(e, e.?conditions.?ready.orValue(true)).map(e, e.addresses[0])).flatten().distinct().sort()';
   return [
     hasService
-      ? protectOtherSettings(service, 'Service', [])
+      ? protectObject(service, 'Service')
       : objectCheck(
           service,
           'service',
@@ -234,6 +245,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
             expect: 'a ClusterIP Service with a cluster IP',
           },
           expectOnlyPort(podPort),
+          expectValue('object.spec.internalTrafficPolicy', 'Cluster', 'a traffic policy that allows remote endpoints'),
           {
             that: 'size(object.spec.?selector.orValue({})) == 0',
             expect: 'no selector',
@@ -245,7 +257,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
       title: 'Each host is an endpoint of the Service',
       why: 'A slice belongs to the Service in its label, and kube-proxy uses only the first address of each endpoint.',
       ...waiting,
-      conditions: [expectValue(ready, addresses, `the ready endpoints ${addresses.join(', ')}`)],
+      conditions: [expectValue(ready, addresses, `the ready endpoints ${addresses.join(', ')}`), ...sliceConditions],
     },
     {
       id: 'ports',
@@ -255,7 +267,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
       with: { service },
       conditions: [
         expectValue(
-          'objects.map(s, s.ports.map(p, string(p.port) + "/" + p.protocol)).flatten().distinct()',
+          'objects.map(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.protocol).join(", ")).distinct()',
           ['443/TCP'],
           'the endpoint port 443/TCP',
         ),

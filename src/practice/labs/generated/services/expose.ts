@@ -1,13 +1,6 @@
 // The goals that expose a Deployment with a new Service, or change an existing Service.
 import type { ServicePort } from '#kubernetes/apis/types.ts';
-import {
-  expectValue,
-  objectCheck,
-  protectObjects,
-  protectOtherSettings,
-  selectExistingPods,
-  type TaskCheck,
-} from '../checks.ts';
+import { expectValue, objectCheck, protectObjects, selectExistingPods, type TaskCheck } from '../checks.ts';
 import { deploymentTarget } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskOutline, type TaskScript } from '../family.ts';
@@ -25,7 +18,7 @@ import { combineRequirements, requireFields, type Requirement, requireSetting } 
 import { applyFields, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, presentItems } from '../text.ts';
-import { drawServer, type Server, serviceDocs, serviceTarget } from './server.ts';
+import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
 
 type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer';
 type Feature = 'port-name' | 'metrics' | 'affinity' | 'node-port' | 'source-ip' | 'node-local';
@@ -149,8 +142,10 @@ const settings = {
         10800,
         'the default timeout of 10800 seconds',
       ),
-      fields: { spec: { sessionAffinityConfig: { clientIP: { timeoutSeconds: 1 } } } },
-      comment: 'Lets the affinity expire after one second.',
+      mistake: {
+        fields: { spec: { sessionAffinityConfig: { clientIP: { timeoutSeconds: 1 } } } },
+        comment: 'Lets the affinity expire after one second.',
+      },
     },
   },
   'source-ip': {
@@ -207,10 +202,18 @@ const createEndpointCheck = ({ name, namespace }: Server): TaskCheck => ({
   resource: 'endpointslices.discovery.k8s.io',
   namespace,
   selector: `kubernetes.io/service-name=${name}`,
-  with: { pods: { resource: 'pods', namespace, selector: `app=${name},track=stable,pod-template-hash` } },
+  with: {
+    service: serviceTarget(name, namespace),
+    pods: { resource: 'pods', namespace, selector: `app=${name},track=stable,pod-template-hash` },
+  },
   within: 15,
   hold: 0,
   conditions: [
+    {
+      that: 'size(service.spec.selector) > 0 && !("pod-template-hash" in service.spec.selector)',
+      expect: 'a selector that also matches the Pods of future revisions',
+      found: 'service.spec.selector',
+    },
     {
       that: 'size(pods) > 0 && objects.map(s, s.?endpoints.orValue([]).map(e, e.targetRef.name)).flatten().distinct().sort() == pods.map(p, p.metadata.name).sort()',
       expect: `the Pods of Deployment ${name}, and no others`,
@@ -303,7 +306,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
       return composeTask([subtask], {
         ...describeEnvironment(spec),
         setup: listObjects(spec),
-        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects only the Pods of the Deployment ${code(name)}:`,
+        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects the current and future Pods of the Deployment ${code(name)}, and no others:`,
         constraints: ['Do not modify the Deployment or any existing Pod.'],
         hints: [
           `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
@@ -355,7 +358,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
         `The Service ${code(name)} in namespace ${code(namespace)} exposes the Deployment ${code(name)} on port \`80\`, but only inside the cluster.`,
       ],
       lead: 'Update the Service, and keep port `80` working:',
-      constraints: ['Do not recreate the Service or modify the Deployment.'],
+      constraints: ['Do not recreate the Service, and do not modify the Deployment.'],
       hints: [`${code(`kubectl edit service ${name} -n ${namespace}`)} changes the Service and keeps its cluster IP.`],
       checks: [
         { ...createRequestCheck(spec, 80, name), kept: true, weight: 10 },
@@ -368,7 +371,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
           ...targetOf(spec),
           fields: ['metadata.uid'],
         },
-        protectOtherSettings(deploymentTarget(name, namespace), 'Deployment', []),
+        protectObject(deploymentTarget(name, namespace), 'Deployment'),
       ],
       mistakes: [
         taskScript(

@@ -1,6 +1,6 @@
 // The server application that the goals of the family expose or look up.
 import type { DocsLink } from '../../lab.ts';
-import type { NamedTarget } from '../checks.ts';
+import { type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { echoContainer, type Manifest, podManifest } from '../manifests.ts';
@@ -26,6 +26,10 @@ export const serviceTarget = (name: string, namespace: string): NamedTarget => (
   namespace,
   name,
 });
+
+/** Grades "Do not modify" for one object, which must not be recreated either. */
+export const protectObject = (target: NamedTarget, kind: string): TaskCheck =>
+  protectObjects(`The ${kind} is unchanged`, 'Changing or recreating it can interrupt the application.', 8, target);
 
 export const serviceDocs = (section: string): DocsLink =>
   kubernetesDocs('Service', 'concepts/services-networking/service', 'service', section);

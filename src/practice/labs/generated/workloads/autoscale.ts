@@ -4,6 +4,7 @@ import {
   appArguments,
   appManifest,
   containerNamed,
+  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
@@ -85,7 +86,7 @@ function requireMetric(spec: AutoscaleSpec): Requirement {
     why: 'A target of the type `Utilization` is a percentage of the resource requests of the Pods.',
     conditions: [
       expectValue(
-        'object.spec.metrics.map(m, m.resource.name + " at " + string(m.resource.target.averageUtilization) + "%")',
+        `object.spec.metrics.map(m, m.?containerResource.?container.orValue("") == "${spec.app}" ? m.containerResource : m.resource).map(r, r.name + " at " + string(r.target.averageUtilization) + "%")`,
         [`${metric} at ${percent}%`],
         `${metric} at ${percent}%`,
       ),
@@ -182,6 +183,31 @@ const protectTemplate = ({ app, namespace, lacksRequest }: AutoscaleSpec): TaskC
   ],
 });
 
+const forbidSecondAutoscaler = ({ app, namespace }: TaskApp): TaskCheck => ({
+  id: 'one-autoscaler',
+  kind: 'absent',
+  title: 'No other autoscaler has the same target',
+  why: 'If two autoscalers select the same Pods, neither of them scales.',
+  weight: 8,
+  resource: 'horizontalpodautoscalers.autoscaling',
+  namespace,
+  where: `object.metadata.name != "${app}" && object.spec.scaleTargetRef.name == "${app}"`,
+  expect: `only the HorizontalPodAutoscaler ${app}`,
+});
+
+const listViolations = (spec: TaskApp): TaskScript[] => [
+  taskScript(
+    'no-replicas',
+    'Also scales the Deployment to zero, which disables the autoscaler.',
+    `kubectl scale ${appArguments(spec)} --replicas=0`,
+  ),
+  taskScript(
+    'second-autoscaler',
+    'Leaves a second autoscaler for the same Deployment.',
+    `kubectl autoscale ${appArguments(spec)} --name=first-try --min=2 --max=3`,
+  ),
+];
+
 const walkthroughDocs = kubernetesDocs(
   'HorizontalPodAutoscaler Walkthrough',
   'tasks/run-application/horizontal-pod-autoscale-walkthrough',
@@ -247,7 +273,13 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
         lacksRequest ? 'Do not make any other changes to the Pod template.' : 'Do not change the Pod template.',
       ],
       hints: ['`kubectl autoscale` creates the object, and `kubectl explain hpa.spec` lists the other fields.'],
-      checks: [lacksRequest && createRequestCheck(spec, why), protectTemplate(spec)],
+      checks: [
+        lacksRequest && createRequestCheck(spec, why),
+        { ...createKeptRolloutCheck(spec), weight: 8 },
+        forbidSecondAutoscaler(spec),
+        protectTemplate(spec),
+      ],
+      violations: listViolations(spec),
     });
   },
 });

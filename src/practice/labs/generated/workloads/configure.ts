@@ -115,7 +115,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       podFields({ volumes: [{ name: source, [field]: { [nameField]: source } }] }),
     );
   const mounts = (condition: string): string =>
-    `${main}.volumeMounts.exists(m, ${condition} && object.spec.template.spec.volumes.exists(v, v.name == m.name && (v.?${field}.?${nameField}.orValue("") == "${source}" || v.?projected.?sources.orValue([]).exists(s, s.?${field}.?name.orValue("") == "${source}"))))`;
+    `${main}.volumeMounts.exists(m, ${condition} && object.spec.template.spec.volumes.exists(v, v.name == m.name && (v.?${field}.?${nameField}.orValue("") == "${source}" || v.?projected.?sources.orValue([]).map(s, s.?${field}.?name.orValue("")) == ["${source}"])))`;
   const [directory, file] = [`/etc/${app}`, `/etc/nginx/${app}.txt`];
   return {
     directory: {
@@ -156,6 +156,7 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   const [command, output, expect] = test;
   const [list, entry] = changedLists[usage];
   const entries = `${containerNamed(app)}.?${list}.orValue([]).map(e, ${entry})`;
+  const volumes = 'object.spec.template.spec.?volumes.orValue([]).map(v, v.name)';
   const check: TaskCheck = {
     id: usage,
     kind: 'host',
@@ -172,6 +173,9 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
         'no such setting in the container',
       ),
       { that: `size(${entries}) <= 1`, expect: `no other entry in ${list}`, found: entries },
+      ...(list === 'volumeMounts'
+        ? [{ that: `size(${volumes}) <= 1`, expect: 'no other volume', found: volumes }]
+        : []),
       { that: `result.stdout.trim() == "${output}"`, expect, found: '(result.stdout + result.stderr).trim()' },
     ],
   };
@@ -194,7 +198,11 @@ function createDataCheck(spec: ConfigurationSpec): TaskCheck {
     'data',
     `${kind} ${objectName(spec)} has the required content`,
     'An application finds its settings only under the exact keys, and a stray newline becomes part of a value.',
-    expectValue('object.data.map(key, key).sort()', keys, `the keys ${keys.join(', ')}`),
+    expectValue(
+      '(object.data.map(key, key) + object.?binaryData.orValue({}).map(key, key)).sort()',
+      keys,
+      `the keys ${keys.join(', ')}`,
+    ),
     ...entries.map(([key, value]) =>
       expectThat(`object.data["${key}"] == "${encode(value)}"`, `the given value for ${key}`, 'a different value'),
     ),

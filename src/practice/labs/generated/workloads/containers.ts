@@ -5,6 +5,7 @@ import {
   appArguments,
   containerFields,
   containerNamed,
+  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
@@ -22,7 +23,7 @@ import { combineRequirements, requireFields, type Requirement } from '../require
 import { adminKubectl, patchCommand, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { listApplicationObjects } from './application.ts';
+import { commandLineOf, expectCommand, listApplicationObjects } from './application.ts';
 
 interface ProbeChoice {
   type: 'startup' | 'readiness' | 'liveness';
@@ -41,27 +42,29 @@ const probeEffects = {
 
 function requireProbe({ app, namespace }: TaskApp, { type, handler, period, threshold }: ProbeChoice): Requirement {
   const probe = `${containerNamed(app)}.${type}Probe`;
+  const endpoint = `${probe}.${handler}.?host.orValue("") + ":" + string(${probe}.${handler}.port)`;
   const handlers = {
     httpGet: [
       'requests `/index.html` over HTTP on port `80`',
       { path: '/index.html', port: 80 },
-      `${probe}.httpGet.path + " on port " + string(${probe}.httpGet.port)`,
-      '/index.html on port 80',
+      expectValue(
+        `${probe}.httpGet.scheme.lowerAscii() + "://" + ${endpoint} + ("/" + ${probe}.httpGet.path).replace("//", "/")`,
+        'http://:80/index.html',
+        'an HTTP request to port 80 of the Pod for /index.html',
+      ),
     ],
     tcpSocket: [
       'opens a TCP connection to port `80`',
       { port: 80 },
-      `"TCP port " + string(${probe}.tcpSocket.port)`,
-      'TCP port 80',
+      expectValue(endpoint, ':80', 'a TCP connection to port 80 of the Pod'),
     ],
     exec: [
       `runs ${code(`cat ${pageFile}`)}`,
       { command: ['cat', pageFile] },
-      `${probe}.exec.command.join(" ").replace("/bin/", "").replace("sh -c ", "")`,
-      `cat ${pageFile}`,
+      expectCommand(`${probe}.exec.command`, `cat ${pageFile}`),
     ],
   } as const;
-  const [action, settings, actual, expected] = handlers[handler];
+  const [action, settings, handlerCondition] = handlers[handler];
   const outcome = {
     startup: `Allow the application ${period * threshold} seconds to start, without an initial delay.`,
     readiness: `Mark the Pod as not ready after ${threshold} consecutive failures.`,
@@ -75,10 +78,13 @@ function requireProbe({ app, namespace }: TaskApp, { type, handler, period, thre
     title: `The container has the required ${type} probe`,
     why: probeEffects[type],
     conditions: [
-      expectValue(`(${actual})`, expected, expected),
+      handlerCondition,
       expectValue(`${probe}.periodSeconds`, period, `a period of ${period} seconds`),
       expectValue(`${probe}.failureThreshold`, threshold, `a failure threshold of ${threshold}`),
-      ...(type === 'startup' ? [expectValue(`${probe}.?initialDelaySeconds.orValue(0)`, 0, 'no initial delay')] : []),
+      {
+        that: `${probe}.?initialDelaySeconds.orValue(0) <= ${type === 'startup' ? 0 : 60}`,
+        expect: type === 'startup' ? 'no initial delay' : 'no initial delay that disables the probe for over a minute',
+      },
     ],
     fields: withThreshold(threshold),
     mistake: { comment: `Keeps the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
@@ -189,8 +195,8 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const mountsVolume = (container: string): string =>
     `${container}.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath in ["${directory}", "${directory}/"])`;
   const shared = expectThat(
-    `${pod}.volumes.exists(v, has(v.emptyDir) && ${mountsVolume(containerNamed(app))} && (${pod}.containers + ${pod}.?initContainers.orValue([])).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
-    `one emptyDir volume at ${directory} in both containers`,
+    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ${mountsVolume(containerNamed(app))} && (${pod}.containers + ${pod}.?initContainers.orValue([])).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
+    `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
     'no such volume',
   );
   return [
@@ -209,6 +215,7 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
         role === 'sidecar',
         role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
       ),
+      expectCommand(commandLineOf(`${helpers}[0]`), helperCommand(spec)),
     ),
     objectCheck(
       target,
@@ -218,6 +225,7 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
       shared,
     ),
     createEffectCheck(spec),
+    { ...createKeptRolloutCheck(spec), weight: 8 },
     {
       id: 'main-container',
       kind: 'unchanged',
@@ -275,6 +283,7 @@ function addHelper(spec: SidecarSpec, as: SidecarSpec['role'], isMounted = true)
 }
 
 const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
+  pausedScript(spec, addHelper(spec, spec.role)),
   taskScript('no-mount', 'Does not mount the volume in the new container.', addHelper(spec, spec.role, false)),
   spec.role === 'sidecar'
     ? taskScript(

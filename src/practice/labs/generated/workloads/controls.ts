@@ -1,7 +1,17 @@
 // The settings of each kind of workload that a task can require. Their values are never the defaults.
+import { expectThat } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import type { Setting } from '../requirements.ts';
 import { code } from '../text.ts';
+
+/** Rules out fields that take precedence over a setting. */
+const overriddenBy = (...paths: string[]): NonNullable<Setting['conflict']> => ({
+  condition: expectThat(
+    paths.map((path) => `!has(object.${path})`).join(' && '),
+    'no field that overrides this setting',
+    paths.join(' or '),
+  ),
+});
 
 export function drawRolloutSettings(draw: TaskDraw): Setting[] {
   const [seconds, revisions, deadline] = [draw.pick([3, 5]), draw.int(2, 5), draw.pick([120, 180, 300])];
@@ -42,6 +52,7 @@ export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
       title: 'The number of retries is limited',
       why: '`backoffLimit` is the number of retries, and defaults to 6.',
       wrong: [retries + 1, 'Counts the first attempt as a retry.'],
+      conflict: overriddenBy(`${spec}.podFailurePolicy`, `${spec}.backoffLimitPerIndex`),
     },
     {
       path: `${spec}.activeDeadlineSeconds`,
@@ -65,8 +76,10 @@ export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
                 expect: 'history limits that keep a finished Job until then',
                 found: '"a history limit of 0"',
               },
-              fields: { spec: { failedJobsHistoryLimit: 0 } },
-              comment: 'Also sets a history limit of 0, which deletes a Job as soon as it finishes.',
+              mistake: {
+                fields: { spec: { failedJobsHistoryLimit: 0 } },
+                comment: 'Also sets a history limit of 0, which deletes a Job as soon as it finishes.',
+              },
             },
           },
         ]),
@@ -82,6 +95,7 @@ export function drawParallelSettings(draw: TaskDraw): Setting[] {
       step: `Require ${completions} Pods to complete successfully.`,
       title: 'The Job needs the required number of completions',
       why: '`completions` is the number of Pods that must succeed.',
+      conflict: overriddenBy('spec.successPolicy'),
     },
     {
       path: 'spec.parallelism',
@@ -111,6 +125,14 @@ export function drawCronSettings(draw: TaskDraw): Setting[] {
       step: `Keep up to ${count} successful Jobs in the history.`,
       title: 'The required number of successful Jobs is kept',
       why: '`successfulJobsHistoryLimit` defaults to 3, and older Jobs are deleted with their logs.',
+      conflict: {
+        // The task may itself require a limit of six hours or more.
+        condition: expectThat(
+          'object.spec.jobTemplate.spec.?ttlSecondsAfterFinished.orValue(21600) >= 21600',
+          'finished Jobs that stay in the history',
+          'a short ttlSecondsAfterFinished',
+        ),
+      },
     },
     {
       path: 'spec.timeZone',

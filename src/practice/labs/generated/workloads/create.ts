@@ -1,17 +1,19 @@
 // The goals that create a Pod or a controller from a list of requirements.
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { DocsLink } from '../../lab.ts';
-import { expectValue, type NamedTarget, type TaskCheck } from '../checks.ts';
+import { expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
 import { drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
-import { defineGoal, type TaskGoal, type TaskLevel } from '../family.ts';
+import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel } from '../family.ts';
 import { type Fields, fieldsAt, namespaceManifest, serviceManifest } from '../manifests.ts';
 import { combineRequirements, requireFields, type Requirement, requireSetting, type Setting } from '../requirements.ts';
 import { applyFields, taskScript } from '../scripts.ts';
 import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
 import { code } from '../text.ts';
+import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
+import { commandLineOf, expectCommand } from './application.ts';
 import {
   drawCronSettings,
   drawJobSettings,
@@ -20,8 +22,6 @@ import {
   onDeleteSetting,
   parallelPodsSetting,
 } from './controls.ts';
-
-type Kind = 'Pod' | 'Deployment' | 'DaemonSet' | 'StatefulSet' | 'Job' | 'CronJob';
 
 interface KindFacts {
   group: string;
@@ -124,7 +124,7 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   switch (extra) {
     case 'variable':
       return describe(
-        `Set the environment variable \`WORKERS\` to \`4\` in the container ${code(app)}.`,
+        `Set the environment variable \`WORKERS\` to the literal value \`4\` in the container ${code(app)}.`,
         'WORKERS is set',
         'The values in `env` are strings, so a number needs quotes. If a name is repeated, its last value applies.',
         inMain({ env: [{ name: 'WORKERS', value: '4' }] }),
@@ -161,21 +161,11 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
         'A busybox container runs only as long as its `command` does.',
         fieldsAt(pod, { containers: [{ name: 'tools', image: 'busybox:1.36', command: ['sleep', 'infinity'] }] }),
         expectValue(`shortImage(${named('tools')}.image)`, 'busybox:1.36', 'the image busybox:1.36'),
-        expectCommand(named('tools'), 'sleep infinity'),
+        expectCommand(commandLineOf(named('tools')), 'sleep infinity'),
       );
     case 'control-plane':
       return requireAllNodes(spec);
   }
-}
-
-/** Accepts the command in `command` or `args`, with or without a shell. */
-function expectCommand(container: string, command: string): CheckCondition {
-  const line = `(${container}.?command.orValue([]) + ${container}.?args.orValue([])).join(" ").trim()`;
-  return {
-    that: `${line}.matches("^((/bin/)?sh -c )?(/bin/)?${command};?$")`,
-    expect: `the command ${command}`,
-    found: line,
-  };
 }
 
 function requireBasics(spec: CreationSpec): Requirement {
@@ -188,10 +178,14 @@ function requireBasics(spec: CreationSpec): Requirement {
   const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', '2'] }) };
   const conditions = [
     expectValue(`${main}.map(c, shortImage(c.image))`, [image], `a container ${app} with the image ${image}`),
-    expectValue(`size(object.${pod}.containers)`, count, count === 1 ? 'one container' : 'two containers'),
+    expectValue(
+      `size(object.${pod}.containers + object.${pod}.?initContainers.orValue([]))`,
+      count,
+      count === 1 ? 'one container' : 'two containers',
+    ),
     ...(hasReplicas ? [expectValue('object.spec.replicas', replicas, `${replicas} replicas`)] : []),
     isBatch(kind)
-      ? expectCommand(`${main}[0]`, 'sleep 2')
+      ? expectCommand(commandLineOf(`${main}[0]`), 'sleep 2')
       : expectValue(`object.${pod.replace(/spec$/, 'metadata')}.labels.app`, app, `the Pod label app=${app}`),
   ];
   return requireFields(targetOf(spec), {
@@ -224,6 +218,7 @@ function requireBasics(spec: CreationSpec): Requirement {
 
 function requireSchedule(spec: CreationSpec): Requirement {
   const { hour, minute } = spec.time;
+  const everyDay = ['1-31', '1-12|jan-dec', '0-6|sun-sat|0,1,2,3,4,5,6'].map((all) => ` +([*?]|${all})(/1)?`).join('');
   const time = `${String(hour).padStart(2, '0')}:${minute}`;
   return requireFields(targetOf(spec), {
     id: 'schedule',
@@ -232,9 +227,13 @@ function requireSchedule(spec: CreationSpec): Requirement {
     why: 'A `schedule` lists the minute, hour, day of the month, month and day of the week. A suspended CronJob starts no Jobs.',
     conditions: [
       {
-        that: `object.spec.schedule.trim().matches("^${minute} +0?${hour}( +[*?](/1)?){2} +([*?](/1)?|0-6)$") && !object.spec.suspend`,
+        that: `object.spec.schedule.trim().lowerAscii().matches("^${minute} +0?${hour}${everyDay}$") && !object.spec.suspend`,
         expect: `an active schedule for ${time} every day`,
         found: 'object.spec.schedule + (object.spec.suspend ? " (suspended)" : "")',
+      },
+      {
+        that: 'object.spec.?startingDeadlineSeconds.orValue(10) >= 10',
+        expect: 'no starting deadline below 10 seconds, which can skip runs',
       },
     ],
     fields: fieldsAt('spec.schedule', `${minute} ${hour} * * *`),
@@ -254,33 +253,12 @@ const serviceNameSetting = ({ app }: TaskApp): Setting => ({
   wrong: [app, 'Uses the name of the StatefulSet as the name of its Service.'],
 });
 
-function createRunningCheck(spec: CreationSpec): TaskCheck | undefined {
-  const { kind, replicas } = spec;
-  const allReplicas = `object.status.?availableReplicas.orValue(0) == ${replicas}`;
-  const hasCondition = (type: string): string =>
-    `object.status.?conditions.orValue([]).filter(c, c.type == "${type}").map(c, c.status) == ["True"]`;
-  const conditions = {
-    Pod: { that: hasCondition('Ready'), expect: 'the condition Ready=True' },
-    Deployment: { that: allReplicas, expect: `${replicas} available replicas` },
-    StatefulSet: { that: allReplicas, expect: `${replicas} available replicas` },
-    DaemonSet: {
-      that: 'object.status.?numberAvailable.orValue(0) >= 2 && object.status.numberAvailable == object.status.desiredNumberScheduled',
-      expect: 'an available Pod on each eligible node',
-    },
-    Job: { that: hasCondition('Complete'), expect: 'the condition Complete=True' },
-  };
-  if (kind === 'CronJob') return undefined;
-  return {
-    id: 'running',
-    kind: 'converge',
-    title: `The ${kind} ${kind === 'Job' ? 'completes' : 'is ready'}`,
-    why: 'The API server accepts a manifest even if its containers cannot start.',
-    weight: 15,
-    ...targetOf(spec),
-    hold: 3,
-    conditions: [conditions[kind]],
-  };
-}
+const protectService = ({ app, namespace }: TaskApp): TaskCheck =>
+  protectObjects('The Service is unchanged', 'The DNS names of the Pods depend on this headless Service.', 8, {
+    resource: 'services',
+    namespace,
+    name: `${app}-peers`,
+  });
 
 const taintCheck: TaskCheck = {
   id: 'taints',
@@ -290,6 +268,29 @@ const taintCheck: TaskCheck = {
   weight: 8,
   objects: [{ resource: 'nodes', fields: ['spec.taints'] }],
 };
+
+const listMistakes = (
+  { kind, image, extras }: CreationSpec,
+  solution: string,
+  fields: Fields,
+): TaskContent['wrong'] => [
+  extras.includes('variable') &&
+    taskScript(
+      'repeated-variable',
+      'Sets `WORKERS` twice, and the last value applies.',
+      solution.replace(/^( *)- name: WORKERS\n.*\n/m, '$&$1- name: WORKERS\n$1  value: "5"\n'),
+    ),
+  taskScript(
+    'no-tag',
+    'Omits the tag of the image, which selects `latest`.',
+    solution.replace(image, image.replace(/:.*/, '')),
+  ),
+  taskScript(
+    'default-namespace',
+    `Creates the ${kind} in the \`default\` namespace.`,
+    applyFields(fields, { metadata: { namespace: 'default' } }),
+  ),
+];
 
 export const createGoal = (kind: Kind): TaskGoal =>
   defineGoal<CreationSpec>({
@@ -311,7 +312,7 @@ export const createGoal = (kind: Kind): TaskGoal =>
       shape: [...extras, ...settings.map(({ path }) => path)],
     }),
     build(spec) {
-      const { app, namespace, image, extras } = spec;
+      const { app, namespace, extras } = spec;
       const settings = [...(kind === 'StatefulSet' ? [serviceNameSetting(spec)] : []), ...spec.settings];
       const task = combineRequirements(
         [
@@ -336,25 +337,16 @@ export const createGoal = (kind: Kind): TaskGoal =>
         hints: [
           `Start from the output of ${code(`kubectl ${generator}`)} with \`--dry-run=client -o yaml\`. ${code(`kubectl explain ${kind.toLowerCase()}.spec`)} lists the fields.`,
         ],
-        checks: [createRunningCheck(spec), extras.includes('control-plane') && taintCheck],
-        mistakes: [
-          extras.includes('variable') &&
-            taskScript(
-              'repeated-variable',
-              'Sets `WORKERS` twice, and the last value applies.',
-              task.run.replace(/^( *)- name: WORKERS\n.*\n/m, '$&$1- name: WORKERS\n$1  value: "5"\n'),
-            ),
-          taskScript(
-            'no-tag',
-            'Omits the tag of the image, which selects `latest`.',
-            task.run.replace(image, image.replace(/:.*/, '')),
-          ),
-          taskScript(
-            'default-namespace',
-            `Creates the ${kind} in the \`default\` namespace.`,
-            applyFields(task.fields, { metadata: { namespace: 'default' } }),
-          ),
+        constraints: [
+          `Do not add other containers${extras.includes('port') ? ' or ports' : ''}.`,
+          kind === 'StatefulSet' && 'Do not modify the Service.',
         ],
+        checks: [
+          createRunningCheck(kind, targetOf(spec), spec.replicas),
+          extras.includes('control-plane') && taintCheck,
+          kind === 'StatefulSet' && protectService(spec),
+        ],
+        mistakes: listMistakes(spec, task.run, task.fields),
       });
     },
   });

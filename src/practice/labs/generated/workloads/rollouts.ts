@@ -1,5 +1,5 @@
 // The goals that roll out a new version of a Deployment, or roll it back.
-import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectValue, objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   containerFields,
@@ -79,7 +79,9 @@ function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement
   const target = deploymentTarget(app, namespace);
   const causeWhy = `\`kubectl rollout history\` shows the annotation ${code(causeKey)} of each revision.`;
   const cause = 'security update';
-  return presentItems([
+  const revision = 'metadata.annotations["deployment.kubernetes.io/revision"]';
+  const current = `revisions.filter(r, r.${revision} == object.${revision})[0]`;
+  return presentItems<Requirement>([
     requireFields(target, {
       id: 'image',
       step: 'Roll out the image `nginx:1.29`.',
@@ -90,15 +92,25 @@ function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement
       fields: containerFields(app, { image: 'nginx:1.29' }),
       mistake: { comment: 'Omits the tag, which selects `latest`.', fields: containerFields(app, { image: 'nginx' }) },
     }),
-    recordsCause &&
-      requireFields(target, {
-        id: 'cause',
-        step: `Record ${code(cause)} as the change cause of the new revision.`,
-        title: 'The change cause is recorded',
-        why: causeWhy,
-        conditions: [expectValue(`object.metadata.annotations["${causeKey}"]`, cause, cause)],
-        fields: { metadata: { annotations: { [causeKey]: cause } } },
-      }),
+    recordsCause && {
+      id: 'cause',
+      step: `Record ${code(cause)} as the change cause of the new revision.`,
+      explanation: causeWhy,
+      checks: [
+        {
+          id: 'cause',
+          kind: 'converge',
+          hold: 0,
+          title: 'The change cause is recorded',
+          why: causeWhy,
+          weight: 20,
+          ...target,
+          with: { revisions: { resource: 'replicasets.apps', namespace, selector: `app=${app}` } },
+          conditions: [expectValue(`${current}.metadata.annotations["${causeKey}"]`, cause, cause)],
+        },
+      ],
+      fields: { metadata: { annotations: { [causeKey]: cause } } },
+    },
   ]);
 }
 
@@ -194,15 +206,13 @@ function listRollbackChecks(spec: RollbackSpec, wanted: string): TaskCheck[] {
       weight: 60,
     },
     createKeptRolloutCheck(spec),
-    {
-      id: 'same-deployment',
-      kind: 'unchanged',
-      title: 'The Deployment was not recreated or scaled',
-      why: 'Recreating a Deployment deletes its history and all of its Pods.',
-      weight: 8,
-      ...target,
-      fields: ['metadata.uid', 'spec.replicas'],
-    },
+    protectObjects(
+      'The Deployment was not recreated, scaled or otherwise changed',
+      'Recreating a Deployment deletes its history, and any other change to the template creates an untested revision.',
+      8,
+      // The revisions differ only in their variables.
+      { ...target, fields: ['spec.replicas', 'spec.template'], ignore: ['spec.template.spec.containers.*.env'] },
+    ),
   ];
 }
 
@@ -252,7 +262,7 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
       task: {
         context: [`The current version of the ${describeApp(spec)} returns incorrect results.`],
         steps: [`Roll the Deployment back to ${wanted}, and ensure that the rollout completes.`],
-        constraints: ['Do not recreate or scale the Deployment.'],
+        constraints: ['Do not recreate or scale the Deployment, or make other changes to its Pod template.'],
       },
       hints: [
         `${code(`kubectl rollout history ${subject}`)} lists the revisions, and \`--revision=N\` shows the Pod template of one.`,

@@ -1,0 +1,56 @@
+// The check that the Pods of a new workload run its current template.
+import type { CheckCondition } from '../../checks/condition.ts';
+import type { NamedTarget, TaskCheck } from '../checks.ts';
+
+export type WorkloadKind = 'Pod' | 'Deployment' | 'DaemonSet' | 'StatefulSet' | 'Job' | 'CronJob';
+
+const expectCondition = (type: string): CheckCondition => ({
+  that: `object.status.?conditions.orValue([]).filter(c, c.type == "${type}").map(c, c.status) == ["True"]`,
+  expect: `the condition ${type}=True`,
+});
+
+function expectPods(fields: [updated: string, available: string], count: string, expect: string): CheckCondition {
+  const [updated, available] = fields.map((field) => `object.status.?${field}.orValue(0)`);
+  return {
+    that: `${updated} == ${count} && ${available} == ${count} && ${count} >= 2`,
+    expect,
+    found: `string(${updated}) + " with the current template, " + string(${available}) + " available"`,
+  };
+}
+
+function expectRunning(kind: WorkloadKind, replicas: number): CheckCondition {
+  if (kind === 'Deployment' || kind === 'StatefulSet')
+    return expectPods(
+      ['updatedReplicas', 'availableReplicas'],
+      `${replicas}`,
+      `${replicas} updated and available Pods`,
+    );
+  if (kind !== 'DaemonSet') return expectCondition(kind === 'Pod' ? 'Ready' : 'Complete');
+  return expectPods(
+    ['updatedNumberScheduled', 'numberAvailable'],
+    'object.status.desiredNumberScheduled',
+    'an updated and available Pod on each worker node',
+  );
+}
+
+/** A CronJob is tested with a Job that is created from it. */
+export function createRunningCheck(kind: WorkloadKind, target: NamedTarget, replicas: number): TaskCheck {
+  const { name, namespace } = target;
+  const job = `${name}-28800000`;
+  const run = `kubectl create job ${job} -n ${namespace} --from=cronjob/${name}`;
+  return {
+    id: 'running',
+    kind: 'converge',
+    title: kind === 'CronJob' ? 'Its Jobs complete' : `The ${kind} ${kind === 'Job' ? 'completes' : 'is ready'}`,
+    why: 'The API server accepts a manifest even if its containers cannot start, and old Pods keep their old settings.',
+    weight: 15,
+    ...target,
+    ...(kind === 'CronJob' && {
+      first: [{ run, expect: `CronJob ${name} in namespace ${namespace}`, found: 'it does not exist' }],
+      resource: 'jobs.batch',
+      name: job,
+    }),
+    hold: 3,
+    conditions: [expectRunning(kind, replicas)],
+  };
+}
