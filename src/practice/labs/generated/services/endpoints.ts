@@ -50,6 +50,7 @@ const expectOnlyPort = (port: number): CheckCondition =>
   expectValue('object.spec.ports.map(p, string(p.port) + "/" + p.protocol)', [`${port}/TCP`], `the port ${port}/TCP`);
 
 function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: HeadlessSpec): TaskCheck[] {
+  const domain = `${service}.${namespace}.svc.cluster.local`;
   return [
     objectCheck(
       serviceTarget(service, namespace),
@@ -65,15 +66,22 @@ function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: He
     {
       id: 'records',
       kind: 'dns',
-      title: 'Each Pod has its own DNS name',
+      title: 'The Service name resolves to the Pods, and each has its own name',
       why: 'A Pod gets a record only under the Service that its StatefulSet names, and by default only while it is ready.',
       weight: 30,
       with: { pods: { resource: 'pods', namespace, selector: `app=${name}` } },
-      lookups: [0, 1].map((i) => ({
-        from: { namespace },
-        name: `${name}-${i}.${service}.${namespace}.svc.cluster.local`,
-        addresses: `pods.filter(p, p.metadata.name == "${name}-${i}").map(p, p.status.podIP)`,
-      })),
+      lookups: [
+        {
+          from: { namespace },
+          name: domain,
+          addresses: `pods.filter(p, p.metadata.name.matches("^${name}-[01]$")).map(p, p.status.podIP)`,
+        },
+        ...[0, 1].map((i) => ({
+          from: { namespace },
+          name: `${name}-${i}.${domain}`,
+          addresses: `pods.filter(p, p.metadata.name == "${name}-${i}").map(p, p.status.podIP)`,
+        })),
+      ],
     },
     protectObject({ resource: 'statefulsets.apps', namespace, name }, 'StatefulSet'),
   ];
