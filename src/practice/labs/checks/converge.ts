@@ -2,6 +2,7 @@
 // cluster.
 import { PreparationError, runSetupStep } from '../prepare.ts';
 import type { LabCluster } from '../labCluster.ts';
+import { keptField } from './client.ts';
 import { conditionNotMet, createConditionObserver, expressionsOf } from './condition.ts';
 import type {
   CheckContext,
@@ -29,6 +30,7 @@ export interface ConvergeSpec extends ObjectCheckSpec {
   /** The conditions must become true within `within` seconds and stay true for `hold` seconds. */
   within?: number;
   hold?: number;
+  kept?: boolean;
 }
 
 const defaults = { within: 60, hold: 10 };
@@ -106,8 +108,10 @@ export const converge: CheckKind<ConvergeSpec> = {
   kind: 'converge',
   description:
     'Like object, but evaluated on a copy of the cluster while time passes: the conditions must become true and stay true',
+  protects: ({ kept }) => kept === true,
   fields: {
     ...objectFields,
+    kept: keptField,
     first: firstField,
     within: {
       type: 'integer',
