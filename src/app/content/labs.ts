@@ -154,9 +154,7 @@ export function readLab(id: string): Lab | undefined {
 function findLab(id: string): Lab | undefined {
   const isIt = (lab: Lab): boolean => lab.id === id;
   const built = getPrebuiltContent('labs');
-  const named = built?.lines
-    .filter((line) => line.includes(`"id":${JSON.stringify(id)}`))
-    .map((line): Lab => JSON.parse(line));
+  const named = built?.findLines(`"id":${JSON.stringify(id)}`).map((line): Lab => JSON.parse(line));
   const lab = named?.find(isIt);
   return lab && built?.isStill(join(labsDirectory(), lab.domain, id))
     ? pinRelease(lab, getChosenRelease())

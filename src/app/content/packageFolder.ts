@@ -39,7 +39,9 @@ function hasBuiltSources(directory: string): boolean {
 
 interface PrebuiltContent {
   /** One JSON line per item. */
-  lines: readonly string[];
+  readonly lines: readonly string[];
+  /** Returns the lines that contain a string, without decoding the others. */
+  findLines(text: string): string[];
   /**
    * Whether a directory is unchanged since the build. There are about a thousand lab files, so a caller that needs one
    * lab should pass only that lab's directory.
@@ -58,13 +60,29 @@ export function getPrebuiltContent(name: string): PrebuiltContent | undefined {
   return prebuiltCache.get(name);
 }
 
+function findLines(bytes: Buffer, text: string): string[] {
+  const lines: string[] = [];
+  for (let at = bytes.indexOf(text); at >= 0; ) {
+    const end = bytes.indexOf('\n', at);
+    lines.push(bytes.toString('utf8', bytes.lastIndexOf('\n', at) + 1, end < 0 ? bytes.length : end));
+    at = end < 0 ? -1 : bytes.indexOf(text, end + 1);
+  }
+  return lines;
+}
+
 function readPrebuiltContent(name: string): PrebuiltContent | undefined {
   const file = new URL(`./${name}.json`, import.meta.url);
   const instant = statSync(file, { throwIfNoEntry: false })?.mtimeMs;
   if (instant === undefined) return undefined;
   const isCheckout = existsSync(join(packageDirectory(), 'src'));
+  const bytes = readFileSync(file);
+  let lines: readonly string[] | undefined;
   return {
-    lines: readFileSync(file, 'utf8').split('\n'),
+    get lines() {
+      lines ??= bytes.toString().split('\n');
+      return lines;
+    },
+    findLines: (text) => findLines(bytes, text),
     isStill: (directory) => !isCheckout || !changedSince(directory, instant) || hasBuiltSources(directory),
   };
 }

@@ -1,5 +1,5 @@
 // Argo CD's manifests: its CRDs and its seven workloads. Applications are stored, but not synced.
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { buildCrd, freeFormSchema } from './definitions.ts';
 import { account, buildMetadata, clusterRole, configMap, roleBinding, rule, workload } from './objects.ts';

@@ -2,10 +2,9 @@
 // that was not found, and returns undefined if a real system would not find it either. cluster/coverage.ts combines
 // these with what is simulated.
 import { basePrograms, charts, hostPrograms, images, kubectlPlugins, packages, sites } from './names.ts';
+import { formatLimitNotice } from './notice.ts';
 
-/** Formats a notice as one line, including the newline. `subject` is the thing that is not simulated. */
-export const formatLimitNotice = (subject: string, alternative = ''): string =>
-  `cka-lab: ${subject} is not simulated. This is a limit of the lab.${alternative && ` ${alternative}`}\n`;
+export { formatLimitNotice };
 
 /** Most real images lack the programs that are installed separately, so in a container they get no notice. */
 export function explainMissingProgram(name: string, location: 'host' | 'container' = 'host'): string | undefined {

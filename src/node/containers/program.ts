@@ -80,6 +80,8 @@ export interface ContainerStartContext {
   mode?(path: string): number | undefined;
   /** Returns the paths of the mounted files that `file` can read, for directory listings. */
   paths?(): readonly string[];
+  /** The same for the files in /proc, which few programs list. */
+  procPaths?(): readonly string[];
   mounts?: readonly ContainerProgramMount[];
   /** The working directory: the image's, unless the Pod overrides it. */
   directory?: string;

@@ -1,5 +1,6 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
 import { textBefore } from '#lib/strings.ts';
+import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
@@ -55,8 +56,7 @@ export interface RegistryImage {
   pullTime: readonly [number, number];
 }
 
-const hex = (text: string): string =>
-  Array.from(chance(32, 'digest', text), (b) => b.toString(16).padStart(2, '0')).join('');
+const hex = memoizeByText((text: string): string => Buffer.from(chance(32, 'digest', text)).toString('hex'));
 
 /**
  * Returns the error suffix for a repository name with uppercase letters. A bare name is a Docker official image, under

@@ -27,10 +27,10 @@ export function applyImageToStart(start: ContainerStartContext, image: Image): C
   // A directory mount hides the image's files under that directory.
   const hidden = (path: string): boolean =>
     (start.mounts ?? []).some((mount) => !mount.isFile && path.startsWith(`${mount.path}/`));
-  const known = Object.keys(files).filter((path) => !hidden(path));
   const directory = start.directory ?? image.directory;
-  const paths = (): string[] => [...known, ...(start.paths?.() ?? [])];
-  const textOf = (path: string): string | undefined => start.file(path) ?? (hidden(path) ? undefined : files[path]);
+  const paths = (): string[] => [...Object.keys(files).filter((path) => !hidden(path)), ...(start.paths?.() ?? [])];
+  const textOf = (path: string): string | undefined =>
+    start.file(path) ?? (files[path] === undefined || hidden(path) ? undefined : files[path]);
   const file = (path: string): string | undefined =>
     path.length > 1 && path.endsWith('/')
       ? listDirectoryAtStart({ ...start, file: textOf, paths }, path)

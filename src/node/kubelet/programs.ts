@@ -58,6 +58,7 @@ export function buildProgramStart(
   const { record, pod, spec, host, context } = sync;
   let changes: readonly FileChange[] | undefined;
   let paths: readonly string[] | undefined;
+  let procPaths: readonly string[] | undefined;
   const mounts = mountPoints(sync, container, run);
   const own = kubeletFiles(sync);
   return {
@@ -79,7 +80,8 @@ export function buildProgramStart(
       (isDevice(container, path) ? '' : undefined),
     changes: () => (changes ??= fileChangesFor(sync, container, run)),
     mode: (path) => configFileModeAt(sync, container, path),
-    paths: () => (paths ??= [...mountedPaths(sync, container, run), ...listBasePathsBelow(host, '/proc')]),
+    paths: () => (paths ??= mountedPaths(sync, container, run)),
+    procPaths: () => (procPaths ??= listBasePathsBelow(host, '/proc')),
     mounts,
     user: containerUserOf(spec, container),
     lowestPort: lowestBindablePort(spec, container),

@@ -192,8 +192,13 @@ export class ContainerFileTree {
     return this.implied;
   }
 
+  private listProcPaths(directory: string): readonly string[] {
+    return isIn(directory, '/proc') ? (this.start.procPaths?.() ?? []) : [];
+  }
+
   private isImplied(path: string): boolean {
     if (standardDirectoryPaths.has(path) || this.known.has(path)) return true;
+    if (this.listProcPaths(path).some((other) => other.startsWith(`${path}/`))) return true;
     const inside = (other: string): boolean => other.startsWith(`${path}/`) && this.changed(other)?.text !== undefined;
     return [...this.own.keys()].some(inside) || [...this.externalChanges().keys()].some(inside);
   }
@@ -264,6 +269,7 @@ export class ContainerFileTree {
     add(standardDirectoryPaths, true);
     for (const { path: mounted } of this.mounts) add([mounted], true);
     add(this.start.paths?.() ?? [], true);
+    add(this.listProcPaths(path), true);
     add(this.externalChanges().keys(), false);
     add(this.own.keys(), false);
     if (this.proc && (path === '/proc' || path.startsWith('/proc/')))
