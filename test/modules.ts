@@ -154,6 +154,8 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'app/store': {
     imports: [
       ...below('app/store'),
+      'linux/host',
+      'kubernetes/etcd',
       'kubernetes/client',
       'clients/kubectl',
       'cluster',

@@ -15,7 +15,14 @@ import {
 import type { Etcd } from '#kubernetes/etcd/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { PortListener } from '#lib/wire/index.ts';
-import { getHaproxyBackends, type HostPod, type HostState, findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
+import {
+  getHaproxyBackends,
+  type HostPod,
+  type HostState,
+  findHostOfNode,
+  listLoadedPods,
+  nodeNameOf,
+} from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { etcdListenerAt } from './etcd/listener.ts';
 import { flushDatabaseFile } from './etcd/members.ts';
@@ -118,9 +125,10 @@ export class ClusterListeners {
     this.catchUpPods(asksNetwork);
   }
 
+  /** `filter` may select only Pods that make network calls. */
   private catchUpPods(filter: (pod: HostPod) => boolean): void {
     for (const host of this.state.hosts)
-      if (Object.values(host.pods).some(filter)) catchUpHostPods(host, this.contextOf(host), filter);
+      if (listLoadedPods(host).some(filter)) catchUpHostPods(host, this.contextOf(host), filter);
   }
 
   /** Call before reading a path: flushes lazily written container logs and etcd's database file. */

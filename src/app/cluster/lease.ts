@@ -2,6 +2,7 @@
 // lease can be suspended (save and unlock) and resumed (lock, and reload if another process wrote). The cluster may
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
+import { withChanges } from '#lib/deferred.ts';
 import { ClusterClock, type ClockRecord, withRelativeDirectory } from './clock.ts';
 import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
 import { isCurrentVersion } from '../store/format.ts';
@@ -338,7 +339,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   }
 
   private pack({ state }: Instance): JsonLines {
-    return this.life.pack({ ...state, sim: { ...state.sim, now: 0 } });
+    return this.life.pack(withChanges<State, 'sim'>(state, { sim: { ...state.sim, now: 0 } }));
   }
 
   /** A command that only reads succeeds even if the lab home is full or read-only. */

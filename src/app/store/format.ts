@@ -1,7 +1,7 @@
 // The save format version. To change the format, increment it here and add a step to migrations.ts.
 
 /** The format that this version writes. */
-export const currentSaveFormat = 4;
+export const currentSaveFormat = 5;
 export const oldestSaveFormat = 1;
 
 /** The program version, or undefined when running from source. */
@@ -16,3 +16,7 @@ export interface SaveOrigin {
 export const currentOrigin: SaveOrigin = { format: currentSaveFormat, ...(version === undefined ? {} : { version }) };
 
 export const isCurrentVersion = (by: SaveOrigin): boolean => by.format === currentSaveFormat && by.version === version;
+
+/** Whether a saved cluster can run without an upgrade. Format 5 changed only the layout of the file. */
+export const isSameSimulator = (by: SaveOrigin): boolean =>
+  by.format >= 4 && by.format <= currentSaveFormat && by.version === version;

@@ -41,6 +41,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   },
   // etcd's history is stored as differences. pack.ts reads both layouts, so no conversion is needed.
   {},
+  // More parts of a cluster moved to separate lines. pack.ts reads both layouts, so no conversion is needed.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

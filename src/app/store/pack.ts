@@ -1,9 +1,12 @@
-// Serializes a cluster as JSON lines. The first line holds everything that is small or changes often. Each large value
-// that is replaced rather than mutated gets a separate line: etcd values, host files and the PKI. Most commands read
-// few objects and change fewer, so etcd values are parsed lazily and unchanged lines are written back verbatim. An
-// old version of an etcd value is stored as its difference from the next version.
+// Serializes a cluster as JSON lines. The first line holds what every command needs. Anything large has a separate line,
+// which is parsed on first use and otherwise written back verbatim: etcd's values, history and leases, the hosts' records of
+// their Pods, and the cache of recent Events. Host files and the PKI have lines too, which are reused until they are
+// replaced. An old version of an etcd value is stored as its difference from the next version.
 import type { ClusterState } from '#cluster/index.ts';
+import { deferLeases, findDeferredLeases, findNextExpiry } from '#kubernetes/etcd/index.ts';
+import { defineDeferred, findDeferredSource, withChanges } from '#lib/deferred.ts';
 import { parseJson, stringifyJson } from '#lib/go/int64.ts';
+import { deferPod, findDeferredPod, type PodPrograms, summarizePod } from '#linux/host/index.ts';
 import { decodeDelta, encodeDelta } from './jsonDelta.ts';
 
 type EtcdState = ClusterState['etcd'];
@@ -26,16 +29,33 @@ type PackedKey = [
 type KeyReference = PackedKey | LineNumber;
 /** If `isDelta` is set, the line of `prev` holds its difference from the value of `kv`. */
 type PackedEvent = [type: StoredEvent['type'], revision: number, kv: KeyReference, prev?: KeyReference, isDelta?: 1];
-type PackedMachine = Omit<Machine, 'files'> & { files: Record<string, LineNumber> };
+/** Formats before 5 store each of these values in place of its line number. */
+type Part<Value> = LineNumber | Value;
+type PackedPod = Machine['pods'][string] | [record: LineNumber, programs: PodPrograms];
+type PackedMachine = Omit<Machine, 'files' | 'pods'> & {
+  files: Record<string, LineNumber>;
+  pods: Record<string, PackedPod>;
+};
 
 interface PackedEtcd {
-  etcd: Omit<EtcdState, 'keys' | 'events'>;
-  keys: KeyReference[];
-  events: PackedEvent[];
+  etcd: Omit<EtcdState, 'keys' | 'events' | 'leases'> & { leases: Part<EtcdState['leases']> };
+  /** When the first lease expires. */
+  nextExpiry?: number | undefined;
+  keys: Part<KeyReference[]>;
+  events: Part<PackedEvent[]>;
+}
+
+/** The first lines of a loaded cluster: etcd's values, the list of its keys, and last its history. */
+interface EtcdLines {
+  lines: readonly string[];
+  keysLine: LineNumber;
+  keys: readonly KeyValue[];
 }
 
 interface Skeleton extends PackedEtcd {
-  state: Omit<ClusterState, 'etcd' | 'pki' | 'hosts' | 'base' | 'data'>;
+  state: Omit<ClusterState, 'etcd' | 'pki' | 'hosts' | 'base' | 'data' | 'recorded'> & {
+    recorded: Part<ClusterState['recorded']>;
+  };
   /** Older versions store these fields inline in `state`. */
   pki?: LineNumber;
   hosts?: PackedMachine[];
@@ -122,7 +142,7 @@ function deltaLineOf(kv: KeyValue, base: KeyValue): string {
 }
 
 class Packer {
-  readonly lines: string[] = [];
+  lines: string[] = [];
   private readonly numbers = new Map<object, LineNumber>();
 
   /** Emits each line once, so a key and its latest event share one. A value with a cached line is not read. */
@@ -155,25 +175,63 @@ class Packer {
     return [type, revision, current, packKey(prev, this.add(prev, deltaLineOf(prev, kv))), 1];
   }
 
-  private machine({ files, ...machine }: Machine): PackedMachine {
-    return { ...machine, files: mapValues(files, (file) => this.line(file, () => file)) };
+  private json(value: unknown): LineNumber {
+    return this.lines.push(toAsciiJson(JSON.stringify(value)));
   }
 
-  private etcd({ keys, events, ...etcd }: EtcdState): PackedEtcd {
+  private eventCache(cluster: ClusterState): LineNumber {
+    const saved = findDeferredSource(cluster, 'recorded');
+    return typeof saved === 'string' ? this.lines.push(saved) : this.json(cluster.recorded);
+  }
+
+  private pod(pods: Machine['pods'], uid: string): PackedPod {
+    const saved = findDeferredPod(pods, uid);
+    if (saved) return [this.lines.push(saved.line), saved.programs];
+    const pod = pods[uid] as Machine['pods'][string];
+    const programs = summarizePod(pod);
+    return programs ? [this.json(pod), programs] : pod;
+  }
+
+  private machine({ files, ...machine }: Machine): PackedMachine {
     return {
-      etcd,
-      keys: Object.values(keys).map((kv) => this.key(kv)),
-      events: mapFromLast(events, (event) => this.event(event)),
+      ...machine,
+      pods: Object.fromEntries(Object.keys(machine.pods).map((uid) => [uid, this.pod(machine.pods, uid)])),
+      files: mapValues(files, (file) => this.line(file, () => file)),
     };
   }
 
-  skeleton({ etcd, pki, hosts, base, data, ...state }: ClusterState): Skeleton {
+  private entries({ keys, events }: EtcdState): Pick<PackedEtcd, 'keys' | 'events'> {
+    const packedKeys = this.json(Object.values(keys).map((kv) => this.key(kv)));
+    return { keys: packedKeys, events: this.json(mapFromLast(events, (event) => this.event(event))) };
+  }
+
+  /** If nothing has used the history or replaced a key, the loaded lines still describe both. */
+  private reuseEntries(etcd: EtcdState): Pick<PackedEtcd, 'keys' | 'events'> | undefined {
+    const saved = findDeferredSource(etcd, 'events') as EtcdLines | undefined;
+    const keys = saved && Object.values(etcd.keys);
+    if (!saved || keys?.length !== saved.keys.length || keys.some((kv, i) => kv !== saved.keys[i])) return undefined;
+    this.lines = saved.lines.slice();
+    return { keys: saved.keysLine, events: this.lines.length };
+  }
+
+  private etcd(etcd: EtcdState, entries = this.entries(etcd)): PackedEtcd {
+    const saved = findDeferredLeases(etcd);
+    const leases = saved ? this.lines.push(saved.line) : this.json(etcd.leases);
+    const rest = withChanges(etcd, { keys: undefined, events: undefined, leases });
+    return { etcd: rest, nextExpiry: findNextExpiry(etcd), ...entries };
+  }
+
+  skeleton(cluster: ClusterState): Skeleton {
+    const { etcd, pki, hosts, base, data } = cluster;
+    // The live etcd comes first, so that its line numbers depend on nothing else. Other databases refer to its keys.
+    const live = this.etcd(etcd, Object.keys(data?.closed ?? {}).length === 0 ? this.reuseEntries(etcd) : undefined);
+    const elsewhere = { etcd: undefined, pki: undefined, hosts: undefined, base: undefined, data: undefined };
     return {
-      state,
+      state: withChanges(cluster, { ...elsewhere, recorded: this.eventCache(cluster) }),
       pki: this.line(pki, () => pki),
       hosts: hosts.map((host) => this.machine(host)),
       base: this.machine(base),
-      ...this.etcd(etcd),
+      ...live,
       ...(data && { data: { ...data, closed: mapValues(data.closed, (each) => this.etcd(each)) } }),
     };
   }
@@ -181,7 +239,8 @@ class Packer {
 
 export function packCluster(state: ClusterState): string[] {
   const packer = new Packer();
-  return [toAsciiJson(JSON.stringify(packer.skeleton(state))), ...packer.lines];
+  const skeleton = packer.skeleton(state);
+  return [toAsciiJson(JSON.stringify(skeleton))].concat(packer.lines);
 }
 
 class Unpacker {
@@ -209,8 +268,16 @@ class Unpacker {
     return known;
   }
 
+  private parse<Value extends object>(part: Part<Value>): Value {
+    return typeof part === 'number' ? (JSON.parse(this.lines[part] as string) as Value) : part;
+  }
+
   private machine({ files, ...machine }: PackedMachine): Machine {
-    return { ...machine, files: mapValues(files, (number) => this.whole(number)) };
+    const pods: Machine['pods'] = {};
+    for (const [uid, pod] of Object.entries(machine.pods))
+      if (Array.isArray(pod)) deferPod(pods, uid, { line: this.lines[pod[0]] as string, programs: pod[1] });
+      else pods[uid] = pod;
+    return { ...machine, pods, files: mapValues(files, (number) => this.whole(number)) };
   }
 
   private event({ 0: type, 1: revision, 2: current, 3: prev, 4: isDelta }: PackedEvent): StoredEvent {
@@ -218,26 +285,36 @@ class Unpacker {
     return prev === undefined ? { type, revision, kv } : { type, revision, kv, prev: this.key(prev, isDelta && kv) };
   }
 
-  private etcd({ etcd, keys, events }: PackedEtcd): EtcdState {
+  private etcd({ etcd, nextExpiry, keys, events }: PackedEtcd, defersHistory = false): EtcdState {
     const byKey: EtcdState['keys'] = {};
-    keys.forEach((packed) => {
+    this.parse(keys).forEach((packed) => {
       const kv = this.key(packed);
       byKey[kv.key] = kv;
     });
-    return { ...etcd, keys: byKey, events: mapFromLast(events, (event) => this.event(event)) };
+    const state = { ...etcd, keys: byKey } as EtcdState;
+    if (typeof etcd.leases === 'number') deferLeases(state, { line: this.lines[etcd.leases] as string, nextExpiry });
+    const loadHistory = (): StoredEvent[] => mapFromLast(this.parse(events), (event) => this.event(event));
+    if (defersHistory && typeof keys === 'number' && typeof events === 'number') {
+      const source: EtcdLines = { lines: this.lines.slice(1, events + 1), keysLine: keys, keys: Object.values(byKey) };
+      defineDeferred(state, 'events', source, loadHistory);
+    } else state.events = loadHistory();
+    return state;
   }
 
   state({ state, pki, hosts, base, data, ...packed }: Skeleton): ClusterState {
-    // Unpack the live etcd first, because the other images reference its keys by line number.
-    const etcd = this.etcd(packed);
-    return {
+    // Unpack the live etcd first, because the other databases refer to its keys and its history by line number.
+    const etcd = this.etcd(packed, Object.keys(data?.closed ?? {}).length === 0);
+    const cluster = {
       ...state,
       ...(data && { data: { ...data, closed: mapValues(data.closed, (each) => this.etcd(each)) } }),
       ...(pki === undefined ? {} : { pki: this.whole(pki) }),
       ...(hosts && { hosts: hosts.map((host) => this.machine(host)) }),
       ...(base && { base: this.machine(base) }),
       etcd,
-    } as ClusterState;
+    };
+    const eventCache = typeof state.recorded === 'number' ? this.lines[state.recorded] : undefined;
+    if (eventCache) defineDeferred(cluster, 'recorded', eventCache, () => JSON.parse(eventCache));
+    return cluster as ClusterState;
   }
 }
 

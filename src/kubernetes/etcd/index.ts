@@ -7,3 +7,4 @@ export {
   type KeyValue,
   type StoredEvent,
 } from './store.ts';
+export { deferLeases, findDeferredLeases, findNextExpiry } from './leases.ts';

@@ -3,6 +3,7 @@
 import type { EtcdAuthState } from './users.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { EtcdAlarmMember } from '#lib/wire/etcd.ts';
+import { findNextExpiry, type Lease } from './leases.ts';
 import type { EtcdMembership } from './membership.ts';
 
 export interface KeyValue {
@@ -22,14 +23,6 @@ export interface StoredEvent {
   /** The entry after a PUT. For a DELETE, only the key is meaningful. */
   kv: KeyValue;
   prev?: KeyValue;
-}
-
-interface Lease {
-  id: number;
-  expiresAt: Instant;
-  keys: string[];
-  /** The granted TTL in seconds. */
-  ttl?: number;
 }
 
 /** The part of the saved cluster state that represents etcd's data directory. */
@@ -223,7 +216,7 @@ export class Etcd {
   /** Deletes the keys of the leases that have expired by `now`. */
   expire(now: Instant): void {
     if (now < this.noExpiryBefore) return;
-    this.noExpiryBefore = this.nextExpiry() ?? Number.POSITIVE_INFINITY;
+    this.noExpiryBefore = findNextExpiry(this.state) ?? Number.POSITIVE_INFINITY;
     if (now < this.noExpiryBefore) return;
     const expired = this.state.leases
       .filter((lease) => lease.expiresAt <= now)
@@ -234,14 +227,6 @@ export class Etcd {
 
   private deleteKeysOf(lease: Lease | undefined): void {
     for (const key of lease?.keys ?? []) if (this.state.keys[key]?.lease === lease?.id) this.delete(key);
-  }
-
-  /** When the next lease expires. */
-  nextExpiry(): Instant | undefined {
-    return this.state.leases.reduce<Instant | undefined>(
-      (next, lease) => (next === undefined || lease.expiresAt < next ? lease.expiresAt : next),
-      undefined,
-    );
   }
 
   private write(key: string, value: unknown, revision: number, lease: number | undefined): StoredEvent {

@@ -110,7 +110,9 @@ export {
   invalidateRunIndex,
   listApiClientRuns,
   listComponentRuns,
+  summarizePod,
 } from './runIndex.ts';
+export { deferPod, findDeferredPod, listLoadedPods, type PodPrograms } from './deferredPods.ts';
 export {
   cgroupOf,
   type ProcessDetails,

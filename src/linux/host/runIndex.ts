@@ -1,5 +1,6 @@
 // An index of a host's containers by program and by component. Every API request and every simulation step looks up the
 // control plane's programs, which would otherwise take longer the more Pods a host has.
+import { findDeferredPod, type PodPrograms } from './deferredPods.ts';
 import type { ContainerRun, HostPod, HostState } from './state.ts';
 
 /** A container's keys in the host state. It may have been removed since it was indexed. */
@@ -32,20 +33,39 @@ const localComponents = ['csi-hostpath', 'csi-node-driver-registrar', 'nginx-age
 const isApiClient = (program: string, { component, ignoresApi }: ContainerRun): boolean =>
   component === undefined ? !ignoresApi && apiClientPrograms.includes(program) : !localComponents.includes(component);
 
+const programOf = ({ argv: [path = ''] }: ContainerRun): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Returns what the index needs to know about a Pod that can be deferred, or undefined if every command reads the Pod. */
+export function summarizePod({ containers }: HostPod): PodPrograms | undefined {
+  const programs: PodPrograms = {};
+  for (const name in containers) {
+    const run = containers[name]?.run;
+    if (!run) continue;
+    const program = programOf(run);
+    if (run.component !== undefined || run.asksNetwork || isApiClient(program, run)) return undefined;
+    programs[name] = program;
+  }
+  return programs;
+}
+
 function indexOf(pods: HostPods): RunIndex {
   const known = indexes.get(pods);
   if (known) return known;
   const index: RunIndex = { byProgram: new Map(), components: [], apiClients: [] };
+  const add = (program: string, location: ContainerLocation): void => {
+    const locations = index.byProgram.get(program) ?? [];
+    locations.push(location);
+    index.byProgram.set(program, locations);
+  };
   for (const uid in pods) {
-    const containers = pods[uid]?.containers;
+    const programs = findDeferredPod(pods, uid)?.programs;
+    for (const name in programs) add(programs[name] as string, { uid, name });
+    const containers = programs ? undefined : pods[uid]?.containers;
     for (const name in containers) {
       const run = containers[name]?.run;
       if (!run) continue;
-      const path = run.argv[0] ?? '';
-      const program = path.slice(path.lastIndexOf('/') + 1);
-      const locations = index.byProgram.get(program) ?? [];
-      locations.push({ uid, name });
-      index.byProgram.set(program, locations);
+      const program = programOf(run);
+      add(program, { uid, name });
       if (run.component !== undefined) index.components.push({ uid, name });
       if (isApiClient(program, run)) index.apiClients.push({ uid, name, program });
     }

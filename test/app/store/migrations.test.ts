@@ -32,6 +32,8 @@ const found = (cluster: Cluster) => {
 it('every format has a fixture, and every format but the first has a migration', () => {
   const formats = Array.from({ length: currentSaveFormat }, (_, i) => `format-${i + 1}`);
   expect(readdirSync(saved)).toEqual(formats);
+  for (const [i, name] of formats.entries())
+    expect(readFileSync(join(saved, name, 'cluster.json'), 'utf8')).toMatch(`{"cka-lab":${i + 1},`);
   expect(migrationSteps()).toHaveLength(currentSaveFormat - 1);
 });
 

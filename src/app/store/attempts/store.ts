@@ -18,7 +18,7 @@ import type {
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { replaceFile, writeDurably, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
-import { currentOrigin, isCurrentVersion, type SaveOrigin } from '../format.ts';
+import { currentOrigin, isSameSimulator, type SaveOrigin } from '../format.ts';
 import { packCluster, unpackCluster } from '../pack.ts';
 import {
   appendEvent,
@@ -208,7 +208,7 @@ export class DiskAttemptStore implements AttemptStore {
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
     const isTruncated = journal.length >= maxJournalSize;
-    return { header, setup, events, hasGaps, isTruncated, isRestorable: isCurrentVersion(by) };
+    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSameSimulator(by) };
   }
 
   readState(id: number, key: StateKey): ClusterState | undefined {
