@@ -80,7 +80,6 @@ export const sharedChunks = {
     'src/kubernetes/apis/protobuf.ts',
     'src/kubernetes/apis/rbac/rules.ts',
     'src/kubernetes/apis/resource/',
-    'src/kubernetes/apimachinery/cel/',
     'src/app/serve/http/',
     'src/app/serve/ports.ts',
     'src/app/serve/spdy/connection.ts',
@@ -92,6 +91,8 @@ export const sharedChunks = {
     'src/app/content/prebuiltClusters.ts',
     'src/kubernetes/addons/published.ts',
   ],
+  /** CEL, which a check needs even if it writes nothing, and most writes do not need. */
+  cel: ['src/kubernetes/apimachinery/cel/'],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */

@@ -12,7 +12,7 @@ import { findLabHost, type LabCluster } from './labCluster.ts';
 
 /** `world` must be a copy for grading only. `readUserFile` reads from the user's working directory. */
 export function gradeLab(
-  lab: Lab,
+  lab: Pick<Lab, 'checks' | 'files'>,
   world: LabCluster,
   before: LabSnapshot,
   readUserFile: (path: string) => string | undefined,

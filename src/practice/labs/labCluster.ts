@@ -54,6 +54,8 @@ export interface LabCluster {
   reboot(host: string): void;
   /** Returns an independent copy of the cluster. */
   fork(): LabCluster;
+  /** Returns `shell` for one host of an independent copy, for a caller that needs only the commands' results. */
+  forkShell(host: string): (text: string) => LabCommandResult;
 }
 
 export const listLabHosts = ({ base, hosts }: LabCluster): readonly HostState[] =>

@@ -10,7 +10,7 @@ import type { LabCommandResult, LabCluster } from '../labs/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { EndlessWait, runToCompletion } from './scripts/driver.ts';
 import type { ProgramClock } from './scripts/process.ts';
-import { runCheckScript, runScriptOnHost } from './scripts/run.ts';
+import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
 import type { WaitAnswers } from './scripts/unattended.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
@@ -41,6 +41,7 @@ export function copyClusterState({ etcd, recording, data, ...rest }: ClusterStat
 export function createLabWorld(cluster: Cluster, around?: TransportWrapper): LabCluster {
   const client = cluster.client('cka-lab', credential);
   const bastion = bastionOf(cluster.state);
+  const copy = (): Cluster => new Cluster(copyClusterState(cluster.state), false);
   return {
     get now() {
       return cluster.now;
@@ -62,7 +63,8 @@ export function createLabWorld(cluster: Cluster, around?: TransportWrapper): Lab
     shell: (host, text) => runScriptOnHost(cluster, host, text),
     script: (script, timeout) => runCheckScript(cluster, script, timeout),
     reboot: (host) => cluster.reboot(host),
-    fork: () => createLabWorld(new Cluster(copyClusterState(cluster.state), false)),
+    fork: () => createLabWorld(copy()),
+    forkShell: (host) => createDisposableShell(copy(), host),
   };
 }
 

@@ -49,7 +49,7 @@ const readRememberedFiles = (machine: HostState, { remember = [] }: HostSpec): H
 class HostInspection {
   private readonly commands: [name: string, line: string][];
   private readonly results: Record<string, LabCommandResult> = {};
-  private copy: LabCluster | undefined;
+  private shell: ReturnType<LabCluster['forkShell']> | undefined;
   private state: Record<string, unknown> | undefined;
   private readonly host: Record<string, unknown>;
 
@@ -67,8 +67,8 @@ class HostInspection {
   /** A command may depend on those before it, so they always run in order. */
   runCommands(count = this.commands.length): LabCommandResult[] {
     for (const [name, line] of this.commands.slice(0, count)) {
-      this.copy ??= this.world.fork();
-      if (!Object.hasOwn(this.results, name)) this.results[name] = this.copy.shell(this.machine.name, line);
+      this.shell ??= this.world.forkShell(this.machine.name);
+      if (!Object.hasOwn(this.results, name)) this.results[name] = this.shell(line);
     }
     return Object.values(this.results);
   }

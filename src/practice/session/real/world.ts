@@ -103,6 +103,7 @@ export function realWorld(
     script: ({ name }) => ({ status: 1, output: `cannot run ${name} on a real cluster` }),
     reboot: () => {},
     fork: () => world,
+    forkShell: (host) => (text) => world.shell(host, text),
   };
   return world;
 }

@@ -113,10 +113,30 @@ export function runCheckScript(cluster: Cluster, script: LabScript, timeout: num
 
 /** Runs a command line as root. It is stopped as soon as it waits without a deadline, or at the limit on work. */
 export function runScriptOnHost(cluster: Cluster, host: string, text: string): LabCommandResult {
+  const result = runCommandLine(cluster, host, text);
+  if (hasHost(cluster, host)) cluster.touch(host);
+  return result;
+}
+
+/**
+ * Returns `runScriptOnHost` for a cluster that nothing else reads. The host reacts to a command only if another one
+ * follows.
+ */
+export function createDisposableShell(cluster: Cluster, host: string): (text: string) => LabCommandResult {
+  let hasRun = false;
+  return (text) => {
+    if (hasRun) cluster.touch(host);
+    hasRun = hasHost(cluster, host);
+    return runCommandLine(cluster, host, text);
+  };
+}
+
+const hasHost = ({ state: { base, hosts } }: Cluster, host: string): boolean =>
+  host === 'base' || [base, ...hosts].some(({ name }) => name === host);
+
+function runCommandLine(cluster: Cluster, host: string, text: string): LabCommandResult {
   const result: LabCommandResult = { status: 255, stdout: '', stderr: '' };
-  const { base, hosts } = cluster.state;
-  if (host !== 'base' && ![base, ...hosts].some(({ name }) => name === host))
-    return { ...result, stderr: `host ${host} not found` };
+  if (!hasHost(cluster, host)) return { ...result, stderr: `host ${host} not found` };
   const io = createScriptIo((stream, more) => {
     result[stream] += more;
   });
@@ -131,6 +151,5 @@ export function runScriptOnHost(cluster: Cluster, host: string, text: string): L
     result.givenUp = work.isSpent ? `the command exceeded ${scriptWorkLimit}` : 'the command never exits';
     result.stderr += `${result.givenUp}\n`;
   }
-  cluster.touch(host);
   return result;
 }
