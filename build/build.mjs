@@ -62,6 +62,7 @@ const common = {
     'import.meta.dirname': '__folder',
     'process.env.NODE_ENV': '"production"',
     'process.env.DEV': '"false"',
+    __BUILD_ID__: JSON.stringify(`${Date.now()}-${Math.random()}`),
     __VERSION__: JSON.stringify(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version),
   },
   alias: { 'react-devtools-core': join(root, 'build/devtools.mjs') },

@@ -202,7 +202,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/session': {
     imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],
-    packages: files,
+    packages: [...files, 'node:crypto'],
   },
   'app/shell': {
     imports: [

@@ -40,6 +40,19 @@ const encodings: readonly CertificateReplacer[] = [
 /** The first line of a certificate, in plain text and in base64. */
 const certificateStart = /-----BEGIN CERTIFICATE-----|LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t/g;
 
+/** Returns the certificates in a JSON string that are not part of `pki`, as PEM. */
+export function listForeignCertificates(json: string, pki: Pki): string[] {
+  const own = Object.values(pki.files).flatMap((text) => pemBlockPattern.exec(text) ?? []);
+  const known = own.flatMap((pem) => encodings.map((form) => form(pem)));
+  const foreign = [...json.matchAll(certificateStart)].flatMap(({ 0: start, index }) => {
+    if (known.some((pem) => json.startsWith(pem, index))) return [];
+    const text = json.slice(index, json.indexOf('"', index));
+    const decoded = start.startsWith('-') ? text.replaceAll('\\n', '\n') : Buffer.from(text, 'base64').toString();
+    return pemBlockPattern.exec(decoded) ?? [];
+  });
+  return [...new Set(foreign)].filter((pem) => !own.includes(pem));
+}
+
 export function createCertificateReplacer(
   old: Pki,
   fresh: Pki,

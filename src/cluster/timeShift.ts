@@ -1,4 +1,4 @@
-// Shifts a prebuilt cluster in time so that it appears to have been created later.
+// Shifts a saved cluster in time so that it appears to have been created later.
 import { klogTime } from '#lib/go/klog.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -11,12 +11,27 @@ import type { ClusterState } from './state.ts';
 import type { Instant } from '#lib/sim/index.ts';
 
 const hour = 3_600_000;
-/** Timestamps within this window around the build time belong to the cluster and are shifted. */
+/** Timestamps within this window around the time of a new cluster belong to the cluster and are shifted. */
 const shiftWindow = { before: 2 * hour, after: 48 * hour };
 
+/** A new cluster, before any setup ran on it. */
+export interface ClusterOrigin {
+  at: Instant;
+  /** When its hosts booted and its certificates were issued. */
+  bootedAt: Instant;
+}
+
+export const originOf = ({ sim, hosts }: ClusterState): ClusterOrigin => ({
+  at: sim.now,
+  bootedAt: hosts[0]?.bootedAt ?? sim.now,
+});
+
+export const isNearOrigin = (createdAt: Instant, at: number): boolean =>
+  at > createdAt - shiftWindow.before && at < createdAt + shiftWindow.after;
+
 /** Shifts every timestamp in a JSON string forward by `span`, both formatted dates and epoch milliseconds. */
-function shiftTimestamps(text: string, createdAt: Instant, span: number): string {
-  const isInWindow = (at: number): boolean => at > createdAt - shiftWindow.before && at < createdAt + shiftWindow.after;
+export function shiftTimestamps(text: string, createdAt: Instant, span: number): string {
+  const isInWindow = (at: number): boolean => isNearOrigin(createdAt, at);
   const dayLater = (day: string): string => new Date(Date.parse(`${day}T12:00:00Z`) + span).toISOString().slice(0, 10);
   const shift = (at: number): string => new Date(at + span).toISOString().slice(0, 19);
   const shiftDate = memoizeByText((time: string) => {
@@ -29,6 +44,9 @@ function shiftTimestamps(text: string, createdAt: Instant, span: number): string
     const at = [year - 1, year, year + 1].map((of) => Date.parse(`${of}-${date}`)).find(isInWindow);
     return at === undefined ? stamp : stamp[0] + klogTime(at + span);
   });
+  // A queued reconcile or the exit of a program can be years ahead.
+  const isTime = (at: number, index: number, whole: string): boolean =>
+    isInWindow(at) || (at > createdAt && whole.endsWith('"at":', index));
   // No pattern starts with a lookbehind, which V8 would have to try at every character.
   return text
     .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?=[.Z])/g, (time) => shiftDate(time))
@@ -38,8 +56,8 @@ function shiftTimestamps(text: string, createdAt: Instant, span: number): string
       const time = shift(Date.parse(`${day}T${hour}:${minute}:${second}Z`));
       return `kubelet-client-${time.replace(/[T:]/g, '-')}`;
     })
-    .replace(/1\d{12}(?![\w.])(?<![\w.].{13})/g, (number) =>
-      isInWindow(Number(number)) ? String(Number(number) + span) : number,
+    .replace(/1\d{12}(?![\w.])(?<![\w.].{13})/g, (number, index: number, whole: string) =>
+      isTime(Number(number), index, whole) ? String(Number(number) + span) : number,
     );
 }
 
@@ -62,14 +80,20 @@ function withResignedClusterInfo({ etcd, profile }: ClusterState, renewed: Certi
 
 /**
  * Returns the lines of a saved cluster as if it had been created at `now`. `state` is the parsed form of those lines.
+ * If a setup has run on the cluster, pass its `origin`, and call `canShiftExactly` first.
  */
-export function timeShiftSavedCluster(lines: readonly string[], state: ClusterState, now: Instant): string[] {
-  const { sim, seed, profile, pki, hosts } = state;
-  const span = Math.floor((now - sim.now) / 1000) * 1000;
+export function timeShiftSavedCluster(
+  lines: readonly string[],
+  state: ClusterState,
+  now: Instant,
+  origin = originOf(state),
+): string[] {
+  const { seed, profile, pki, hostnames } = state;
+  const span = Math.floor((now - origin.at) / 1000) * 1000;
   const renewed = withResignedClusterInfo(
     state,
-    createCertificateReplacer(pki, createProfilePki(seed, (hosts[0]?.bootedAt ?? sim.now) + span, profile)) ??
+    createCertificateReplacer(pki, createProfilePki(seed, origin.bootedAt + span, profile, hostnames)) ??
       ((text) => text),
   );
-  return renewed(shiftTimestamps(lines.join('\n'), sim.now, span)).split('\n');
+  return renewed(shiftTimestamps(lines.join('\n'), origin.at, span)).split('\n');
 }

@@ -19,12 +19,15 @@ export function writeDeployedClusters(catalog: IncidentCatalog, createCluster: S
 }
 
 /**
+ * The time to which a cluster from `builtAt` is shifted if it is loaded now. The incident then ages by up to 75 minutes.
+ * A shift by whole hours keeps hourly CronJobs on their schedule.
+ */
+export const chooseDeployedTime = (builtAt: number): number =>
+  builtAt + (Math.floor((Date.now() - builtAt) / hour) - 1) * hour;
+
+/**
  * Returns undefined when running from source, for a release that the application does not declare, or if the
  * application has changed since the build.
  */
 export const loadDeployedCluster = (key: string): ClusterState | undefined =>
-  // The incident then ages by up to 75 minutes. A shift by whole hours keeps hourly CronJobs on their schedule.
-  loadPrebuiltCluster(
-    `application-${key}`,
-    (builtAt) => builtAt + (Math.floor((Date.now() - builtAt) / hour) - 1) * hour,
-  );
+  loadPrebuiltCluster(`application-${key}`, chooseDeployedTime);

@@ -36,6 +36,7 @@ import { SaveFile } from '../store/saveFile.ts';
 import { localDayOf } from '../system/localTime.ts';
 import { findTransaction } from '../store/transaction.ts';
 import { removeTree } from '../system/remove.ts';
+import { createStartCache } from './startCache.ts';
 import { readWorkFile, replaceWorkDirectory } from './workDirectory.ts';
 
 /**
@@ -137,6 +138,8 @@ export function createDiskSessionStore(
     drillSlot: createDrillSlot(drills),
     createCluster: (profile, release) => createClusterState(profile, Date.now(), release),
     loadDeployedCluster,
+    // When running from source, nothing identifies the program.
+    starts: typeof __BUILD_ID__ === 'undefined' ? undefined : createStartCache(home, __BUILD_ID__),
     transact: (action) => lease.transact(() => action()),
     enter: (state, end) =>
       enterGuestCluster(lease, state, end && { wall: end.at, folder: join(suspendedDirectory, end.name) }),

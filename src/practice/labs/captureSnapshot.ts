@@ -7,6 +7,15 @@ import type { Lab } from './lab.ts';
 import type { LabSnapshot } from './snapshot.ts';
 import type { LabCluster } from './labCluster.ts';
 
+export function captureBaselines({ checks }: Lab, world: LabCluster): Record<string, string> {
+  return Object.fromEntries(
+    checks.flatMap((spec) => {
+      const baseline = getCheckKind(spec.kind).baseline?.(spec, world);
+      return baseline ? [[spec.id, packBaseline(baseline)]] : [];
+    }),
+  );
+}
+
 export function captureLabSnapshot(
   lab: Lab,
   world: LabCluster,
@@ -21,9 +30,9 @@ export function captureLabSnapshot(
     if (file !== undefined) snapshot.files[spec.id] = file;
     Object.assign(snapshot.files, files);
     if (machines !== undefined) snapshot.machines = { ...snapshot.machines, [spec.id]: machines };
-    const baseline = getCheckKind(spec.kind).baseline?.(spec, world);
-    if (baseline) snapshot.baselines = { ...snapshot.baselines, [spec.id]: packBaseline(baseline) };
   }
+  const baselines = captureBaselines(lab, world);
+  if (Object.keys(baselines).length > 0) snapshot.baselines = baselines;
   const watched = lab.checks.flatMap((spec) => [
     ...(getCheckKind(spec.kind).records?.(spec) ?? []),
     ...listPastTargets(spec),

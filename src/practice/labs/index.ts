@@ -82,7 +82,7 @@ export {
 export { repairDurations } from './durations.ts';
 export type { LabAttempt, TaskHelp } from './attempt.ts';
 export { findRecentHelp, helpDuration, helpOf, isUnaided } from './help.ts';
-export { captureLabSnapshot } from './captureSnapshot.ts';
+export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';
 export { recordInjection } from './incidents/health/baseline.ts';

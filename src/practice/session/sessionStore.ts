@@ -14,6 +14,7 @@ import type {
 } from '../labs/index.ts';
 import type { GeneratedTaskSource } from '../study/index.ts';
 import type { AttemptStore } from './review/record.ts';
+import type { StartCache } from './starts/cache.ts';
 import type { Release } from '#releases/index.ts';
 
 /**
@@ -69,6 +70,8 @@ export interface SessionStore {
   createCluster(profile: Lab['profile'], release?: Release): ClusterState;
   /** Returns a new, unsaved cluster that already runs the application of an incident, if one was prebuilt. */
   loadDeployedCluster?(key: string): ClusterState | undefined;
+  /** The starting states that were prepared before. Undefined if they are not kept. */
+  starts?: StartCache | undefined;
   /**
    * Runs `action` as one transaction: all of its changes to the cluster, progress, exam, records and working directories
    * are saved, or none. No other transaction or command runs meanwhile, so do slow work first, and check in `action`

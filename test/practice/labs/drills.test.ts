@@ -18,7 +18,7 @@ import {
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
-import { prepareDrill } from '#practice/session/drills/index.ts';
+import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/session/scripts/userScript.ts';
 import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';

@@ -6,7 +6,7 @@ import { seededInt } from '#lib/sim/index.ts';
 const century = 100 * 365 * 24 * 3600_000;
 
 /** A prebuilt cluster is moved to the user's time without these certificates, and that time can precede the build. */
-const notBefore = Date.UTC(2020, 0);
+export const addOnCertificateStart = Date.UTC(2020, 0);
 
 export interface SelfSignedCertOptions {
   authority: { CN: string; O: string[] };
@@ -32,7 +32,7 @@ export function generateSelfSignedCerts({
 } {
   const keyPairOf = (name: string): KeyPair => rsaKeyPairAt(seededInt(keyCount, name, ...key));
   const [authority, leaf] = [keyPairOf('ca'), keyPairOf('own')];
-  const common = { issuer, notBefore, notAfter: at + validityMs, signKey: authority.privateKey };
+  const common = { issuer, notBefore: addOnCertificateStart, notAfter: at + validityMs, signKey: authority.privateKey };
   const ca = issueCertificate({
     ...common,
     subject: issuer,

@@ -1,13 +1,10 @@
 // Runs rounds of drills: short tasks, each in a separate cluster. A drill is graded after every command line. If the
 // user gives up, they type the solution once, and the drill returns later in the round.
 import { steadyTime } from '#lib/steadyClock.ts';
-import { makeDirectory } from '#linux/host/index.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
 import {
   type Drill,
   type DrillRun,
   drawValues,
-  drillToLab,
   fillPlaceholders,
   type Lab,
   type LabSnapshot,
@@ -15,7 +12,6 @@ import {
   recordDrillRun,
   type UnmetRequirement,
   usesCommandOf,
-  withValues,
   declaredReleaseOf,
   withReleaseValues,
 } from '../../labs/index.ts';
@@ -30,7 +26,8 @@ import {
 } from './rounds.ts';
 import { compareWithSolution } from './solution.ts';
 import type { DrillPhase, DrillResult, DrillRound, DrillRoundTotals, DrillSummary, DrillView } from './types.ts';
-import { type PreparedLabCluster, prepareLabCluster } from '../labs/prepare.ts';
+import { createDrillInput, type StartRequest } from '../starts/index.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
 import { scoreLab } from '../labs/score.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
@@ -199,6 +196,17 @@ export class DrillRunner {
     return this.listUpcoming().length > 0;
   }
 
+  /** Returns the request for the drill that `next` opens once the current one is finished, if there is one. */
+  nextStart(): StartRequest | undefined {
+    const [next] = this.running ? this.listUpcoming() : [];
+    if (!next || !this.running) return undefined;
+    const { drill, lines, result } = this.running;
+    const saved = this.store.readProgress().drills.filter((run) => run.drill === next.id).length;
+    // The current run is saved with its first command line.
+    const isUnsaved = drill.id === next.id && !result && lines.length === 0;
+    return { kind: 'drill', id: next.id, run: saved + (isUnsaved ? 1 : 0) };
+  }
+
   /** Call when the goal is on the screen: the drill's time counts from then. Only the first call has an effect. */
   startTimer(): void {
     const { round, running } = this.requireDrill();
@@ -286,8 +294,7 @@ export class DrillRunner {
     const { id, isRepeat } = round.queue[0] as QueuedDrill;
     const drill = store.drills().find((one) => one.id === id) as Drill;
     const runs = store.readProgress().drills.filter((run) => run.drill === id);
-    const template = drillToLab(drill);
-    const lab = withValues(template, drawValues(template, runs.length));
+    const { lab } = createDrillInput(drill, runs.length);
     const prepared = this.prepareCluster(lab);
     // Reading the last result and preparing the cluster count against neither the drill's time nor the round's.
     const timedFrom = this.readTimer();
@@ -312,10 +319,9 @@ export class DrillRunner {
   }
 
   private prepareCluster(lab: Lab): Pick<RunningDrill, 'before' | 'unmet'> {
-    const { state, before } = prepareDrill(lab, this.store.createCluster(lab.profile, declaredReleaseOf(lab)));
-    const score = scoreLab(lab, new Cluster(state, false), before, () => undefined);
+    const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab, isDrill: true });
     this.store.drillSlot.enter(state);
-    return { before, unmet: listUnmetRequirements(lab.checks, score) };
+    return { before, unmet };
   }
 
   private grade({ lab, before }: RunningDrill): { passed: boolean; unmet: UnmetRequirement[] } {
@@ -357,10 +363,4 @@ export class DrillRunner {
     };
     this.store.changeProgress((draft) => recordDrillRun(draft, run));
   }
-}
-
-/** Prepares the cluster for a drill, including the directory for answer files. */
-export function prepareDrill(lab: Lab, initialState: ClusterState): PreparedLabCluster {
-  makeDirectory(initialState.base, '/opt/drill', { owner: 'candidate' });
-  return prepareLabCluster(lab, initialState);
 }

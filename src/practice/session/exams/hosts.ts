@@ -8,6 +8,7 @@ import type { TaskNumbers } from '#cluster/state.ts';
 import { type Lab, type RunningExam, type RunningTask, taskHosts, withValues } from '../../labs/index.ts';
 import { deepCopy } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import type { TaskHosts } from '../starts/cache.ts';
 
 const nameOf = (number: number): string => `cka${1000 + (number % 9000)}`;
 
@@ -56,8 +57,6 @@ export const sshHostsOfTask = ({ host, hostnames }: RunningTask, lab: Lab): stri
 /** Returns the number of the task whose cluster has a host with this name. */
 export const findTaskOfHost = ({ tasks }: RunningExam, name: string): number | undefined =>
   tasks.find(({ host, hostnames = {} }) => host === name || Object.values(hostnames).includes(name))?.n;
-
-type TaskHosts = Pick<RunningTask, 'n' | 'host' | 'hostnames'>;
 
 const otherTasksByHost = ({ tasks }: { tasks: readonly TaskHosts[] }, { n }: TaskHosts): TaskNumbers =>
   Object.fromEntries(tasks.flatMap((task) => (task.host === undefined || task.n === n ? [] : [[task.host, task.n]])));

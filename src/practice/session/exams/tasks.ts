@@ -10,11 +10,10 @@ import {
   type RunningTask,
   type LabScore,
   type TaskRecord,
-  declaredReleaseOf,
 } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { shapeFieldOf } from '../generatedLabs.ts';
-import { labForTask, sshHostsOfTask, withExamBastion, withTaskHosts } from './hosts.ts';
+import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
 import {
   examEndTime,
   isOver,
@@ -26,7 +25,9 @@ import {
   readExamClock,
   wallDeadline,
 } from './clock.ts';
-import { type PreparedLabCluster, prepareLabCluster } from '../labs/prepare.ts';
+import type { PreparedLabCluster } from '../labs/prepare.ts';
+import { createTaskInput } from '../starts/index.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { describeMissingLab } from '../labs/selection.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab, unopenedScore } from '../labs/score.ts';
@@ -74,9 +75,7 @@ export class ExamTasks {
   /** Creates the cluster of a task that has not been opened yet. Saves nothing. */
   prepare(exam: RunningExam, task: RunningTask): PreparedTask {
     const startedAt = readExamClock(this.store);
-    const lab = this.labOf(task);
-    const state = this.store.createCluster(lab.profile, declaredReleaseOf(lab));
-    return { ...prepareLabCluster(lab, withTaskHosts(state, exam, task)), startedAt };
+    return { ...loadOrPrepareStart(this.store, createTaskInput(this.labOf(task), task, exam.tasks)), startedAt };
   }
 
   /** Suspends the current task and switches to task `n`. Call in a transaction. */

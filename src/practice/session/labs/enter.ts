@@ -12,7 +12,7 @@ import {
   withValues,
 } from '../../labs/index.ts';
 import { drawNextAttemptValues } from './selection.ts';
-import { prepareNewLabCluster } from './prepare.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { startRecording } from '../review/start.ts';
 import type { AttemptHeader, AttemptSetup } from '../review/record.ts';
@@ -39,7 +39,7 @@ export function refuseInExam(store: SessionStore): void {
 function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
   const values = kept ?? drawNextAttemptValues(store, template);
   const lab = withValues(template, values);
-  const { state, before, setup } = prepareNewLabCluster(store, lab);
+  const { state, before, setup } = loadOrPrepareStart(store, { lab });
   return {
     template,
     state,

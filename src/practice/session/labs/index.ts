@@ -29,10 +29,11 @@ import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import { revealHint, revealSolution } from './help.ts';
 import { GeneratedTasks } from './generatedTasks.ts';
+import { scoreLab } from './score.ts';
 import { computeTimeUsed, isPracticeOnly, recordScore, startTimer } from './results.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
-import { scoreLab } from './score.ts';
+import { StartRequests } from '../starts/index.ts';
 import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { TutorialRunner } from './tutorials.ts';
@@ -167,6 +168,7 @@ export class Session {
   readonly pages: DocsCatalog;
   readonly reviews: AttemptReviews;
   readonly generated: GeneratedTasks;
+  readonly starts: StartRequests;
 
   constructor(private readonly store: SessionStore) {
     this.exam = new ExamRunner(store);
@@ -176,6 +178,7 @@ export class Session {
     this.pages = new DocsCatalog(store);
     this.reviews = new AttemptReviews(store);
     this.generated = new GeneratedTasks(store);
+    this.starts = new StartRequests(store);
   }
 
   labs(): LabSummary[] {
@@ -339,9 +342,7 @@ export class Session {
     return exam !== undefined && exam.pausedAt === undefined;
   }
 
-  /**
-   * Returns the saved terminal state (location and history) of the exam task, the current lab or the sandbox cluster.
-   */
+  /** Returns the saved terminal state (location and history) of the exam task, the current lab or the sandbox. */
   terminal(): TerminalState | undefined {
     if (this.isAtTask) return this.exam.terminal;
     const progress = this.store.readProgress();

@@ -9,25 +9,17 @@ import {
   PreparationError,
   prepareLab,
   captureLabSnapshot,
-  type LabSnapshot,
-  type SetupReport,
-  declaredReleaseOf,
 } from '../../labs/index.ts';
-import { deployApplication, deploymentKeyOf } from '../incidents/application.ts';
+import { deployApplication } from '../incidents/application.ts';
 import { injectIncident } from '../incidents/injection.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
 import { copyHostFiles } from '../scripts/setup.ts';
-import type { SessionStore } from '../sessionStore.ts';
+import type { PreparedLabCluster } from '../starts/cache.ts';
 import { writeFilesToBase } from '../userFiles.ts';
 import { createLabWorld } from '../world.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
 
-export interface PreparedLabCluster {
-  state: ClusterState;
-  before: LabSnapshot;
-  /** Set for a lab that has steps. */
-  setup?: SetupReport;
-}
+export type { PreparedLabCluster };
 
 /** Runs the lab's setup. Takes ownership of the given state and mutates it. */
 export const prepareLabCluster = (lab: Lab, initialState: ClusterState): PreparedLabCluster =>
@@ -35,18 +27,8 @@ export const prepareLabCluster = (lab: Lab, initialState: ClusterState): Prepare
     runLabSetup(lab, lab.incident ? deployApplication(initialState, lab.incident.manifest) : initialState),
   );
 
-/** Runs the lab's setup on a new cluster. */
-export function prepareNewLabCluster(store: SessionStore, lab: Lab): PreparedLabCluster {
-  const { profile, incident } = lab;
-  const release = declaredReleaseOf(lab);
-  const deployed =
-    incident && store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
-  return runCancelable(() =>
-    deployed ? runLabSetup(lab, deployed) : prepareLabCluster(lab, store.createCluster(profile, release)),
-  );
-}
-
-function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
+/** The cluster of an incident must already run its application. */
+export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCluster {
   const cluster = new Cluster(initialState, false);
   const world = createLabWorld(cluster);
   if (lab.login !== undefined) cluster.state.login = { host: lab.login, user: 'root', changes: [] };

@@ -38,11 +38,11 @@ export function fillOpenedLab(template: Lab, { values = {}, retry }: Opened): La
   return retry?.host === undefined ? lab : { ...lab, host: lab.host ?? retry.host };
 }
 
+export const countAttempts = (store: SessionStore, id: string): number => store.readProgress().labs[id]?.attempts ?? 0;
+
 /** Each attempt gets different values, determined by the lab and the attempt number. */
-export function drawNextAttemptValues(store: SessionStore, labTemplate: Lab): PlaceholderValues {
-  const attempt = store.readProgress().labs[labTemplate.id]?.attempts ?? 0;
-  return drawValues(labTemplate, attempt);
-}
+export const drawNextAttemptValues = (store: SessionStore, labTemplate: Lab): PlaceholderValues =>
+  drawValues(labTemplate, countAttempts(store, labTemplate.id));
 
 export function labStateOf(
   lab: Lab,

@@ -3,7 +3,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { Tutorial } from '../../labs/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
-import { prepareNewLabCluster } from './prepare.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 
 const storageKeyOf = (id: string): string => `tutorial-${id}`;
 
@@ -17,7 +17,7 @@ function enterCluster(store: SessionStore, { id }: Tutorial, state: ClusterState
 }
 
 export function enterNewTutorialCluster(store: SessionStore, tutorial: Tutorial): void {
-  enterCluster(store, tutorial, prepareNewLabCluster(store, tutorial).state);
+  enterCluster(store, tutorial, loadOrPrepareStart(store, { lab: tutorial }).state);
 }
 
 /** Returns false if the cluster is no longer saved, because an exam deletes all suspended clusters. */

@@ -1,0 +1,46 @@
+// The types of prepared starting states, and of the cache that stores them.
+import type { ClusterState } from '#cluster/index.ts';
+import type { ClusterOrigin } from '#cluster/timeShift.ts';
+import type { Lab, LabSnapshot, RunningTask, SetupReport, UnmetRequirement } from '../../labs/index.ts';
+
+export type TaskHosts = Pick<RunningTask, 'n' | 'host' | 'hostnames'>;
+
+/** Everything that a starting state depends on, other than the program and the time. It is the key in the cache. */
+export interface StartInput {
+  /** With its values and hostnames filled in. */
+  lab: Lab;
+  isDrill?: true;
+  /** For an exam task: its hosts, and those of all tasks. */
+  exam?: { task: TaskHosts; tasks: readonly TaskHosts[] };
+}
+
+export interface PreparedLabCluster {
+  state: ClusterState;
+  before: LabSnapshot;
+  /** Set for a lab that has steps. */
+  setup?: SetupReport;
+}
+
+/**
+ * How a state is brought to a later time:
+ * - `shift`: its timestamps are shifted, if its content allows that.
+ * - `sleep`: it came from `loadDeployedCluster`, and sleeps until the current time as a new one does.
+ * - `none`: it must be prepared again.
+ */
+export type StartAging = 'shift' | 'sleep' | 'none';
+
+export interface PreparedStart extends PreparedLabCluster {
+  origin: ClusterOrigin;
+  aging: StartAging;
+  /** Set by the cache if it has shifted the state. The baselines in `before` are then outdated. */
+  isShifted?: true;
+  /** For a drill: the requirements that its starting state does not meet. */
+  unmet?: UnmetRequirement[];
+}
+
+/** Neither method fails or takes a lock. */
+export interface StartCache {
+  /** Returns undefined if there is no entry that is valid at the current time. */
+  load(input: StartInput): PreparedStart | undefined;
+  save(input: StartInput, start: PreparedStart): void;
+}

@@ -1,0 +1,80 @@
+// Requests for starting states, with which another thread or process prepares an item before the user opens it.
+import { type Drill, drawValues, drillToLab, type Lab, type RunningTask, withValues } from '../../labs/index.ts';
+import { labForTask } from '../exams/hosts.ts';
+import { countAttempts, requireLabById } from '../labs/selection.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import type { StartInput, TaskHosts } from './cache.ts';
+import { loadOrPrepareStart } from './setup.ts';
+
+type RequestedTask = TaskHosts & Pick<RunningTask, 'lab' | 'values'>;
+
+/** Plain JSON that has every choice, so later progress does not change what it prepares. Numbers count from 0. */
+export type StartRequest =
+  | { kind: 'lab'; id: string; attempt: number }
+  | { kind: 'drill'; id: string; run: number }
+  | { kind: 'examTask'; task: RequestedTask; tasks: TaskHosts[] };
+
+const hostsOfTask = ({ n, host, hostnames }: TaskHosts): TaskHosts => ({
+  n,
+  ...(host !== undefined && { host }),
+  ...(hostnames && { hostnames }),
+});
+
+export function createDrillInput(drill: Drill, run: number): StartInput {
+  const template = drillToLab(drill);
+  return { lab: withValues(template, drawValues(template, run)), isDrill: true };
+}
+
+/** `lab` has the task's values and hostnames. */
+export const createTaskInput = (lab: Lab, task: TaskHosts, tasks: readonly TaskHosts[]): StartInput => ({
+  lab,
+  exam: { task: hostsOfTask(task), tasks: tasks.map(hostsOfTask) },
+});
+
+function resolveRequest(store: SessionStore, request: StartRequest): StartInput {
+  if (request.kind === 'lab') {
+    const template = requireLabById(store, request.id);
+    return { lab: withValues(template, drawValues(template, request.attempt)) };
+  }
+  if (request.kind === 'drill') {
+    const drill = store.drills().find(({ id }) => id === request.id);
+    if (!drill) throw new SessionError(`Unknown drill "${request.id}".`);
+    return createDrillInput(drill, request.run);
+  }
+  const { task, tasks } = request;
+  const template = store.labInUse(task.lab);
+  if (!template) throw new SessionError(`Unknown lab "${task.lab}".`);
+  return createTaskInput(labForTask(template, task), task, tasks);
+}
+
+/** Puts a starting state in the cache, and changes nothing else. Throws what opening the item would throw. */
+export function prepareStart(store: SessionStore, request: StartRequest): void {
+  if (store.starts) loadOrPrepareStart(store, resolveRequest(store, request));
+}
+
+/** Creates the requests for what the user would get by opening an item now. */
+export class StartRequests {
+  constructor(private readonly store: SessionStore) {}
+
+  /** Also accepts the ID of a generated task or an incident. */
+  ofLab(id: string): StartRequest {
+    return { kind: 'lab', id, attempt: countAttempts(this.store, id) };
+  }
+
+  ofDrill(id: string): StartRequest {
+    return { kind: 'drill', id, run: this.store.readProgress().drills.filter(({ drill }) => drill === id).length };
+  }
+
+  /** Returns undefined if the exam in progress has no such task, or if its cluster exists. */
+  ofExamTask(number: number): StartRequest | undefined {
+    const { tasks = [] } = this.store.readExam() ?? {};
+    const task = tasks.find(({ n }) => n === number);
+    if (!task || task.before) return undefined;
+    const { lab, values } = task;
+    return {
+      kind: 'examTask',
+      task: { ...hostsOfTask(task), lab, ...(values && { values }) },
+      tasks: tasks.map(hostsOfTask),
+    };
+  }
+}

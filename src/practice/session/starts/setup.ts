@@ -1,0 +1,61 @@
+// Prepares the starting state of a lab, a drill or an exam task, or loads it if it was prepared before.
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { originOf } from '#cluster/timeShift.ts';
+import { runCancelable } from '#lib/sim/index.ts';
+import { makeDirectory } from '#linux/host/index.ts';
+import { captureBaselines, declaredReleaseOf, type Lab, listUnmetRequirements } from '../../labs/index.ts';
+import { withTaskHosts } from '../exams/hosts.ts';
+import { deploymentKeyOf } from '../incidents/application.ts';
+import { type PreparedLabCluster, prepareLabCluster, runLabSetup } from '../labs/prepare.ts';
+import { scoreLab } from '../labs/score.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { createLabWorld } from '../world.ts';
+import type { PreparedStart, StartInput } from './cache.ts';
+
+/** Prepares the cluster for a drill, including the directory for answer files. */
+export function prepareDrill(lab: Lab, initialState: ClusterState): PreparedLabCluster {
+  makeDirectory(initialState.base, '/opt/drill', { owner: 'candidate' });
+  return prepareLabCluster(lab, initialState);
+}
+
+function prepareGradedDrill(lab: Lab, initialState: ClusterState): Omit<PreparedStart, 'origin' | 'aging'> {
+  const { state, before } = prepareDrill(lab, initialState);
+  const score = scoreLab(lab, new Cluster(state, false), before, () => undefined);
+  return { state, before, unmet: listUnmetRequirements(lab.checks, score) };
+}
+
+/** Runs the setup on a new cluster, without the cache. */
+function runStartSetup(store: SessionStore, { lab, isDrill, exam }: StartInput): PreparedStart {
+  const { profile, incident } = lab;
+  const release = declaredReleaseOf(lab);
+  const deployed =
+    incident &&
+    !exam &&
+    store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
+  if (deployed)
+    return { origin: originOf(deployed), aging: 'sleep', ...runCancelable(() => runLabSetup(lab, deployed)) };
+  const created = store.createCluster(profile, release);
+  const state = exam ? withTaskHosts(created, exam, exam.task) : created;
+  const [origin, { pki }] = [originOf(state), state];
+  const prepared = isDrill ? prepareGradedDrill(lab, state) : prepareLabCluster(lab, state);
+  // Third-party scripts can store the time in any form, and an incident's baselines are those of an earlier state.
+  const canShift = !lab.source && !lab.steps && !incident && prepared.state.pki === pki;
+  return { ...prepared, origin, aging: canShift ? 'shift' : 'none' };
+}
+
+/** Baselines contain hashes, which cannot be shifted. */
+function withCurrentBaselines(lab: Lab, start: PreparedStart): PreparedStart {
+  const { isShifted, state, before } = start;
+  if (!isShifted || !before.baselines) return start;
+  const baselines = runCancelable(() => captureBaselines(lab, createLabWorld(new Cluster(state, false))));
+  return { ...start, before: { ...before, baselines } };
+}
+
+/** Returns a state that the caller may mutate. Only the cache changes, so this can be canceled. */
+export function loadOrPrepareStart(store: SessionStore, input: StartInput): PreparedStart {
+  const cached = store.starts?.load(input);
+  if (cached) return withCurrentBaselines(input.lab, cached);
+  const start = runStartSetup(store, input);
+  store.starts?.save(input, start);
+  return start;
+}
