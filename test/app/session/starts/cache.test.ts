@@ -63,19 +63,20 @@ it.each(['gen-rbac-2-7', 'incident-1-3'])('%s is prepared in advance, and is res
   expect(home.setups).toBe(0);
 });
 
-it('the next drill is prepared in advance, also if it is the same drill', ciTier, () => {
+it('a drill and its repeat are prepared in advance', ciTier, () => {
   const home = new CachingHome();
   const { drills } = home.session;
-  const drill = home.store.drills().find(({ values }) => values);
-  drills.start(drill?.id ?? '');
-  const request = drills.nextStart();
-  prepareElsewhere(home, request);
+  const id = home.store.drills().find(({ values }) => values)?.id ?? '';
+  prepareElsewhere(home, home.session.starts.ofDrill(id));
+  drills.start(id);
+  expect(drills.nextStart()).toBeUndefined();
   drills.ran('true');
-  expect(drills.nextStart()).toEqual(request);
   drills.giveUp();
+  expect(drills.nextStart()).toEqual({ kind: 'drill', id, run: 1 });
+  prepareElsewhere(home, drills.nextStart());
   drills.giveUp();
-  drills.next();
-  expect(home.setups).toBe(1);
+  expect(drills.next()?.isRepeat).toBe(true);
+  expect(home.setups).toBe(0);
 });
 
 it('an exam task is prepared in advance', ciTier, () => {
