@@ -14,6 +14,9 @@ app:
   close: Close
   'yes': 'Yes'
   'no': 'No'
+  moreLines:
+    one: '{count} more line'
+    other: '{count} more lines'
   tooSmall: 'The window is too small. Resize it to at least {columns} columns and {rows} rows.'
   saveChanges: Save your changes?  y Yes  n No  Esc Cancel
   quitUnsaved: Quit and discard the unsaved changes in the editor?
@@ -496,9 +499,6 @@ review:
   command: 'Command {number}'
   solution: Reference solution
   summary: Summary
-  moreLines:
-    one: '{count} more line'
-    other: '{count} more lines'
   noCommands: No commands were recorded.
   notRecorded: There is no record of this attempt.
   discard: 'Leave "{title}" and retry from command {number}?'
@@ -837,7 +837,7 @@ actions:
       label: Finish
       help: Finish the exam
     topic:
-      label: Select
+      label: Toggle
       help: Select or deselect a topic. With no selection, all topics are included
     longer:
       label: Longer
@@ -1142,9 +1142,6 @@ labs:
   none: No labs are available.
   noMatch: No lab matches "{query}". Press Esc to clear the filter.
   noMatchForFilters: No lab matches these filters. Press Esc to clear them.
-  moreLines:
-    one: '{count} more line'
-    other: '{count} more lines'
 
 # The cluster dashboard.
 dashboard:

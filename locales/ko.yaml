@@ -9,6 +9,7 @@ app:
   close: 닫기
   'yes': 예
   'no': 아니요
+  moreLines: '{count}줄 더 있음'
   tooSmall: '창이 너무 작습니다. {columns}열, {rows}행 이상으로 조정하세요.'
   saveChanges: 변경 사항을 저장할까요?  y 예  n 아니요  Esc 취소
   quitUnsaved: 편집기의 저장하지 않은 변경 사항을 버리고 종료할까요?
@@ -459,8 +460,6 @@ review:
   command: '명령 {number}'
   solution: 모범 풀이
   summary: 요약
-  moreLines:
-    other: '{count}줄 더 있음'
   noCommands: 기록된 명령이 없습니다.
   notRecorded: 이 시도의 기록이 없습니다.
   discard: '"{title}" 랩을 닫고 명령 {number}부터 다시 풀까요?'
@@ -797,7 +796,7 @@ actions:
       label: 제출
       help: 시험 제출
     topic:
-      label: 선택
+      label: 선택·해제
       help: 주제 선택 또는 해제. 선택하지 않으면 모든 주제가 포함됩니다
     longer:
       label: 길게
@@ -1084,7 +1083,6 @@ labs:
   none: 사용할 수 있는 랩이 없습니다.
   noMatch: '"{query}"에 해당하는 랩이 없습니다. Esc를 눌러 필터를 지우세요.'
   noMatchForFilters: 필터에 해당하는 랩이 없습니다. Esc를 눌러 필터를 지우세요.
-  moreLines: '{count}줄 더 있음'
 
 dashboard:
   node: '노드 {name}: {status}, 생성 후 {age}'

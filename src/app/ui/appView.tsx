@@ -29,7 +29,7 @@ const listScreens = (screen: AppScreen | undefined): AppLayer[] =>
 
 /** Returns the layers from the bottom to the top. */
 function listLayers({ screen, page, editor, docs, help, toggleHelp, closePage }: AppController): AppLayer[] {
-  const docsLayer = { owner: docs, view: () => <Docs docs={docs} /> };
+  const docsLayer = { owner: docs, view: () => <Docs key={docs.taskKey} docs={docs} /> };
   return [
     // The documentation reopens where the user left it.
     ...(docs.wasOpened && !docs.isOpen ? [docsLayer] : []),

@@ -3,10 +3,9 @@ import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
-import type { InputScope, KeyHandler } from './frame/actions.ts';
+import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
 import type { KeyPress } from './screen/keyboard.ts';
-import type { PagerPage } from './screens/pager/page.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
@@ -60,6 +59,18 @@ export interface AppScreen {
   hidden?(): void;
   /** Called when the screen's lab or task ends or the app exits. */
   close?(): void;
+}
+
+/** A page of text that the pager shows over the screen. */
+export interface PagerPage {
+  title: string;
+  lines(width: number): string[];
+  /** Whether lines may use the full window width, as program output needs to. */
+  isWide?: boolean;
+  /** Actions in addition to scrolling and going back. An action with the letter `b` replaces going back. */
+  actions?(): readonly Action[];
+  /** Called when the user closes the page. */
+  onClose?(): void;
 }
 
 /** The exam in progress, as screens/exam/clock.ts tracks it. */

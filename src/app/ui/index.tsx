@@ -1,11 +1,11 @@
 // Runs the app in this terminal and restores the terminal on exit, including after a failure.
 import { AppController } from './app.ts';
+import type { AppDeps } from './appDeps.ts';
 import { mountApp } from './appView.tsx';
-import type { AppDeps, TerminalWindow } from './appDeps.ts';
-import type { ScreenName, TerminalSize } from './context.ts';
+import type { ScreenName } from './context.ts';
 import { ActionRunner } from './screen/actionRunner.ts';
-import { handleJobControl } from './screen/jobControl.ts';
 import { Keyboard } from './screen/keyboard.ts';
+import { RawTerminal, readWindowSize } from './screen/rawTerminal.ts';
 import { AlternateScreen, restoreSequence } from './screen/screen.ts';
 import { type EntryPoint, entryPoints, type EntrySubject } from './screens/home/entryPoints.ts';
 import { themeFromEnv } from './text/theme.ts';
@@ -50,7 +50,7 @@ const noticeWidth = 22;
 /** Draws a notice at the right end of the first row, regardless of which program has the terminal. */
 const drawNotice = (text: string): void =>
   void process.stdout.write(
-    `\x1b7\x1b[1;${(process.stdout.columns || 80) - noticeWidth + 1}H\x1b[0;7m${`${text} `.padStart(noticeWidth)}\x1b[0m\x1b8`,
+    `\x1b7\x1b[1;${readWindowSize().columns - noticeWidth + 1}H\x1b[0;7m${`${text} `.padStart(noticeWidth)}\x1b[0m\x1b8`,
   );
 
 /** Manages this process's terminal while the app runs. */
@@ -58,9 +58,17 @@ class AppWindow {
   private readonly app: AppController;
   private readonly screen: AlternateScreen;
   private readonly keyboard = new Keyboard((key) => this.app.press(key));
-  private readonly actions = new ActionRunner((keys) => this.feed(keys), restoreSequence);
+  private readonly actions = new ActionRunner((keys) => this.keyboard.feed(keys), restoreSequence);
+  private readonly terminal = new RawTerminal({
+    feed: (chunk) => this.keyboard.feed(chunk),
+    enter: () => this.screen.enter(),
+    leave: () => {
+      this.actions.releaseTerminal();
+      this.screen.leave();
+    },
+    redraw: () => this.app.resize(readWindowSize()),
+  });
   private ink: { unmount(): void } | undefined;
-  private endJobControl: (() => void) | undefined;
 
   constructor(
     deps: AppDeps,
@@ -68,26 +76,24 @@ class AppWindow {
     private readonly failed: (error: unknown) => void,
     first?: ScreenName,
   ) {
-    const handOver: TerminalWindow['handOver'] = (work) => this.handOver(work);
     this.app = new AppController({
       deps,
       theme: themeFromEnv(process.env),
-      size: this.size,
+      size: readWindowSize(),
       first,
-      handOver,
+      handOver: this.terminal.handOver,
       runAction: (action) => this.actions.run(action),
       showNotice: drawNotice,
       copy,
       quit: () => this.close(this.closed),
     });
-    const { stdout } = process;
     const output = {
-      write: (text: string) => stdout.write(text),
+      write: (text: string) => process.stdout.write(text),
       get rows() {
-        return stdout.rows || 24;
+        return readWindowSize().rows;
       },
       get columns() {
-        return stdout.columns || 80;
+        return readWindowSize().columns;
       },
     };
     this.screen = new AlternateScreen(
@@ -98,10 +104,6 @@ class AppWindow {
     );
   }
 
-  private get size(): TerminalSize {
-    return { columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 };
-  }
-
   open(entry?: EntryPoint, id?: EntrySubject): void {
     process.on('exit', this.leave).on('uncaughtException', this.fail).on('unhandledRejection', this.fail);
     // While an editor has the terminal, Ctrl-C is meant for the editor.
@@ -109,7 +111,7 @@ class AppWindow {
     for (const [signal, status] of Object.entries(terminatingSignals))
       process.on(signal, () => this.close(() => process.exit(status)));
     process.stdout.on('resize', this.resize);
-    this.acquireTerminal();
+    this.terminal.acquire();
     const ink = mountApp(this.app, (frame) => this.screen.show(frame));
     this.ink = ink;
     ink.waitUntilExit().catch(this.fail);
@@ -118,55 +120,23 @@ class AppWindow {
     this.app.changed();
   }
 
-  private acquireTerminal(): void {
-    process.stdin.setRawMode(true).setEncoding('utf8').on('data', this.feed).resume();
-    this.screen.enter();
-    this.endJobControl = handleJobControl({
-      releaseTerminal: () => this.releaseTerminal(),
-      acquireTerminal: () => this.retake(),
-    });
-  }
-
-  private retake(): void {
-    this.app.resize(this.size);
-    this.acquireTerminal();
-  }
-
-  private releaseTerminal(): void {
-    this.endJobControl?.();
-    this.actions.releaseTerminal();
-    this.screen.leave();
-    process.stdin.off('data', this.feed).pause();
-    process.stdin.setRawMode(false);
-  }
-
-  private async handOver<Result>(action: () => Result | Promise<Result>): Promise<Result> {
-    this.releaseTerminal();
-    try {
-      return await action();
-    } finally {
-      this.retake();
-    }
-  }
-
   private close(then: () => void): void {
     // Closing the app saves what an open editor has written. It comes first, because a terminal that has hung up
     // rejects every call.
     try {
       this.app.close();
     } finally {
-      this.releaseTerminal();
+      this.terminal.release();
     }
     process.stdout.off('resize', this.resize);
     this.ink?.unmount();
     then();
   }
 
-  private readonly feed = (chunk: string): void => this.keyboard.feed(chunk);
   private readonly leave = (): void => this.screen.leave();
   private readonly fail = (error: unknown): void => this.close(() => this.failed(error));
   private readonly resize = (): void => {
-    this.app.resize(this.size);
+    this.app.resize(readWindowSize());
     this.screen.repaint();
   };
 }

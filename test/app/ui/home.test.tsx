@@ -137,7 +137,7 @@ it.each([
     for (let next = findNext(); next; next = findNext()) {
       continueDay(app);
       await waitForStableFrame();
-      expect(app.docs.isOpen ? app.docs.request?.page.id : opened.at(-1)).toBe(next.id);
+      expect(app.docs.isOpen ? app.docs.reading?.page.id : opened.at(-1)).toBe(next.id);
       if (next.kind === 'page') await type(keys.escape);
       student.complete(next);
     }

@@ -1,6 +1,6 @@
 // Tests working on a task: the costs of the keys, results in a small window, and the documentation for the task.
 import { expect, it } from 'vitest';
-import { cutAtSentence } from '#app/ui/screens/work/fit.ts';
+import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import type { CheckResult, LabCosts } from '#practice/session/labs/index.ts';
 import type { TaskOutcome } from '#practice/study/index.ts';
 import { keys, openTestApp } from './window.tsx';

@@ -5,7 +5,7 @@ import { loadTranslations } from '../../content/translations.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { extractScriptCommands } from '../../ui/screens/pager/solution.ts';
+import { extractScriptCommands } from '../../ui/text/code.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

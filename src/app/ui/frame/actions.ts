@@ -56,6 +56,12 @@ export const backAction = (run: () => void, name = 'back', moreKeys: readonly st
 export const homeAction = (app: { navigate(name: 'home'): void }, moreKeys?: readonly string[]): Action =>
   backAction(() => app.navigate('home'), 'home', moreKeys);
 
+/** Leaves a view of the cluster. If a command opened it directly, there is no screen `before` it, and the app quits. */
+export const leaveAction = (before: object | undefined, run: () => void, moreKeys: readonly string[] = []): Action =>
+  before
+    ? backAction(run, 'back', ['q', ...moreKeys])
+    : { name: 'quit', letter: 'q', keys: ['q', 'ctrl-c'], priority: 8, run };
+
 /** The main action of a screen, on Enter. */
 export const enterAction = (run: () => void, name = 'open'): Action => ({ name, keys: ['enter'], priority: 9, run });
 

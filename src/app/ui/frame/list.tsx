@@ -6,7 +6,7 @@ import type { Action } from './actions.ts';
 import { useApp, useKeys } from './hooks.ts';
 import { type BoxSize, Viewport } from './layout.tsx';
 import { Cell, Row } from './row.tsx';
-import { firstVisibleRow, scrollStepOf } from './scrolling.ts';
+import { firstVisibleRow, scrollStepOf } from './scrollView.tsx';
 
 export interface ListRow<Item> {
   cells: readonly string[];

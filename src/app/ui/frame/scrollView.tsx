@@ -1,10 +1,19 @@
-// Text that scrolls with the keys and the mouse wheel.
+// Text that scrolls with the keys and the mouse wheel, and the scrolling rules that it shares with lists.
 import { useState } from 'react';
 import { useApp, useKeys } from './hooks.ts';
 import { Region } from './layout.tsx';
 import { wheelLines } from './regions.ts';
-import { scrollStepOf } from './scrolling.ts';
 import { Lines } from './text.tsx';
+
+/** Returns the first visible row for a viewport of this height, centering the selected row where possible. */
+export const firstVisibleRow = (length: number, height: number, chosen: number): number =>
+  Math.max(0, Math.min(length - height, chosen - Math.floor(height / 2)));
+
+/** Returns the rows that a key moves by, or undefined if it is not a navigation key. */
+export function scrollStepOf(name: string, height: number): number | undefined {
+  const page = Math.max(1, height - 1);
+  return new Map(Object.entries({ up: -1, down: 1, pageup: -page, pagedown: page, home: -1e6, end: 1e6 })).get(name);
+}
 
 interface ScrollState {
   /** The first visible line. */

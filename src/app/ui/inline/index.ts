@@ -1,8 +1,8 @@
 // Runs a lab shell directly in the user's terminal, without the app's screens or Ink.
-import type { TerminalWindow, AppShell } from '../appDeps.ts';
+import type { AppShell, TerminalWindow } from '../appDeps.ts';
 import { ActionRunner } from '../screen/actionRunner.ts';
-import { handleJobControl } from '../screen/jobControl.ts';
 import { Keyboard, type KeyPress } from '../screen/keyboard.ts';
+import { RawTerminal, readWindowSize } from '../screen/rawTerminal.ts';
 import { Terminal } from '../terminal/terminal.ts';
 import { InlineDisplay } from './display.ts';
 
@@ -30,10 +30,10 @@ export const runInline = (shell: AppShell, listener?: InlineListener): Promise<v
 /** The terminal window for a command line that runs before the first prompt. */
 export const plainOutlet: TerminalWindow = {
   get columns() {
-    return process.stdout.columns || 80;
+    return readWindowSize().columns;
   },
   get rows() {
-    return process.stdout.rows || 24;
+    return readWindowSize().rows;
   },
   write: (text) => void process.stdout.write(text),
   handOver: async (action) => action(),
@@ -44,31 +44,28 @@ class InlineSession {
   private readonly display = new InlineDisplay((text) => void process.stdout.write(text));
   private readonly keyboard = new Keyboard((key) => this.press(key));
   private readonly actions = new ActionRunner((keys) => {
-    if (!this.isClosed) this.feed(keys);
+    if (!this.isClosed) this.keyboard.feed(keys);
   }, bracketedPasteOff);
+  private readonly window = new RawTerminal({
+    feed: (chunk) => this.keyboard.feed(chunk),
+    enter: () => process.stdout.write('\x1b[?2004h'),
+    leave: () => process.stdout.write(bracketedPasteOff),
+    redraw: () => this.changed(),
+  });
   private readonly terminal: Terminal;
   private waiting: NodeJS.Immediate | undefined;
   private isClosed = false;
-  private endJobControl: (() => void) | undefined;
 
   constructor(
     shell: AppShell,
     private readonly left: () => void,
     private readonly listener?: InlineListener,
   ) {
-    const handOver: TerminalWindow['handOver'] = async (action) => {
-      this.releaseTerminal();
-      try {
-        return await action();
-      } finally {
-        this.retake();
-      }
-    };
     this.terminal = new Terminal(
       {
         shell,
         changed: this.changed,
-        handOver,
+        handOver: this.window.handOver,
         edit: plainOutlet.edit,
         onExit: () => this.close(),
         onCommand: (line, keys) => {
@@ -83,7 +80,7 @@ class InlineSession {
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', this.ignore).on('SIGHUP', this.terminate).on('SIGTERM', this.terminate);
     process.stdout.on('resize', this.changed);
-    this.acquireTerminal();
+    this.window.acquire();
     this.changed();
   }
 
@@ -106,32 +103,11 @@ class InlineSession {
     clearImmediate(this.waiting);
     this.waiting = undefined;
     this.display.erase();
-    this.releaseTerminal();
+    this.window.release();
     process.off('SIGINT', this.ignore).off('SIGHUP', this.terminate).off('SIGTERM', this.terminate);
     process.stdout.off('resize', this.changed);
     this.terminal.close();
     this.left();
-  }
-
-  private acquireTerminal(): void {
-    process.stdin.setRawMode(true).setEncoding('utf8').on('data', this.feed).resume();
-    process.stdout.write('\x1b[?2004h');
-    this.endJobControl = handleJobControl({
-      releaseTerminal: () => this.releaseTerminal(),
-      acquireTerminal: () => this.retake(),
-    });
-  }
-
-  private retake(): void {
-    this.acquireTerminal();
-    this.changed();
-  }
-
-  private releaseTerminal(): void {
-    this.endJobControl?.();
-    process.stdout.write(bracketedPasteOff);
-    process.stdin.off('data', this.feed).pause();
-    process.stdin.setRawMode(false);
   }
 
   /** Saves what an open editor has written, and then lets the signal end the process. */
@@ -140,12 +116,11 @@ class InlineSession {
     process.off(signal, this.terminate).kill(process.pid, signal);
   };
   private readonly ignore = (): void => {};
-  private readonly feed = (chunk: string): void => this.keyboard.feed(chunk);
   private readonly changed = (): void => {
     if (this.isClosed) return;
     this.waiting ??= setImmediate(() => {
       this.waiting = undefined;
-      const [columns, rows] = [process.stdout.columns || 80, process.stdout.rows || 24];
+      const { columns, rows } = readWindowSize();
       this.terminal.resize(columns, rows);
       const drawing = this.terminal.draw(columns, rows);
       // A running command controls the cursor until the user types.

@@ -54,3 +54,11 @@ export const renderCodeLines = (
   language: CodeLanguage = 'shell',
 ): string[] =>
   highlightCode(lines, language, theme).flatMap((spans) => wrapCodeLine(spans, width - 2).map((row) => `  ${row}`));
+
+/** Returns the lines of a script without its shebang and `set -e` line. */
+export const extractScriptCommands = (script: string): string[] =>
+  script
+    .replace(/^#!.*\n/, '')
+    .replace(/^set -e\w*(?: -o pipefail| pipefail)?\n/m, '')
+    .trim()
+    .split('\n');

@@ -29,10 +29,10 @@ export const listReadinessRows = ({ domains, skills }: Readiness, style: TextSty
   domains
     .toSorted((a, b) => b.weight - a.weight)
     .flatMap((domain): ReadinessRow[] => [
-      { cells: [formatDomainTitle(style.translations, domain.domain), renderDomainScore(domain, style)] },
+      { cells: [formatDomainTitle(style.translations, domain.domain), renderDomainScore(domain, style).trimStart()] },
       ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map(
         (item): ReadinessRow => ({
-          cells: [formatSkillTitle(style.translations, item), renderSkillScore(item, style)],
+          cells: [formatSkillTitle(style.translations, item), renderSkillScore(item, style).trimStart()],
           item,
         }),
       ),

@@ -4,7 +4,7 @@ import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/sessi
 import { placementTest } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { renderCheckResult } from '../screens/pager/checks.ts';
-import { extractScriptCommands } from '../screens/pager/solution.ts';
+import { extractScriptCommands } from './code.ts';
 import { formatClockDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { renderBar } from './rule.ts';

@@ -1,5 +1,5 @@
 // Word-wraps styled text. Styles are applied per word, so that no style carries over to the next line.
-import { charWidth, widthOf } from './width.ts';
+import { charWidth, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
 export interface TextSpan {
   text: string;
@@ -91,4 +91,22 @@ export function wrapSpans(spans: readonly TextSpan[], width: number): string[] {
   }
   lines.push(trimTrailingSpace(line));
   return lines.map(renderWords);
+}
+
+/** Text without a sentence end in this many lines, such as a manifest, is cut at any line. */
+const maxDroppedLines = 6;
+
+/** Returns at most `height` lines. If the last one continues with another sentence, an ellipsis replaces that. */
+export function cutAtSentence(lines: readonly string[], height: number): string[] {
+  if (lines.length <= height) return [...lines];
+  for (let end = height; end > Math.max(0, height - maxDroppedLines); end--) {
+    const [line = '', next = ''] = lines.slice(end - 1, end + 1).map((text) => stripStyles(text).trimEnd());
+    if (line === '') continue;
+    const endsBlock = /^\s*($|• |\d+\. )/.test(next) && !line.endsWith(':');
+    if (endsBlock || /[.!?]$/.test(line)) return lines.slice(0, end);
+    // The period of an item's number does not end a sentence.
+    const sentences = /^.*[^\d\s]\d*[.!?] /.exec(line)?.[0];
+    if (sentences) return [...lines.slice(0, end - 1), truncateToWidth(lines[end - 1] ?? '', widthOf(sentences) + 1)];
+  }
+  return lines.slice(0, height);
 }

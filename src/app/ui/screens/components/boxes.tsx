@@ -3,7 +3,7 @@
 import { Box } from 'ink';
 import { useApp } from '../../frame/hooks.ts';
 import { Viewport } from '../../frame/layout.tsx';
-import { firstVisibleRow } from '../../frame/scrolling.ts';
+import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Line, Lines, Rule } from '../../frame/text.tsx';
 import { fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 

@@ -1,7 +1,7 @@
 // The page that shows how a step changed its object, and the full object at that revision.
-import { diffTraceStep, type TraceStep } from '#practice/trace/index.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import type { PagerPage } from '../pager/page.ts';
+import { diffTraceStep, type TraceStep } from '#practice/trace/index.ts';
+import type { PagerPage } from '../../context.ts';
 import type { Theme } from '../../text/theme.ts';
 import { truncateToWidth } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';

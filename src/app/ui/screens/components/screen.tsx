@@ -6,11 +6,11 @@ import {
   listTracedRequests,
   TraceStepCache,
 } from '#practice/trace/index.ts';
+import type { AppClusterObserver } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
+import { type Action, leaveAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
-import type { AppClusterObserver } from '../../appDeps.ts';
 import { ComponentsDiagram } from './drawing.tsx';
 import { objectPage } from './objectPage.ts';
 import { Requests } from './requests.tsx';
@@ -107,18 +107,14 @@ function Components({ poller, mayStop, onSwitch, leave }: TraceProps) {
     if (step && !step.write.refused) app.read(objectPage(step, translations, app.theme));
   };
   const { showsAll, revision } = selection;
+  const toggleAll = (): void => update({ showsAll: !showsAll });
   const actions = [
     { name: 'parts.step', keyLabel: '← →', priority: 9 },
     ...(mayStop ? [stopAction(app, poller, view, update)] : []),
     { name: 'parts.next', letter: 'n', keys: ['tab'], priority: 6, run: () => choose(1) },
     { name: 'parts.previous', keys: ['shift-tab'], run: () => choose(-1) },
     { name: 'parts.object', letter: 'v', keys: ['enter'], priority: 5, run: viewObject },
-    {
-      name: showsAll ? 'parts.fewer' : 'parts.all',
-      letter: 'a',
-      priority: 1,
-      run: () => update({ showsAll: !showsAll }),
-    },
+    { name: showsAll ? 'parts.fewer' : 'parts.all', letter: 'a', priority: 1, run: toggleAll },
     { name: 'parts.requests', letter: 'r', priority: 4, run: onSwitch },
     liveAction(() => update({ revision: undefined, component: undefined }), revision === undefined ? undefined : 5),
     leave,
@@ -165,9 +161,7 @@ export function componentsScreen(app: App): AppScreen {
     poller.listens = !poller.listens;
     watch();
   };
-  const leave = before
-    ? backAction(run, 'back', ['q', 'f9'])
-    : { name: 'quit', letter: 'q', keys: ['q', 'ctrl-c'], priority: 8, run };
+  const leave = leaveAction(before, run, ['f9']);
   const props = { poller, mayStop: !before?.leads, onSwitch, leave };
   return {
     parent: before,

@@ -1,23 +1,31 @@
 // The dashboard layout: a column of Nodes, each with its Pods, in as much detail as fits in the window.
 import type {
-  DashboardHealth,
-  NodeLoad,
-  DashboardNodeSummary,
   ClusterOverview,
+  DashboardHealth,
+  DashboardNodeSummary,
   DashboardPodSummary,
+  NodeLoad,
 } from '#practice/dashboard/index.ts';
-import { alignRight, truncateToWidth, alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
 import type { Translations } from '#practice/i18n/index.ts';
+import { alignRight, widthOf } from '../../text/width.ts';
 
 export type DashboardItem = DashboardNodeSummary | DashboardPodSummary;
 
-/** A segment of a line. A segment with a `sight` is selectable and starts with a space for the selection marker. */
-export interface DashboardSegment {
+/** A Node, a Pod or a label. Its width includes one column on the left for the mark of the selection. */
+export interface DashboardTile {
   text: string;
+  /** The load of a Node, or the status of an unhealthy Pod. */
+  note?: string;
+  width: number;
   item?: DashboardItem;
+  isHeading?: boolean;
 }
 
-export type DashboardLine = readonly DashboardSegment[];
+export type DashboardLine = readonly DashboardTile[];
+
+const podIndent = 2;
+
+export const indentOf = (line: DashboardLine): number => (line[0]?.isHeading ? 0 : podIndent);
 
 const healthMarks: Readonly<Record<DashboardHealth, string>> = {
   fine: '•',
@@ -41,92 +49,66 @@ function loadText(load: NodeLoad | undefined, bars: number, translations: Transl
   return `${load.by === 'requested' ? `${translations.format('dashboard.requested')} ` : ''}${one('cpu', load.cpu)}  ${one('memory', load.memory)}`;
 }
 
-/** Renders the Node lines. The status takes priority for space, and all Nodes use the same bar width. */
-function nodeLines(nodes: readonly DashboardNodeSummary[], width: number, translations: Translations): DashboardLine[] {
-  const lefts = nodes.map((node) => ` ${healthMarks[node.health]} ${node.name}  ${node.status}`);
-  const rightsWith = (bars: number): string[] =>
-    nodes.map(
-      (node) =>
-        `${loadText(node.load, bars, translations)} ${alignRight(translations.format('dashboard.pods', { count: node.pods.length }), 8)}`,
-    );
-  const rightColumns =
-    [10, 5, 0]
-      .map(rightsWith)
-      .find((texts) => texts.every((text, index) => widthOf(text) + widthOf(lefts[index] as string) + 2 <= width)) ??
-    rightsWith(0);
-  return nodes.map((node, index) => [
-    { text: alignLeftRight(lefts[index] as string, rightColumns[index] as string, width), item: node },
-  ]);
+/** The status takes priority for space, and all Nodes use the same bar width. */
+function nodeTiles(nodes: readonly DashboardNodeSummary[], width: number, translations: Translations): DashboardTile[] {
+  const tilesWith = (bars: number) =>
+    nodes.map((item) => {
+      const pods = alignRight(translations.format('dashboard.pods', { count: item.pods.length }), 8);
+      const text = `${healthMarks[item.health]} ${item.name}  ${item.status}`;
+      return { text, note: `${loadText(item.load, bars, translations)} ${pods}`, width, item };
+    });
+  const fits = ({ text, note = '' }: DashboardTile): boolean => widthOf(text + note) + 3 <= width;
+  return [10, 5].map(tilesWith).find((tiles) => tiles.every(fits)) ?? tilesWith(0);
 }
 
-const indent = '  ';
-
-/** Flows segments into lines of the given width. */
-function flow(pieces: readonly DashboardSegment[], width: number): DashboardLine[] {
-  const lines: DashboardSegment[][] = [];
+/** Breaks the tiles into lines here instead of with `flexWrap`, because the number of lines selects the level of detail. */
+function flow(tiles: readonly DashboardTile[], width: number): DashboardLine[] {
+  const lines: DashboardTile[][] = [];
   let available = 0;
-  for (const piece of pieces) {
-    const size = widthOf(piece.text);
-    if (size > available) {
-      lines.push([{ text: indent }]);
-      available = width - indent.length;
+  for (const tile of tiles) {
+    if (tile.width > available) {
+      lines.push([]);
+      available = width - podIndent;
     }
-    lines.at(-1)?.push(piece);
-    available -= size;
+    lines.at(-1)?.push(tile);
+    available -= tile.width;
   }
   return lines;
-}
-
-/** Renders a Pod with its name and, if it is unhealthy, its status. */
-function namedPodSegment(pod: DashboardPodSummary, width: number): DashboardSegment {
-  const status = isUnhealthy(pod) ? ` ${pod.status}` : '';
-  return {
-    text: `${fitToWidth(` ${healthMarks[pod.health]} ${truncateToWidth(pod.name, width - widthOf(status) - 4)}${status}`, width - 1)} `,
-    item: pod,
-  };
-}
-
-const podMarkSegment = (pod: DashboardPodSummary): DashboardSegment => ({
-  text: ` ${healthMarks[pod.health]}`,
-  item: pod,
-});
-
-/** Renders only the health marks, with each group of unhealthy Pods preceded by its status. */
-function groupMarksByStatus(pods: readonly DashboardPodSummary[]): DashboardSegment[] {
-  return pods.flatMap((pod, index) =>
-    isUnhealthy(pod) && pods[index - 1]?.status !== pod.status
-      ? [{ text: `  ${pod.status}` }, podMarkSegment(pod)]
-      : [podMarkSegment(pod)],
-  );
 }
 
 type Pods = readonly DashboardPodSummary[];
 /** Lays out one Node's Pods in the given width. `all` is the cluster's Pods, which share the same columns. */
 type DetailLevel = (pods: Pods, width: number, all: Pods) => DashboardLine[];
 
-/**
- * Returns the tile width: as many columns as fit with full names, and at least `least` columns unless they would be too
- * narrow.
- */
-function tileWidth(width: number, pods: Pods, least: number): number {
-  const available = width - indent.length;
-  const longest = Math.max(
-    20,
-    ...pods.map((pod) => widthOf(pod.name) + (isUnhealthy(pod) ? widthOf(pod.status) + 1 : 0) + 4),
-  );
-  return Math.floor(
-    available / Math.max(1, Math.floor(available / longest), Math.min(least, Math.floor(available / 30))),
-  );
-}
+const markTile = (item: DashboardPodSummary): DashboardTile => ({ text: healthMarks[item.health], width: 2, item });
 
+/** Shows only the health marks, with each group of unhealthy Pods preceded by its status. */
+const marksByStatus: DetailLevel = (pods, width) => {
+  const tiles = pods.flatMap((pod, index) =>
+    isUnhealthy(pod) && pods[index - 1]?.status !== pod.status
+      ? [{ text: ` ${pod.status}`, width: widthOf(pod.status) + 2 }, markTile(pod)]
+      : [markTile(pod)],
+  );
+  return flow(tiles, width);
+};
+
+/** Uses as many columns as fit with full names, and at least `least` columns unless they would be too narrow. */
 const names =
   (least: number): DetailLevel =>
   (pods, width, all) => {
-    const tile = tileWidth(width, all, least);
-    return flow(
-      pods.map((pod) => namedPodSegment(pod, tile)),
-      width,
+    const available = width - podIndent;
+    const longest = Math.max(
+      20,
+      ...all.map((pod) => widthOf(pod.name) + (isUnhealthy(pod) ? widthOf(pod.status) + 1 : 0) + 4),
     );
+    const columns = Math.max(1, Math.floor(available / longest), Math.min(least, Math.floor(available / 30)));
+    const tiles = pods.map((item) => ({
+      text: `${healthMarks[item.health]} ${item.name}`,
+      note: isUnhealthy(item) ? item.status : '',
+      width: Math.floor(available / columns),
+      item,
+    }));
+    return flow(tiles, width);
   };
 
 const isHealthy = (pod: DashboardPodSummary): boolean => !isUnhealthy(pod);
@@ -142,8 +124,8 @@ const unhealthyFirst =
 const levels: readonly DetailLevel[] = [
   unhealthyFirst(names(2)),
   names(2),
-  unhealthyFirst((pods, width) => flow(pods.map(podMarkSegment), width)),
-  (pods, width) => flow(groupMarksByStatus(pods), width),
+  unhealthyFirst(marksByStatus),
+  marksByStatus,
 ];
 
 /** Longer lines are hard to read, so they are used only if the content does not fit otherwise. */
@@ -156,23 +138,17 @@ export function layOutDashboard(
   translations: Translations,
 ): DashboardLine[] {
   const all = [...lost, ...nodes.flatMap(({ pods }) => pods)];
-  const tried = levels.flatMap((level) =>
-    [Math.min(preferredWidth, width), width].map((available) => ({ level, room: available })),
-  );
+  const tried = levels.flatMap((level) => [Math.min(preferredWidth, width), width].map((room) => ({ level, room })));
   let sections: DashboardLine[][] = [];
-  for (const { level, room: available } of tried) {
-    const heads = nodeLines(nodes, available, translations);
-    const ofNodes = nodes.map(({ pods }, index) => [heads[index] as DashboardLine, ...level(pods, available, all)]);
+  for (const { level, room } of tried) {
+    const section = (head: DashboardTile, pods: Pods = []) => [
+      [{ ...head, isHeading: true }],
+      ...level(pods, room, all),
+    ];
+    const unscheduled = { text: `${healthMarks.waiting} ${translations.format('dashboard.homeless')}`, width: room };
     sections = [
-      ...(lost.length > 0
-        ? [
-            [
-              [{ text: ` ${healthMarks.waiting} ${translations.format('dashboard.homeless')}` }],
-              ...level(lost, available, all),
-            ],
-          ]
-        : []),
-      ...ofNodes,
+      ...(lost.length > 0 ? [section(unscheduled, lost)] : []),
+      ...nodeTiles(nodes, room, translations).map((head, index) => section(head, nodes[index]?.pods)),
     ];
     if (sections.flat().length <= height) break;
   }

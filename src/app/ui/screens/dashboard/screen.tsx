@@ -1,23 +1,18 @@
 // The dashboard: a live view of the cluster. Enter shows `kubectl describe` for the selection.
-import { Box, Text } from 'ink';
+import { Box } from 'ink';
 import type { ClusterOverview, DashboardHealth } from '#practice/dashboard/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
+import { type Action, leaveAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
-import { Region } from '../../frame/layout.tsx';
+import { Cell, Row } from '../../frame/row.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { firstVisibleRow } from '../../frame/scrolling.ts';
+import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Line, Lines, Rule } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
-import {
-  type DashboardItem,
-  type DashboardLine,
-  type DashboardSegment,
-  isUnhealthy,
-  layOutDashboard,
-} from './layout.ts';
+import { cutAtSentence } from '../../text/wrap.ts';
+import { type DashboardItem, type DashboardTile, indentOf, isUnhealthy, layOutDashboard } from './layout.ts';
 import { useDashboardSelection } from './selection.ts';
 
 type ClusterWatch = ReturnType<App['deps']['openDashboard']>;
@@ -33,31 +28,24 @@ const styles: Readonly<Record<DashboardHealth, keyof Pick<Theme, 'success' | 'fa
   done: 'quiet',
 };
 
-function renderSegment({ text, item }: DashboardSegment, chosen: DashboardItem | undefined, theme: Theme): string {
+function styleText({ text, item }: DashboardTile, theme: Theme): string {
+  if (item && item.health !== 'fine') return theme[styles[item.health]](text);
   if (!item) return theme.strong(text);
-  if (item === chosen) return theme.chosen(`>${text.slice(1)}`);
-  if (item.health !== 'fine') return theme[styles[item.health]](text);
   // Only the mark of a healthy item is colored, so that problems stand out.
-  return `${theme.success(text.slice(0, 2))}${item.kind === 'node' ? theme.strong(text.slice(2)) : text.slice(2)}`;
+  return `${theme.success(text.slice(0, 1))}${item.kind === 'node' ? theme.strong(text.slice(1)) : text.slice(1)}`;
 }
 
 /** Summarizes the health of the whole cluster. */
 function summarizeHealth({ nodes, unscheduled, missing }: ClusterOverview, { deps: { translations } }: App): string {
   const pods = [...unscheduled, ...nodes.flatMap((node) => node.pods)];
-  const [badNodes, badPods] = [nodes.filter(isUnhealthy).length, pods.filter(isUnhealthy).length];
-  const missingLines =
-    missing.length === 0 ? [] : [translations.format('dashboard.missing', { what: missing.join(', ') })];
-  if (badNodes + badPods > 0)
-    return [
-      ...missingLines,
-      translations.format('dashboard.wrong', {
-        nodes: badNodes,
-        allNodes: nodes.length,
-        pods: badPods,
-        allPods: pods.length,
-      }),
-    ].join(' ');
-  return missingLines[0] ?? translations.format('dashboard.well', { nodes: nodes.length, pods: pods.length });
+  const counts = { nodes: nodes.filter(isUnhealthy).length, pods: pods.filter(isUnhealthy).length };
+  const problems = [
+    ...(missing.length > 0 ? [translations.format('dashboard.missing', { what: missing.join(', ') })] : []),
+    ...(counts.nodes + counts.pods > 0
+      ? [translations.format('dashboard.wrong', { ...counts, allNodes: nodes.length, allPods: pods.length })]
+      : []),
+  ];
+  return problems.join(' ') || translations.format('dashboard.well', { nodes: nodes.length, pods: pods.length });
 }
 
 /** Returns the detail lines for a Node or Pod. */
@@ -85,22 +73,19 @@ function describeItem(app: App, dashboard: ClusterWatch, item: DashboardItem): v
   });
 }
 
-interface ItemRowProps {
-  line: DashboardLine;
-  selected: DashboardItem | undefined;
-  onClick(item: DashboardItem): void;
-}
-
-function ItemRow({ line, selected, onClick }: ItemRowProps) {
+/** A name is truncated before the status or the load that follows it. */
+function Tile({ tile, isSelected, onClick }: { tile: DashboardTile; isSelected: boolean; onClick(): void }) {
   const { theme } = useApp();
+  const { item, width, note, isHeading } = tile;
+  const style = item && item.health !== 'fine' ? theme[styles[item.health]] : String;
   return (
-    <Box height={1} flexShrink={0}>
-      {line.map((segment, index) => (
-        <Region key={segment.item?.id ?? index} onClick={segment.item && (() => segment.item && onClick(segment.item))}>
-          <Text wrap="truncate">{renderSegment(segment, selected, theme)}</Text>
-        </Region>
-      ))}
-    </Box>
+    <Row width={width} highlight={isSelected ? theme.chosen : undefined} onClick={item && onClick}>
+      {isSelected && <Cell position="absolute">{'>'}</Cell>}
+      <Cell marginLeft={1} flexShrink={1} flexGrow={isHeading ? 1 : 0} marginRight={width > 2 && item ? 1 : 0}>
+        {styleText(tile, theme)}
+      </Cell>
+      {note && <Cell marginRight={isHeading ? 0 : 1}>{style(note)}</Cell>}
+    </Row>
   );
 }
 
@@ -118,14 +103,11 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
     leave,
   ];
   const health = overview ? theme.strong(summarizeHealth(overview, app)) : '';
-  const first = firstVisibleRow(
-    lines.length,
-    height,
-    lines.findIndex((line) => line.some(({ item }) => item && item === selected)),
-  );
+  const selectedLine = lines.findIndex((line) => line.some(({ item }) => item && item === selected));
+  const first = firstVisibleRow(lines.length, height, selectedLine);
   const details = selected ? detailLines(app, selected).flatMap((text) => wrapText(text, size.columns - 2)) : [];
   // The first click selects a Node or Pod, and the second one describes it.
-  const click = (item: DashboardItem): void => (item === selected ? describe() : select(item));
+  const click = (item: DashboardItem | undefined): void => item && (item === selected ? describe() : select(item));
   return (
     <Screen
       title={app.translate('dashboard.title')}
@@ -138,11 +120,24 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
       <Box flexDirection="column" height={height}>
         {lines.slice(first, first + height).map((line, y) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a row is identified by its position
-          <ItemRow key={y} line={line} selected={selected} onClick={click} />
+          <Box key={y} height={1} flexShrink={0} marginLeft={indentOf(line)}>
+            {line.map((tile, x) => (
+              <Tile
+                key={tile.item?.id ?? x}
+                tile={tile}
+                isSelected={tile.item !== undefined && tile.item === selected}
+                onClick={() => click(tile.item)}
+              />
+            ))}
+          </Box>
         ))}
       </Box>
       <Rule />
-      <Lines lines={details} height={footHeight(size.rows) - 1} marginLeft={1} />
+      <Lines
+        lines={cutAtSentence(details, footHeight(size.rows) - 1)}
+        height={footHeight(size.rows) - 1}
+        marginLeft={1}
+      />
     </Screen>
   );
 }
@@ -152,13 +147,10 @@ export function dashboardScreen(app: App): AppScreen {
   const run = (): void => (before ? app.show(before) : app.quit());
   // An exam may start in another window, and the real exam has no dashboard.
   const dashboard = app.deps.openDashboard(() => (app.session.exam.isRunning ? run() : app.changed()));
-  const leave = before
-    ? backAction(run, 'back', ['q'])
-    : { name: 'quit', letter: 'q', keys: ['q', 'ctrl-c'], priority: 8, run };
   return {
     ticks: true,
     parent: before,
-    view: () => <Dashboard dashboard={dashboard} leave={leave} />,
+    view: () => <Dashboard dashboard={dashboard} leave={leaveAction(before, run)} />,
     hidden: () => dashboard.close(),
   };
 }

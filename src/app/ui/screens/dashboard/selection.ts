@@ -2,8 +2,7 @@
 import { useState } from 'react';
 import type { ClusterOverview } from '#practice/dashboard/index.ts';
 import { useKeys } from '../../frame/hooks.ts';
-import { widthOf } from '../../text/width.ts';
-import type { DashboardLine, DashboardItem } from './layout.ts';
+import { type DashboardItem, type DashboardLine, indentOf } from './layout.ts';
 
 interface ItemPosition {
   line: number;
@@ -14,10 +13,10 @@ interface ItemPosition {
 
 function locateItems(lines: readonly DashboardLine[]): ItemPosition[] {
   return lines.flatMap((pieces, line) => {
-    let x = 0;
-    return pieces.flatMap(({ text, item }) => {
+    let x = indentOf(pieces);
+    return pieces.flatMap(({ width, item }) => {
       const place = { line, x };
-      x += widthOf(text);
+      x += width;
       return item ? [{ ...place, item }] : [];
     });
   });

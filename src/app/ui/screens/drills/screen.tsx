@@ -7,7 +7,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { SearchField } from '../../frame/searchField.tsx';
-import { Lines, Rule } from '../../frame/text.tsx';
+import { Excerpt } from '../../frame/text.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { startDrills } from '../drill/start.ts';
@@ -79,8 +79,7 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
     >
       <SearchField prompt={app.translate('drills.search')} query={query} onChange={search} />
       <List columns={['left', 'fill', 'left', 'right']} rows={rows} selected={selected} onSelect={setChosen} />
-      <Rule />
-      <Lines lines={renderPreview(app, offers, selected, query)} height={previewHeight} />
+      <Excerpt lines={renderPreview(app, offers, selected, query)} height={previewHeight + 1} />
     </Panel>
   );
 }

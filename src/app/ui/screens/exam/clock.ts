@@ -3,7 +3,7 @@
 import { type ExamTask, type ExamView, examWarnings } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
-import { finishExam } from './finish.ts';
+import { finishExam } from './grading.tsx';
 
 const minute = 60_000;
 /** How long a warning stays visible. */

@@ -1,10 +1,11 @@
-// Grades the tasks of an exam one at a time and shows the progress.
-import type { ExamReport } from '#practice/session/labs/index.ts';
+// Finishes an exam: grades its tasks one at a time, shows the progress, and then the results.
 import type { App } from '../../context.ts';
+import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { renderBar } from '../../text/rule.ts';
+import { resultsScreen } from '../results/screen.tsx';
 
 interface GradingProgress {
   n: number;
@@ -12,16 +13,14 @@ interface GradingProgress {
 }
 
 /** Keys are ignored during grading, because they were meant for the previous screen. `notice` says why the exam ended. */
-export function showGrading(
-  app: App,
-  steps: Generator<GradingProgress, ExamReport>,
-  notice: string,
-  showReport: (report: ExamReport) => void,
-): void {
+export function finishExam(app: App, notice = ''): void {
+  const steps = app.session.exam.finishing();
+  app.closeWork();
+  app.exam.stop();
   let progress: GradingProgress | undefined;
   const gradeNextTask = (): void => {
     const { done, value } = steps.next();
-    if (done) showReport(value);
+    if (done) app.show(resultsScreen(value));
     else {
       progress = value;
       scheduleNextTask();
@@ -51,4 +50,10 @@ function Grading({ notice, progress }: { notice: string; progress: GradingProgre
       <Line>{renderBar(progress ? (progress.n - 1) / progress.of : 0, panelWidth(size.columns), theme)}</Line>
     </Panel>
   );
+}
+
+export function finishAction(app: App, priority: number): Action {
+  const count = app.exam.running.tasks.filter(({ answered }) => !answered).length;
+  const question = app.translate(count === 0 ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', { count });
+  return { name: 'exam.finish', letter: 'x', priority, run: () => app.confirm(question, () => finishExam(app)) };
 }

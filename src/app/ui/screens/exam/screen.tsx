@@ -7,7 +7,7 @@ import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { changeExam, markActions, openTask } from './actions.ts';
-import { finishAction } from './finish.ts';
+import { finishAction } from './grading.tsx';
 import { formatTaskTable } from './taskText.ts';
 
 /** Digits typed within this many milliseconds form one number. */

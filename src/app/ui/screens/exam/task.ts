@@ -6,7 +6,7 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
 import { markActions, openTask } from './actions.ts';
-import { finishAction } from './finish.ts';
+import { finishAction } from './grading.tsx';
 import { formatTaskHeading, formatTaskText, renderExamTask } from './taskText.ts';
 
 class TaskAssignment implements Assignment {

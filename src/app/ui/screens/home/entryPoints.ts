@@ -2,8 +2,7 @@
 import type { Course } from '#practice/scenarios/course.ts';
 import type { Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
-import { openTutorial } from '../tutorial/open.ts';
-import { openSandbox } from '../sandbox/open.ts';
+import { openSandbox, openTutorial } from '../sandbox/open.ts';
 import { courseScreen } from '../steps/course.tsx';
 import { startScenario } from '../steps/start.ts';
 import { continueExam } from './today.ts';

@@ -6,8 +6,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { chooseIncidentLevel } from '../lab/incident.ts';
 import { startLab } from '../lab/start.ts';
-import { openSandbox } from '../sandbox/open.ts';
-import { openTutorial } from '../tutorial/open.ts';
+import { openSandbox, openTutorial } from '../sandbox/open.ts';
 import { continueExam } from './today.ts';
 
 export interface HomeMenuItem extends Action {

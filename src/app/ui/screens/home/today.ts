@@ -6,7 +6,7 @@ import type { Action } from '../../frame/actions.ts';
 import { startDrills } from '../drill/start.ts';
 import { startExam } from '../exam/actions.ts';
 import { openLab } from '../lab/start.ts';
-import { openTutorial } from '../tutorial/open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 
 /** Reading is not part of the saved progress, so the app remembers the planned pages that it has opened. */
 const openedPages = new WeakMap<App, readonly { day: string; item: PlanItem }[]>();

@@ -5,7 +5,7 @@ import type { Readiness, StudyPlan } from '#practice/study/index.ts';
 import { actionLabel } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region, useColumnWidth, Viewport } from '../../frame/layout.tsx';
-import { firstVisibleRow } from '../../frame/scrolling.ts';
+import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Line, Lines, Paragraph, Rule, useTextStyle } from '../../frame/text.tsx';
 import { renderTimeWarning } from '../../text/progress.ts';
 import { renderDomainScore, renderEstimate, renderWeakestSkill } from '../../text/readiness.ts';

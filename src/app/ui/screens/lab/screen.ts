@@ -9,13 +9,12 @@ import {
 } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
+import { extractScriptCommands } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { connectionNote, docsLinkLines, formatHintTitle } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { continueDay } from '../home/today.ts';
-import { scorePage } from '../pager/score.ts';
-import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { scenarioScreen } from '../steps/scenario.ts';
 import type { TaskNote } from '../work/fit.ts';
@@ -24,6 +23,7 @@ import { type Assignment, WorkScreenState } from '../work/state.ts';
 import type { LabCommands } from './commands.ts';
 import { describeCosts, describeOutcome } from './costs.ts';
 import { hintNotes, scoreNote } from './notes.ts';
+import { scorePage, solutionPage } from './pages.ts';
 import { resetAction } from './start.ts';
 
 /** A snapshot of the session's open lab, with a timer that keeps running between refreshes. */

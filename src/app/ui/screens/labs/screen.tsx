@@ -4,12 +4,16 @@ import { type Lab, previewLab } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
-import { Split } from '../../frame/layout.tsx';
+import { Split, useColumnWidth } from '../../frame/layout.tsx';
 import { selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { Excerpt } from '../../frame/text.tsx';
+import { renderMarkdown } from '../../text/markdown.ts';
+import { wrapText } from '../../text/textStyle.ts';
+import { formatDomainTitle } from '../../text/titles.ts';
 import { startLab } from '../lab/start.ts';
+import { pageWidth } from '../pager/view.tsx';
 import { LabTable } from './list.tsx';
-import { BottomPreview, SidePreview } from './preview.tsx';
 import { type LabSearch, useLabSearch } from './search.ts';
 
 const readLabs = ({ session }: App) => ({
@@ -56,6 +60,30 @@ function listActions(app: App, search: LabSearch, stop: Action | undefined): Act
   ];
 }
 
+/** Beside the list, the task follows its title. Below it, headings and blank lines are left out to fit more of it. */
+function Preview({
+  lab,
+  isBeside,
+}: {
+  lab: Pick<Lab, 'id' | 'title' | 'domain' | 'task'> | undefined;
+  isBeside: boolean;
+}) {
+  const { theme, size, deps } = useApp();
+  const width = Math.min(pageWidth(size), useColumnWidth());
+  if (!isBeside) {
+    const lines = renderMarkdown(lab?.task.replace(/^\*\*(Context|Task)\*\*$/gm, '') ?? '', width, theme);
+    return <Excerpt title={lab?.id} lines={lines.filter(Boolean)} height={Math.floor(size.rows * 0.3)} />;
+  }
+  if (!lab) return null;
+  const lines = [
+    ...wrapText(lab.title, width).map(theme.title),
+    ...wrapText(formatDomainTitle(deps.translations, lab.domain), width).map(theme.quiet),
+    '',
+    ...renderMarkdown(lab.task, width, theme),
+  ];
+  return <Excerpt title={lab.id} lines={lines} height={bodyHeight(size)} />;
+}
+
 function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const app = useApp();
   const { size } = app;
@@ -82,12 +110,12 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
     >
       {size.columns >= 120 ? (
         <Split leftWidth={Math.min(90, Math.floor(size.columns * 0.6))} left={<LabTable search={search} />}>
-          <SidePreview lab={preview} height={bodyHeight(size)} />
+          <Preview lab={preview} isBeside />
         </Split>
       ) : (
         <>
           <LabTable search={search} />
-          <BottomPreview lab={preview} height={Math.floor(size.rows * 0.3)} />
+          <Preview lab={preview} isBeside={false} />
         </>
       )}
     </Screen>

@@ -1,8 +1,7 @@
 // The help page: the actions of the screen where it was opened, plus the shortcuts of bash if the screen has a prompt.
-import type { App } from '../../context.ts';
+import type { App, PagerPage } from '../../context.ts';
 import { type Action, actionHelp, directKeys, formatKey, type InputScope } from '../../frame/actions.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import type { PagerPage } from './page.ts';
 
 /** The keys of the messages under `help.prompt`, and their shortcuts. */
 const promptKeys = {

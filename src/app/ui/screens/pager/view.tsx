@@ -1,10 +1,9 @@
 // The pager: shows a page of text over the current screen.
-import type { TerminalSize } from '../../context.ts';
+import type { PagerPage, TerminalSize } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
-import type { PagerPage } from './page.ts';
 
 /** Longer lines are hard to read. */
 export const pageWidth = ({ columns }: TerminalSize): number => Math.min(100, columns - 2);

@@ -1,5 +1,5 @@
 // Opens and closes the documentation, and hands its examples to the editor or the terminal underneath.
-import { type DocsPage, manifestFileName, type PagePart } from '#practice/session/labs/index.ts';
+import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/session/labs/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
 import { minWideColumns } from '../work/layout.ts';
 
@@ -8,8 +8,8 @@ export class DocsOverlay {
   wasOpened = false;
   /** The working view underneath, whose terminal receives copied examples. */
   work: DocsTarget | undefined;
-  /** The latest request to open a particular page. */
-  request: { page: DocsPage } | undefined;
+  /** The open page, which is `isDirect` if another screen requested it. */
+  reading: (FoundPage & { isDirect?: boolean }) | undefined;
   /** The pages for the current task. */
   related: readonly DocsPage[] = [];
   /** Identifies the task. The documentation keeps its position only while this stays the same. */
@@ -25,14 +25,14 @@ export class DocsOverlay {
     const { screen, exam, session } = this.app;
     this.related = screen.listPages?.() ?? [];
     const taskKey = [exam.view ? (exam.view.current ?? 0) : '', ...this.related.map(({ id }) => id)].join(' ');
-    if (taskKey !== this.taskKey) this.request = undefined;
+    if (taskKey !== this.taskKey) this.reading = undefined;
     this.taskKey = taskKey;
     this.showsWarning = exam.view !== undefined && session.exam.needsPageWarning;
     if (!this.isOpen) this.openedAt = this.app.deps.now();
     this.isOpen = true;
     this.wasOpened = true;
     this.work = work;
-    if (page) this.request = { page };
+    if (page) this.reading = { page, words: [], isDirect: true };
   }
 
   readonly close = (): void => {
@@ -49,7 +49,7 @@ export class DocsOverlay {
     this.showsWarning = false;
     app.busy('', () => {
       // A page that was requested directly has bypassed the list and its warning.
-      if (app.session.exam.recordPages([page.id]) && this.request?.page === page)
+      if (app.session.exam.recordPages([page.id]) && this.reading?.isDirect)
         app.showMessage(app.translate('docs.countsAsHelp'));
     });
   }

@@ -31,25 +31,21 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   }, [pages, query, related, translations]);
 }
 
-/** The search and the open page are kept until the task changes. */
-export const Docs = ({ docs }: { docs: DocsOverlay }) => <DocsBrowser key={docs.taskKey} docs={docs} />;
-
-function DocsBrowser({ docs }: { docs: DocsOverlay }) {
+/** The app gives it a new key when the task changes, which clears the search. */
+export function Docs({ docs }: { docs: DocsOverlay }) {
   const app = useApp();
   const [query, setQuery] = useState('');
   const [related] = useState(docs.related);
   const rows = useSearchRows(query, related);
   const [chosen, setChosen] = useState<FoundPage>();
-  const [reading, setReading] = useState<FoundPage>();
-  const [handled, setHandled] = useState<{ request?: DocsOverlay['request']; count: number }>({ count: 0 });
-  if (docs.request && docs.request !== handled.request) {
-    setHandled({ request: docs.request, count: handled.count + 1 });
-    setReading({ page: docs.request.page, words: [] });
-  }
+  const { reading } = docs;
+  const read = (found: FoundPage | undefined): void => {
+    docs.reading = found;
+  };
   const search = (text: string): void => {
     setQuery(text);
     setChosen(undefined);
-    setReading(undefined);
+    read(undefined);
   };
   useKeys(({ name, text }) => {
     if (name === 'text' && reading && text !== ' ') search(text);
@@ -57,13 +53,13 @@ function DocsBrowser({ docs }: { docs: DocsOverlay }) {
   const typing = { name: 'pages.search', keyLabel: '', priority: 4 };
   const close = backAction(docs.close, 'back', ['f8']);
   if (reading) {
-    const run = (): void => setReading(undefined);
+    const run = (): void => read(undefined);
     const showList = { name: 'pages.all', letter: 'a', keys: ['left', 'backspace'], priority: 6, run };
     const actions = [showList, { name: 'scroll', keyLabel: '↑↓ PgUp PgDn' }, close, typing];
-    return <PageReader key={handled.count} docs={docs} found={reading} actions={actions} />;
+    return <PageReader key={reading.page.id} docs={docs} found={reading} actions={actions} />;
   }
   const selected = chosen ?? rows.find(({ item }) => item)?.item;
-  const open = enterAction(() => setReading(selected), 'pages.open');
+  const open = enterAction(() => read(selected), 'pages.open');
   const clear = { name: 'pages.all', letter: 'a', keys: ['ctrl-u'], priority: 5, run: () => search('') };
   const actions: Action[] = [...(selected ? [open, selectAction] : []), typing, ...(query ? [clear] : []), close];
   const warning = wrapText(app.translate('docs.examWarning'), docsWidth(app, docs)).map(app.theme.warning);

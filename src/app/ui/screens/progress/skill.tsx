@@ -8,7 +8,7 @@ import type { SkillReadiness } from '../../text/readiness.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab } from '../lab/start.ts';
-import { openTutorial } from '../tutorial/open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
 type OfferRow = ListRow<{ run(): void }>;

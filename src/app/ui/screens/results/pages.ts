@@ -1,10 +1,9 @@
 // The pages of an exam result: a single task with its checks and solution, the analysis, and the user's notes.
 import type { DocsPage, ExamReport, TaskReport } from '#practice/session/labs/index.ts';
-import type { App } from '../../context.ts';
+import type { App, PagerPage } from '../../context.ts';
 import { renderCodeLines } from '../../text/code.ts';
 import { describeTaskResult, renderAnalysis, renderTaskChecks, renderTaskSolution } from '../../text/report.ts';
 import { wrapText } from '../../text/textStyle.ts';
-import type { PagerPage } from '../pager/page.ts';
 
 export function taskPage(app: App, task: TaskReport, pages: readonly DocsPage[]): PagerPage {
   const { theme } = app;

@@ -7,13 +7,12 @@ import {
   type ReviewedCheck,
   type ReviewedCommand,
 } from '#practice/session/review/index.ts';
-import { renderCodeLines } from '../../text/code.ts';
+import { extractScriptCommands, renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight, alignRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { extractScriptCommands } from '../pager/solution.ts';
 
 const toLines = (text: string): string[] => printable(text).replaceAll('\t', '  ').trimEnd().split('\n');
 

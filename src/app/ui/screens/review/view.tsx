@@ -4,7 +4,7 @@ import type { AttemptReview, ReviewedCommand } from '#practice/session/review/in
 import { useApp } from '../../frame/hooks.ts';
 import { Split, useColumnWidth, Viewport } from '../../frame/layout.tsx';
 import { List } from '../../frame/list.tsx';
-import { Line, Lines, Rule } from '../../frame/text.tsx';
+import { Excerpt, Line, Lines } from '../../frame/text.tsx';
 import {
   renderCommandFacts,
   renderCommandNotes,
@@ -23,19 +23,6 @@ interface ReviewProps {
 /** From this width on, the solution and the summary are beside the commands. */
 const minWideColumns = 120;
 
-/** A titled section of exactly `height` rows. The rule counts the lines that do not fit. */
-function Section({ title, lines, height }: { title: string; lines: readonly string[]; height: number }) {
-  const app = useApp();
-  const count = lines.length - (height - 1);
-  if (height < 1) return null;
-  return (
-    <>
-      <Rule left={title} right={count > 0 ? app.translate('review.moreLines', { count }) : ''} />
-      <Lines lines={lines} height={height - 1} />
-    </>
-  );
-}
-
 function Commands({ review, selected, onSelect, height }: ReviewProps & { height: number }) {
   const app = useApp();
   const width = useColumnWidth();
@@ -51,7 +38,7 @@ function Commands({ review, selected, onSelect, height }: ReviewProps & { height
         selected={selected}
         onSelect={onSelect}
       />
-      <Section
+      <Excerpt
         title={app.translate('review.command', { number: selected.number })}
         lines={notes.length > 0 ? notes : renderCommandFacts(selected, app.textStyle(width))}
         height={Math.max(minNotesHeight, height - review.commands.length - 2)}
@@ -69,7 +56,7 @@ function Stacked({ height, ...props }: ReviewProps & { height: number }) {
   return (
     <>
       <Commands {...props} height={height - solutionHeight} />
-      <Section title={app.translate('review.solution')} lines={solution} height={solutionHeight} />
+      <Excerpt title={app.translate('review.solution')} lines={solution} height={solutionHeight} />
     </>
   );
 }
@@ -82,8 +69,8 @@ function SolutionAndSummary({ review, height }: { review: AttemptReview; height:
   const solutionHeight = Math.min(solution.length + 2, Math.max(Math.floor(height / 2), height - summary.length - 1));
   return (
     <>
-      <Section title={app.translate('review.solution')} lines={solution} height={solutionHeight} />
-      <Section title={app.translate('review.summary')} lines={summary} height={height - solutionHeight} />
+      <Excerpt title={app.translate('review.solution')} lines={solution} height={solutionHeight} />
+      <Excerpt title={app.translate('review.summary')} lines={summary} height={height - solutionHeight} />
     </>
   );
 }

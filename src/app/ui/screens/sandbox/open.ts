@@ -1,4 +1,4 @@
-// Switches to the sandbox cluster, which the sandbox and the tutorials share.
+// Opens the sandbox or a tutorial. They share the sandbox cluster, unless the tutorial has its own.
 import type { App } from '../../context.ts';
 
 /** Opens the user's sandbox cluster, after confirmation if an unsolved lab is open. */
@@ -15,3 +15,18 @@ export function openSandbox(app: App, enter = (): void => app.busy('', () => app
   else if (open || session.tutorial.isOnOwnCluster) leave();
   else enter();
 }
+
+/** Resumes a tutorial where the user left off. Without an ID, opens the one in progress, or else the next one. */
+export const openTutorial = (app: App, id?: string): void =>
+  openSandbox(app, () =>
+    app.busy('', () => {
+      const { tutorial } = app.session;
+      const wanted = tutorial.find(id);
+      if (!wanted.hasOwnCluster && !tutorial.isPossible) throw new Error(app.translate('tutorial.impossible'));
+      // Closing a terminal saves its output, which a new tutorial then clears.
+      const isStarted = tutorial.list().some((one) => one.tutorial.id === wanted.id && one.state === 'started');
+      if (wanted.hasOwnCluster || !isStarted) app.closeWork();
+      tutorial.enter(id);
+      app.work('tutorial', `tutorial/${tutorial.current().lab.id}`);
+    }),
+  );

@@ -2,9 +2,9 @@
 import type { App, AppScreen } from '../../context.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { sandboxCommands } from '../lab/commands.ts';
-import { openTutorial } from '../tutorial/open.ts';
 import { componentsAction, workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
+import { openTutorial } from './open.ts';
 export function sandboxScreen(app: App): AppScreen {
   const text = app.translate('work.sandbox');
   const assignment: Assignment = {

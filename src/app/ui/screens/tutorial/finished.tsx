@@ -7,7 +7,7 @@ import { Lines } from '../../frame/text.tsx';
 import { startDrills } from '../drill/start.ts';
 import { continueDayAction } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
-import { openTutorial } from './open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from './text.ts';
 
 interface Offer extends Action {

@@ -5,7 +5,7 @@ import { homeAction } from '../../frame/actions.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { ListScreen } from '../../frame/listScreen.tsx';
 import { Paragraph } from '../../frame/text.tsx';
-import { openTutorial } from './open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from './text.ts';
 
 function tutorialRow(app: App, { tutorial, state, step = 0 }: TutorialSummary, index: number): ListRow<Tutorial> {

@@ -1,7 +1,7 @@
 // Shortens the task and its notes to the rows of the task pane, without ending in the middle of a sentence.
 import { renderRule } from '../../text/rule.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
+import { cutAtSentence } from '../../text/wrap.ts';
 
 /** Lines that are shown or hidden together. */
 export interface NotePart {
@@ -17,24 +17,6 @@ export const optionalRank = 10;
 export interface TaskNote {
   title: string;
   parts: readonly NotePart[];
-}
-
-/** Text without a sentence end in this many lines, such as a manifest, is cut at any line. */
-const maxDroppedLines = 6;
-
-/** Returns at most `height` lines. If the last one continues with another sentence, an ellipsis replaces that. */
-export function cutAtSentence(lines: readonly string[], height: number): string[] {
-  if (lines.length <= height) return [...lines];
-  for (let end = height; end > Math.max(0, height - maxDroppedLines); end--) {
-    const [line = '', next = ''] = lines.slice(end - 1, end + 1).map((text) => stripStyles(text).trimEnd());
-    if (line === '') continue;
-    const endsBlock = /^\s*($|• |\d+\. )/.test(next) && !line.endsWith(':');
-    if (endsBlock || /[.!?]$/.test(line)) return lines.slice(0, end);
-    // The period of an item's number does not end a sentence.
-    const sentences = /^.*[^\d\s]\d*[.!?] /.exec(line)?.[0];
-    if (sentences) return [...lines.slice(0, end - 1), truncateToWidth(lines[end - 1] ?? '', widthOf(sentences) + 1)];
-  }
-  return lines.slice(0, height);
 }
 
 /** Returns the parts that fit, in their original order. */

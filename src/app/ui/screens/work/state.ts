@@ -10,8 +10,9 @@ import { extractTaskNames } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
 import { stripStyles } from '../../text/width.ts';
+import { cutAtSentence } from '../../text/wrap.ts';
 import { createLabCommandHandler, type LabCommands } from '../lab/commands.ts';
-import { cutAtSentence, renderNotes, type TaskNote } from './fit.ts';
+import { renderNotes, type TaskNote } from './fit.ts';
 import { minTerminalRows, minWideColumns, wideTaskWidth } from './layout.ts';
 
 /** The work screen's interface to a lab, an exam task, a tutorial, or the sandbox. */

@@ -1,13 +1,15 @@
-// The score page: every check with its points and its expected and found values.
-import type { DocsPage, OpenLab, LabScore } from '#practice/session/labs/index.ts';
-import type { App } from '../../context.ts';
+// The pages of a lab: every check with its points and findings, and the solution with its explanation.
+import type { DocsPage, Lab, LabScore, OpenLab } from '#practice/session/labs/index.ts';
+import type { App, PagerPage } from '../../context.ts';
+import { renderAlternatives } from '../../text/alternatives.ts';
+import { extractScriptCommands, renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
+import { renderMarkdown } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { renderCheckResult } from './checks.ts';
-import type { PagerPage } from './page.ts';
+import { renderCheckResult } from '../pager/checks.ts';
 
 /** Renders the titles of related documentation pages. */
-export function renderRelatedDocs(pages: readonly DocsPage[], { width, translations }: TextStyle): string[] {
+function renderRelatedDocs(pages: readonly DocsPage[], { width, translations }: TextStyle): string[] {
   const titles = pages.map(({ title }) => title).join('; ');
   return pages.length === 0 ? [] : ['', ...wrapText(translations.format('check.related', { titles }), width)];
 }
@@ -27,6 +29,27 @@ export function scorePage(app: App, { lab, record, timeUsed }: OpenLab, score: L
       '',
       ...results.flatMap((result) => renderCheckResult(result, app.textStyle(width))),
       theme.quiet(app.translate('check.record', facts)),
+      ...renderRelatedDocs(pages, app.textStyle(width)),
+    ],
+  };
+}
+
+export function solutionPage(
+  app: App,
+  lab: Lab,
+  solution: { script: string; explanation: string },
+  pages: readonly DocsPage[],
+): PagerPage {
+  const { theme } = app;
+  const alternatives = app.session.reviews.alternativesOfOpenLab(lab);
+  return {
+    title: app.translate('lab.solutionTitle', { title: lab.title }),
+    lines: (width) => [
+      '',
+      ...renderCodeLines(extractScriptCommands(solution.script), width, theme),
+      '',
+      ...renderMarkdown(solution.explanation, width, theme),
+      ...renderAlternatives(alternatives, app.textStyle(width)),
       ...renderRelatedDocs(pages, app.textStyle(width)),
     ],
   };
