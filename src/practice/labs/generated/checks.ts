@@ -57,6 +57,17 @@ export const expectThat = (that: string, expect: string, found: string): CheckCo
 export const normalizeQuantity = (expression: string, required: string): string =>
   `[string(${expression})].map(q, isQuantity(q) && quantity(q) == quantity("${required}") ? "${required}" : q)[0]`;
 
+/** A condition that a CEL list is empty. Its items are the Found line. */
+export const expectNone = (list: string, expect: string): CheckCondition => ({
+  that: `size(${list}) == 0`,
+  expect,
+  found: list,
+});
+
+/** CEL for whether a label selector matches a map of labels. Both arguments are CEL. */
+export const selectsLabels = (selector: string, labels: string): string =>
+  `[dyn(${labels})].all(given, ${selector}.?matchLabels.orValue({}).all(k, k in given && given[k] == ${selector}.matchLabels[k]) && ${selector}.?matchExpressions.orValue([]).all(e, (e.key in given && (!e.operator.endsWith("In") || given[e.key] in e.values)) == (e.operator in ["In", "Exists"])))`;
+
 export type NamedTarget = CheckTarget & { namespace: string; name: string };
 
 export const objectCheck = (

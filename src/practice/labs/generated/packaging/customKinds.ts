@@ -101,8 +101,6 @@ export const describeChoice = ({ choice }: CustomKind): string =>
     .map(([value, meaning]) => `${meaning} (${value})`)
     .join(', ')}.`;
 
-export const describeAmount = ({ amount }: CustomKind): string => `The ${amount.subject}.`;
-
 /** A schema with descriptions, from which `kubectl explain` prints the documentation. */
 export const createDocumentedSchema = (custom: CustomKind): object => ({
   type: 'object',
@@ -112,7 +110,7 @@ export const createDocumentedSchema = (custom: CustomKind): object => ({
       description: describeChoice(custom),
       enum: Object.keys(custom.choice.values),
     },
-    [custom.amount.field]: { type: 'integer', description: describeAmount(custom) },
+    [custom.amount.field]: { type: 'integer', description: `The ${custom.amount.subject}.` },
     priority: { type: 'integer', description: 'The position in the work queue of the controller.' },
   },
 });

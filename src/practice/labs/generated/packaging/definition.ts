@@ -1,7 +1,7 @@
 // The goal `definition`: write a CustomResourceDefinition.
 import type { CheckCondition } from '../../checks/condition.ts';
 import type { CheckTarget } from '../../checks/target.ts';
-import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { adminKubectl, applyCommand, taskScript } from '../scripts.ts';
@@ -124,38 +124,59 @@ function createSchemaCheck({ custom, group, version, features: own, maximum }: D
 }
 
 /** Samples cannot find every additional rule, so these conditions read the keywords of the schema. */
-function listKeywordConditions({ custom: { choice, amount }, features: own }: DefinitionSpec): CheckCondition[] {
+function listKeywordConditions({
+  custom: { choice, amount },
+  features: own,
+  maximum,
+}: DefinitionSpec): CheckCondition[] {
+  const has = (feature: Feature): boolean => own.includes(feature);
   const root = 'object.spec.versions.filter(v, v.served)[0].schema.openAPIV3Schema';
-  const schemaOf = (field: string): string => `${root}.properties.spec.properties["${field}"]`;
-  const validations = 'x-kubernetes-validations';
-  const expectKeywords = (schema: string, subject: string, ...allowed: OptionalItems<string>): CheckCondition => {
-    const known = ['type', 'description', 'title', 'example', 'externalDocs', ...presentItems(allowed)];
-    const others = `${schema}.filter(key, !(key in ${JSON.stringify(known)}))`;
-    return { that: `size(${others}) == 0`, expect: `no other rule or default for ${subject}`, found: others };
+  const spec = `${root}.properties.spec`;
+  const schemaOf = (field: string): string => `${spec}.properties["${field}"]`;
+  // `exception` is CEL for a further keyword, `key`, that is allowed with certain values.
+  const listOthers = (schema: string, allowed: OptionalItems<string>, exception = 'false'): string => {
+    const known = ['type', 'description', 'title', 'example', 'externalDocs', 'x-kubernetes-preserve-unknown-fields'];
+    return `${schema}.filter(key, !(key in ${JSON.stringify([...known, ...presentItems(allowed)])} || ${schema}[key] == false || ${exception}))`;
   };
-  const bounds = own.includes('range')
-    ? ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', validations]
-    : [];
-  const objectKeywords = ['properties', 'required', 'default', 'x-kubernetes-preserve-unknown-fields'];
-  const isRequiredRule = presentItems([
-    own.includes('required') && `rule.trim() == "has(self.${choice.field})"`,
-    own.includes('range') && `!rule.contains("${choice.field}")`,
-    'false',
-  ]).join(' || ');
-  const otherRules = `${root}.properties.spec[?"${validations}"].orValue([]).map(v, v.rule).filter(rule, !(${isRequiredRule}))`;
+  const expectKeywords = (subject: string, ...others: Parameters<typeof listOthers>): CheckCondition =>
+    expectNone(listOthers(...others), `no other restriction or default for ${subject}`);
+  const bounds = has('range') ? ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum'] : [];
   const values = Object.keys(choice.values).sort();
   return presentItems([
-    own.includes('enum') &&
+    expectValue(
+      `${spec}.properties.map(name, name).sort()`,
+      [choice.field, amount.field].sort(),
+      'only the two fields',
+    ),
+    has('enum') &&
       expectValue(
         `${schemaOf(choice.field)}.?enum.orValue([]).sort()`,
         values,
         `an enumeration of ${values.join(', ')}`,
       ),
-    expectKeywords(schemaOf(choice.field), choice.field, own.includes('enum') && 'enum'),
-    expectKeywords(schemaOf(amount.field), amount.field, 'format', own.includes('default') && 'default', ...bounds),
-    expectKeywords(`${root}.properties.spec`, 'spec', validations, ...objectKeywords),
-    { that: `size(${otherRules}) == 0`, expect: 'no other validation rule for spec', found: otherRules },
-    expectKeywords(root, 'the whole object', ...objectKeywords),
+    expectKeywords(choice.field, schemaOf(choice.field), [has('enum') && 'enum']),
+    expectKeywords(
+      amount.field,
+      schemaOf(amount.field),
+      ['format', has('default') && 'default', ...bounds],
+      `${has('range')} && key == "enum" && ${schemaOf(amount.field)}.enum.sort() == lists.range(${maximum}).map(n, n + 1)`,
+    ),
+    expectKeywords(
+      'spec',
+      spec,
+      ['properties', 'required'],
+      `${has('default')} && key == "default" && size(${spec}[key]) == 0`,
+    ),
+    expectKeywords(
+      'the whole object',
+      root,
+      ['properties'],
+      `${has('required')} && key == "required" && ${root}.required == ["spec"]`,
+    ),
+    expectNone(
+      `${root}.properties.filter(name, !(name in ["spec", "status"]) && size(${listOthers(`${root}.properties[name]`, [])}) > 0)`,
+      'no restriction for fields outside spec',
+    ),
   ]);
 }
 
@@ -231,7 +252,7 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const subtask = {
     id: 'definition',
     steps: [
-      `Declare the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
+      `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
       ...described.map(({ step }) => step),
     ],
     checks: listDefinitionChecks(spec),
@@ -246,12 +267,7 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
       taskScript(
         'extra-rule',
         'Adds a validation rule that the task does not ask for.',
-        applyDefinition(
-          spec,
-          spec.features.includes('range')
-            ? { not: { enum: [3] } }
-            : { 'x-kubernetes-validations': [{ rule: 'self < 50' }] },
-        ),
+        applyDefinition(spec, { 'x-kubernetes-validations': [{ rule: 'self != 4' }] }),
       ),
       ...spec.features.map((feature, i) =>
         taskScript(
@@ -270,7 +286,7 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   return composeTask([subtask], {
     profile: 'solo',
     lead: `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ${code(`${group}/${version}`)}:`,
-    constraints: ['Do not add other validation rules or defaults for these fields.'],
+    constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
     docs: [
       kubernetesDocs(
         'Extend the Kubernetes API with CustomResourceDefinitions',

@@ -13,7 +13,6 @@ import {
   type CustomKind,
   customKinds,
   definitionManifest,
-  describeAmount,
   describeChoice,
 } from './customKinds.ts';
 
@@ -121,7 +120,7 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
           'the file does not contain it',
         ),
         expectThat(
-          `!${text}.contains(${JSON.stringify(describeAmount(subject))})`,
+          `!${text}.matches("(${amount.field}|priority) <integer>")`,
           'the documentation of this field only',
           'the file also documents other fields',
         ),

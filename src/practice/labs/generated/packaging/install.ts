@@ -1,7 +1,7 @@
 // The goals `install` and `template`: select a chart version and values, and install or render the chart.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectThat, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, type TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -223,12 +223,16 @@ function listRenderConditions(release: HelmRelease): CheckCondition[] {
   const hasCrd = '"kind: CustomResourceDefinition" in value';
   return [
     expectThat(
-      '["Deployment", "Service", "ServiceAccount"].all(kind, "kind: " + kind in value)',
+      `["Service", "ServiceAccount"].all(kind, "kind: " + kind in value) && size(value.filter(l, l == "kind: Deployment")) >= ${chart === 'flagship' ? 2 : 1}`,
       'all manifests of the chart',
       'at least one is missing',
     ),
     expectThat('!value.exists(l, l.startsWith("STATUS: "))', 'only manifests', 'the summary of a release'),
     expectLine(`helm.sh/chart: ${chart}-${version}`, `manifests from the required version of ${chart}`),
+    expectNone(
+      `${lines}.filter(l, l.matches("^(helm.sh/chart|app.kubernetes.io/instance|namespace): ") && !(l.split(" ")[1] in ${JSON.stringify([`${chart}-${version}`, name, namespace])})).distinct()`,
+      'no manifests of another version, release or namespace',
+    ),
     expectLine(`app.kubernetes.io/instance: ${name}`, `the release name ${name}`),
     expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
     ...values.filter(({ line }) => line).map(({ line, effect }) => expectLine(line, plainText(effect))),

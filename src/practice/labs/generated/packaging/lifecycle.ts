@@ -31,7 +31,8 @@ const createContinuityCheck = ({ namespace }: HelmRelease): TaskCheck => ({
   title: 'The release was not uninstalled',
   why: 'Uninstalling a release deletes its Pods and its Service, which causes an outage.',
   weight: 10,
-  objects: [{ resource: 'deployments.apps', namespace, fields: [] }],
+  // Helm deletes the ServiceAccount with the release. The user may have reasons to recreate the other objects.
+  objects: [{ resource: 'serviceaccounts', namespace, fields: [] }],
 });
 
 const reinstall = (target: HelmRelease) =>
@@ -161,18 +162,18 @@ function listRevisions({ release, pool, clue, revision }: RollbackSpec): HelmRel
   ];
 }
 
-const createRollbackCheck = ({ name, namespace }: HelmRelease): TaskCheck => ({
+const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): TaskCheck => ({
   id: 'rollback',
   kind: 'host',
   title: 'The latest revision is a rollback',
   why: 'A rollback restores the chart and the values of a revision together, and is recorded in the history.',
   weight: 20,
   host: 'controlplane',
-  run: { last: `helm history ${name} -n ${namespace} -o json | jq -j '.[-1].description'` },
+  run: { last: `helm history ${name} -n ${namespace} -o json | jq -j '.[-1] | .description + " with " + .chart'` },
   conditions: [
     {
-      that: 'last.stdout.startsWith("Rollback to ")',
-      expect: 'a rollback as the latest revision',
+      that: `last.stdout.startsWith("Rollback to ") && last.stdout.endsWith(" ${chart}-${version}")`,
+      expect: 'a rollback to the chart version of the required revision',
       found: 'last.stdout == "" ? "the release does not exist" : last.stdout',
     },
   ],

@@ -1,8 +1,9 @@
 // What the Helm goals have in common: the practice charts, their values, and the checks of a release.
 import type { DocsLink } from '../../lab.ts';
-import { normalizeQuantity, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, normalizeQuantity, type TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
+import { adminKubectl } from '../scripts.ts';
 import { code, plainText } from '../text.ts';
 
 export const repository = 'http://charts.lab:8080';
@@ -137,6 +138,7 @@ export function createValuesCheck(
   const required = JSON.stringify(values.map(formatValue));
   const actual = normalizeMemoryLimit('values.stdout.split("\\n")', `${memoryKey}=`, values);
   const extra = `${actual}.filter(l, !(l in ${required}) && !(l in defaults.stdout.split("\\n")))`;
+  const unset = `defaults.stdout.split("\\n").map(l, l.split("=")[0]).filter(key, values.stdout != "" && key != "" && !${actual}.exists(l, l.startsWith(key + "="))).map(key, key + "=null")`;
   return {
     id: 'values',
     kind: 'host',
@@ -148,6 +150,7 @@ export function createValuesCheck(
       values: `helm get values ${name} -n ${namespace} --all -o json | ${flattenValues}`,
       ...(removed.length > 0 && { custom: `helm get values ${name} -n ${namespace} -o json | ${flattenValues}` }),
       defaults: `helm show values ${chart} --repo ${repository} --version ${version} | yq -o json | ${flattenValues}`,
+      drift: `helm get manifest ${name} -n ${namespace} | ${adminKubectl} diff -n ${namespace} -f -`,
     },
     conditions: [
       ...values.map((value) => ({
@@ -159,7 +162,12 @@ export function createValuesCheck(
         that: `custom.stdout.split("\\n").filter(l, l.startsWith("${key}=")) == []`,
         expect: `no custom value for ${key}`,
       })),
-      { that: `size(${extra}) == 0`, expect: "the chart's defaults for all other values", found: extra },
+      expectNone(`${extra} + ${unset}`, "the chart's defaults for all other values"),
+      expectThat(
+        'values.stdout == "" || drift.stdout == ""',
+        'objects that match the release',
+        'an object was changed or deleted without Helm',
+      ),
     ],
   };
 }

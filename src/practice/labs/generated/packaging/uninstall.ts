@@ -17,6 +17,7 @@ interface UninstallSpec {
 function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskCheck[] {
   const [{ name, namespace }, ...others] = releases;
   const revisions = { resource: 'secrets', namespace, selector: `owner=helm,name=${name}` };
+  const owned = (resource: string) => ({ resource, namespace, selector: `app.kubernetes.io/instance=${name}` });
   return [
     {
       id: 'uninstalled',
@@ -25,14 +26,12 @@ function listUninstallChecks({ releases, keepsHistory }: UninstallSpec): TaskChe
       why: 'Deleting the objects with kubectl leaves the release installed, and the next upgrade recreates them.',
       weight: 60,
       ...revisions,
-      with: {
-        deployments: { resource: 'deployments.apps', namespace, selector: `app.kubernetes.io/instance=${name}` },
-      },
+      with: { deployments: owned('deployments.apps'), services: owned('services'), accounts: owned('serviceaccounts') },
       conditions: [
         expectThat(
-          'objects.all(s, s.metadata.labels.status == "uninstalled") && size(deployments) == 0',
+          'objects.all(s, s.metadata.labels.status == "uninstalled") && size(deployments + services + accounts) == 0',
           'the release and its resources removed',
-          'the release or its Deployment still exists',
+          'the release or one of its resources still exists',
         ),
         ...(keepsHistory
           ? [expectThat('size(objects) > 0', 'the history of the release', 'the history was deleted')]

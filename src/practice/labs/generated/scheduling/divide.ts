@@ -99,7 +99,7 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
       resource: 'deployments.apps',
       namespace,
       name: app,
-      fields: ['spec.template.spec.nodeSelector'],
+      ignore: ['containers', 'initContainers'].map((list) => `spec.template.spec.${list}.*.resources`),
       allowRecreate: true,
     }),
   ];
@@ -154,7 +154,7 @@ export const divideGoal = defineGoal<DivisionSpec>({
           `Leave between ${spare}% and ${spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
           ensureAvailable(spec),
         ],
-        constraints: ['Do not modify the nodes or the `nodeSelector`.'],
+        constraints: ['Do not modify the nodes, or any other settings of the Deployment.'],
       },
       hints: [
         `\`kubectl describe node ${target}\` shows \`Allocatable\` and the current requests, which include the running Pod of the Deployment.`,

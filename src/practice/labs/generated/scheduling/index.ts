@@ -1,6 +1,7 @@
 // The family `gen-scheduling`: where Pods run, which resources they get, and what admission demands of them.
 import type { TaskFamily } from '../family.ts';
-import { priorityGoal, securityGoal } from './admission.ts';
+import { securityGoal } from './podSecurity.ts';
+import { priorityGoal } from './priority.ts';
 import { divideGoal } from './divide.ts';
 import { preferGoal, requireGoal } from './nodeRules.ts';
 import { affinityGoal, spreadGoal } from './podRules.ts';

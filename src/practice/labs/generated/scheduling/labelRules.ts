@@ -1,8 +1,9 @@
-// The rules about node labels that a task can require, each with labels that match it and labels that do not.
+// The rules about node labels that a task can require, and conditions that compare a Pod template with such a rule.
 import type { NodeSelectorRequirement } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
+import { expectNone } from '../checks.ts';
 import { code } from '../text.ts';
-import { type NodeLabel, pairOf } from './placement.ts';
+import { controlPlaneRole, type NodeLabel, pairOf, podTemplate, schedulingRules } from './placement.ts';
 
 export type RuleForm = 'equals' | 'both' | 'in' | 'not-in' | 'exists' | 'either' | 'greater';
 
@@ -11,9 +12,9 @@ export interface NodeRule {
   text: string;
   /** Alternatives, each of which is a list of requirements. */
   terms: NodeSelectorRequirement[][];
-  /** The labels of nodes that match, and of nodes that do not. The first of each exists at the start. */
-  matching: [string[], ...string[][]];
-  rejected: [string[], ...string[][]];
+  /** The labels of the node that matches at the start, and of the node that does not. */
+  matching: string[];
+  rejected: string[];
   note: string;
 }
 
@@ -35,74 +36,119 @@ export function describeRule(form: RuleForm, label: NodeLabel, extra: NodeLabel)
     equals: nodeRule(
       `have the label ${code(one)}`,
       [[own]],
-      [[one]],
-      [[three], [`${key}=other`], []],
+      [one],
+      [three],
       'A `nodeSelector` is enough for an exact label.',
     ),
     both: nodeRule(
       `have both labels ${code(one)} and ${code(also)}`,
       [[own, further]],
-      [[one, also]],
-      [[one], [also], [three, also], [one, `${extra.key}=${extra.third}`]],
+      [one, also],
+      [one],
       'A node must have all labels of a `nodeSelector`.',
     ),
     in: nodeRule(
       `have the label ${code(one)} or ${code(two)}`,
       [[isIn(key, value, second)]],
-      [[one], [two]],
-      [[three], [`${key}=other`], []],
+      [one],
+      [three],
       'The operator `In` accepts several values, which a `nodeSelector` cannot.',
     ),
     'not-in': nodeRule(
       `do not have the label ${code(three)}`,
       [[{ key, operator: 'NotIn', values: [third] }]],
-      [[one], [two], []],
-      [[three]],
+      [one],
+      [three],
       'The operator `NotIn` also matches nodes without the label.',
     ),
     exists: nodeRule(
       `have the label ${code(key)}, with any value`,
       [[{ key, operator: 'Exists' }]],
-      [[one], [`${key}=other`]],
-      [[]],
+      [one],
+      [],
       'The operator `Exists` takes no values.',
     ),
     either: nodeRule(
       `have the label ${code(one)}, the label ${code(also)}, or both`,
       [[own], [further]],
-      [[one], [also]],
-      [[three], [`${extra.key}=${extra.third}`]],
+      [one],
+      [three],
       'A node must match one of the `nodeSelectorTerms`, and all expressions of that term.',
     ),
     greater: nodeRule(
       'have a `generation` label greater than `4`',
       [[{ key: 'generation', operator: 'Gt', values: ['4'] }]],
-      [['generation=7'], ['generation=5'], ['generation=12']],
-      [['generation=4'], []],
+      ['generation=7'],
+      ['generation=4'],
       'The operator `Gt` compares integers. Write its one value as a string.',
     ),
   };
   return rules[form];
 }
 
-export const keyOf = (pair: string): string => pair.replace(/=.*/, '');
+type Terms = NodeRule['terms'];
+
+const keysOf = (terms: Terms): string[] => [...new Set(terms.flat().map(({ key }) => key))];
+
+const required = schedulingRules['a required node affinity'];
+const preferred = schedulingRules['a preferred node affinity'];
+const requirementsOf = (term: string): string =>
+  `(${term}.?matchExpressions.orValue([]) + ${term}.?matchFields.orValue([]))`;
+const selectorRequirements = `${schedulingRules['a nodeSelector']}.map(key, {"key": key, "operator": "In", "values": [${podTemplate}.nodeSelector[key]]})`;
+const allRequirements = `((${required} + ${preferred}.map(t, t.preference)).map(t, ${requirementsOf('t')}).flatten() + ${selectorRequirements})`;
+
+/** Stands for a missing label in a sample node. It is not a valid label value. */
+const missing = '"(none)"';
 
 /**
- * Trials cover only the labels in `matching` and `rejected`, so the Pod template must not depend on any others. It may
- * exclude the control plane and require Linux, which is true of every worker node.
+ * CEL for sample nodes, with every combination of values that the rule or the Pod template can tell apart. Both treat
+ * any other node like one of these, so a comparison on the samples is exact.
  */
-export function expectOnlyKnownLabels({ matching, rejected }: NodeRule): CheckCondition {
-  const pairs = [...matching, ...rejected].flat();
-  const known = [...pairs, ...pairs.map(keyOf), 'kubernetes.io/os=linux', 'no node-role.kubernetes.io/control-plane'];
-  const pod = 'object.spec.template.spec';
-  const terms = `${pod}.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])`;
-  const expressions = `${terms}.map(t, t.?matchExpressions.orValue([]) + t.?matchFields.orValue([])).flatten()`;
-  const inAffinity = `${expressions}.map(e, size(e.?values.orValue([])) > 0 ? e.values.map(v, e.key + "=" + v) : [(e.operator == "DoesNotExist" && e.key.contains("/") ? "no " : "") + e.key]).flatten()`;
-  const inSelector = `${pod}.?nodeSelector.orValue({}).map(key, key + "=" + ${pod}.nodeSelector[key])`;
-  const unknown = `(${inAffinity} + ${inSelector}).filter(each, !(each in ${JSON.stringify([...new Set(known)])}))`;
+function listSampleNodes(terms: Terms): string {
+  const named = terms.flat().flatMap(({ values = [] }) => values);
+  const numbers = named.filter(Number).flatMap((value) => [0, Number(value) + 1, 99_991].map(String));
+  const values = `([${missing}] + ${JSON.stringify([...named, ...numbers])} + ${allRequirements}.map(e, e.?values.orValue([])).flatten() + ["another-value"]).distinct()`;
+  const [first, second] = keysOf(terms);
+  return second
+    ? `${values}.map(a, ${values}.map(b, {"${first}": a, "${second}": b})).flatten()`
+    : `${values}.map(a, {"${first}": a})`;
+}
+
+/** CEL for whether the sample `node` meets a list of requirements. It meets all those about other labels. */
+const meetsAll = (requirements: string): string =>
+  `${requirements}.all(e, !(e.key in node) || (e.operator in ["Gt", "Lt"] ? node[e.key].matches("^[0-9]+$") && (e.operator == "Gt" ? int(node[e.key]) > int(e.values[0]) : int(node[e.key]) < int(e.values[0])) : (e.operator.endsWith("In") ? node[e.key] in e.values : node[e.key] != ${missing}) == (e.operator in ["In", "Exists"])))`;
+
+const meetsTerm = (term: string): string => `(size(${requirementsOf(term)}) > 0 && ${meetsAll(requirementsOf(term))})`;
+
+export const isEligible = `(${meetsAll(selectorRequirements)} && (size(${required}) == 0 || ${required}.exists(t, ${meetsTerm('t')})))`;
+
+/** CEL for the weights of the preferences that the sample `node` meets. */
+export const preferenceWeights = `${preferred}.filter(t, ${meetsTerm('t.preference')}).map(t, t.weight)`;
+
+/** A CEL condition on every sample `node` that matches the rule, or on every one that does not. */
+export function expectOfNodes(
+  terms: Terms,
+  which: 'matching' | 'other',
+  that: string,
+  expect: string,
+  found: string,
+): CheckCondition {
+  const matches = `dyn(${JSON.stringify(terms)}).exists(term, ${meetsAll('term')})`;
+  const failing = `${listSampleNodes(terms)}.filter(node, ${matches} == ${which === 'matching'} && !(${that}))`;
+  const labels = `node.map(key, node[key] == ${missing} ? "no label " + key : key + "=" + node[key]).join(" and ")`;
   return {
-    that: `size(${unknown}) == 0`,
-    expect: 'a rule that depends only on the labels that the task names',
-    found: `"it also depends on " + ${unknown}.join(", ")`,
+    that: `size(${failing}) == 0`,
+    expect,
+    found: `${failing}.map(node, "a node with " + ${labels} + " ${found}")[0]`,
   };
 }
+
+export const expectNoOtherNodes = (terms: Terms): CheckCondition =>
+  expectOfNodes(terms, 'other', `!${isEligible}`, 'no other node is eligible', 'can be eligible');
+
+/** The template may also exclude the control plane, because the tasks are about worker nodes. */
+export const expectNoOtherLabels = (terms: Terms): CheckCondition =>
+  expectNone(
+    `${allRequirements}.filter(e, !(e.key in ${JSON.stringify(keysOf(terms))} || e.key == "${controlPlaneRole}" && e.operator == "DoesNotExist")).map(e, "it also depends on " + e.key).distinct()`,
+    'a rule that depends only on the labels that the task names',
+  );

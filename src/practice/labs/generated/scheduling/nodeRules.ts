@@ -1,14 +1,25 @@
 // The goals that select nodes by their labels, as a requirement or as a preference.
-import { expectThat, type TaskCheck } from '../checks.ts';
-import { awaitApp, describeApp, patchApp } from '../deployment.ts';
+import { objectCheck, type TaskCheck } from '../checks.ts';
+import { awaitApp, deploymentTarget, describeApp, patchApp } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code } from '../text.ts';
-import { describeRule, expectOnlyKnownLabels, isIn, keyOf, type NodeRule, type RuleForm } from './labelRules.ts';
+import {
+  describeRule,
+  expectNoOtherLabels,
+  expectNoOtherNodes,
+  expectOfNodes,
+  isEligible,
+  isIn,
+  type NodeRule,
+  preferenceWeights,
+  type RuleForm,
+} from './labelRules.ts';
 import {
   createPlacedCheck,
-  createTrialCheck,
+  expectOnlyRules,
+  otherRulesConstraint,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
@@ -17,7 +28,6 @@ import {
   pinTo,
   placementDocs,
   type PlacementSpec,
-  type PlacementTrial,
   protectNodes,
   startOnOtherNode,
 } from './placement.ts';
@@ -63,44 +73,19 @@ function drawNodeRule(draw: TaskDraw, forms: readonly RuleForm[]): NodeRuleSpec 
   };
 }
 
-/** Gives a node exactly these of the labels that the rule is about. */
-function relabel({ rule }: NodeRuleSpec, node: string, pairs: readonly string[]): string {
-  const keys = new Set([...rule.matching, ...rule.rejected].flat().map(keyOf));
-  return labelNode(node, ...[...keys].map((key) => pairs.find((pair) => keyOf(pair) === key) ?? `${key}-`));
-}
-
-const describeLabels = ({ rule }: NodeRuleSpec, pairs: readonly string[]): string =>
-  pairs.length > 0 ? `labeled ${pairs.join(',')}` : `without the label ${keyOf(rule.matching[0][0] ?? '')}`;
-
-/** Tests matching labels on the node that did not match, and the reverse, so that a rule for a hostname fails. */
-const listRequirementTrials = (spec: NodeRuleSpec): PlacementTrial[] => [
-  ...spec.rule.rejected.map((pairs) => ({
-    changes: [relabel(spec, spec.target, pairs), relabel(spec, spec.other, pairs)],
-    node: undefined,
-    when: `if every worker node is ${describeLabels(spec, pairs)}`,
-  })),
-  ...spec.rule.matching.map((pairs) => ({
-    changes: [relabel(spec, spec.other, pairs)],
-    node: spec.other,
-    when: `on a node ${describeLabels(spec, pairs)}`,
-  })),
-];
-
-const tolerations = 'object.spec.template.spec.?tolerations.orValue([])';
-
-const createEligibilityCheck = (spec: NodeRuleSpec): TaskCheck =>
-  createTrialCheck(
-    spec,
+const createEligibilityCheck = ({ app, namespace, rule: { terms } }: NodeRuleSpec): TaskCheck => ({
+  ...objectCheck(
+    deploymentTarget(app, namespace),
+    'rule',
     'Only the right nodes are eligible',
     'Labels change and nodes are added, so the rule must match labels rather than the nodes that exist today.',
-    listRequirementTrials(spec),
-    expectOnlyKnownLabels(spec.rule),
-    {
-      that: `size(${tolerations}) == 0`,
-      expect: 'no tolerations',
-      found: `${tolerations}.map(t, "a toleration for " + t.?key.orValue("every taint"))`,
-    },
-  );
+    expectOfNodes(terms, 'matching', isEligible, 'every matching node is eligible', 'is not eligible'),
+    expectNoOtherNodes(terms),
+    expectNoOtherLabels(terms),
+    expectOnlyRules('a nodeSelector', 'a required node affinity'),
+  ),
+  weight: 45,
+});
 
 const listWideningScripts = ({ rule: { terms } }: NodeRuleSpec, edit: (pod: object) => string): TaskScript[] => [
   taskScript(
@@ -117,8 +102,9 @@ const listWideningScripts = ({ rule: { terms } }: NodeRuleSpec, edit: (pod: obje
 
 function describeStart(spec: NodeRuleSpec) {
   const { target, other, rule, labelsNode } = spec;
-  const [[pair = '']] = rule.matching;
-  const label = labelNode(target, ...rule.matching[0]).replace(' --overwrite', '');
+  const [pair = ''] = rule.matching;
+  const [key] = pair.split('=');
+  const label = labelNode(target, ...rule.matching).replace(' --overwrite', '');
   const labelCheck: TaskCheck = {
     id: 'label',
     kind: 'object',
@@ -129,9 +115,9 @@ function describeStart(spec: NodeRuleSpec) {
     name: target,
     conditions: [
       {
-        that: `"${keyOf(pair)}=" + object.metadata.labels[?"${keyOf(pair)}"].orValue("") == "${pair}"`,
+        that: `"${key}=" + object.metadata.labels[?"${key}"].orValue("") == "${pair}"`,
         expect: `the label ${pair}`,
-        found: `object.metadata.labels[?"${keyOf(pair)}"].orValue("no such label")`,
+        found: `object.metadata.labels[?"${key}"].orValue("no such label")`,
       },
     ],
   };
@@ -140,21 +126,21 @@ function describeStart(spec: NodeRuleSpec) {
       spec,
       [],
       !labelsNode && label,
-      rule.rejected[0].length > 0 && labelNode(other, ...rule.rejected[0]),
+      rule.rejected.length > 0 && labelNode(other, ...rule.rejected),
     ),
     label: labelsNode && label,
     labelStep: labelsNode && `Add the label ${code(pair)} to node ${code(target)}.`,
-    constraints: [`Do not ${labelsNode ? 'make other changes to' : 'modify'} the nodes.`],
+    constraints: [otherRulesConstraint, `Do not ${labelsNode ? 'make other changes to' : 'modify'} the nodes.`],
     checks: [
       labelsNode && labelCheck,
       createPlacedCheck(spec),
-      protectNodes(spec, [labelsNode && `metadata.labels.${keyOf(pair)}`]),
+      protectNodes(spec, [labelsNode && `metadata.labels.${key}`]),
     ],
   };
 }
 
 const selectorOf = ({ rule }: NodeRuleSpec) => ({
-  nodeSelector: Object.fromEntries(rule.matching[0].map((pair) => pair.split('='))),
+  nodeSelector: Object.fromEntries(rule.matching.map((pair) => pair.split('='))),
 });
 
 export const requireGoal = defineGoal<NodeRuleSpec>({
@@ -184,7 +170,7 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
           `Configure the ${describeApp(spec)} so that its Pods can be scheduled on all worker nodes that ${rule.text}, and on no others. This must also hold for nodes that are added later.`,
           ensureAvailable(spec),
         ],
-        constraints: ['Do not add tolerations.', ...constraints],
+        constraints,
       },
       hints: [
         '`kubectl get nodes --show-labels` lists the labels. Put the rule in the Pod template, `spec.template.spec`.',
@@ -219,48 +205,35 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
   },
 });
 
-function createPreferenceChecks(spec: NodeRuleSpec): TaskCheck[] {
-  const { app, namespace, target, other, rule, weight } = spec;
-  const terms =
-    'object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([])';
-  const trials = rule.matching.flatMap((pairs) =>
-    [other, target].map((node) => ({
-      changes: [relabel(spec, node, pairs), relabel(spec, node === other ? target : other, rule.rejected[0])],
-      node,
-      when: `on the only node ${describeLabels(spec, pairs)}`,
-    })),
+function createPreferenceChecks({ app, namespace, rule: { terms }, weight }: NodeRuleSpec): TaskCheck[] {
+  const target = deploymentTarget(app, namespace);
+  const isPreferred = `size(${preferenceWeights}) > 0`;
+  const preference = objectCheck(
+    target,
+    'rule',
+    'The right nodes are preferred, but not required',
+    'A requirement leaves Pods Pending when no matching node is available, and a preference does not.',
+    expectOfNodes(terms, 'matching', isPreferred, 'every matching node is preferred', 'is not preferred'),
+    expectOfNodes(terms, 'other', `!(${isPreferred})`, 'no other node is preferred', 'can be preferred'),
+    expectNoOtherLabels(terms),
+    expectOnlyRules('a preferred node affinity'),
   );
-  const fallback = {
-    changes: [`kubectl cordon ${target}`],
-    node: other,
-    when: 'on another node if no preferred node is available',
-  };
-  return [
-    createTrialCheck(
-      spec,
-      'The right nodes are preferred, but not required',
-      'A requirement leaves Pods Pending when no matching node is available, and a preference does not.',
-      [...trials, fallback],
-      // Without any rule, the scheduler can pass the trials by chance.
-      expectThat(`size(${terms}) > 0`, 'a preference for nodes', 'the Pod template has none'),
+  const weights = objectCheck(
+    target,
+    'weight',
+    `The preference has the weight ${weight}`,
+    'The weight decides between several preferences that favor different nodes.',
+    expectOfNodes(
+      terms,
+      'matching',
+      `${preferenceWeights} == [${weight}]`,
+      `the weight ${weight} for every matching node`,
+      'gets another weight',
     ),
-    {
-      id: 'weight',
-      kind: 'object',
-      title: `The preference has the weight ${weight}`,
-      why: 'The weight decides between several preferences that favor different nodes.',
-      weight: 10,
-      resource: 'deployments.apps',
-      namespace,
-      name: app,
-      conditions: [
-        {
-          that: `size(${terms}) > 0 && ${terms}.all(t, t.weight == ${weight})`,
-          expect: `a preferred node affinity with the weight ${weight}`,
-          found: `${terms}.map(t, t.weight)`,
-        },
-      ],
-    },
+  );
+  return [
+    { ...preference, weight: 45 },
+    { ...weights, weight: 10 },
   ];
 }
 
@@ -290,7 +263,7 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
         steps: [
           labelStep,
           `Configure the ${describeApp(spec)} to prefer nodes that ${rule.text}. Use the weight ${code(weight)}. Its Pods must still be scheduled if no such node is available.`,
-          ensureAvailable(spec),
+          'Ensure that its Pod is updated, and runs on a preferred node.',
         ],
         constraints,
       },
@@ -312,6 +285,12 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
           'Prefers the node by its hostname, which ignores the labels.',
           edit(preferNodes([[isIn('kubernetes.io/hostname', target)]], weight)),
         ),
+        form !== 'exists' &&
+          taskScript(
+            'any-value',
+            'Prefers every node that has the label, with any value.',
+            edit(preferNodes([rule.terms.flat().map(({ key }) => ({ key, operator: 'Exists' }))], weight)),
+          ),
       ],
       explanation: [
         `${note} A matching node gets a higher score, but the other nodes remain eligible.`,

@@ -1,10 +1,8 @@
-// What the goals of the family have in common: the starting state, and checks that let the scheduler place a new Pod
-// under changed conditions. These accept every way to write a rule, and refuse rules that only happen to work today.
+// What the goals of the family have in common: the starting state, and the checks of where Pods run and why.
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
-import type { TestStep } from '../../checks/converge.ts';
 import type { ProtectedSelection } from '../../checks/protection/spec.ts';
-import { expectThat, protectObjects, type TaskCheck } from '../checks.ts';
+import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
 import { appManifest, createRolloutCheck, drawTaskApp, expectOfPods, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
@@ -93,52 +91,35 @@ export const stopApp = ({ app, namespace }: Omit<TaskApp, 'replicas'>): string[]
 export const scaleApp = ({ app, namespace }: TaskApp, replicas: number): string =>
   `kubectl scale deployment ${app} -n ${namespace} --replicas=${replicas}`;
 
-export interface PlacementTrial {
-  /** Commands that change the copy of the cluster. Their effects last into later trials. */
-  changes: string[];
-  /** Where the new Pod must be scheduled. Undefined if it must stay Pending. */
-  node: string | undefined;
-  /** Completes "a new Pod is scheduled" or "a new Pod stays Pending". */
-  when: string;
-}
+export const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 
-function listTrialSteps(spec: TaskApp, { changes, node, when }: PlacementTrial): (string | TestStep)[] {
-  const condition = node ? `jsonpath={.spec.nodeName}=${node}` : 'condition=PodScheduled=False';
-  const verdict: TestStep = {
-    run: `kubectl wait pod -n ${spec.namespace} -l app=${spec.app} --for=${condition} --timeout=1s`,
-    expect: `a new Pod ${node ? 'is scheduled' : 'stays Pending'} ${when}`,
-    found: node ? 'it is not scheduled there' : 'it is placed on a node',
-  };
-  return [...stopApp(spec), ...changes, scaleApp(spec, 1), 'sleep 1', verdict];
-}
+export const podTemplate = 'object.spec.template.spec';
 
-export const createTrialCheck = (
-  spec: TaskApp,
-  title: string,
-  why: string,
-  trials: OptionalItems<PlacementTrial>,
-  ...conditions: CheckCondition[]
-): TaskCheck => ({
-  id: 'rule',
-  kind: 'converge',
-  title,
-  why,
-  weight: 45,
-  resource: 'deployments.apps',
-  namespace: spec.namespace,
-  name: spec.app,
-  first: presentItems(trials).flatMap((trial) => listTrialSteps(spec, trial)),
-  within: 0,
-  hold: 0,
-  conditions: [
-    expectThat(
-      '!has(object.spec.template.spec.nodeName)',
-      'Pods that the scheduler places',
-      'the Pod template sets nodeName',
-    ),
-    ...conditions,
-  ],
-});
+const affinityTerms = (kind: string, strength: string): string =>
+  `${podTemplate}.?affinity.?${kind}.?${strength}DuringSchedulingIgnoredDuringExecution`;
+
+/** CEL for each part of the Pod template that affects scheduling. It is empty if the template lacks that part. */
+export const schedulingRules = {
+  'a nodeName': `${podTemplate}.?nodeName.orValue("")`,
+  'a nodeSelector': `${podTemplate}.?nodeSelector.orValue({})`,
+  'a required node affinity': `${affinityTerms('nodeAffinity', 'required')}.?nodeSelectorTerms.orValue([])`,
+  'a preferred node affinity': `${affinityTerms('nodeAffinity', 'preferred')}.orValue([])`,
+  'a required Pod affinity': `${affinityTerms('podAffinity', 'required')}.orValue([])`,
+  'a preferred Pod affinity': `${affinityTerms('podAffinity', 'preferred')}.orValue([])`,
+  'a required Pod anti-affinity': `${affinityTerms('podAntiAffinity', 'required')}.orValue([])`,
+  'a preferred Pod anti-affinity': `${affinityTerms('podAntiAffinity', 'preferred')}.orValue([])`,
+  'a topology spread constraint': `${podTemplate}.?topologySpreadConstraints.orValue([])`,
+  'a toleration': `${podTemplate}.?tolerations.orValue([])`,
+};
+
+export const otherRulesConstraint = 'Do not add tolerations or other scheduling rules.';
+
+/** Grades `otherRulesConstraint`. */
+export function expectOnlyRules(...allowed: (keyof typeof schedulingRules)[]): CheckCondition {
+  const others = Object.entries(schedulingRules).filter(([name]) => !allowed.some((each) => each === name));
+  const present = others.map(([name, rules]) => `size(${rules}) > 0 ? "${name}" : ""`);
+  return expectNone(`[${present.join(', ')}].filter(name, name != "")`, 'no other scheduling rules');
+}
 
 export const createPlacedCheck = (spec: PlacementSpec): ReturnType<typeof createRolloutCheck> =>
   createRolloutCheck(

@@ -1,10 +1,11 @@
 // The goals that place Pods relative to other Pods: inter-Pod affinity and topology spread constraints.
 import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
-import { expectThat, type TaskCheck } from '../checks.ts';
+import { expectThat, selectsLabels, type TaskCheck } from '../checks.ts';
 import {
   appManifest,
   awaitApp,
   createRolloutCheck,
+  deploymentTarget,
   describeApp,
   expectOfPods,
   livePods,
@@ -19,7 +20,9 @@ import { script, taskScript } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
-  createTrialCheck,
+  expectOnlyRules,
+  otherRulesConstraint,
+  schedulingRules,
   drawPlacement,
   ensureAvailable,
   labelNode,
@@ -27,9 +30,7 @@ import {
   placementDocs,
   type PlacementSpec,
   protectNodes,
-  scaleApp,
   startOnOtherNode,
-  stopApp,
 } from './placement.ts';
 
 const hostname = 'kubernetes.io/hostname';
@@ -42,11 +43,12 @@ interface AffinitySpec extends PlacementSpec {
 
 function affinityOf(
   { namespace, relation, anchor }: AffinitySpec,
-  { isRequired = true, topologyKey = hostname } = {},
+  { isRequired = true, topologyKey = hostname, scope = {} } = {},
 ): object {
   const term = {
     labelSelector: { matchLabels: { app: anchor.app } },
     ...(anchor.namespace !== namespace && { namespaces: [anchor.namespace] }),
+    ...scope,
     topologyKey,
   };
   const rule = isRequired
@@ -57,71 +59,62 @@ function affinityOf(
 
 const distinctNodes = `${livePods}.filter(p, has(p.spec.nodeName)).map(p, p.spec.nodeName)`;
 
-function createSeparationChecks(spec: AffinitySpec): TaskCheck[] {
-  const { app, namespace } = spec;
-  const onBoth = {
-    that: `size(${distinctNodes}) == 2 && size(${distinctNodes}.distinct()) == 2`,
-    expect: 'one Pod on each worker node',
-    found: distinctNodes,
+/** CEL for whether a label selector matches all Pods with the label `app`, whatever other labels they have. */
+const selectsAllOf = (selector: string, app: string): string =>
+  `${selectsLabels(selector, `{"app": "${app}"}`)} && ${selector}.?matchExpressions.orValue([]).all(e, e.key == "app")`;
+
+/** CEL for whether a label selector matches no Pod that lacks the label. */
+const selectsOnly = (selector: string, app: string): string =>
+  `(${selector}.?matchLabels.?app.orValue("") == "${app}" || ${selector}.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values.distinct() == ["${app}"]))`;
+
+/** An affinity must not match further Pods. An anti-affinity may, because it then still keeps the Pods apart. */
+function createAffinityCheck({ app, namespace, relation, anchor }: AffinitySpec): TaskCheck {
+  const isNear = relation === 'near';
+  const kind = isNear ? 'a required Pod affinity' : 'a required Pod anti-affinity';
+  const selected = `namespaces.filter(n, has(t.namespaceSelector) && ${selectsLabels('t.namespaceSelector', 'n.metadata.labels')}).map(n, n.metadata.name)`;
+  const scope = `(size(t.?namespaces.orValue([])) > 0 || has(t.namespaceSelector) ? t.?namespaces.orValue([]) + ${selected} : ["${namespace}"])`;
+  const tests: [that: string, found: string][] = [
+    [`t.topologyKey == "${hostname}"`, 'its topologyKey does not identify a node'],
+    [
+      `has(t.labelSelector) && ${selectsAllOf('t.labelSelector', anchor.app)} && size(t.?matchLabelKeys.orValue([]) + t.?mismatchLabelKeys.orValue([])) == 0`,
+      'it does not select all Pods with that label',
+    ],
+    [isNear ? selectsOnly('t.labelSelector', anchor.app) : 'true', 'it also selects other Pods'],
+    [`"${anchor.namespace}" in ${scope}`, 'it does not cover that namespace'],
+    [isNear ? `size(${scope}.distinct()) == 1` : 'true', 'it also covers other namespaces'],
+  ];
+  const firstFault = `${tests.map(([that, found]) => `!(${that}) ? "${found}" : `).join('')}""`;
+  const faults = `${schedulingRules[kind]}.map(t, ${firstFault})`;
+  return {
+    id: 'rule',
+    kind: 'object',
+    title: `The placement follows the Pods of ${anchor.app}`,
+    why: 'Pods move between nodes, so the rule must refer to the Pods rather than to their current node.',
+    weight: 45,
+    ...deploymentTarget(app, namespace),
+    with: { namespaces: { resource: 'namespaces' } },
+    conditions: [
+      {
+        that: `"" in ${faults}`,
+        expect: `a required rule about the Pods labeled app=${anchor.app} in namespace ${anchor.namespace}`,
+        found: `(${faults} + ["the Pod template has no required rule of the right kind"])[0]`,
+      },
+      expectThat(`size(${schedulingRules[kind]}) <= 1`, 'one rule', 'several rules'),
+      expectOnlyRules(kind),
+    ],
   };
-  const placed = createRolloutCheck(
+}
+
+const createSeparationCheck = (spec: AffinitySpec): TaskCheck =>
+  createRolloutCheck(
     spec,
     {
       title: 'The replicas run on different nodes',
       why: 'Replicas that share a node fail together with it.',
       weight: 30,
     },
-    onBoth,
+    { that: `size(${distinctNodes}.distinct()) == 2`, expect: 'one Pod on each worker node', found: distinctNodes },
   );
-  return [
-    placed,
-    {
-      ...placed,
-      id: 'rule',
-      title: 'No node gets a second Pod',
-      why: 'A preference gives way when there are more Pods than nodes, and so does a rule that covers only one revision.',
-      weight: 45,
-      // The extra Pod has the label of the Deployment, but belongs to no revision.
-      first: [
-        ...stopApp(spec),
-        `kubectl run earlier -n ${namespace} --image=nginx:1.29 --labels=app=${app}`,
-        'sleep 1',
-        scaleApp(spec, 3),
-        'sleep 2',
-      ],
-      within: 0,
-      hold: 0,
-      conditions: [{ ...onBoth, expect: 'one Pod on each worker node, while further Pods stay Pending' }],
-    },
-  ];
-}
-
-function createAffinityChecks(spec: AffinitySpec): TaskCheck[] {
-  const { relation, anchor, target, other } = spec;
-  if (relation === 'one-per-node') return createSeparationChecks(spec);
-  const isNear = relation === 'near';
-  const blocked = {
-    changes: [`kubectl cordon ${target}`],
-    node: undefined,
-    when: `if ${anchor.app} runs on ${isNear ? 'no' : 'every'} available node`,
-  };
-  const without = isNear
-    ? {
-        changes: [`kubectl uncordon ${target}`, ...stopApp(anchor)],
-        node: undefined,
-        when: `if ${anchor.app} has no Pods`,
-      }
-    : { changes: stopApp(anchor), node: other, when: `on a node that ${anchor.app} has left` };
-  return [
-    createTrialCheck(
-      spec,
-      `The placement follows the Pods of ${anchor.app}`,
-      'Pods move between nodes, so the rule must refer to the Pods rather than to their current node.',
-      [blocked, without],
-    ),
-    createPlacedCheck(spec),
-  ];
-}
 
 function describeAffinity({ relation, anchor, namespace }: AffinitySpec): string {
   if (relation === 'one-per-node')
@@ -169,17 +162,18 @@ export const affinityGoal = defineGoal<AffinitySpec>({
       docs: [placementDocs('Inter-pod affinity and anti-affinity')],
       task: {
         steps: [
-          `Configure the ${describeApp(spec)} so that ${describeAffinity(spec)}.${hasAnchor ? ' This must also hold if that Pod moves to another node.' : ''}`,
+          `Add one affinity or anti-affinity rule to the ${describeApp(spec)}, so that ${describeAffinity(spec)}.${hasAnchor ? ' This must also hold if that Pod moves to another node.' : ''}`,
           ensureAvailable(spec),
         ],
-        constraints: [`Do not modify the nodes${hasAnchor ? ` or the Deployment ${code(anchor.app)}` : ''}.`],
+        constraints: [
+          otherRulesConstraint,
+          `Do not modify the nodes${hasAnchor ? ` or the Deployment ${code(anchor.app)}` : ''}.`,
+        ],
       },
-      hints: [
-        'A rule about other Pods is an inter-Pod affinity or anti-affinity. See `kubectl explain pod.spec.affinity`.',
-        notes,
-      ],
+      hints: ['A rule about other Pods is an inter-Pod rule. See `kubectl explain pod.spec.affinity`.', notes],
       checks: [
-        ...createAffinityChecks(spec),
+        createAffinityCheck(spec),
+        hasAnchor ? createPlacedCheck(spec) : createSeparationCheck(spec),
         hasAnchor
           ? protectNodes(spec, [], { resource: 'deployments.apps', namespace: anchor.namespace, name: anchor.app })
           : protectNodes(spec),
@@ -197,6 +191,13 @@ export const affinityGoal = defineGoal<AffinitySpec>({
           patchApp(spec, affinityOf(spec, { topologyKey: 'kubernetes.io/os' })),
         ),
         hasAnchor && taskScript('hostname', 'Selects the node that is suitable today.', patchApp(spec, pinTo(target))),
+        isForeign &&
+          relation === 'near' &&
+          taskScript(
+            'all-namespaces',
+            'Matches Pods with that label in every namespace.',
+            patchApp(spec, affinityOf(spec, { scope: { namespaceSelector: {} } })),
+          ),
         isForeign &&
           taskScript(
             'own-namespace',
@@ -228,13 +229,9 @@ const constraintOf = (spec: SpreadSpec): TopologySpreadConstraint => ({
 
 function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
   const { app, namespace, topologyKey, maxSkew, isStrict, target, other } = spec;
-  const all = 'object.spec.template.spec.?topologySpreadConstraints.orValue([])';
+  const all = schedulingRules['a topology spread constraint'];
   const own = `${all}.filter(c, c.topologyKey == "${topologyKey}")`;
-  const [labels, expressions] = [
-    'c.?labelSelector.?matchLabels.orValue({})',
-    'c.?labelSelector.?matchExpressions.orValue([])',
-  ];
-  const selects = `size(${labels}) + size(${expressions}) > 0 && ${labels}.all(k, k == "app" && ${labels}[k] == "${app}") && ${expressions}.all(e, e.key == "app" && e.operator == "In" && e.values == ["${app}"])`;
+  const selects = `has(c.labelSelector) && ${selectsLabels('c.labelSelector', 'object.spec.template.metadata.labels')} && ("app" in c.?matchLabelKeys.orValue([]) || !${selectsLabels('c.labelSelector', '{"app": "another"}')})`;
   return [
     {
       id: 'constraint',
@@ -247,8 +244,8 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
       name: app,
       conditions: [
         {
-          that: `size(${own}) == 1`,
-          expect: `one constraint for ${topologyKey}`,
+          that: `size(${own}) == 1 && size(${all}) == 1`,
+          expect: `one constraint, for ${topologyKey}`,
           found: `${all}.map(c, c.topologyKey)`,
         },
         {
@@ -298,7 +295,7 @@ function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
       `Add a topology spread constraint that spreads these Pods across ${isZonal ? 'zones' : 'worker nodes'}, with a maximum difference of ${maxSkew} between their Pod counts. If the constraint cannot be satisfied, a new Pod must ${isStrict ? 'stay Pending' : 'be scheduled anyway'}.`,
       `${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`,
     ],
-    constraints: ['Do not modify the nodes.'],
+    constraints: ['Do not add a second constraint, and do not modify the nodes.'],
   };
 }
 

@@ -1,14 +1,14 @@
 // The goals about the resources of a namespace: set a quota and defaults, or fit a Deployment into a quota.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectThat, protectObjects, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   awaitApp,
   createRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
-  expectOfPods,
+  containerNamed,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -57,6 +57,16 @@ const hasAmount = (expression: string, amount: string, expect: string): CheckCon
   found: `${expression} == "0" ? "not set" : ${expression}`,
 });
 
+/** A second object would add limits, or compete with the defaults. */
+const forbidOthers = ({ namespace, quota, range }: LimitsSpec): TaskCheck =>
+  protectObjects(
+    'No other limits are set in the namespace',
+    'All ResourceQuotas and LimitRanges of a namespace apply together.',
+    5,
+    { resource: 'resourcequotas', namespace, forbidNew: true, ...(quota.length > 0 && { except: ['budget'] }) },
+    { resource: 'limitranges', namespace, forbidNew: true, ...(range && { except: ['containers'] }) },
+  );
+
 function createQuotaCheck({ namespace, quota }: LimitsSpec): TaskCheck {
   const hard = 'object.spec.?hard.orValue({})';
   return {
@@ -88,6 +98,9 @@ function createQuotaCheck({ namespace, quota }: LimitsSpec): TaskCheck {
 
 function createRangeCheck(namespace: string, range: NonNullable<LimitsSpec['range']>): TaskCheck {
   const item = 'object.spec.limits.filter(item, item.type == "Container")';
+  const settings =
+    'object.spec.limits.map(item, item.filter(field, field != "type").map(field, item[field].map(name, item.type + " " + field + "." + name)).flatten()).flatten()';
+  const wanted = Object.keys(range).flatMap((field) => ['cpu', 'memory'].map((name) => `Container ${field}.${name}`));
   const names = { defaultRequest: 'a default request', default: 'a default limit', max: 'a maximum' };
   return {
     id: 'range',
@@ -98,15 +111,18 @@ function createRangeCheck(namespace: string, range: NonNullable<LimitsSpec['rang
     resource: 'limitranges',
     namespace,
     name: 'containers',
-    conditions: (['defaultRequest', 'default', 'max'] as const).flatMap((field) =>
-      Object.entries(range[field] ?? {}).map(([name, amount]) =>
-        hasAmount(
-          `(${item}.map(item, item.?${field}.?${name}.orValue("0")) + ["0"])[0]`,
-          amount,
-          `${names[field]} of ${amount} ${name} for each container`,
+    conditions: [
+      ...(['defaultRequest', 'default', 'max'] as const).flatMap((field) =>
+        Object.entries(range[field] ?? {}).map(([name, amount]) =>
+          hasAmount(
+            `(${item}.map(item, item.?${field}.?${name}.orValue("0")) + ["0"])[0]`,
+            amount,
+            `${names[field]} of ${amount} ${name} for each container`,
+          ),
         ),
       ),
-    ),
+      expectNone(`${settings}.filter(each, !(each in ${JSON.stringify(wanted)}))`, 'no other limits or defaults'),
+    ],
   };
 }
 
@@ -124,7 +140,7 @@ function createLimits({ namespace, quota, range }: LimitsSpec): string {
 const describeLimitsTask = ({ namespace, quota, range }: LimitsSpec): TaskContent['task'] => ({
   steps: [
     quota.length > 0 &&
-      `Create a ResourceQuota named \`budget\` that limits namespace ${code(namespace)} to a total of ${joinWithAnd(quota.map(({ key, amount }) => `${code(amount)} ${quotaItems[key][2]}`))}. It must not limit anything else.`,
+      `Create a ResourceQuota named \`budget\` that limits namespace ${code(namespace)} to a total of ${joinWithAnd(quota.map(({ key, amount }) => `${code(amount)} ${quotaItems[key][2]}`))}.`,
     range &&
       paragraph(
         `Create a LimitRange named \`containers\` in namespace ${code(namespace)}.`,
@@ -132,6 +148,7 @@ const describeLimitsTask = ({ namespace, quota, range }: LimitsSpec): TaskConten
         range.max && `No container may have limits above ${describeAmounts(range.max)}.`,
       ),
   ],
+  constraints: ['Do not set any other limits or defaults in the namespace.'],
 });
 
 function listLimitsMistakes(spec: LimitsSpec): TaskContent['wrong'] {
@@ -210,7 +227,11 @@ export const limitsGoal = defineGoal<LimitsSpec>({
         ),
         ...notes,
       ],
-      checks: [quota.length > 0 && createQuotaCheck(spec), range && createRangeCheck(namespace, range)],
+      checks: [
+        quota.length > 0 && createQuotaCheck(spec),
+        range && createRangeCheck(namespace, range),
+        forbidOthers(spec),
+      ],
       solution: createLimits(spec),
       also: [
         quota.length > 0 &&
@@ -259,11 +280,13 @@ function setResources(spec: QuotaFitSpec, factor = 1): string {
 function createFitChecks(spec: QuotaFitSpec): TaskCheck[] {
   const { namespace, app, shares, neighbor } = spec;
   const conditions = shares.map(({ field, name, amount }) => {
-    const actual = `p.spec.containers[0].?resources.?${field}.?${name}.orValue("0")`;
-    return expectOfPods(
-      `quantity(${actual}) == quantity("${formatAmount(name, amount)}")`,
-      `an equal share of the available ${field}.${name}`,
-      actual,
+    // A request defaults to the limit.
+    const read = (own: string, fallback: string): string =>
+      `${containerNamed(app)}.?resources.?${own}.?${name}.orValue(${fallback})`;
+    return hasAmount(
+      read(field, read('limits', '"0"')),
+      formatAmount(name, amount),
+      `an equal share of the available ${field}.${name} on the container`,
     );
   });
   return [

@@ -1,17 +1,19 @@
 // The goals about tainted nodes: reserve one, run on one, or find out why Pods are not scheduled on one.
 import type { PodSpec, Toleration } from '#kubernetes/apis/types.ts';
-import type { TaskCheck } from '../checks.ts';
+import { expectThat, type TaskCheck } from '../checks.ts';
 import { awaitApp, createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { teamNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { code, codeList, type OptionalItems, paragraph } from '../text.ts';
+import { code, codeList, paragraph } from '../text.ts';
+import { expectNoOtherNodes, isIn } from './labelRules.ts';
 import { requireNodes } from './nodeRules.ts';
 import {
   createPlacedCheck,
-  createTrialCheck,
+  controlPlaneRole,
+  podTemplate,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
@@ -19,7 +21,6 @@ import {
   type NodeLabel,
   pairOf,
   type PlacementSpec,
-  type PlacementTrial,
   protectNodes,
   recreatedApp,
   startOnOtherNode,
@@ -47,7 +48,6 @@ const taintDocs = kubernetesDocs(
   'taints',
   'Concepts',
 );
-const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 
 interface TaintSpec extends PlacementSpec {
   /** The user adds the taint, finds it on a worker node, or finds it on the control plane node. */
@@ -56,29 +56,18 @@ interface TaintSpec extends PlacementSpec {
   taints: [Taint, ...Taint[]];
 }
 
-function createConfinementCheck(spec: PlacementSpec, label: TaintSpec['label'], forbidsOthers: boolean): TaskCheck {
-  const { target } = spec;
-  const trials: OptionalItems<PlacementTrial> = [
-    { changes: [], node: target, when: `on ${target}` },
-    label.value !== '' && {
-      changes: [labelNode(target, `${label.key}=other`)],
-      node: undefined,
-      when: `if the label ${label.key} has another value`,
-    },
-    { changes: [labelNode(target, `${label.key}-`)], node: undefined, when: `if no node has the label ${label.key}` },
-  ];
-  const foreign = {
-    changes: [labelNode(target, pairOf(label)), taintNode(target, { key: 'unrelated', effect: 'NoSchedule' })],
-    node: undefined,
-    when: 'if the node gets another taint',
-  };
-  return createTrialCheck(
+const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['label']): TaskCheck =>
+  createRolloutCheck(
     spec,
-    'Only the right nodes are eligible',
-    'A toleration allows a Pod on a tainted node, but does not keep it off other nodes.',
-    [...trials, forbidsOthers && foreign],
+    {
+      id: 'rule',
+      title: 'The Pods run, and only the right nodes are eligible',
+      why: 'A toleration allows a Pod on a tainted node, but does not keep it off other nodes.',
+      weight: 45,
+    },
+    expectNoOtherNodes([[value === '' ? { key, operator: 'Exists' } : isIn(key, value)]]),
+    expectThat(`!has(${podTemplate}.nodeName)`, 'Pods that the scheduler places', 'the Pod template sets nodeName'),
   );
-}
 
 function createTaintChecks(spec: TaintSpec): TaskCheck[] {
   const { target, mode, label } = spec;
@@ -90,7 +79,7 @@ function createTaintChecks(spec: TaintSpec): TaskCheck[] {
     '"a toleration with tolerationSeconds"',
   );
   const hasKeys = expectOfPods(
-    'p.spec.tolerations.all(t, has(t.key))',
+    'p.spec.tolerations.all(t, t.?key.orValue("") != "")',
     'tolerations that name a key',
     '"a toleration without a key"',
   );
@@ -112,7 +101,7 @@ function createTaintChecks(spec: TaintSpec): TaskCheck[] {
   };
   return [
     ...(mode === 'reserve' ? [taintCheck] : []),
-    createConfinementCheck(spec, label, true),
+    createConfinementCheck(spec, label),
     { ...placed, conditions: [...placed.conditions, stays, hasKeys] },
     protectNodes(spec, [mode === 'reserve' && 'spec.taints']),
   ];
@@ -142,7 +131,7 @@ function describeTaintTask(spec: TaintSpec) {
     ],
     constraints: [
       `Do not ${mode === 'reserve' ? 'make other changes to' : 'modify'} the nodes.`,
-      'Do not add a toleration that matches every taint key.',
+      'Do not bypass the scheduler, or add a toleration that matches every taint key.',
     ],
   };
 }
@@ -266,6 +255,12 @@ function templateWith({ app, label, cpu, causes }: PendingSpec, faults: PendingS
   };
 }
 
+const millicoresOf = (containers: string): string =>
+  `${containers}.map(c, int(quantity(c.?resources.?requests.?cpu.orValue("0")).asApproximateFloat() * 1000.0 + 0.5))`;
+
+/** CEL for the CPU that the scheduler reserves for the Pod `p`. */
+const podMillicores = `([${millicoresOf('p.spec.containers')}.sum()] + ${millicoresOf('(p.spec.?initContainers.orValue([]) + [p.spec])')}).max()`;
+
 function describePendingTask(spec: PendingSpec): TaskContent['task'] {
   const { label, cpu } = spec;
   return {
@@ -274,7 +269,7 @@ function describePendingTask(spec: PendingSpec): TaskContent['task'] {
       `They must run only on nodes with the label ${code(pairOf(label))}, and each must request ${code(`${cpu}m`)} CPU.`,
     ],
     steps: [`Fix the Deployment. ${ensureAvailable(spec)}`],
-    constraints: ['Do not modify the nodes.'],
+    constraints: ['Do not modify the nodes.', 'Do not bypass the scheduler.'],
   };
 }
 
@@ -297,8 +292,11 @@ export const pendingGoal = defineGoal<PendingSpec>({
     const [broken, fixed] = [templateWith(spec, causes), templateWith(spec, [])];
     const edit = ({ pod, container }: typeof fixed, more = {}): string =>
       patchApp(spec, { ...pod, containers: [container], ...more });
-    const request = 'p.spec.containers[0].?resources.?requests.?cpu.orValue("0")';
-    const requests = expectOfPods(`quantity(${request}) == quantity("${cpu}m")`, `a CPU request of ${cpu}m`, request);
+    const requests = expectOfPods(
+      `${podMillicores} == ${cpu}`,
+      `a CPU request of ${cpu}m`,
+      `string(${podMillicores}) + "m"`,
+    );
     const requestCheck = createRolloutCheck(
       spec,
       {
@@ -326,7 +324,7 @@ export const pendingGoal = defineGoal<PendingSpec>({
         'Read the events in `kubectl describe pod`. They show only the first reason for each node, so read them again after each change.',
         reasons,
       ],
-      checks: [createPlacedCheck(spec), createConfinementCheck(spec, label, false), requestCheck, protectNodes(spec)],
+      checks: [createPlacedCheck(spec), createConfinementCheck(spec, label), requestCheck, protectNodes(spec)],
       solution: script(edit(fixed), awaitApp(spec)),
       wrong: [
         taskScript(

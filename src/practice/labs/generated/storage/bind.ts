@@ -1,20 +1,19 @@
-// The goals that bind a PVC to an existing volume: a particular one, one that a faulty PVC misses, or a released one.
+// The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { appManifest, awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
+import { expectNone, selectsLabels, type TaskCheck } from '../checks.ts';
+import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
 import { applyCommand, script, taskScript } from '../scripts.ts';
-import { code, formatLabels, paragraph, presentItems } from '../text.ts';
+import { code, formatLabels, paragraph } from '../text.ts';
 import {
   applyClaim,
   type Claim,
   claimManifest,
-  clearClaimRef,
   createBoundCheck,
   createMountCheck,
   deleteClaim,
-  describeMountStep,
   describeNewClaim,
   drawClassName,
   drawStorageApp,
@@ -22,7 +21,6 @@ import {
   expectRequest,
   expectVolume,
   hostPathSource,
-  mountClaim,
   mountedApp,
   protectStorage,
   type StorageApp,
@@ -31,7 +29,7 @@ import {
   volumeManifest,
 } from './volumes.ts';
 
-const volumeFor = ({ size, mode, className, isBlock = false }: Claim, name: string): Volume => ({
+export const volumeFor = ({ size, mode, className, isBlock = false }: Claim, name: string): Volume => ({
   name,
   size,
   mode,
@@ -42,6 +40,19 @@ const volumeFor = ({ size, mode, className, isBlock = false }: Claim, name: stri
 
 const protectVolumes = () =>
   protectStorage('The PersistentVolumes are unchanged', { resource: 'persistentvolumes', forbidNew: true });
+
+/** `protectVolumes` ignores `claimRef`, which the controller sets. The controller also annotates the volume. */
+const createUnreservedCheck = (claim: Claim, volume: string): TaskCheck => ({
+  ...createBoundCheck(
+    claim,
+    expectVolume(volume),
+    expectNone(
+      'volumes.filter(v, has(v.spec.claimRef) && !v.metadata.?annotations[?"pv.kubernetes.io/bound-by-controller"].hasValue()).map(v, v.metadata.name)',
+      'no PersistentVolume whose claimRef was set manually',
+    ),
+  ),
+  with: { volumes: { resource: 'persistentvolumes' } },
+});
 
 interface SelectionSpec extends StorageApp {
   /** What identifies the volume in the task. */
@@ -88,12 +99,14 @@ function describeCriterion({ criterion, names: [name], labels }: SelectionSpec):
   }[criterion];
 }
 
-const expectSelector = (labels: Record<string, string>): CheckCondition[] =>
-  Object.entries(labels).map(([key, value]) => ({
-    that: `object.spec.?selector.?matchLabels[?"${key}"].orValue("") == "${value}" || object.spec.?selector.?matchExpressions.orValue([]).exists(e, e.key == "${key}" && e.operator == "In" && e.values == ["${value}"])`,
-    expect: `a selector for ${key}=${value}`,
-    found: 'has(object.spec.selector) ? "a selector without this label" : "no selector"',
-  }));
+function expectSelector(labels: Record<string, string>): CheckCondition {
+  const selects = (own: object): string => selectsLabels('object.spec.selector', JSON.stringify(own));
+  return {
+    that: `has(object.spec.selector) && ${selects(labels)} && !${selects({ ...labels, stage: 'test' })}`,
+    expect: 'a selector that matches only this volume',
+    found: 'has(object.spec.selector) ? "another selector" : "no selector"',
+  };
+}
 
 export const selectGoal = defineGoal<SelectionSpec>({
   id: 'select',
@@ -133,13 +146,13 @@ export const selectGoal = defineGoal<SelectionSpec>({
         notes,
       ],
       checks: [
-        createBoundCheck(claim, expectVolume(name)),
+        createUnreservedCheck(claim, name),
         {
           ...createBoundCheck(
             claim,
             expectVolume(name),
             expectRequest(claim),
-            ...(criterion === 'labels' ? expectSelector(labels) : []),
+            criterion === 'labels' && expectSelector(labels),
           ),
           id: 'request',
           title: 'It has the required settings',
@@ -160,6 +173,13 @@ export const selectGoal = defineGoal<SelectionSpec>({
           'Omits the class, so the PVC gets the default class and stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
+        criterion === 'name' &&
+          taskScript(
+            'claim-ref',
+            'Reserves the volume with a `claimRef`, which modifies it.',
+            `kubectl patch pv ${name} -p '${JSON.stringify({ spec: { claimRef: { namespace, name: claim.name } } })}'`,
+            applyClaim(claim),
+          ),
       ],
       explanation: [
         notes,
@@ -236,7 +256,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
         causes,
       ],
       checks: [
-        createBoundCheck(claim, expectVolume(volume)),
+        createUnreservedCheck(claim, volume),
         createMountCheck(spec),
         protectStorage(
           'The volume and the Deployment are unchanged',
@@ -268,113 +288,6 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       explanation: [
         causes,
         'These fields are immutable in an unbound PVC, so it must be recreated. The Pod is scheduled as soon as the PVC is bound.',
-      ],
-    };
-  },
-});
-
-interface RebindSpec extends StorageApp {
-  volume: string;
-  /** Another released volume. If there is one, the task does not name the volume. */
-  rival: string | undefined;
-}
-
-function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
-  const { namespace, claim, volume, rival } = spec;
-  return {
-    context: [
-      `The PersistentVolumeClaim (PVC) ${code(claim.name)} in namespace ${code(namespace)} was deleted by accident. Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
-    ],
-    steps: ['Create the PVC again, and bind it to that volume. Request its full capacity.', describeMountStep(spec)],
-    constraints: [
-      'Do not create or delete any PersistentVolume, or change its storage settings.',
-      rival !== undefined && 'Do not modify the other PersistentVolume.',
-    ],
-  };
-}
-
-function createRebindChecks(spec: RebindSpec): TaskContent['checks'] {
-  const { claim, volume } = spec;
-  return [
-    createBoundCheck(claim, expectVolume(volume), expectRequest(claim)),
-    createMountCheck(spec),
-    protectStorage(
-      'The PersistentVolumes keep their settings',
-      { resource: 'persistentvolumes', name: volume, ignore: ['spec.claimRef', 'metadata.labels'] },
-      { resource: 'persistentvolumes', except: [volume], forbidNew: true },
-    ),
-  ];
-}
-
-export const rebindGoal = defineGoal<RebindSpec>({
-  id: 'rebind',
-  levels: [2, 3],
-  draw: (draw, level) => ({
-    ...drawStorageApp(draw, draw.chance() ? '' : drawClassName(draw)),
-    volume: `pv-${draw.name(neutralNames)}`,
-    rival: level === 3 ? `pv-${draw.name(neutralNames)}` : undefined,
-  }),
-  outline: ({ claim, rival }) => ({
-    title: 'Recover a released PersistentVolume',
-    skills: ['reclaim-policies', 'persistent-volumes', 'volumes'],
-    minutes: rival ? 9 : 7,
-    shape: [!claim.className && 'no-class'],
-  }),
-  build(spec) {
-    const { namespace, claim, volume, rival } = spec;
-    const former = presentItems([
-      { ...claim, volumeName: volume },
-      rival !== undefined && { ...claim, namespace: 'default', volumeName: rival },
-    ]);
-    const use = (name: string, changes = {}): string =>
-      script(applyClaim({ ...claim, volumeName: name, ...changes }), mountClaim(spec));
-    const note =
-      'A released volume keeps the UID of the deleted PVC in `spec.claimRef`, so not even a PVC with the same name can bind to it. Remove the `claimRef`, or only its `uid`.';
-    return {
-      namespace,
-      docs: [volumeDocs('Reserving a PersistentVolume')],
-      setup: [
-        namespaceManifest(namespace),
-        ...former.flatMap((each) => [volumeManifest(volumeFor(claim, each.volumeName)), claimManifest(each)]),
-        appManifest(spec),
-      ],
-      prepare: ['settle', ...former.map(deleteClaim)],
-      task: describeRebindTask(spec),
-      hints: [
-        '`kubectl get pv` shows the status of each volume, and the PVC that it still refers to.',
-        paragraph(note, !claim.className && emptyClassNote),
-      ],
-      checks: createRebindChecks(spec),
-      solution: script(clearClaimRef(volume), use(volume), awaitApp(spec)),
-      also: [
-        taskScript(
-          'uid-only',
-          'Removes only the UID, which keeps the volume reserved for this PVC.',
-          clearClaimRef(volume).replace('claimRef', 'claimRef/uid'),
-          use(volume),
-        ),
-      ],
-      wrong: [
-        taskScript('still-released', 'Leaves the old `claimRef`, so the PVC stays Pending.', use(volume)),
-        taskScript(
-          'new-volume',
-          'Uses the default class, which provisions a new and empty volume.',
-          use(volume, { className: undefined, volumeName: undefined }),
-        ),
-        rival !== undefined &&
-          taskScript(
-            'other-volume',
-            'Binds the volume of a PVC from another namespace.',
-            clearClaimRef(rival),
-            use(rival),
-          ),
-      ],
-      explanation: [
-        paragraph(
-          rival && `The \`claimRef\` of ${code(volume)} names the namespace ${code(namespace)}.`,
-          note,
-          !claim.className && emptyClassNote,
-        ),
       ],
     };
   },

@@ -1,7 +1,9 @@
 // The family `gen-storage`: create, bind, reclaim, expand and mount volumes.
 import type { TaskFamily } from '../family.ts';
-import { rebindGoal, repairGoal, selectGoal } from './bind.ts';
-import { classGoal, staticGoal } from './create.ts';
+import { rebindGoal } from './rebind.ts';
+import { repairGoal, selectGoal } from './bind.ts';
+import { classGoal } from './class.ts';
+import { staticGoal } from './static.ts';
 import { expandGoal, reclaimGoal } from './lifecycle.ts';
 import { mountGoal } from './mounts.ts';
 

@@ -75,8 +75,12 @@ const createDeletionCheck = (
 const atStart = ({ name, namespace }: Claim) =>
   ({ resource: 'persistentvolumeclaims', namespace, name, when: 'start' }) as const;
 
-const policyOf = (variable: string): string =>
-  `objects.filter(v, v.metadata.name == ${variable}.spec.volumeName).map(v, v.spec.persistentVolumeReclaimPolicy)`;
+const ownPolicy =
+  'objects.filter(v, v.metadata.name == own.spec.volumeName && !has(v.metadata.deletionTimestamp)).map(v, v.spec.persistentVolumeReclaimPolicy)';
+
+/** The names of provisioned volumes are not known in advance, so a protected selection cannot tell them apart. */
+const describeOthers = (volumes: string): string =>
+  `${volumes}.filter(v, v.metadata.name == other.spec.volumeName).map(v, [v.metadata.uid, has(v.metadata.deletionTimestamp), v.metadata.?labels.orValue({}), v.metadata.?annotations.orValue({}), v.spec])`;
 
 function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destination }: ReclaimSpec): TaskCheck[] {
   const retained: TaskCheck = {
@@ -86,19 +90,24 @@ function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destinat
     why: 'With the reclaim policy Delete, the volume and its data are deleted as soon as the PVC is.',
     weight: 50,
     resource: 'persistentvolumes',
-    with: { own: atStart(claim), other: atStart(neighbor.claim) },
+    with: {
+      own: atStart(claim),
+      other: atStart(neighbor.claim),
+      before: { resource: 'persistentvolumes', when: 'start' },
+    },
     within: 0,
     hold: 5,
     conditions: [
       {
-        that: `${policyOf('own')} == ["Retain"]`,
+        that: `${ownPolicy} == ["Retain"]`,
         expect: `the volume of ${app} with the reclaim policy Retain`,
-        found: `(${policyOf('own')} + ["the volume was deleted"])[0]`,
+        found: `(${ownPolicy} + ["the volume was deleted"])[0]`,
       },
-      {
-        that: `${policyOf('other')} == ["Delete"]`,
-        expect: `the volume of ${neighbor.app} with its original reclaim policy`,
-      },
+      expectThat(
+        `${describeOthers('objects')} == ${describeOthers('before')}`,
+        `the volume of ${neighbor.app} unchanged`,
+        'it was modified or deleted',
+      ),
     ],
   };
   const moved = createBoundCheck(
@@ -122,7 +131,8 @@ function createReclaimChecks({ app, namespace, claim, neighbor, sequel, destinat
       {
         resource: 'persistentvolumes',
         allowDelete: true,
-        ignore: ['spec.persistentVolumeReclaimPolicy', 'spec.claimRef', 'metadata.labels'],
+        allowRecreate: true,
+        fields: ['spec.hostPath', 'spec.local', 'spec.nodeAffinity'],
       },
       ...['persistentvolumeclaims', 'deployments.apps'].map((resource) => ({
         resource,

@@ -1,7 +1,15 @@
 // The goal that adds volumes of several types to a Deployment with two containers.
 import type { PersistentVolumeClaimSpec, Volume as PodVolume, VolumeMount } from '#kubernetes/apis/types.ts';
-import { protectObjects, type TaskCheck } from '../checks.ts';
-import { appImage, appManifest, awaitApp, createRolloutCheck, describeApp, patchApp } from '../deployment.ts';
+import { expectNone, type TaskCheck } from '../checks.ts';
+import {
+  appImage,
+  appManifest,
+  awaitApp,
+  createRolloutCheck,
+  deploymentTarget,
+  describeApp,
+  patchApp,
+} from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
@@ -81,7 +89,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       source: { persistentVolumeClaim: { claimName: claim.name } },
       mount: { mountPath: '/uploads', subPath: 'incoming' },
       text: `only the directory \`incoming\` of the PersistentVolumeClaim ${code(claim.name)}`,
-      that: `${usesClaim(claim.name)} && ${subPathOf('m')} == "incoming"`,
+      that: usesClaim(claim.name),
       note: '`subPath` belongs to the mount, and is relative to the root of the volume.',
       section: 'Using subPath',
     },
@@ -115,7 +123,9 @@ const identifySource = (volume: string): string =>
 function createMountChecks(spec: MountSpec): TaskCheck[] {
   const { app, namespace, types, isShared } = spec;
   const plans = types.map((type) => planMount(spec, type));
-  const checks = plans.map(({ mount: { mountPath }, that }, i) =>
+  const wanted = [...plans.map(({ mount }) => `${app}:${mount.mountPath}`), `${reader}:${readerPath}`];
+  const otherMounts = `(object.spec.template.spec.containers + object.spec.template.spec.?initContainers.orValue([])).map(c, c.?volumeMounts.orValue([]).map(m, c.name + ":" + m.mountPath)).flatten().filter(each, !${JSON.stringify(wanted)}.exists(path, each in [path, path + "/"]))`;
+  const checks = plans.map(({ mount: { mountPath, subPath = '' }, that }, i) =>
     createRolloutCheck(
       spec,
       {
@@ -124,7 +134,13 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
         why: 'The volume decides where the data is stored and how long it lasts, and the mount decides what a container sees.',
         weight: 40,
       },
-      expectMount(app, mountPath, `${that} && !${isReadOnly}`, 'the volume that the task describes, writable,'),
+      expectMount(
+        app,
+        mountPath,
+        `${that} && ${subPathOf('m')} == "${subPath}" && !${isReadOnly}`,
+        'the volume that the task describes, writable,',
+      ),
+      i === 0 && expectNone(otherMounts, 'no other mounts'),
     ),
   );
   const sharing = plans.slice(0, isShared ? 1 : 0).map(({ mount: { mountPath } }) => {
@@ -139,23 +155,23 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
       expectMount(reader, readerPath, `${isSame} && ${isReadOnly}`, 'the same files, read-only,'),
     );
   });
-  const fields = ['image', 'command', 'args'].map((field) => `spec.template.spec.containers.*.${field}`);
-  return [
-    ...checks,
-    ...sharing,
-    protectObjects(
-      'The images and commands are unchanged',
-      'Adding a volume must not change what the containers run.',
-      15,
-      {
-        resource: 'deployments.apps',
-        namespace,
-        name: app,
-        fields,
-        allowRecreate: true,
-      },
-    ),
-  ];
+  // A patch can reorder the containers, so they are compared by name.
+  const describe = (name: string): string =>
+    `[${name}.name, shortImage(${name}.image), ${name}.?command.orValue([]), ${name}.?args.orValue([])]`;
+  const commands: TaskCheck = {
+    id: 'unchanged',
+    kind: 'unchanged',
+    title: 'The images and commands are unchanged',
+    why: 'Adding a volume must not change what the containers run.',
+    weight: 15,
+    ...deploymentTarget(app, namespace),
+    allowRecreate: true,
+    condition: {
+      that: `old.spec.template.spec.containers.all(a, object.spec.template.spec.containers.exists(b, ${describe('a')} == ${describe('b')}))`,
+      expect: 'the original image, command and arguments in each container',
+    },
+  };
+  return [...checks, ...sharing, commands];
 }
 
 const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong'> => ({
@@ -238,7 +254,7 @@ export const mountGoal = defineGoal<MountSpec>({
             `Make the files in ${code(plans[0]?.mount.mountPath ?? '')} available at ${code(readerPath)} in the container ${code(reader)}, read-only.`,
           'Ensure that the updated Pod is running.',
         ],
-        constraints: ['Do not change any image, command or arguments.'],
+        constraints: ['Do not add other mounts, or change any image, command or arguments.'],
       },
       hints: [
         'Declare a volume under `volumes` of the Pod template, and mount it under `volumeMounts` of a container. See `kubectl explain pod.spec.volumes`.',

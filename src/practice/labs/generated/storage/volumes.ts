@@ -126,7 +126,7 @@ export const describeNewClaim = ({ name, namespace }: Claim): string =>
   `a PersistentVolumeClaim (PVC) named ${code(name)} in namespace ${code(namespace)}`;
 
 export const describeMountStep = ({ app, mountPath }: StorageApp): string =>
-  `Mount the PVC at ${code(mountPath)} in the Deployment ${code(app)} in that namespace. Ensure that its Pod is running.`;
+  `Mount the PVC read-write at ${code(mountPath)} in the Deployment ${code(app)} in that namespace. Ensure that its Pod is running.`;
 
 export const emptyClassNote =
   'A PVC that omits `storageClassName` gets the default class. Only `storageClassName: ""` matches a volume without a class.';
@@ -197,7 +197,7 @@ export const expectMount = (container: string, path: string, that: string, expec
   const mounts = `p.spec.containers.filter(c, c.name == "${container}").map(c, c.?volumeMounts.orValue([])).flatten()`;
   const here = `${mounts}.filter(m, m.mountPath in ["${path}", "${path}/"])`;
   return expectOfPods(
-    `${here}.exists(m, p.spec.volumes.exists(v, v.name == m.name && ${that}))`,
+    `size(${here}) > 0 && ${here}.all(m, p.spec.volumes.exists(v, v.name == m.name && ${that}))`,
     `${expect} at ${path} in the container ${container}`,
     `size(${here}) == 0 ? "nothing is mounted there" : ${here}.map(m, p.spec.volumes.filter(v, v.name == m.name).map(v, ${mountDescription})).flatten()[0]`,
   );

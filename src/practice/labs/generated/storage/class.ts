@@ -1,0 +1,186 @@
+import type { TaskCheck } from '../checks.ts';
+import { appManifest, awaitApp } from '../deployment.ts';
+import { kubernetesDocs } from '../docs.ts';
+import { defineGoal } from '../family.ts';
+import { namespaceManifest } from '../manifests.ts';
+import { applyCommand, script, taskScript } from '../scripts.ts';
+import { code, paragraph, presentItems } from '../text.ts';
+import {
+  applyClaim,
+  classManifest,
+  createBoundCheck,
+  createMountCheck,
+  defaultClass,
+  describeMountStep,
+  describeNewClaim,
+  drawClassName,
+  drawStorageApp,
+  expectClass,
+  expectMode,
+  expectRequest,
+  mountClaim,
+  protectStorage,
+  provisioner,
+  type StorageApp,
+} from './volumes.ts';
+
+interface ClassSpec extends StorageApp {
+  name: string;
+  retains: boolean;
+  expands: boolean;
+  isDefault: boolean;
+  isUsed: boolean;
+}
+
+const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
+const defaultAnnotations = [defaultAnnotation, 'storageclass.beta.kubernetes.io/is-default-class'];
+const markDefault = (name: string, isDefault: boolean): string =>
+  `kubectl annotate storageclass ${name} ${defaultAnnotation}=${isDefault} --overwrite`;
+
+const applyClass = ({ name, retains, expands }: ClassSpec, fields: object = {}): string =>
+  applyCommand(
+    classManifest(name, {
+      ...(retains && { reclaimPolicy: 'Retain' }),
+      ...(expands && { allowVolumeExpansion: true }),
+      ...fields,
+    }),
+  );
+
+function createClassChecks(spec: ClassSpec): TaskCheck[] {
+  const { name, retains, expands, isDefault, isUsed, claim } = spec;
+  const resource = 'storageclasses.storage.k8s.io';
+  const marked = `${JSON.stringify(defaultAnnotations)}.exists(key, c.metadata.?annotations[?key].orValue("") == "true")`;
+  const defaults = `classes.filter(c, ${marked}).map(c, c.metadata.name)`;
+  const expected = isDefault ? name : defaultClass;
+  const common = { kind: 'object', resource, name } as const;
+  const policy = retains ? 'Retain' : 'Delete';
+  const policies =
+    'volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, v.spec.persistentVolumeReclaimPolicy)';
+  const bound = createBoundCheck(claim, expectClass(name), expectRequest(claim), expectMode(claim.mode), {
+    that: `${policies} == ["${policy}"]`,
+    expect: `a volume with the reclaim policy ${policy}`,
+  });
+  return presentItems<TaskCheck>([
+    {
+      ...common,
+      id: 'class',
+      title: `StorageClass ${name} has the required settings`,
+      why: 'A volume gets the settings of its class when it is provisioned, and most of them are immutable in the class.',
+      weight: 45,
+      conditions: presentItems([
+        { that: `object.provisioner == "${provisioner}"`, expect: `the provisioner ${provisioner}` },
+        { that: 'object.volumeBindingMode == "WaitForFirstConsumer"', expect: 'a binding mode that waits for a Pod' },
+        {
+          that: `object.reclaimPolicy == "${policy}"`,
+          expect: `volumes that are ${retains ? 'kept' : 'deleted'} after their PVC is deleted`,
+        },
+        expands && {
+          that: 'object.?allowVolumeExpansion.orValue(false) == true',
+          expect: 'volumes that can be expanded',
+        },
+      ]),
+    },
+    {
+      ...common,
+      id: 'default',
+      title: `${expected} is the only default StorageClass`,
+      why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
+      weight: isDefault ? 30 : 5,
+      with: { classes: { resource } },
+      conditions: [{ that: `${defaults} == ["${expected}"]`, expect: `${expected} as the only default class` }],
+    },
+    isUsed && { ...bound, with: { volumes: { resource: 'persistentvolumes' } } },
+    isUsed && createMountCheck(spec),
+    protectStorage(`StorageClass ${defaultClass} keeps its settings`, {
+      resource,
+      name: defaultClass,
+      ...(isDefault && { ignore: defaultAnnotations.map((key) => `metadata.annotations.${key}`) }),
+    }),
+  ]);
+}
+
+const explainClass = ({ retains, expands, isDefault }: ClassSpec): string =>
+  paragraph(
+    '`volumeBindingMode: WaitForFirstConsumer` keeps a PVC Pending until a Pod uses it.',
+    retains ? '`reclaimPolicy: Retain` keeps the volume.' : 'The `reclaimPolicy` defaults to `Delete`.',
+    expands && '`allowVolumeExpansion: true` allows a PVC to grow.',
+    isDefault &&
+      `The annotation ${code(defaultAnnotation)} marks a default class. Set it to \`false\` on ${code(defaultClass)}.`,
+  );
+
+export const classGoal = defineGoal<ClassSpec>({
+  id: 'class',
+  draw(draw, level) {
+    const name = drawClassName(draw);
+    const isUsed = level === 3 || (level === 2 && draw.chance());
+    return {
+      ...drawStorageApp(draw, name),
+      name,
+      retains: draw.chance(),
+      expands: draw.chance(),
+      isDefault: level === 3 || (level === 2 && !isUsed),
+      isUsed,
+    };
+  },
+  outline: ({ retains, expands, isDefault, isUsed }) => ({
+    title: isUsed ? 'Provision a volume from a new StorageClass' : 'Create a StorageClass',
+    skills: ['storage-classes', retains && 'reclaim-policies', isUsed && 'persistent-volumes'],
+    minutes: 3 + (isDefault ? 2 : 0) + (isUsed ? 4 : 0),
+    shape: [retains && 'retain', expands && 'expansion', isDefault && 'default', isUsed && 'claim'],
+  }),
+  build(spec) {
+    const { namespace, name, claim, retains, expands, isDefault, isUsed } = spec;
+    const switchDefault = isDefault && script(markDefault(defaultClass, false), markDefault(name, true));
+    const use = isUsed && script(applyClaim(claim), mountClaim(spec));
+    return {
+      ...(isUsed && { namespace, setup: [namespaceManifest(namespace), appManifest(spec)] }),
+      docs: [
+        kubernetesDocs('Storage Classes', 'concepts/storage/storage-classes', 'storage class', 'StorageClass objects'),
+      ],
+      task: {
+        steps: [
+          `Create a StorageClass named ${code(name)} with the provisioner ${code(provisioner)}. Its volumes must be provisioned only when a Pod needs them, ${expands ? 'be expandable, ' : ''}and be ${retains ? 'kept' : 'deleted'} when they are released.`,
+          isDefault && 'Make it the only default StorageClass.',
+          isUsed &&
+            `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} of this class with the access mode ${code(claim.mode)}.`,
+          isUsed && describeMountStep(spec),
+        ],
+        constraints: [
+          isDefault
+            ? `Do not delete ${code(defaultClass)} or change its other settings.`
+            : `Do not modify ${code(defaultClass)}, which must remain the only default StorageClass.`,
+        ],
+      },
+      hints: [
+        '`kubectl explain storageclass` lists the fields. They are at the top level, because a StorageClass has no `spec`.',
+        explainClass(spec),
+      ],
+      checks: createClassChecks(spec),
+      solution: script(applyClass(spec), switchDefault, use, isUsed && awaitApp(spec)),
+      wrong: [
+        taskScript(
+          'immediate',
+          'Omits the binding mode, which defaults to `Immediate`.',
+          applyClass(spec, { volumeBindingMode: undefined }),
+          switchDefault,
+          use,
+        ),
+        taskScript(
+          'policy',
+          'Uses the opposite reclaim policy.',
+          applyClass({ ...spec, retains: !retains }),
+          switchDefault,
+          use,
+        ),
+        taskScript(
+          'two-defaults',
+          'Leaves two classes marked as the default.',
+          applyClass(spec),
+          markDefault(name, true),
+          use,
+        ),
+      ],
+      explanation: [explainClass(spec)],
+    };
+  },
+});
