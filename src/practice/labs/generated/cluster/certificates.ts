@@ -6,7 +6,7 @@ import { namespaceNames } from '../names.ts';
 import { adminKubectl, onHost, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { describeFile, linesOf } from './common.ts';
+import { certificateFiles, describeFile, linesOf } from './common.ts';
 
 const host = 'controlplane';
 const pki = '/etc/kubernetes/pki';
@@ -42,7 +42,8 @@ interface CertificatesSpec {
 }
 
 function renewCertificate({ certificate: { name, file, role } }: CertificatesSpec): Subtask {
-  const renewed = `host.files["${pki}/${file}"].certificates[0].notAfter`;
+  const [current, previous] = ['host.files', 'old'].map((files) => `${files}["${pki}/${file}"].certificates[0]`);
+  const renewed = `${current}.notAfter`;
   return {
     id: 'renew',
     steps: [`Using kubeadm, renew ${role} for one year. You do not need to restart any component.`],
@@ -54,9 +55,15 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
         why: 'Connections that use a certificate fail as soon as it expires.',
         weight: 50,
         host,
+        remember: [`${pki}/${file}`],
         conditions: [
+          expectThat(
+            ['subject', 'issuer'].map((field) => `${current}.${field} == ${previous}.${field}`).join(' && '),
+            'the previous subject and issuer',
+            'a different certificate',
+          ),
           {
-            that: `${renewed} > host.now + duration("8400h")`,
+            that: `${renewed} > host.now + duration("8400h") && ${renewed} < host.now + duration("8800h")`,
             expect: 'a certificate that is valid for a year',
             found: `"it expires at " + string(${renewed})`,
           },
@@ -199,14 +206,6 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
 
 function buildCertificatesTask(spec: CertificatesSpec): TaskContent {
   const { certificate, change, report } = spec;
-  const others = [
-    ...certificates.map(({ file }) => file),
-    'ca.crt',
-    'etcd/ca.crt',
-    'etcd/peer.crt',
-    'etcd/healthcheck-client.crt',
-    'front-proxy-ca.crt',
-  ].filter((file) => !change || file !== certificate.file);
   const shorten = `printf "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v__K8S_VERSION__\\ncertificateValidityPeriod: 480h0m0s\\n" > /tmp/short.yaml && kubeadm certs renew ${certificate.name} --config /tmp/short.yaml && rm /tmp/short.yaml`;
   const context = {
     renew: 'One of the control plane certificates on `controlplane` expires soon.',
@@ -244,10 +243,7 @@ function buildCertificatesTask(spec: CertificatesSpec): TaskContent {
           why: 'Replacing a certificate requires a restart of its component, and replacing a CA invalidates all that it signed.',
           weight: 15,
           host,
-          paths: [
-            ...others.map((file) => `${pki}/${file}`),
-            ...['admin', 'scheduler', 'controller-manager'].map((name) => `/etc/kubernetes/${name}.conf`),
-          ],
+          paths: certificateFiles.filter((path) => !change || path !== `${pki}/${certificate.file}`),
         },
       ],
     },

@@ -9,6 +9,20 @@ export const kubernetesPackages = ['kubeadm', 'kubelet', 'kubectl'];
 export const etcdctl =
   'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';
 
+/** The files of a control plane node that contain a certificate that kubeadm manages. */
+export const certificateFiles = [
+  ...[
+    'ca',
+    'apiserver',
+    'apiserver-kubelet-client',
+    'apiserver-etcd-client',
+    'front-proxy-ca',
+    'front-proxy-client',
+  ].map((name) => `pki/${name}.crt`),
+  ...['ca', 'server', 'peer', 'healthcheck-client'].map((name) => `pki/etcd/${name}.crt`),
+  ...['admin', 'super-admin', 'scheduler', 'controller-manager'].map((name) => `${name}.conf`),
+].map((file) => `/etc/kubernetes/${file}`);
+
 export const isReady: CheckCondition = expectThat(
   'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")',
   'a Ready node',

@@ -14,6 +14,8 @@ interface ControlPlaneSpec {
   action: 'add' | 'replace' | 'remove';
 }
 
+const caKey = '/etc/kubernetes/pki/ca.key';
+
 const createMembersCheck = ({ node, action }: ControlPlaneSpec): TaskCheck => ({
   id: 'members',
   kind: 'host',
@@ -105,9 +107,10 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
         why: 'The CA key on a retired host can sign credentials for the cluster.',
         weight: 25,
         host: node,
+        remember: [caKey],
         conditions: [
           {
-            that: 'host.files.filter(p, p.matches("^/etc/kubernetes/(manifests/.*[.]yaml|pki/ca[.]key)$")) == []',
+            that: `host.files.filter(p, p.matches("^/etc/kubernetes/manifests/[^.]") || host.files[p].?text.orValue("") == old["${caKey}"].text) == []`,
             expect: 'no static Pod manifests and no CA key',
           },
         ],

@@ -103,7 +103,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       `The Pod template${hasBudget ? ' and the PodDisruptionBudget are' : ' is'} unchanged`,
       'Node maintenance must not change how an application is configured.',
       10,
-      { ...deployment, fields: ['spec.template'] },
+      { ...deployment, fields: ['spec.template'], allowRecreate: true },
       { resource: 'poddisruptionbudgets.policy', namespace },
     ),
   ];

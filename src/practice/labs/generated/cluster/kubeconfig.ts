@@ -195,6 +195,11 @@ function expectNoOtherChange(spec: KubeconfigSpec): CheckCondition {
     `value.users.filter(u, u.name != "${spec.newUser}").map(u, u.name + " " + u.user.?token.orValue(""))`,
     `value.contexts.filter(c, c.name != "${spec.newUser}").map(c, c.name + " " + c.context.cluster + " " + c.context.user + (${has('namespace') ? `c.name == "${spec.contexts[2]}" ? "" : ` : ''}c.context.?namespace.orValue("")))`,
     ...(has('switch') ? [] : ['[value["current-context"]]']),
+    // These lists of further fields are empty if the file is correct.
+    'value.clusters.map(c, c.cluster.filter(key, key != "server")).flatten()',
+    'value.users.map(u, u.user.filter(key, key != "token")).flatten()',
+    'value.contexts.map(c, c.context.filter(key, !(key in ["cluster", "user", "namespace"]))).flatten()',
+    `value.contexts.filter(c, c.name == "${spec.newUser}" && c.context.?namespace.orValue("default") != "default").map(c, c.name)`,
   ];
   const expected = [
     ...initial.clusters.map(({ name, cluster }) => `${name} ${cluster.server}`),

@@ -49,7 +49,7 @@ function drawFlagSetting(draw: TaskDraw): FlagSetting {
       component: server,
       flag: 'enable-admission-plugins',
       value: `NodeRestriction,${plugin}`,
-      accepts: `v.split(",").sort() == ["NodeRestriction", "${plugin}"].sort()`,
+      accepts: `v.split(",").distinct().sort() == ["NodeRestriction", "${plugin}"].sort()`,
       effect: `also enable the admission plugin ${code(plugin)}`,
     },
     {
@@ -136,7 +136,9 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       ),
       'sleep 45',
     );
-  const previous = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, !a.startsWith("--${flag}=") && !(a in ${process}.argv))`;
+  const before = `old["${manifest}"].yaml.spec.containers[0].command.filter(a, a.startsWith("--"))`;
+  const after = `${process}.flags.map(name, "--" + name + "=" + ${process}.flags[name])`;
+  const differences = `(${before}.filter(a, !(a in ${after})) + ${after}.filter(a, !(a in ${before}))).map(a, a.split("=")[0]).filter(name, name != "--${flag}").distinct()`;
   return {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}.`, 'Ensure that the component is running with the new setting.'],
@@ -157,9 +159,9 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
             found: `"${component}" in host.processes ? ${process}.flags[?"${flag}"].orValue("the default") : "it is not running"`,
           },
           {
-            that: `!("${component}" in host.processes) || ${previous} == []`,
+            that: `!("${component}" in host.processes) || ${differences} == []`,
             expect: 'all other flags unchanged',
-            found: `${previous}.map(a, a + " is missing")`,
+            found: `${differences}.map(name, name + " differs")`,
           },
         ],
       },
@@ -208,7 +210,7 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
         within: 60,
         conditions: [
           {
-            that: `${values}.exists(v, ${accepts})`,
+            that: `[${flag === 'enable-admission-plugins' ? `${values}.join(",")` : `([""] + ${values}).reverse()[0]`}].all(v, ${accepts})`,
             expect: 'the new setting after an upgrade',
             found: `(${values} + ["the default"])[0]`,
           },
@@ -319,7 +321,7 @@ function buildSettingsTask(spec: SettingsSpec): TaskContent {
     profile: 'solo',
     host: 'controlplane',
     context: ['The cluster was created with kubeadm, and its control plane runs on `controlplane`.'],
-    constraints: ["Do not change or remove the component's other flags."],
+    constraints: ['Do not add, change or remove any other flag of the component.'],
     docs: [
       kubernetesDocs(
         setting.component,

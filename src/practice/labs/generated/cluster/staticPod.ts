@@ -1,6 +1,6 @@
 // The goal `static-pod`: create, move or remove a static Pod on a worker node.
 import type { Container } from '#kubernetes/apis/types.ts';
-import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
@@ -26,6 +26,11 @@ const defaultDirectory = '/etc/kubernetes/manifests';
 
 const container = 'object.spec.containers[0]';
 
+const originalContainer = 'original.spec.containers[0]';
+
+/** The image has its own condition, which accepts every spelling. */
+const changedFields = `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
+
 const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<Container>; that: string }> = {
   port: {
     text: 'the container port `80`',
@@ -35,12 +40,12 @@ const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<C
   request: {
     text: 'a CPU request of `50m`',
     fields: { resources: { requests: { cpu: '50m' } } },
-    that: `${container}.?resources.?requests.?cpu.orValue("") == "50m"`,
+    that: `quantity(${container}.?resources.?requests.?cpu.orValue("0")) == quantity("50m")`,
   },
   variable: {
     text: 'the environment variable `MODE=edge`',
     fields: { env: [{ name: 'MODE', value: 'edge' }] },
-    that: `${container}.?env.orValue([]).exists(e, e.name == "MODE" && e.?value.orValue("") == "edge")`,
+    that: `${container}.?env.orValue([]).filter(e, e.name == "MODE").map(e, e.?value.orValue("")).distinct() == ["edge"]`,
   },
 };
 
@@ -51,7 +56,7 @@ const staticManifest = ({ name, image, detail }: StaticPodSpec): Manifest => ({
   spec: { containers: [{ name, image, ...details[detail].fields }] },
 });
 
-function listStaticPodChecks({ name, node, image, detail }: StaticPodSpec): TaskCheck[] {
+function listStaticPodChecks({ action, name, node, otherNode, image, detail }: StaticPodSpec): TaskCheck[] {
   const { text, that } = details[detail];
   const target = {
     kind: 'converge',
@@ -83,13 +88,17 @@ function listStaticPodChecks({ name, node, image, detail }: StaticPodSpec): Task
       title: 'The Pod has the required container',
       why: 'Only the manifest on the node defines a static Pod. Its mirror Pod cannot be edited.',
       weight: 25,
+      ...(action === 'move' && {
+        with: { original: { resource: 'pods', namespace: 'default', name: `${name}-${otherNode}`, when: 'start' } },
+      }),
       conditions: [
         expectValue(
-          'object.spec.containers.map(c, shortImage(c.image))',
+          '(object.spec.containers + object.spec.?initContainers.orValue([])).map(c, shortImage(c.image))',
           [image],
           `one container with the image ${image}`,
         ),
-        expectThat(that, plainText(text), 'it is missing'),
+        expectThat(that, plainText(text), 'it is missing or different'),
+        ...(action === 'move' ? [expectNone(changedFields, 'the settings of the original container')] : []),
       ],
     },
   ];
@@ -148,12 +157,11 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
         weight: 35,
         first: [`ssh ${host} systemctl restart kubelet`, 'sleep 30'],
         resource: 'pods',
-        namespace: 'default',
         within: 30,
         conditions: [
           {
-            that: `objects.map(p, p.metadata.name).filter(name, name == "${name}-${host}") == []`,
-            expect: `no Pod ${name}-${host}`,
+            that: `objects.filter(p, p.spec.?nodeName.orValue("") == "${host}" && p.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()).map(p, p.metadata.name) == []`,
+            expect: `no static Pod on ${host}`,
           },
         ],
       },
@@ -216,7 +224,7 @@ function buildStaticPodTask(spec: StaticPodSpec): TaskContent {
       why: 'Changing `staticPodPath` stops all other static Pods of the node.',
       weight: 5,
       host,
-      path: '/var/lib/kubelet/config.yaml',
+      paths: ['/var/lib/kubelet/config.yaml', '/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet'],
     })),
   });
 }

@@ -7,7 +7,14 @@ import { namespaceNames, serverNames } from '../names.ts';
 import { onHost, script, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { createPackagesCheck, isReady, isSchedulable, kubernetesPackages, workerNodes } from './common.ts';
+import {
+  certificateFiles,
+  createPackagesCheck,
+  isReady,
+  isSchedulable,
+  kubernetesPackages,
+  workerNodes,
+} from './common.ts';
 
 interface UpgradeSpec {
   node: string;
@@ -147,9 +154,7 @@ function listUpgradeChecks(spec: UpgradeSpec): TaskContent['checks'] {
       why: 'kubeadm renews all control plane certificates during an upgrade by default.',
       weight: 15,
       host: node,
-      paths: ['apiserver.crt', 'apiserver-kubelet-client.crt', 'front-proxy-client.crt'].map(
-        (name) => `/etc/kubernetes/pki/${name}`,
-      ),
+      paths: certificateFiles,
     },
   ];
 }

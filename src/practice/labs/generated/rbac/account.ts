@@ -63,6 +63,7 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   const paths = `${mounts}.map(m, m.mountPath).join(", ")`;
   const found = `size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}`;
   const isMounted = `${mounts}.exists(m, m.mountPath == "${defaultMount}")`;
+  const hasApiToken = `${mounts}.exists(m, p.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) && !has(s.serviceAccountToken.audience))))`;
   const usesAccount = expectOfPods(
     `p.spec.serviceAccountName == "${subject.name}"`,
     `the ServiceAccount ${subject.name}`,
@@ -73,7 +74,7 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   const projects = `v.?projected.?sources.orValue([]).exists(s, s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token")`;
   const conditions = presentItems([
     token === 'default' || token === 'restored'
-      ? expectOfPods(isMounted, 'a mounted API token', found)
+      ? expectOfPods(hasApiToken, 'a mounted API token', found)
       : expectOfPods(`!${isMounted}`, 'no automatically mounted API token', found),
     token === 'projected' &&
       expectOfPods(

@@ -1,4 +1,5 @@
 // The goals that grant permissions: with a new role, with an existing one, and by aggregation.
+import { expectNone, objectCheck, type TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
@@ -272,6 +273,20 @@ function listAggregationSetup({ namespace, subject, accesses, parent, labels }: 
   ];
 }
 
+const createAggregationCheck = (name: string): TaskCheck => ({
+  ...objectCheck(
+    { resource: 'clusterroles.rbac.authorization.k8s.io', name },
+    'aggregation',
+    'The new ClusterRole extends no default role',
+    'The default roles `admin`, `edit` and `view` also aggregate rules, and many subjects can be bound to them.',
+    expectNone(
+      'object.metadata.?labels.orValue({}).filter(key, key.startsWith("rbac.authorization.k8s.io/aggregate-to-") && object.metadata.labels[key] == "true")',
+      'no label that a default role selects',
+    ),
+  ),
+  weight: 5,
+});
+
 export const aggregateGoal = defineGoal<AggregationSpec>({
   id: 'aggregate',
   levels: [3],
@@ -323,6 +338,7 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
       checks: [
         createRoleCheck(role, accesses),
         ...createAllowChecks(subject, accesses, [namespace]),
+        createAggregationCheck(role.name),
         createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
           forbidNew: true,
           except: [`clusterroles/${role.name}`],

@@ -24,6 +24,7 @@ import {
   confuseKind,
   createAllowChecks,
   createBinding,
+  createBindingCheck,
   createExcessCheck,
   createRbacProtection,
   deleteBinding,
@@ -73,8 +74,10 @@ const describeRepairTask = (
   context: [
     `In namespace ${code(namespace)}, the Role and the RoleBinding named ${code(role.name)} are meant to give the ${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
   ],
-  steps: ['Fix the Role, the RoleBinding or both, so that they grant exactly these permissions.'],
-  constraints: ['Do not grant permissions to any other subject.', 'Do not create or modify other roles or bindings.'],
+  steps: [
+    'Fix the Role, the RoleBinding or both, so that they grant exactly these permissions, and only to this subject.',
+  ],
+  constraints: ['Do not create or modify other roles or bindings.'],
 });
 
 export const repairGoal = defineGoal<RepairSpec>({
@@ -128,6 +131,7 @@ export const repairGoal = defineGoal<RepairSpec>({
       ],
       checks: [
         ...createAllowChecks(subject, accesses, [namespace]),
+        bindingFault && createBindingCheck(binding),
         createExcessCheck(subject, accesses, [namespace]),
         createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
           forbidNew: true,
@@ -144,6 +148,13 @@ export const repairGoal = defineGoal<RepairSpec>({
           applyRole(role, withAllVerbs(accesses)),
           fixBinding,
         ),
+        bindingFault === 'subject-kind' &&
+          taskScript(
+            'both-subjects',
+            'Adds the right subject, but keeps the wrong one.',
+            fixRole,
+            applyCommand(bindingManifest({ ...binding, subjects: [confuseKind(subject), subject] })),
+          ),
         fixRole && fixBinding
           ? taskScript('binding-only', 'Fixes the RoleBinding, but not the Role.', fixBinding)
           : undefined,

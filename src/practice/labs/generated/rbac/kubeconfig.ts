@@ -82,22 +82,22 @@ function writeKubeconfig(spec: KubeconfigSpec, contextNamespace = spec.namespace
   );
 }
 
-/** Prints how long the credential of the kubeconfig is valid: in days from its issue, or "unlimited". */
+/** Prints how long the credential of the kubeconfig is valid: in hours from its issue, or "unlimited". */
 function printLifetime(spec: KubeconfigSpec): string {
   const field = (name: string): string =>
     `kubectl --kubeconfig=${pathOf(spec)} config view --raw --minify -o jsonpath='{.users[0].user.${name}}'`;
-  const days = (from: string, to: string): string => `echo $(( (${to} - ${from} + 43200) / 86400 ))`;
+  const hours = (from: string, to: string): string => `echo $(( (${to} - ${from} + 1800) / 3600 ))`;
   if (spec.credential === 'certificate') {
     const date = (flag: string): string =>
       `$(date +%s -d "$(${field('client-certificate-data')} | base64 -d | openssl x509 -noout -${flag} | cut -d= -f2)")`;
-    return days(date('startdate'), date('enddate'));
+    return hours(date('startdate'), date('enddate'));
   }
   const claim = (name: string): string => `$(echo "$claims" | grep -o '"${name}":[0-9]*' | cut -d: -f2)`;
   return script(
     `payload=$(${field('token')} | cut -d. -f2 | tr '_-' '/+')`,
     'while [ $(( $(printf %s "$payload" | wc -c) % 4 )) != 0 ]; do payload="$payload="; done',
     'claims=$(echo "$payload" | base64 -d)',
-    `if [ -z "$claims" ]; then echo none; elif [ -z "${claim('exp')}" ]; then echo unlimited; else ${days(claim('iat'), claim('exp'))}; fi`,
+    `if [ -z "$claims" ]; then echo none; elif [ -z "${claim('exp')}" ]; then echo unlimited; else ${hours(claim('iat'), claim('exp'))}; fi`,
   );
 }
 
@@ -157,9 +157,9 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       [
         credential === 'secret'
           ? [prints('unlimited'), 'a token with an unlimited lifetime']
-          : [prints(days), `a lifetime of ${days} days`],
+          : [prints(days * 24), `a lifetime of ${days} days`],
       ],
-      'output.matches("^[0-9]+$") ? output + " days" : output',
+      'output.matches("^[0-9]+$") ? (int(output) % 24 == 0 ? string(int(output) / 24) + " days" : output + " hours") : output',
     ),
     createCommandCheck(
       'context',
@@ -174,7 +174,7 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       'The kubeconfig is self-contained, and has one user',
       'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
       20,
-      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | grep -oE '^ +(client-certificate|client-key|token)(-data|File)?:'; } | tr -d ' :' | xargs`,
+      `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | tr -d ' :' | xargs`,
       [
         [
           prints(

@@ -132,6 +132,7 @@ function matchSubject(subject: Subject, binding: Binding): string {
   return `${same} && s.?namespace.orValue("${binding.namespace ?? ''}") == "${subject.namespace}" || ${asUser}`;
 }
 
+/** For a binding with one subject. */
 export const createBindingCheck = (binding: Binding): TaskCheck => ({
   id: `binding-${binding.namespace ?? 'cluster'}`,
   kind: 'object',
@@ -146,8 +147,8 @@ export const createBindingCheck = (binding: Binding): TaskCheck => ({
       expect: 'a reference to the role that the task describes',
     },
     ...binding.subjects.map((subject) => ({
-      that: `object.?subjects.orValue([]).exists(s, ${matchSubject(subject, binding)})`,
-      expect: plainText(describeSubject(subject)),
+      that: `has(object.subjects) && object.subjects.map(s, ${matchSubject(subject, binding)}).distinct() == [true]`,
+      expect: `only ${plainText(describeSubject(subject))}`,
       found: 'object.?subjects.orValue([]).map(s, s.kind + " " + (has(s.namespace) ? s.namespace + "/" : "") + s.name)',
     })),
   ],
@@ -162,7 +163,7 @@ export function createRbacProtection(
     title,
     'Roles and bindings can be shared, so a change to one can affect other subjects.',
     10,
-    ...kinds.map((kind) => ({ resource: rbacResource(kind), allowRecreate: true, ...selection })),
+    ...kinds.map((kind) => ({ resource: rbacResource(kind), ...selection })),
   );
 }
 
