@@ -157,7 +157,9 @@ export const sharedChunks = {
 /** Chunks that only cka-lab has. */
 export const appChunks = {
   /** Labs on real clusters. */
-  real: ['src/practice/session/real/'],
+  real: ['src/practice/session/real/', 'src/app/remote/connection.ts'],
+  /** The families of generated tasks. */
+  families: ['src/practice/labs/generated/families.ts'],
   /** The importer of Killercoda scenarios. */
   scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */

@@ -16,7 +16,7 @@ export { drawExam, examMinutes, shuffleLabs, targetTimeShare } from './exams/ran
 export type { ExamRecord, TaskRecord } from './exams/record.ts';
 export { findReservingExam, isUnseenExam, listOfferedLabs } from './exams/reserved.ts';
 export type { TaskFamily, TaskLevel } from './generated/family.ts';
-export { taskFamilies } from './generated/families.ts';
+export { listTaskFamilies } from './generated/families.ts';
 export { formatGeneratedId, type GeneratedOptions, parseGeneratedId } from './generated/id.ts';
 export { generateTask, outlineGeneratedTask, pickGeneratedTask } from './generated/index.ts';
 export { gradeLab, gradeOnRealCluster, canGradeOnRealCluster, type RealClusterWorld } from './grade.ts';

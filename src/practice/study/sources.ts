@@ -12,7 +12,7 @@ import {
   outlineIncident,
   parseGeneratedId,
   pickGeneratedTask,
-  taskFamilies,
+  listTaskFamilies,
   parseIncidentId,
   type Skill,
   type Tutorial,
@@ -52,8 +52,13 @@ export interface StudySources {
   day(at: Instant): number;
 }
 
+let builtInSkills: ReadonlySet<string> | undefined;
+
 const builtInTasks: GeneratedTaskSource = {
-  skills: new Set(taskFamilies.flatMap(({ skills }) => skills)),
+  get skills() {
+    builtInSkills ??= new Set(listTaskFamilies().flatMap(({ skills }) => skills));
+    return builtInSkills;
+  },
   outline(id) {
     const options = parseGeneratedId(id);
     return options && outlineGeneratedTask(options);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { generateTask, type Lab, labSchema, taskFamilies } from '#practice/labs/index.ts';
+import { generateTask, type Lab, labSchema, listTaskFamilies } from '#practice/labs/index.ts';
 import { readDrills, readLabs, readPages } from '#app/content/labs.ts';
 import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app/cli/text/labConventions.ts';
 
@@ -46,7 +46,7 @@ it('labs whose solution has a manifest link to an example', () => {
   expect(ids.sort()).toEqual(['ca-cert-manager-subject', 'ca-crd-removed-version', 'ca-helm-operator-resource']);
 });
 
-it.each(taskFamilies)('generated $id tasks whose solution has a manifest link to an example', ({ id, goals }) => {
+it.each(listTaskFamilies())('generated $id tasks whose solution has a manifest link to an example', ({ id, goals }) => {
   const levels = new Set(goals.flatMap((goal) => goal.levels));
   const tasks = [...levels].flatMap((level) =>
     Array.from({ length: 10 }, (_, seed) => generateTask({ family: id, level, seed })),

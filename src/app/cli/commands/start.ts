@@ -9,7 +9,7 @@ import {
   type Session,
   SessionError,
   type TaskLevel,
-  taskFamilies,
+  listTaskFamilies,
 } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
@@ -121,7 +121,7 @@ function startGeneratedTask(family: string, { level = '2', seed }: StartOptions)
 }
 
 function startLab(id: string | undefined, options: StartOptions): void {
-  const family = taskFamilies.find((candidate) => candidate.id === id);
+  const family = id?.startsWith('gen-') ? listTaskFamilies().find((candidate) => candidate.id === id) : undefined;
   if (!family && (options.level ?? options.seed) !== undefined)
     throw new SessionError(
       '--level and --seed require a family of generated tasks. Run `cka-lab labs --generated` to list the families.',

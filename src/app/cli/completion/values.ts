@@ -1,7 +1,7 @@
 // The IDs and names that complete the arguments and flag values of cka-lab.
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
-import { domains, drillGroups, taskFamilies } from '#practice/session/labs/index.ts';
+import { domains, drillGroups, listTaskFamilies } from '#practice/session/labs/index.ts';
 import { readDrills, readExams, readPages, readTutorials } from '../../content/labs.ts';
 import { readOfferedLabs } from '../../content/offeredLabs.ts';
 import { availableLanguages } from '../../content/translations.ts';
@@ -14,7 +14,7 @@ const listDomains = (): CompletionWord[] => Object.entries(domains).map(([word, 
 
 /** Keyed by the name of an argument or flag, which applies to every command, or by a command path and that name. */
 const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = {
-  lab: () => describeItems([...readOfferedLabs(), ...taskFamilies]),
+  lab: () => describeItems([...readOfferedLabs(), ...listTaskFamilies()]),
   exam: () => [...describeItems(readExams()), { word: 'generated' }, { word: 'placement' }, { word: 'random' }],
   'tutorial id': () => describeItems(readTutorials()),
   domain: listDomains,

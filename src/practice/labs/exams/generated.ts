@@ -1,6 +1,6 @@
 // Draws an exam from generated tasks and incidents, with the curriculum's weights, mixed levels and every family.
 import { TaskDraw } from '../generated/draw.ts';
-import { taskFamilies } from '../generated/families.ts';
+import { listTaskFamilies } from '../generated/families.ts';
 import { type TaskFamily, taskLevels } from '../generated/family.ts';
 import { outlineGeneratedTask } from '../generated/index.ts';
 import { outlineIncident } from '../incidents/generate.ts';
@@ -36,7 +36,7 @@ function listCandidates(incidents: IncidentCatalog, { seed, minutes, isUnseen }:
   const troubles = ([1, 2] as const)
     .flatMap((level) => drawSeeds().flatMap((seed) => outlineIncident(incidents, { level, seed }) ?? []))
     .map((outline) => ({ ...outline, family: undefined, topics: outline.skills ?? [] }));
-  const tasks = taskFamilies.flatMap((family) =>
+  const tasks = listTaskFamilies().flatMap((family) =>
     taskLevels
       .flatMap((level) => drawSeeds().map((seed) => outlineGeneratedTask({ family: family.id, level, seed })))
       .map((outline) => ({ ...outline, family, topics: [`${family.id}/${outline.goal}`] })),

@@ -12,7 +12,7 @@ import { storageFamily } from './storage/index.ts';
 import { workloadsFamily } from './workloads/index.ts';
 
 // biome-ignore format: one family per line
-export const taskFamilies: readonly TaskFamily[] = [
+const families: readonly TaskFamily[] = [
   clusterFamily,
   networkPolicyFamily,
   routingFamily,
@@ -24,3 +24,6 @@ export const taskFamilies: readonly TaskFamily[] = [
   packagingFamily,
   queriesFamily,
 ];
+
+/** A function, so that the families are loaded only by the commands that need them (build/chunks.mjs). */
+export const listTaskFamilies = (): readonly TaskFamily[] => families;

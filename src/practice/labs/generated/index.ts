@@ -4,7 +4,7 @@ import { toPercentages } from '../exams/random.ts';
 import { maxIncidentSeed } from '../incidents/id.ts';
 import type { Lab, LabOutline } from '../lab.ts';
 import { TaskDraw } from './draw.ts';
-import { taskFamilies } from './families.ts';
+import { listTaskFamilies } from './families.ts';
 import { type TaskContent, type TaskLevel, taskLevels } from './family.ts';
 import { formatGeneratedId, type GeneratedOptions } from './id.ts';
 import { toYaml } from './manifests.ts';
@@ -23,7 +23,7 @@ const setupFile = 'task-setup.yaml';
 function drawTask(options: GeneratedOptions): { outline: GeneratedOutline; build(): TaskContent } {
   const { family, level } = options;
   const id = formatGeneratedId(options);
-  const goals = taskFamilies.find((candidate) => candidate.id === family)?.goals ?? [];
+  const goals = listTaskFamilies().find((candidate) => candidate.id === family)?.goals ?? [];
   // Each goal has its own rank, so a new goal changes only the tasks that draw it.
   const rankOf = (goal: { id: string }): number => seededInt(2 ** 30, id, goal.id);
   const [goal] = goals.filter(({ levels }) => levels.includes(level)).sort((a, b) => rankOf(a) - rankOf(b));
@@ -105,7 +105,7 @@ export function pickGeneratedTask({
   seed,
   seenShapes,
 }: TaskSearch): GeneratedOptions | undefined {
-  const families = taskFamilies.filter(
+  const families = listTaskFamilies().filter(
     ({ id, skills }) => id === (family ?? id) && skills.some((own) => own === (skill ?? own)),
   );
   if (families.length === 0) return undefined;

@@ -4,7 +4,7 @@ import {
   parseGeneratedId,
   pickGeneratedTask,
   type TaskFamily,
-  taskFamilies,
+  listTaskFamilies,
   type TaskLevel,
 } from '../../labs/index.ts';
 import { listSeenShapes } from '../generatedLabs.ts';
@@ -21,7 +21,7 @@ export class GeneratedTasks {
 
   families(): FamilySummary[] {
     const records = Object.entries(this.store.readProgress().labs);
-    return taskFamilies.map(({ id, title, domain, skills }) => {
+    return listTaskFamilies().map(({ id, title, domain, skills }) => {
       const own = records.filter(([lab]) => parseGeneratedId(lab)?.family === id);
       return {
         id,

@@ -80,7 +80,7 @@ export {
   generateTask,
   parseGeneratedId,
   parseIncidentId,
-  taskFamilies,
+  listTaskFamilies,
   type TaskLevel,
   loadExam,
   loadLab,

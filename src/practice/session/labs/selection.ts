@@ -7,7 +7,7 @@ import {
   type Lab,
   type LabRecord,
   type Opened,
-  taskFamilies,
+  listTaskFamilies,
   playedLabPrefix,
 } from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
@@ -28,7 +28,7 @@ export function requireLabById(store: SessionStore, id: string): Lab {
     );
   const found = store.findLab(id);
   if (found) return found;
-  const names = [...store.labs(), ...taskFamilies].map((lab) => lab.id);
+  const names = [...store.labs(), ...listTaskFamilies()].map((lab) => lab.id);
   throw new SessionError(`Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`);
 }
 

@@ -12,7 +12,7 @@ import {
   type Lab,
   loadLab,
   outlineGeneratedTask,
-  taskFamilies,
+  listTaskFamilies,
 } from '#practice/labs/index.ts';
 import { ciTier, quickTier } from '../../../sampling.ts';
 import { tasksOfSeeds } from './seeds.ts';
@@ -55,7 +55,7 @@ function expectWellFormed(tasks: readonly GeneratedOptions[], loadedCount: numbe
   expect(JSON.parse(JSON.stringify(tasks.map(generateTask)))).toEqual(labs);
 }
 
-for (const family of taskFamilies)
+for (const family of listTaskFamilies())
   describe(family.id, () => {
     const outlines = tasksOfSeeds(family.id, 1, 900).map(outlineGeneratedTask);
     const countShapes = (some: typeof outlines): number => new Set(some.map(({ shape }) => shape)).size;

@@ -13,7 +13,7 @@ import {
   type GeneratedOptions,
   generateTask,
   type Lab,
-  taskFamilies,
+  listTaskFamilies,
   withValues,
 } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/session/labs/index.ts';
@@ -60,7 +60,7 @@ function prepareAsExamTask(options: GeneratedOptions): ProofRuns {
 const requested = readRequestedSeeds();
 const rotating = readRotatingSeeds();
 
-for (const { id } of taskFamilies)
+for (const { id } of listTaskFamilies())
   describe(id, () => {
     const fixed = tasksOfSeeds(id, ...(requested ?? [1, 3]));
     for (const options of requested ? [] : fixed.slice(0, 1))

@@ -10,7 +10,7 @@ import {
   parseGeneratedId,
   parseIncidentId,
   pickGeneratedTask,
-  taskFamilies,
+  listTaskFamilies,
 } from '#practice/labs/index.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
@@ -40,7 +40,7 @@ it.each([family, `${family}-4-1`, `${family}-2-01`, `${family}-2-1234567890`, 'g
 
 it('finds a task for every skill of a family, and none for other skills', () => {
   const pick = (skill: string) => pickGeneratedTask({ skill, level: 2, seed: 999_999_999, seenShapes: [] });
-  for (const skill of taskFamilies.flatMap(({ skills }) => skills)) {
+  for (const skill of listTaskFamilies().flatMap(({ skills }) => skills)) {
     const options = pick(skill);
     expect(options && outlineGeneratedTask(options).skills).toContain(skill);
   }
@@ -81,7 +81,9 @@ it('keeps an open task as it was saved, and counts it when it is solved', ciTier
 });
 
 it('can test every skill with a family or an incident', () => {
-  const tested = [...taskFamilies, ...readIncidentCatalog().faults].flatMap(({ skills }): readonly string[] => skills);
+  const tested = [...listTaskFamilies(), ...readIncidentCatalog().faults].flatMap(
+    ({ skills }): readonly string[] => skills,
+  );
   const missing = readSkills().flatMap(({ id }) => (tested.includes(id) ? [] : id));
   expect(missing).toEqual([]);
 });
@@ -97,7 +99,7 @@ describe('the generated exam', () => {
     expect(new Set(ids).size).toBe(17);
     expect(new Set(drawn.map((options) => options?.level))).toEqual(new Set([1, 2, 3]));
     expect(new Set(ids.map((id) => parseGeneratedId(id)?.family ?? 'incident'))).toEqual(
-      new Set(['incident', ...taskFamilies.map(({ id }) => id)]),
+      new Set(['incident', ...listTaskFamilies().map(({ id }) => id)]),
     );
     expect(Math.abs(sumOf(tasks.map(({ minutes }) => minutes)) - 114)).toBeLessThanOrEqual(2);
     for (const [name, weight] of Object.entries(domainWeights)) {
