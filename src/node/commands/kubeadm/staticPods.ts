@@ -93,13 +93,16 @@ function* replaceManifest(
   );
 }
 
+const renewsCertificates = ({ flags }: UpgradeData): boolean =>
+  !flags.has('certificate-renewal') || flags.bool('certificate-renewal');
+
 function* upgradeComponent(
   data: UpgradeData,
   component: string,
   directories: UpgradeDirectories,
   changesServer: boolean,
 ): ShellProgram<void> {
-  const { call, config, flags } = data;
+  const { call, config } = data;
   const text = tryReadHostFile(call, `${directories.fresh}/${component}.yaml`) ?? '';
   printLines(call, `[upgrade/staticpods] Preparing for "${component}" upgrade`);
   if (
@@ -109,7 +112,7 @@ function* upgradeComponent(
     printLines(call, `[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`);
     return;
   }
-  if (!flags.has('certificate-renewal') || flags.bool('certificate-renewal')) {
+  if (renewsCertificates(data)) {
     for (const name of certificates[component] ?? []) {
       printLines(call, `[upgrade/staticpods] Renewing ${name} certificate`);
       renewCertificates(call, config, [name]);
@@ -150,7 +153,7 @@ export function* upgradeControlPlane(data: UpgradeData): ShellProgram<void> {
     printLines(call, '[upgrade/etcd] Waiting for etcd to become available');
   }
   for (const program of controlPlaneComponentNames) yield* upgradeComponent(data, program, directories, false);
-  renewCertificates(call, config, ['admin.conf', 'super-admin.conf']);
+  if (renewsCertificates(data)) renewCertificates(call, config, ['admin.conf', 'super-admin.conf']);
   removeAll(call, directories.fresh);
 }
 
