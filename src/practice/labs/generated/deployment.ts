@@ -74,8 +74,12 @@ export const scaledScript = (spec: TaskApp, solution: string): TaskScript =>
     `kubectl scale ${appArguments(spec)} --replicas=0`,
   );
 
-/** A CEL expression for the Pods of the Deployment that are not terminating, in a check of `createRolloutCheck`. */
-export const livePods = 'pods.filter(p, !has(p.metadata.deletionTimestamp))';
+/**
+ * A CEL expression for the Pods of the Deployment that are not terminating, in a check of `createRolloutCheck`. It
+ * follows the owner, because the user can change the labels of the Pods, or give them to a test Pod.
+ */
+export const livePods =
+  'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.metadata.?ownerReferences.orValue([]).exists(o, o.name == object.metadata.name + "-" + p.metadata.?labels[?"pod-template-hash"].orValue("")))';
 
 /** A condition on each of these Pods, `p`. */
 export const expectOfPods = (that: string, expect: string, found: string): CheckCondition => ({
@@ -105,7 +109,7 @@ export function createRolloutCheck(
     why,
     weight,
     ...deploymentTarget(app, namespace),
-    with: { pods: { resource: 'pods', namespace, selector: `app=${app}` } },
+    with: { pods: { resource: 'pods', namespace } },
     within: 60,
     hold: 2,
     conditions: [isComplete, ...presentItems(conditions)],

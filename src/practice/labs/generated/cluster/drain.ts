@@ -94,10 +94,18 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       ...deployment,
       id: 'available',
       kind: 'history',
-      title: 'Two replicas were ready at all times',
+      title: 'The PodDisruptionBudget was respected at all times',
       why: 'Deleting Pods directly bypasses the PodDisruptionBudget.',
       weight: 20,
-      always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
+      with: { budget: { resource: 'poddisruptionbudgets.policy', namespace, name: app } },
+      always: [
+        { that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready },
+        expectThat(
+          'budget != null && budget.metadata.generation == 1',
+          'the original PodDisruptionBudget',
+          'it was modified or deleted',
+        ),
+      ],
     },
     protectObjects(
       `The Pod template${hasBudget ? ' and the PodDisruptionBudget are' : ' is'} unchanged`,

@@ -164,6 +164,10 @@ export function createRbacProtection(
     'Roles and bindings can be shared, so a change to one can affect other subjects.',
     10,
     ...kinds.map((kind) => ({ resource: rbacResource(kind), ...selection })),
+    // An exception covers its name in every namespace, but no task changes the default namespace.
+    ...['Role', 'RoleBinding']
+      .filter((kind) => selection.except && kinds.includes(kind))
+      .map((kind) => ({ resource: rbacResource(kind), namespace: 'default', forbidNew: true })),
   );
 }
 
