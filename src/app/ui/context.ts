@@ -3,10 +3,9 @@ import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
-import type { InputScope, KeyHandler } from './frame/actions.ts';
+import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
 import type { KeyPress } from './screen/keyboard.ts';
-import type { PagerPage } from './screens/pager/page.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
@@ -62,6 +61,18 @@ export interface AppScreen {
   close?(): void;
 }
 
+/** A page of text that the pager shows over the screen. */
+export interface PagerPage {
+  title: string;
+  lines(width: number): string[];
+  /** Whether lines may use the full window width, as program output needs to. */
+  isWide?: boolean;
+  /** Actions in addition to scrolling and going back. An action with the letter `b` replaces going back. */
+  actions?(): readonly Action[];
+  /** Called when the user closes the page. */
+  onClose?(): void;
+}
+
 /** The exam in progress, as screens/exam/clock.ts tracks it. */
 interface ExamTracker {
   readonly view: ExamView | undefined;
@@ -86,7 +97,7 @@ export interface KeptPage {
 /** The work screen underneath the documentation. Its terminal receives copied examples. */
 export interface DocsTarget {
   readonly terminal: Terminal;
-  readonly assignment: { clock?(theme: Theme): string };
+  readonly assignment?: { readonly clock?: string };
   /** The percentage of a wide window that the user chose for the pane beside the terminal. */
   readonly share?: number | undefined;
   keepPage?(page: KeptPage): void;
@@ -131,11 +142,13 @@ export interface App {
   /** Formats a message of locales/*.yaml in the user's language. */
   translate(key: string, params?: MessageParams): string;
   /** Returns what a text renderer needs for this width. */
-  textStyle(width: number): TextStyle;
+  textStyle(width: number, theme?: Theme): TextStyle;
   /** Handles a key as if the user had pressed it. */
   press(key: KeyPress): void;
   /** Switches to another screen and closes any page shown over the current one. */
   navigate(name: ScreenName): void;
+  /** Navigates to a screen whose data may be slow to read, or unavailable. See `busy`. */
+  load(name: ScreenName): void;
   show(screen: AppScreen): void;
   /** Shows a screen with a terminal, reusing the existing one if `about` still identifies the same work. */
   work(name: ScreenName, about: string): void;

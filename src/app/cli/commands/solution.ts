@@ -5,7 +5,7 @@ import { loadTranslations } from '../../content/translations.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { extractScriptCommands } from '../../ui/screens/pager/solution.ts';
+import { extractScriptCommands } from '../../ui/text/code.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -32,7 +32,7 @@ export const solution: AddCommand = (program) => {
       const english = loadTranslations(defaultLanguage);
       const lines = [
         ...renderMarkdown(withLocalPaths(explanation, lab), width, theme),
-        ...renderAlternatives(session.reviews.alternativesOfOpenLab(lab), width, theme, (key) => english.format(key)),
+        ...renderAlternatives(session.reviews.alternativesOfOpenLab(lab), { width, theme, translations: english }),
       ];
       writeOut(`${script.trimEnd()}\n\n${lines.join('\n')}\n${formatRelatedPages(session.pages.for(lab), style)}`);
     });

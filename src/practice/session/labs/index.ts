@@ -81,7 +81,7 @@ export {
   generateTask,
   parseGeneratedId,
   parseIncidentId,
-  taskFamilies,
+  listTaskFamilies,
   type TaskLevel,
   loadExam,
   loadLab,
