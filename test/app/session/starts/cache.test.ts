@@ -44,7 +44,7 @@ it('starting and resetting a prepared lab run no setup, and discard the work in 
   prepareElsewhere(home, home.session.starts.ofLab(id));
   home.session.start(id);
   home.store.withCluster(({ state }) => {
-    state.base.files['/home/candidate/given.txt'] = { text: 'work' };
+    state.base.files['/home/candidate/given.txt'] = { text: 'work', mode: 0o644, owner: 'candidate' };
   });
   passTime(20 * minute);
   home.session.reset();

@@ -6,7 +6,7 @@ import {
   generateIncident,
   generateTask,
   type Lab,
-  taskFamilies,
+  listTaskFamilies,
   withValues,
 } from '#practice/labs/index.ts';
 import { labForTask, nameClusterHosts } from '#practice/session/exams/hosts.ts';
@@ -98,7 +98,7 @@ it.each([
 describe('after days', () => {
   for (const [i, lab] of readLabs().entries())
     it(lab.id, fullTier(lab.id), () => void expectEqualAfter(days, i % 4 === 0 ? taskInputOf(lab) : inputOf(lab)));
-  for (const { id } of taskFamilies)
+  for (const { id } of listTaskFamilies())
     it(id, fullTier(id), () => void expectEqualAfter(days, inputOf(generateTask({ family: id, level: 3, seed: 3 }))));
   for (const drill of readDrills().filter((_, i) => i % 4 === 1))
     it(drill.id, fullTier(drill.id), () => void expectEqualAfter(days, createDrillInput(drill, 0)));
