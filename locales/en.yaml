@@ -63,14 +63,15 @@ home:
   toGo:
     one: '{done} of {total} done, {count} minute to go'
     other: '{done} of {total} done, {count} minutes to go'
-  continueDay: the next item of today's list, or the day's summary
+  announceNext: 'Next ({key}): {item}'
+  nextItem: '{kind} "{title}", {minutes} min'
+  nextSummary: the summary of your day
   summary: what you did today, and tomorrow's list
   summarySoFar: You can stop at any time. The summary shows your day so far.
   summaryReady: You have finished today's list. Press Enter to see what changed.
   allDone: all done
   minutes: '{count} min'
   incidentLevel: 'Level {level} incident'
-  drillsDone: "Today's drills"
   notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
   nextMockExam: 'Your next mock exam is on {date}.'
   kinds:
@@ -86,6 +87,7 @@ home:
     in-progress: in progress
     copied: with the solution
     unsolved: not solved
+    abandoned: not attempted
   when:
     today: today
     yesterday: yesterday
@@ -109,6 +111,8 @@ home:
     incident: As in the exam, you have to find the cause without knowing the topic.
     mock-exam: Take it in one sitting. Exam results count most toward your readiness.
     placement: A few short tasks from different domains show where to start.
+    unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
+    abandoned: You ended this exam at its start, so it does not count toward your readiness.
     done: Done.
     unsolved: Not solved. It returns tomorrow.
     copied: Solved with the solution. It returns tomorrow.
@@ -175,6 +179,7 @@ progress:
   range: '{low} to {high} of {weight}'
   noData: not enough data
   untested: untested
+  skillLegend: '%: your expected score in a new task on the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
   examDate: 'Exam: {date}'
@@ -257,6 +262,7 @@ report:
   changes: Changes to this exam
   next: Practice next
   first: This is your first exam.
+  scoreLevel: 'starting level {score} of 100'
   scorePassed: '{score} of 100, passed'
   scoreNotPassed: '{score} of 100, not passed'
   practice: '{title} (practice)'
@@ -502,7 +508,8 @@ review:
   noCommands: No commands were recorded.
   notRecorded: There is no record of this attempt.
   discard: 'Leave "{title}" and retry from command {number}?'
-  restored: 'Restored the state after the commands shown, before command {number}.'
+  earlierCommands: These commands have already run. Their output was not recorded.
+  restored: 'Restored the state before command {number}.'
   practice: practice
 
 editor:
@@ -997,7 +1004,7 @@ help:
   grading: Each task is graded in the state it was in when the exam ended. The results appear when grading is complete.
   drills: Enter starts the selected round, group, or drill. A drill's row shows your best time and the target time.
   drill: |
-    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. F4 also shows the solution, and F6 ends the round.
+    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. Entering `?` at the prompt also shows the solution, and F6 ends the round.
 
     If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up or take more than twice the target time. Missed drills come first in the next round.
   prompt:

@@ -53,14 +53,15 @@ home:
   uncalibrated: 실제 시험 결과로 보정되지 않은 추정치
   today: 오늘 할 일
   toGo: '{total}개 중 {done}개 완료, {count}분 남음'
-  continueDay: 오늘 할 일의 다음 항목 또는 하루 요약
+  announceNext: '다음({key}): {item}'
+  nextItem: '{kind} "{title}", {minutes}분'
+  nextSummary: 하루 요약
   summary: 오늘 한 일과 내일 할 일
   summarySoFar: 언제든 멈출 수 있습니다. 요약에서 지금까지 한 일을 볼 수 있습니다.
   summaryReady: 오늘 할 일을 모두 마쳤습니다. Enter를 눌러 달라진 점을 확인하세요.
   allDone: 모두 완료
   minutes: '{count}분'
   incidentLevel: '레벨 {level} 인시던트'
-  drillsDone: 오늘 한 드릴
   notEnoughTime: '시간 부족: 남은 랩을 모두 풀려면 하루 {count}분이 필요합니다.'
   nextMockExam: '다음 모의고사는 {date}입니다.'
   kinds:
@@ -76,6 +77,7 @@ home:
     in-progress: 진행 중
     copied: 풀이 보고 해결
     unsolved: 미해결
+    abandoned: 풀지 않음
   when:
     today: 오늘
     yesterday: 어제
@@ -98,6 +100,8 @@ home:
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
     mock-exam: 한 번에 끝까지 푸세요. 시험 결과가 준비도에 가장 크게 반영됩니다.
     placement: 여러 영역의 짧은 과제로 어디서부터 시작할지 알아봅니다.
+    unfinished-drills: 건너뛴 드릴은 세지 않습니다. 이 항목을 마치는 데 필요한 {needed}개 중 {solved}개를 풀었습니다.
+    abandoned: 시작하자마자 끝낸 시험이므로 준비도에 반영되지 않습니다.
     done: 완료했습니다.
     unsolved: 해결하지 못했습니다. 내일 다시 나옵니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
@@ -161,6 +165,7 @@ progress:
   range: '{weight}점 중 {low}~{high}점'
   noData: 데이터 부족
   untested: 미평가
+  skillLegend: '%: 그 기술의 새 과제에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
   legend: '날짜별 예상 점수   ┄ 합격 점수({pass}점)'
   mockExams: '모의고사: {dates}'
   examDate: '시험: {date}'
@@ -234,6 +239,7 @@ report:
   changes: 이 시험의 변경 사항
   next: 다음에 연습할 것
   first: 첫 번째 시험입니다.
+  scoreLevel: '시작 수준 {score}/100점'
   scorePassed: '{score}/100, 합격'
   scoreNotPassed: '{score}/100, 불합격'
   practice: '{title}(연습)'
@@ -464,7 +470,8 @@ review:
   noCommands: 기록된 명령이 없습니다.
   notRecorded: 이 시도의 기록이 없습니다.
   discard: '"{title}" 랩을 닫고 명령 {number}부터 다시 풀까요?'
-  restored: '표시된 명령까지 실행한, 명령 {number} 이전 상태로 복원했습니다.'
+  earlierCommands: 다음 명령은 이미 실행되었습니다. 출력은 기록되지 않았습니다.
+  restored: '명령 {number} 이전 상태로 복원했습니다.'
   practice: 연습
 
 editor:
@@ -950,7 +957,7 @@ help:
   grading: 각 문제는 시험이 끝난 시점의 상태로 채점됩니다. 채점이 끝나면 결과가 표시됩니다.
   drills: Enter 키를 누르면 선택한 라운드, 그룹 또는 드릴이 시작됩니다. 드릴 행에는 최고 기록과 목표 시간이 표시됩니다.
   drill: |
-    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. F4 키로도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
+    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `?`를 입력해도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
 
     더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
   prompt:

@@ -294,8 +294,8 @@ export class AppController implements App {
     this.closeWork();
   }
 
-  confirm(text: string, yes: () => void): void {
-    this.input.question = { text, yes };
+  confirm(text: string, yes: () => void, isYesDefault = false): void {
+    this.input.question = { text, yes, isYesDefault };
     this.changed();
   }
 

@@ -96,7 +96,7 @@ export interface DocsTarget {
 export interface AppInput {
   /** The actions of the visible screen. */
   scope: InputScope;
-  readonly question: { text: string } | undefined;
+  readonly question: { text: string; isYesDefault: boolean } | undefined;
   /** Returns a function that removes the handler. */
   listen(handler: KeyHandler, isModal: boolean): () => void;
   answer(key: KeyPress): void;
@@ -149,7 +149,8 @@ export interface App {
   read(page: PagerPage): void;
   closePage(): void;
   toggleHelp(): void;
-  confirm(text: string, yes: () => void): void;
+  /** With `isYesDefault`, Enter also confirms. Do not set it if the action discards work or costs points. */
+  confirm(text: string, yes: () => void, isYesDefault?: boolean): void;
   /** Shows a message in the footer until the next key press. */
   showMessage(message: string): void;
   /** Shows a notice to a user who is in a full-screen editor. */

@@ -77,6 +77,7 @@ export {
   type Opened,
   type UserProgress,
   type RealCluster,
+  type SavedTerminalState,
   ensureLabRecord,
 } from './progress.ts';
 export { repairDurations } from './durations.ts';

@@ -126,10 +126,14 @@ export interface UserProgress extends SavedTutorials {
   drills: DrillRun[];
   exams: ExamRecord[];
   goal?: StudyGoal;
+  /** By page ID: when the user last opened it as an item of the day's list. */
+  readPages?: Record<string, Instant>;
   /** The directories of the scenarios that the user has completed with `cka-lab play`. */
   played?: string[];
   /** Set while a tutorial's own cluster is in use instead of the sandbox. */
   tutorialCluster?: { id: string; terminal?: SavedTerminalState };
+  /** By tutorial ID: the terminal state on its own cluster, while that cluster is suspended. */
+  tutorialTerminals?: Record<string, SavedTerminalState>;
   /** The terminal state on the user's own cluster. */
   terminal?: SavedTerminalState;
 }
@@ -237,8 +241,10 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
       other.labs[name] ?? createEmptyRecord(),
       attempts.filter(({ lab }) => lab === name),
     );
+  const reads = [own, other].flatMap(({ readPages = {} }) => Object.entries(readPages)).sort((a, b) => a[1] - b[1]);
   return {
     ...own,
+    ...(reads.length > 0 && { readPages: Object.fromEntries(reads) }),
     ...(other.goal ? { goal: { ...other.goal, ...own.goal } } : {}),
     ...mergeTutorialRecords(own, other),
     labs: Object.fromEntries(names.map((name) => [name, recordFor(name)])),
@@ -335,6 +341,7 @@ const schema = shape(
       },
     ),
     tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count }) },
+    readPages: { type: 'object', additionalProperties: count },
     attempts: each(
       shape(
         { lab: text, startedAt: count, at: count, points, time: duration, hints: count },

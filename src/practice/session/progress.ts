@@ -27,6 +27,8 @@ import {
   type DrillStanding,
   dueLabs,
   formatDay,
+  isAbandoned,
+  isPending,
   type LabRecommendation,
   parseDay,
   type Readiness,
@@ -175,10 +177,14 @@ export interface ProgressOverview {
 /** Each sample of the history goes through all results. */
 const maxHistory = { days: 84, samples: 14 };
 
-const listPracticeDays = ({ progress, tutorialResults, sources, now }: StudyModel): number[] =>
-  [...progress.attempts, ...progress.drills, ...progress.exams, ...tutorialResults].map(({ at }) =>
+/** Skipping a drill or abandoning an exam is not practice. */
+function listPracticeDays({ progress, tutorialResults, sources, now }: StudyModel): number[] {
+  const drills = progress.drills.filter(({ done }) => done);
+  const exams = progress.exams.filter((exam) => !isAbandoned(exam));
+  return [...progress.attempts, ...drills, ...exams, ...tutorialResults].map(({ at }) =>
     sources.day(Math.min(at, now)),
   );
+}
 
 export class ProgressTracker {
   constructor(private readonly store: SessionStore) {}
@@ -303,6 +309,17 @@ export class ProgressTracker {
     return buildStudyPlan(new StudyModel(this.store));
   }
 
+  /** Call when the user opens a documentation page. If it is on today's list, that item is done. */
+  recordPageRead(id: string): void {
+    const { attempts, exams } = this.store.readProgress();
+    // A page is planned only after a failed task, and building the plan is slow.
+    if (attempts.length + exams.length === 0) return;
+    if (!this.plan().items.some((item) => item.kind === 'page' && item.id === id && isPending(item))) return;
+    this.store.changeProgress((draft) => {
+      draft.readPages = { ...draft.readPages, [id]: this.store.now() };
+    });
+  }
+
   /** Returns the recommended lab with a one-line reason. */
   next(): LabRecommendation {
     const { next } = this.plan();
@@ -333,7 +350,7 @@ export class ProgressTracker {
 
   /** Serializes all progress for export, except for what only applies to this computer, such as the open lab. */
   exported(): string {
-    const { tutorialCluster: _cluster, ...all } = this.store.readProgress();
+    const { tutorialCluster: _cluster, tutorialTerminals: _terminals, ...all } = this.store.readProgress();
     const { opened: _, openedReal: __, terminal: ___, played: ____, ...saved } = all;
     return formatProgressExport(saved);
   }

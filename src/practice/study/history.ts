@@ -3,7 +3,14 @@ import type { Instant } from '#lib/sim/index.ts';
 import { type ExamRecord, helpDuration, type LabAttempt, type TaskRecord, type UserProgress } from '../labs/index.ts';
 import { sumOf } from './practiceLevel.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import { addLaterPoints, listDecidedTasks, scoreAttempt, type ScoredTask, scoreExamTask } from './scoring.ts';
+import {
+  addLaterPoints,
+  isAbandoned,
+  listDecidedTasks,
+  scoreAttempt,
+  type ScoredTask,
+  scoreExamTask,
+} from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** The first encounter with a task. Further attempts within a day can add to its `examScore`. */
@@ -18,7 +25,7 @@ export interface UnseenResult extends ScoredTask {
 }
 
 export interface TaskHistory {
-  /** Every attempt and every opened exam task, oldest first. */
+  /** Every attempt and every opened task of an exam that was not abandoned, oldest first. */
   results: ScoredTask[];
   unseen: UnseenResult[];
   /** The exam tasks that the user had seen before the exam. */
@@ -37,9 +44,8 @@ export function isNewTask(task: TaskOutline, met: ReadonlySet<string>): boolean 
 }
 
 /** The first versions saved only a lab's best result. It is known to be the first one only after a single check. */
-function listUndatedAttempts({ labs, attempts }: UserProgress, now: Instant): LabAttempt[] {
+function listUndatedAttempts({ labs, attempts }: UserProgress, at: Instant): LabAttempt[] {
   const attempted = new Set(attempts.map(({ lab }) => lab));
-  const at = now - undatedAge;
   return Object.entries(labs)
     .filter(([lab, { checks }]) => checks > 0 && !attempted.has(lab))
     .map(([lab, { best, fastest = 0, checks, hints, solutionSeen }]) => ({
@@ -146,7 +152,7 @@ class HistoryBuilder implements TaskHistory {
       if (!isNew) this.seenInExams.add(task);
       if (!lab) continue;
       const scored = scoreExamTask(exam, task);
-      if (task.opened) this.results.push(scored);
+      if (task.opened && !isAbandoned(exam)) this.results.push(scored);
       if (!isNew || !decided.includes(task)) continue;
       const isExamLevel = lab.difficulty > 1 || !exam.part || lab.faults !== undefined;
       this.unseen.push({ ...scored, lab, isExamLevel, isSkipped: !task.opened, lastStartedAt: exam.startedAt });
@@ -159,9 +165,10 @@ export function listTaskHistory(
   progress: UserProgress,
   findOutline: (id: string) => TaskOutline | undefined,
   now: Instant,
+  undatedAt: Instant = now - undatedAge,
 ): TaskHistory {
   const builder = new HistoryBuilder(progress, findOutline);
-  const records = [...listUndatedAttempts(progress, now), ...progress.attempts, ...progress.exams];
+  const records = [...listUndatedAttempts(progress, undatedAt), ...progress.attempts, ...progress.exams];
   for (const record of records.sort((a, b) => a.at - b.at))
     if ('tasks' in record) builder.addExam(record);
     else builder.addAttempt(record);

@@ -11,6 +11,7 @@ export { computeEarlierReadiness, computeReadiness, type DomainReadiness, type R
 export type { ReadinessGap } from './requirements.ts';
 export { isMiss } from './results.ts';
 export { formatDay, parseDay } from './schedule.ts';
+export { isAbandoned } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export type { GeneratedTaskSource } from './sources.ts';
 export { computeDrillStanding, type DrillStanding, dueLabs } from './standings.ts';

@@ -9,13 +9,19 @@ import { drawNewTask, type DueSkill, listDueSkills } from './newTasks.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
+import { isAbandoned } from './scoring.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
+
+const labReasons = ['new', 'due', 'retry', 'test', 'exam', 'smaller', 'early'] as const;
+
+export const isLabReason = (reason: string): reason is LabRecommendation['reason'] =>
+  labReasons.some((known) => known === reason);
 
 export interface LabRecommendation extends PlanExplanation {
   lab: LabOutline;
   /** `test` is an unseen task for a skill that is due. */
-  reason: 'new' | 'due' | 'retry' | 'test' | 'exam' | 'smaller' | 'early';
+  reason: (typeof labReasons)[number];
 }
 
 /** The share of a day that tests of due skills can take while the core path has unseen labs. */
@@ -101,7 +107,8 @@ export class LabPicker {
     this.dueSkills = listDueSkills(model).filter((due) => !this.stuck.some(({ skill }) => skill === due.skill));
     this.repeats = this.listRepeats();
     this.isAfterExam = sinceExam.length === 0;
-    this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
+    const isFollowedUp = exam && !isAbandoned(exam) && model.daysSince(exam.at) <= examFollowUpDays;
+    this.lostTasks = (isFollowedUp ? rankLostTasks(model, exam) : []).filter(
       ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
   }
@@ -147,7 +154,7 @@ export class LabPicker {
       const task = model.findOutline(id);
       if (!task || model.daysSince(last.at) <= 0 || !this.isAssignable(task)) return [];
       if (isFailure(last)) return [task];
-      return due <= model.now && !isDrawn(task) && !drawable.has(model.skillsOf(task)[0] ?? '') ? [task] : [];
+      return model.daysSince(due) >= 0 && !isDrawn(task) && !drawable.has(model.skillsOf(task)[0] ?? '') ? [task] : [];
     });
   }
 

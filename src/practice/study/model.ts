@@ -19,7 +19,7 @@ import {
   undatedAge,
 } from './results.ts';
 import type { ScoredTask } from './scoring.ts';
-import { outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
+import { findEndOfDay, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
 
 export interface TaskResult extends SkillResult, ScoredTask {
@@ -38,7 +38,7 @@ export class StudyModel {
   readonly progress: UserProgress;
   /** The results of labs, incidents and exam tasks, oldest first. */
   readonly tasks: readonly TaskResult[];
-  /** The results that the estimate rests on, oldest first, with their weights in it. */
+  /** The results in unseen tasks that the user has opened, oldest first, with their weights in the estimate. */
   readonly unseen: readonly WeightedResult[];
   readonly history: TaskHistory;
   readonly drillResults: readonly SkillResult[];
@@ -50,22 +50,25 @@ export class StudyModel {
   /** Without the exams that are dated after today, which would otherwise be the latest exam until that date. */
   readonly pastExams: readonly ExamRecord[];
   private readonly strengths: ReadonlyMap<string, number>;
+  private readonly expectedShares: ReadonlyMap<string, number>;
   private readonly plannedPace: number;
   private readonly outlines: Map<string, TaskOutline | undefined>;
 
   /** Only the results that `counts` accepts are used. */
   constructor(
     readonly sources: StudySources,
-    counts: (result: PracticeResult) => boolean = () => true,
+    readonly counts: (result: PracticeResult) => boolean = () => true,
   ) {
     const now = sources.now();
     const progress = sources.readProgress();
+    // Results fade from one day to the next, so that a day's plan is the same at every hour.
+    const dayStart = findEndOfDay(sources, 1) + 1;
     this.now = now;
     this.today = sources.day(now);
     this.progress = progress;
     this.pastExams = progress.exams.filter(({ at }) => this.daysSince(at) >= 0);
     this.outlines = new Map(sources.labs().map((lab) => [lab.id, lab]));
-    this.history = listTaskHistory(progress, (id) => this.findOutline(id), now);
+    this.history = listTaskHistory(progress, (id) => this.findOutline(id), now, dayStart - undatedAge);
     this.tasks = this.history.results.flatMap((result) => {
       const lab = this.findOutline(result.id);
       if (!lab || !counts(result)) return [];
@@ -75,7 +78,8 @@ export class StudyModel {
     const unseen = this.history.unseen
       .filter(counts)
       .map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
-    this.unseen = weighByRecency(unseen, this.tasks);
+    const opened = unseen.filter(({ isSkipped }) => !isSkipped);
+    this.unseen = weighByRecency(opened, this.tasks);
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));
     this.drillResults = listDrillResults(progress.drills, sources.drills(), now)
       .filter(counts)
@@ -84,15 +88,17 @@ export class StudyModel {
         skills: drillSkills.get(result.id) ?? [],
       }));
     this.tutorialResults = sources.tutorials().flatMap((tutorial) => {
-      const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? now - undatedAge : undefined;
+      const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? dayStart - undatedAge : undefined;
       const at = progress.tutorials?.[tutorial.id]?.finishedAt ?? undated;
       const result = at === undefined ? undefined : treatFutureAsNow(scoreTutorial(tutorial, at), now);
       return result && counts(result) ? [{ ...result, skills: tutorial.skills }] : [];
     });
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);
-    this.skills = new Map(computeSkillStandings(sources.skills(), results, now).map((skill) => [skill.id, skill]));
-    this.labStandings = computeLabStandings(this.tasks, now);
-    this.strengths = estimateStrengths([...this.skills.values()], this.unseen, now);
+    this.skills = new Map(computeSkillStandings(sources.skills(), results, dayStart).map((skill) => [skill.id, skill]));
+    this.labStandings = computeLabStandings(this.tasks, dayStart);
+    const estimate = (own: readonly WeightedResult[]) => estimateStrengths([...this.skills.values()], own, dayStart);
+    this.strengths = estimate(this.unseen);
+    this.expectedShares = opened.length < unseen.length ? estimate(weighByRecency(unseen, this.tasks)) : this.strengths;
     this.pace = computePace(this.unseen);
     const isBeginner = progress.goal?.experience === 'new' && this.unseen.filter(isTimed).length < beginner.tasks;
     this.plannedPace = Math.max(isBeginner ? beginner.pace : 1, this.pace);
@@ -113,6 +119,14 @@ export class StudyModel {
   /** The share of the points that an unseen task on this skill would earn today, from 0 to 1. */
   strengthOf(skill: string): number {
     return this.strengths.get(skill) ?? 0;
+  }
+
+  /**
+   * The share of the skill's exam points in the expected score. Unlike the strength, it counts skipped exam tasks as 0,
+   * because opening only the easy tasks of an exam would otherwise raise the score.
+   */
+  expectedShareOf(skill: string): number {
+    return this.expectedShares.get(skill) ?? 0;
   }
 
   /** A lab without a `skills` list trains the skills of its competency, or else those of its domain. */

@@ -1,11 +1,13 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
 import { parseIncidentId, type StudyGoal, type Tutorial } from '../labs/index.ts';
-import { LabPicker, type LabRecommendation } from './labPicker.ts';
+import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
+import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
+import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, placementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import {
-  listDoneItems,
+  isPending,
   listNeededTutorials,
   planDrillRound,
   planIncident,
@@ -29,7 +31,7 @@ export interface StudyPlan {
   /** The practice time per day. */
   minutes: number;
   experience: NonNullable<StudyGoal['experience']> | null;
-  /** Today's results, and then what is still to do. */
+  /** Today's results and what is still to do. An item keeps its position when it is done. */
   items: readonly PlanItem[];
   mockExams: readonly MockExam[];
   /** Null without an exam date. */
@@ -39,7 +41,9 @@ export interface StudyPlan {
 }
 
 class DayList {
+  /** The results first, and then the planned items. */
   readonly items: PlanItem[];
+  readonly done: readonly DoneItem[];
   private readonly picker: LabPicker;
   /** The finished and planned tutorials of a beginner who has more to do. The rest of the day keeps to their topics. */
   private course: Tutorial[] | undefined;
@@ -47,8 +51,11 @@ class DayList {
   constructor(
     private readonly model: StudyModel,
     private readonly minutes: number,
+    /** The drills that were planned earlier today. They stay on the list until enough of them are solved. */
+    private readonly earlierRound: PlanItem | undefined,
   ) {
-    this.items = listDoneItems(model);
+    this.done = listDoneItems(model, earlierRound);
+    this.items = this.done.map(({ item }) => item);
     this.picker = new LabPicker(model, minutes);
     const repeated = model.drillResults.filter(({ at, isRepeat }) => isRepeat && model.daysSince(at) === 0);
     this.picker.addRepetition(sumOf(repeated, ({ target }) => target));
@@ -97,13 +104,35 @@ class DayList {
   }
 
   addDrillRound(): void {
-    if (this.items.some(({ kind }) => kind === 'drill')) return;
-    const round = this.course
-      ? planTutorialDrills(this.model, this.course)
-      : planDrillRound(this.model, Math.min(this.minutes / 3, this.minutesLeft));
+    const { model, earlierRound } = this;
+    if (this.items.some(({ kind, id }) => kind === 'drill' && (!earlierRound || id === earlierRound.id))) return;
+    const chooseRound = (): PlanItem | undefined =>
+      this.course
+        ? planTutorialDrills(model, this.course)
+        : planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft));
+    const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
     if (!round || round.minutes > this.minutesLeft) return;
     this.items.push(round);
     if (round.reason === 'due') this.picker.addRepetition(round.minutes);
+  }
+
+  get isStuck(): boolean {
+    return this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
+  }
+
+  /** Adds the remaining tasks of the earlier list, unless other work has taken their time. Returns the recommended lab. */
+  keepTasks(earlier: readonly PlanItem[]): LabRecommendation | undefined {
+    const plannedMinutes = (item: PlanItem): number => (earlier.find((one) => isSameItem(one, item)) ?? item).minutes;
+    const total = Math.max(this.minutes, sumOf(earlier, plannedMinutes));
+    for (const item of earlier.filter((one) => isPending(one) && (one.kind === 'lab' || one.kind === 'incident'))) {
+      const fits = sumOf([...this.items, item], plannedMinutes) <= total;
+      if (fits && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
+    }
+    const [first] = this.items.flatMap(({ kind, id, reason, cause, why }) => {
+      const lab = kind === 'lab' || kind === 'incident' ? this.model.findOutline(id) : undefined;
+      return lab && isLabReason(reason) ? [{ lab, reason, cause, why }] : [];
+    });
+    return first ?? this.picker.pick(this.minutesLeft);
   }
 
   /** Fills the rest of the day with labs, tests of due skills and an incident. Returns the recommended lab. */
@@ -135,21 +164,26 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   const today = formatDay(model.today);
   const mockExams = scheduleMockExams(model);
   const tutorials = listNeededTutorials(model);
-  const list = new DayList(model, minutes);
+  const earlierModel = buildEarlierModel(model);
+  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
+  const earlierRound = earlier.find((item) => item.kind === 'drill' && isPending(item));
+  const list = new DayList(model, minutes, earlierRound);
   const mockExam = mockExams.find(({ date }) => date === today);
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacementTest(model)) list.addPlacementTest();
   list.addSmallerSteps();
   list.addTutorials(tutorials);
   list.addDrillRound();
-  const next = list.addTasks();
+  // The tasks are chosen again only after an exam, or for a user who is stuck.
+  const isKept = earlierModel?.progress.exams.length === model.progress.exams.length && !list.isStuck;
+  const next = isKept ? list.keepTasks(earlier) : list.addTasks();
   return {
     today,
     examDate: daysLeft === null ? null : examDate,
     daysLeft,
     minutes,
     experience: experience ?? null,
-    items: list.items,
+    items: mergeDoneItems(list.done, list.items.filter(isPending), earlier),
     mockExams,
     time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
     next,

@@ -1,4 +1,4 @@
-// The items of a day's list other than labs: what is done, tutorials, drills, incidents and smaller steps.
+// The planned items of a day's list other than labs: tutorials, drills, incidents and smaller steps.
 import {
   chooseIncidentSeed,
   type Drill,
@@ -13,7 +13,7 @@ import {
   worksOffline,
 } from '../labs/index.ts';
 import { type LabRecommendation, maxBy, nameSkill } from './labPicker.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import type { StudyModel } from './model.ts';
 import { findUnseenIncident } from './newTasks.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
@@ -32,46 +32,7 @@ export interface PlanItem extends PlanExplanation {
   domain?: ExamDomain;
 }
 
-type ResultKind = 'done' | 'copied' | 'unsolved' | 'in-progress';
-
 export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' && reason !== 'failed';
-
-function classifyResult({ progress: { opened } }: StudyModel, task: TaskResult): ResultKind {
-  if (!isFailure(task)) return 'done';
-  if (task.points === 100) return 'copied';
-  return opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved';
-}
-
-/** Labs count with their planned time, so that the rest of the list does not change as the user works through it. */
-export function listDoneItems(model: StudyModel): PlanItem[] {
-  const isToday = (result: { at: number }): boolean => model.wasDoneToday(result);
-  const done = (item: Omit<PlanItem, 'reason' | keyof PlanExplanation>, kind: ResultKind = 'done'): PlanItem => ({
-    ...item,
-    reason: kind === 'done' ? 'done' : 'failed',
-    ...explain({ kind }),
-  });
-  const tutorials = model.sources
-    .tutorials()
-    .filter(({ id }) => model.tutorialResults.some((result) => result.id === id && isToday(result)));
-  const drills = model.drillResults.filter(isToday);
-  const drillMinutes = Math.ceil(sumOf(drills, ({ minutes, target }) => Math.min(minutes, 2 * target)));
-  const drillTitle = drills.length === 1 ? '1 drill' : `${drills.length} drills`;
-  const labs = new Map(
-    model.tasks.filter((task) => task.kind === 'lab' && isToday(task)).map((task) => [task.id, task]),
-  );
-  return [
-    ...tutorials.map(({ id, title, minutes }) => done({ kind: 'tutorial', id, title, minutes })),
-    ...(drills.length > 0 ? [done({ kind: 'drill', id: 'mixed', title: drillTitle, minutes: drillMinutes })] : []),
-    ...model.progress.exams
-      .filter(isToday)
-      .map(({ exam, title, time }) => done({ kind: 'exam', id: exam, title, minutes: Math.ceil(time / 60_000) })),
-    ...[...labs.values()].map((task) => {
-      const { id, title, minutes, domain } = task.lab;
-      const kind = parseIncidentId(id) ? 'incident' : 'lab';
-      return done({ kind, id, title, minutes: model.minutesFor(minutes), domain }, classifyResult(model, task));
-    }),
-  ];
-}
 
 /**
  * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with experience
@@ -99,9 +60,9 @@ export const planTutorial = ({ id, title, minutes, summary }: Tutorial): PlanIte
 
 const estimateDrillMinutes = (drills: readonly Drill[]): number => Math.ceil(sumOf(drills, ({ par }) => par) / 60);
 
-/** The drills of the last of these tutorials that has new ones. */
+/** The drills of the last of these tutorials that has some which the user has never solved. */
 export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutorial[]): PlanItem | undefined {
-  const isNew = (id: string): boolean => !model.drillResults.some((result) => result.id === id);
+  const isNew = (id: string): boolean => !model.progress.drills.some(({ drill, done }) => drill === id && done);
   const tutorial = tutorials.findLast(({ drills }) => drills.some(isNew));
   if (!tutorial) return undefined;
   const minutes = estimateDrillMinutes(model.sources.drills().filter(({ id }) => tutorial.drills.includes(id)));
@@ -122,7 +83,7 @@ export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem 
   const priorityOf = ({ id, par, skills }: Drill): number => {
     const { due } = computeDrillStanding(runs.get(id) ?? [], par, model.now);
     const isMet = skills.some((skill) => model.skills.get(skill)?.last);
-    return due !== undefined && due > model.now
+    return due !== undefined && model.daysSince(due) < 0
       ? 0
       : (due === undefined ? 2 : 1) * (isMet ? 3 : 1) + model.needOf(skills);
   };
@@ -184,12 +145,14 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
   );
 }
 
-const pageMinutes = 3;
+export const pageMinutes = 3;
 
-/** A documentation page and a drill for a skill on which the user is stuck. */
+/** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */
 export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem[] {
   const skills = [stuck.skill.id];
   const [page] = rankBySkills(model.sources.pages(), skills);
+  const readAt = page && model.progress.readPages?.[page.id];
+  const isRead = readAt !== undefined && (readAt >= stuck.at || model.daysSince(readAt) === 0);
   const lastRunOf = ({ id }: Drill): number => model.drillResults.findLast((result) => result.id === id)?.at ?? 0;
   const related = rankBySkills(model.sources.drills().filter(worksOffline), skills);
   const closest = related.filter((candidate) => candidate.skills[0] === stuck.skill.id);
@@ -203,7 +166,7 @@ export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem
     ...explain({ kind: `smaller-${kind}`, ...nameSkill(stuck.skill) }),
   });
   return [
-    ...(page ? [step('page', page, pageMinutes)] : []),
+    ...(page && !isRead ? [step('page', page, pageMinutes)] : []),
     ...(drill ? [step('drill', drill, estimateDrillMinutes([drill]))] : []),
   ];
 }

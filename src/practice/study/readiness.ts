@@ -1,9 +1,7 @@
 // Estimates the exam score from the strength of the skills and the user's pace. docs/readiness.md explains the method.
-import type { Instant } from '#lib/sim/index.ts';
 import { domains, domainWeights, type ExamDomain, targetTimeShare } from '../labs/index.ts';
 import { countEffectiveTasks, type WeightedResult } from './estimate.ts';
 import { findLabForSkill } from './labPicker.ts';
-import { dayLength } from './memory.ts';
 import { StudyModel } from './model.ts';
 import {
   countDifferentTasks,
@@ -15,7 +13,7 @@ import {
 } from './requirements.ts';
 import type { PracticeResult } from './results.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
-import type { StudySources } from './sources.ts';
+import { findEndOfDay, type StudySources } from './sources.ts';
 import { examDomains } from '../labs/lab.ts';
 
 /** The typical number of tasks in the exam. */
@@ -95,19 +93,6 @@ export function computeReadiness(model: StudyModel): Readiness {
   return verdict === 'ready' ? readiness : { ...readiness, verdict: 'borderline', missing };
 }
 
-/** The last instant of an earlier day in the user's calendar, in which days can differ in length. */
-function findEndOfDay(sources: StudySources, daysAgo: number): Instant {
-  const now = sources.now();
-  const day = sources.day(now) - daysAgo;
-  let [before, after] = [now - (daysAgo + 2) * dayLength, now];
-  while (after - before > 1) {
-    const middle = Math.floor((before + after) / 2);
-    if (sources.day(middle) <= day) before = middle;
-    else after = middle;
-  }
-  return before;
-}
-
 /** The estimate at the end of an earlier day, from the results up to then. For 0 days, it is the current one. */
 export function computeEarlierReadiness(sources: StudySources, daysAgo: number): Readiness {
   if (daysAgo <= 0) return computeReadiness(new StudyModel(sources));
@@ -116,15 +101,15 @@ export function computeEarlierReadiness(sources: StudySources, daysAgo: number):
 }
 
 function summarizeUnseen(results: readonly WeightedResult[]): Readiness['unseen'] {
-  const opened = results.filter(({ isSkipped }) => !isSkipped);
-  const total = sumOf(opened, ({ examScore }) => examScore * 100);
-  return { tasks: opened.length, average: opened.length === 0 ? null : Math.round(total / opened.length) };
+  const total = sumOf(results, ({ examScore }) => examScore * 100);
+  return { tasks: results.length, average: results.length === 0 ? null : Math.round(total / results.length) };
 }
 
 function estimateReadiness(model: StudyModel): Readiness {
   const skills = [...model.skills.values()].map((skill) => ({ ...skill, strength: model.strengthOf(skill.id) }));
   const reached = Math.min(1, 1 / (targetTimeShare.aim * model.pace));
-  const pointsOf = (some: typeof skills): number => reached * sumOf(some, (one) => one.points * one.strength);
+  const pointsOf = (some: typeof skills): number =>
+    reached * sumOf(some, ({ id, points }) => points * model.expectedShareOf(id));
   const gainOf = ({ id, points }: SkillStanding): number => reached * points * (1 - model.strengthOf(id));
   const byDomain = examDomains.map((domain): DomainReadiness => {
     const weight = domainWeights[domain];

@@ -18,8 +18,10 @@ type PlanCause =
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'incident' | 'mock-exam' | 'placement' }
+  /** Today's round of drills, of which too few are solved. */
+  | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
-  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' };
+  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' };
 
 const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`);
 
@@ -39,6 +41,7 @@ const fixedTexts = {
   unsolved: 'Not solved. It returns tomorrow.',
   copied: 'Solved with the solution. It returns tomorrow.',
   'in-progress': 'In progress.',
+  abandoned: 'You ended this exam at its start, so it does not count toward your readiness.',
 };
 
 function describeCause(cause: PlanCause): string {
@@ -65,6 +68,8 @@ function describeCause(cause: PlanCause): string {
       return `${describeSetback(cause)} This page is a smaller step.`;
     case 'smaller-drill':
       return `${describeSetback(cause)} This drill is a smaller step.`;
+    case 'unfinished-drills':
+      return `Skipped drills do not count. You have solved ${cause.solved} of the ${cause.needed} that complete this item.`;
     case 'tutorial':
       return cause.summary;
     default:

@@ -3,7 +3,7 @@ import type { ExamDomain, ExamRecord, TaskRecord } from '../labs/index.ts';
 import { examDomains } from '../labs/lab.ts';
 import type { StudyModel, TaskResult } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
-import { scoreExamTask } from './scoring.ts';
+import { isAbandoned, scoreExamTask } from './scoring.ts';
 
 export const passMark = 66;
 
@@ -26,8 +26,7 @@ export type ReadinessGap =
 export const countDifferentTasks = (tasks: readonly TaskResult[]): number => new Set(tasks.map(({ id }) => id)).size;
 
 export function listMissingEvidence({ unseen }: StudyModel): ReadinessGap[] {
-  const opened = unseen.filter(({ isSkipped }) => !isSkipped);
-  const examLevel = opened.filter(({ isExamLevel }) => isExamLevel).length;
+  const examLevel = unseen.filter(({ isExamLevel }) => isExamLevel).length;
   const domains = examDomains.filter((domain) => !unseen.some(({ lab }) => lab.domain === domain));
   const gaps: ReadinessGap[] = [];
   if (unseen.length < requiredTasks.total)
@@ -40,6 +39,10 @@ export function listMissingEvidence({ unseen }: StudyModel): ReadinessGap[] {
 
 const weightOf = (tasks: readonly TaskRecord[]): number => sumOf(tasks, ({ weight }) => weight);
 
+/** An exam counts with the time spent. A passed one counts with its time limit, so that speed is no disadvantage. */
+const countMinutes = ({ score, pass, time, duration }: ExamRecord): number =>
+  (score >= pass ? duration : time) / 60_000;
+
 /** The latest exams that add up to the required minutes must be passed, both as a whole and in their unseen tasks. */
 export function listMissingExams(model: StudyModel): ReadinessGap[] {
   const unseenIn = ({ tasks }: ExamRecord): TaskRecord[] =>
@@ -48,10 +51,15 @@ export function listMissingExams(model: StudyModel): ReadinessGap[] {
     !exam.practice &&
     exam.at <= model.now &&
     model.daysSince(exam.at) <= requiredExams.days &&
-    exam.tasks.some(({ opened }) => opened) &&
+    !isAbandoned(exam) &&
     weightOf(unseenIn(exam)) > weightOf(exam.tasks) / 2;
+  const exams = model.pastExams.filter(qualifies).sort((a, b) => b.at - a.at);
+  const taken = Math.floor(sumOf(exams, countMinutes));
+  if (taken < requiredExams.minutes)
+    return [{ kind: 'exam-minutes', minutes: taken, needed: requiredExams.minutes, days: requiredExams.days }];
+  // A score weighs as much as its time limit, or ending a failed exam early would hide it behind an earlier one.
   let [minutes, whole, unseen] = [0, 0, 0];
-  for (const exam of model.pastExams.filter(qualifies).sort((a, b) => b.at - a.at)) {
+  for (const exam of exams) {
     if (minutes >= requiredExams.minutes) break;
     const [length, tasks] = [exam.duration / 60_000, unseenIn(exam)];
     minutes += length;
@@ -59,10 +67,6 @@ export function listMissingExams(model: StudyModel): ReadinessGap[] {
     unseen +=
       (length * sumOf(tasks, (task) => 100 * task.weight * scoreExamTask(exam, task).examScore)) / weightOf(tasks);
   }
-  if (minutes < requiredExams.minutes)
-    return [
-      { kind: 'exam-minutes', minutes: Math.floor(minutes), needed: requiredExams.minutes, days: requiredExams.days },
-    ];
   const score = Math.round((10 * Math.min(whole, unseen)) / minutes) / 10;
   return score < passMark ? [{ kind: 'exam-score', score, needed: passMark }] : [];
 }

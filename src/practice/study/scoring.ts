@@ -75,14 +75,23 @@ export function scoreExamTask({ startedAt, at, practice }: ExamRecord, task: Tas
   };
 }
 
+const wasOnlyRead = ({ points, time, minutes }: TaskRecord): boolean => points === 0 && time < minutes * 15_000;
+
+/** Whether the user ended the exam after only a look at it. The app opens the first task by itself. */
+export function isAbandoned({ tasks }: ExamRecord): boolean {
+  const opened = tasks.filter((task) => task.opened);
+  return opened.every(wasOnlyRead) && (opened.length <= 1 || opened.length < tasks.length / 3);
+}
+
 /**
  * The tasks whose points show what the user can do. Those that time did not allow are left to the pace. A task that was
- * skipped with time to spare counts as 0, unless the user abandoned the exam near its start.
+ * skipped with time to spare counts as 0, unless the user ended the exam near its start.
  */
-export function listDecidedTasks({ tasks, duration }: ExamRecord): TaskRecord[] {
+export function listDecidedTasks(exam: ExamRecord): TaskRecord[] {
+  if (isAbandoned(exam)) return [];
+  const { tasks, duration } = exam;
   const opened = tasks.filter((task) => task.opened);
   const ranOutOfTime = sumOf(tasks, ({ time }) => time) >= 0.9 * duration;
-  const wasOnlyRead = ({ points, time, minutes }: TaskRecord): boolean => points === 0 && time < minutes * 15_000;
   if (ranOutOfTime) return opened.filter((task) => !wasOnlyRead(task));
   return opened.length >= tasks.length / 3 ? [...tasks] : opened;
 }

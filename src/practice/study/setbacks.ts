@@ -1,4 +1,5 @@
 // What to practice after a setback: the tasks that lost points in an exam, and smaller steps after two failures.
+import type { Instant } from '#lib/sim/index.ts';
 import type { ExamRecord, LabOutline, TaskRecord } from '../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import { isFailure } from './results.ts';
@@ -43,6 +44,8 @@ export interface StuckSkill {
   skill: SkillStanding;
   /** The lab of the second failure. */
   lab: LabOutline;
+  /** The time of the second failure. */
+  at: Instant;
   /** False once the user has done another exercise on the skill, or has spent a later day on other tasks. */
   needsSmallerStep: boolean;
 }

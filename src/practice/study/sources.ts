@@ -18,6 +18,7 @@ import {
   type Tutorial,
   type UserProgress,
 } from '../labs/index.ts';
+import { dayLength } from './memory.ts';
 
 /** A lab, an incident with the IDs of its faults, or a generated task with its shape. */
 export interface TaskOutline extends LabOutline {
@@ -79,4 +80,17 @@ export function outlineDrawnTask(sources: StudySources, id: string): TaskOutline
   incidentCache.set(catalog, outlines);
   if (!outlines.has(id)) outlines.set(id, outlineIncident(catalog, options));
   return outlines.get(id);
+}
+
+/** The last instant of an earlier day in the user's calendar, in which days can differ in length. */
+export function findEndOfDay(sources: StudySources, daysAgo: number): Instant {
+  const now = sources.now();
+  const day = sources.day(now) - daysAgo;
+  let [before, after] = [now - (daysAgo + 2) * dayLength, now];
+  while (after - before > 1) {
+    const middle = Math.floor((before + after) / 2);
+    if (sources.day(middle) <= day) before = middle;
+    else after = middle;
+  }
+  return before;
 }

@@ -5,6 +5,7 @@ import { describeItem } from '#app/ui/screens/home/itemText.ts';
 import { continueDay, isToDo, readToday } from '#app/ui/screens/home/today.ts';
 import { isPending } from '#practice/study/index.ts';
 import { Student } from '../../practice/study/student.ts';
+import { fakeMachine } from './fakes.ts';
 import { createBusyStudent, openHome } from './study.ts';
 import { keys, sizes, waitForStableFrame } from './window.tsx';
 
@@ -26,7 +27,7 @@ it('the menu works without an answer, and a user with progress is not asked', as
   expect(frame()).toMatch(/^ cka-lab: labs/);
   student.drill('dr-role');
   await type(keys.escape);
-  expect(frame()).toMatch(/── Today .*\n {3}✓ {2}Drills {6}Today's drills /);
+  expect(frame()).toMatch(/── Today .*\n {3}✓ {2}Drills {6}create role /);
 });
 
 it.each([
@@ -135,13 +136,13 @@ it.each([
     expect(frame()).toMatch(/^ {3}✓ .* Ingress .*\n > · .* create ingress /m);
     const findNext = () => readToday(app).items.find(isToDo);
     for (let next = findNext(); next; next = findNext()) {
-      continueDay(app);
+      continueDay(app, next);
       await waitForStableFrame();
       expect(app.docs.isOpen ? app.docs.request?.page.id : opened.at(-1)).toBe(next.id);
       if (next.kind === 'page') await type(keys.escape);
       student.complete(next);
     }
-    continueDay(app);
+    continueDay(app, undefined);
     await waitForStableFrame();
     await type(keys.up);
     expect(frame()).toMatchSnapshot('summary');
@@ -149,3 +150,35 @@ it.each([
     expect(frame()).toMatchSnapshot('home');
   },
 );
+
+it('names the item that follows an exam, and gives the placement test no verdict', async () => {
+  const student = new Student({ weakDomain: 'troubleshooting' });
+  student.progress.setGoal({ experience: 'some', minutes: 90 });
+  student.takeExam('placement');
+  const next = student.progress.plan().items.find(isPending);
+  expect(next?.kind).toBe('tutorial');
+  vi.spyOn(student.session.tutorial, 'isPossible', 'get').mockReturnValue(true);
+  const enter = vi.spyOn(student.session.tutorial, 'enter').mockImplementation(() => expect.unreachable());
+  const { frame, type } = await openHome(student, 80, 24);
+  await type('e', '\x1b[F');
+  expect(frame()).toMatch(/placement +starting level \d+ of 100/);
+  await type('\r');
+  expect(frame()).toContain(`Next (c): Tutorial "${next?.title}", ${next?.minutes} min`);
+  await type('c');
+  expect(enter.mock.calls).toEqual([[next?.id]]);
+});
+
+it('starts an exam with Enter, unless that would discard a lab', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some' });
+  const start = vi.spyOn(student.session.exam, 'start').mockImplementation(() => expect.unreachable());
+  const { app, frame, type } = await openHome(student, 80, 24);
+  await type('\r');
+  expect(frame()).toMatch(/It cannot be paused\. +Enter Yes +n No$/);
+  await type('\r');
+  expect(start).toHaveBeenCalledOnce();
+  vi.spyOn(app.session, 'current').mockReturnValue(fakeMachine().session.start('web'));
+  await type('\r', '\r');
+  expect(frame()).toMatch(/Discard .* y Yes +n No$/);
+  expect(start).toHaveBeenCalledOnce();
+});

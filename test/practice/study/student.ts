@@ -69,6 +69,7 @@ export class Student {
     if (kind === 'lab' || kind === 'incident') this.attempt(id);
     else if (kind === 'drill') this.drill(id);
     else if (kind === 'exam') this.takeExam(id);
+    else if (kind === 'page') this.progress.recordPageRead(id);
     else if (kind === 'tutorial')
       this.store.changeProgress((draft) => finishTutorial(draft, this.session.tutorial.find(id), this.now));
   }
@@ -111,13 +112,17 @@ export class Student {
     });
   }
 
-  drill(name: string): void {
+  /** Solves the first `solved` drills of the round, and skips the others. */
+  drill(name: string, solved = Number.POSITIVE_INFINITY): void {
+    const round = { name, at: this.now };
     const ids = this.catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
-    for (const { id, par } of this.catalog.drills.filter((drill) => ids.includes(drill.id) || drill.group === name)) {
+    const drills = this.catalog.drills.filter((drill) => ids.includes(drill.id) || drill.group === name);
+    for (const [i, { id, par }] of drills.entries()) {
       const run = {
         drill: id,
         at: this.now,
-        done: true,
+        done: i < solved,
+        round,
         time: Math.round(par * (this.traits.pace ?? 0.8) * 1000),
         keys: 30,
       };

@@ -26,7 +26,7 @@ export const docs: AddCommand = (program) => {
     .argument('[words...]', 'a page ID or search terms')
     .option('--json', 'print the matching pages as JSON, best match first')
     .action((words: string[], { json }: { json?: boolean }) => {
-      const { pages, exam } = openSession();
+      const { pages, exam, progress } = openSession();
       const query = words.join(' ');
       const found = pages.search(query);
       const style = detectOutputStyle();
@@ -35,6 +35,7 @@ export const docs: AddCommand = (program) => {
       const shown = json ? (named ? [named] : found) : query !== '' && selected ? [selected] : [];
       if (exam.recordPages(shown.map(({ page }) => page.id)))
         writeError(`${formatUserMessage(pageWarning, style.width)}\n\n`);
+      if (named && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));
       else if (selected)

@@ -124,7 +124,7 @@ export function reportMarkdown(report: ExamReport, translations: Translations): 
   const earlier = report.earlier.map(({ at, exam, practice, score, passed, time }) => [
     formatLocalDate(at),
     practice ? translations.format('report.practice', { title: exam }) : exam,
-    describeExamScore(score, passed, translations),
+    describeExamScore({ exam, score }, passed, translations),
     formatClockDuration(time),
   ]);
   const suggestions = next.map(

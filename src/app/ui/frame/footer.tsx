@@ -53,9 +53,9 @@ export function Shortcuts({ items }: { items: readonly FooterItem[] }) {
 function Question({ text }: { text: string }) {
   const app = useApp();
   const answers = [
-    { key: 'y', label: app.translate('app.yes') },
-    { key: 'n', label: app.translate('app.no') },
-  ].map((item) => ({ ...item, run: () => app.input.answer({ name: 'text', text: item.key }) }));
+    { key: app.input.question?.isYesDefault ? 'Enter' : 'y', label: app.translate('app.yes'), text: 'y' },
+    { key: 'n', label: app.translate('app.no'), text: 'n' },
+  ].map((item) => ({ ...item, run: () => app.input.answer({ name: 'text', text: item.text }) }));
   return (
     <Box paddingX={1} columnGap={gap}>
       <Text>{app.theme.warning(truncateQuotedName(text, app.size.columns - totalWidth(answers) - 2))}</Text>

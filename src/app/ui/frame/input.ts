@@ -7,7 +7,7 @@ import { TextSelection } from './selection.ts';
 
 export class InputRouter implements AppInput {
   scope: InputScope = { actions: [] };
-  question: { text: string; yes(): void } | undefined;
+  question: { text: string; isYesDefault: boolean; yes(): void } | undefined;
   /** The entries of the menu, while it is open. */
   menu: readonly Action[] | undefined;
   readonly selection = new TextSelection();
@@ -94,7 +94,7 @@ export class InputRouter implements AppInput {
 
   answer({ name, text }: KeyPress): void {
     const { question } = this;
-    const isYes = text.toLowerCase() === 'y';
+    const isYes = text.toLowerCase() === 'y' || (name === 'enter' && question?.isYesDefault);
     if (isYes || text.toLowerCase() === 'n' || ['escape', 'ctrl-c'].includes(name)) this.question = undefined;
     if (isYes) question?.yes();
   }

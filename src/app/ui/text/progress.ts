@@ -8,6 +8,7 @@ import {
   renderEstimate,
   renderEvidence,
   renderGaps,
+  renderSkillLegend,
   renderSkillScore,
   renderWeakestSkill,
   type SkillReadiness,
@@ -65,7 +66,7 @@ const maxListedExams = 5;
 function renderPastExams({ exams }: ProgressOverview, style: TextStyle): string[] {
   const { translations, width } = style;
   const rows = exams.slice(0, maxListedExams).map((record) => {
-    const score = describeExamScore(record.score, record.score >= record.pass, translations);
+    const score = describeExamScore(record, record.score >= record.pass, translations);
     return alignLeftRight(
       `  ${formatLocalDate(record.at)}  ${formatReportTitle(record, translations)}`,
       ` ${score}`,
@@ -95,9 +96,12 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
   ];
 }
 
-export const renderSkillTable = (readiness: Readiness, style: TextStyle): string[] =>
-  listReadinessRows(readiness, style).flatMap(({ title, score, skill }) =>
+export const renderSkillTable = (readiness: Readiness, style: TextStyle): string[] => [
+  ...listReadinessRows(readiness, style).flatMap(({ title, score, skill }) =>
     skill
       ? [alignLeftRight(`  ${title}`, score, style.width)]
       : ['', alignLeftRight(style.theme.strong(title), score, style.width)],
-  );
+  ),
+  '',
+  ...renderSkillLegend(style),
+];

@@ -69,6 +69,9 @@ export const renderSkillScore = ({ tested, strength }: SkillReadiness, style: Te
     ? renderScore(`${strength}%`, strength / 100, style)
     : renderScore(style.translations.format('progress.untested'), undefined, style);
 
+export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>
+  wrapText(translations.format('progress.skillLegend'), width).map(theme.quiet);
+
 /** The tested skills come first, starting with the weakest. */
 export const sortSkills = (skills: readonly SkillReadiness[]): SkillReadiness[] =>
   skills.toSorted((a, b) => Number(b.tested) - Number(a.tested) || (a.tested ? a.strength - b.strength : 0));

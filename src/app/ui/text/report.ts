@@ -21,10 +21,15 @@ export function formatReportTitle(
   return practice ? translations.format('report.practice', { title: name }) : name;
 }
 
-export const describeExamScore = (score: number, isPassed: boolean, translations: Translations): string =>
-  translations.format(isPassed ? 'report.scorePassed' : 'report.scoreNotPassed', {
-    score: Math.round(score * 10) / 10,
-  });
+/** The placement test has no verdict. */
+export function describeExamScore(
+  { exam, score }: Pick<ExamReport, 'exam' | 'score'>,
+  isPassed: boolean,
+  translations: Translations,
+): string {
+  const name = exam === placementTest.id ? 'scoreLevel' : isPassed ? 'scorePassed' : 'scoreNotPassed';
+  return translations.format(`report.${name}`, { score: Math.round(score * 10) / 10 });
+}
 
 /** The placement test only shows where to start, so a low score is not reported as a failure. */
 export function describeVerdict({ exam, score, pass, passed }: ExamReport, translations: Translations): string {
@@ -138,7 +143,7 @@ export function renderAnalysis(report: ExamReport, style: TextStyle): string[] {
   const earlier = report.earlier.map(({ exam, at, score, passed, practice, time }) =>
     alignLeftRight(
       `${formatLocalDate(at)}  ${practice ? translations.format('report.practice', { title: exam }) : exam}`,
-      `${describeExamScore(score, passed, translations)} ${alignRight(formatClockDuration(time), 8)}`,
+      `${describeExamScore({ exam, score }, passed, translations)} ${alignRight(formatClockDuration(time), 8)}`,
       width,
     ),
   );

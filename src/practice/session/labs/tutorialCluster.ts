@@ -1,18 +1,19 @@
 // Switches between the sandbox and the temporary cluster of a tutorial that names a profile. As during a lab, the
 // sandbox is backed up meanwhile. Call these functions in a transaction.
 import type { ClusterState } from '#cluster/index.ts';
-import type { Tutorial } from '../../labs/index.ts';
+import type { SavedTerminalState, Tutorial } from '../../labs/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { prepareNewLabCluster } from './prepare.ts';
 
 const storageKeyOf = (id: string): string => `tutorial-${id}`;
 
-function enterCluster(store: SessionStore, { id }: Tutorial, state: ClusterState): void {
+function enterCluster(store: SessionStore, { id }: Tutorial, state: ClusterState, terminal?: SavedTerminalState): void {
   if (store.readProgress().opened || store.readExam())
     throw new SessionError('A lab or an exam is in progress. Finish or stop it before you open this tutorial.');
   store.enter(state);
   store.changeProgress((draft) => {
-    draft.tutorialCluster = { id };
+    draft.tutorialCluster = { id, ...(terminal && { terminal }) };
+    delete draft.tutorialTerminals?.[id];
   });
 }
 
@@ -23,7 +24,7 @@ export function enterNewTutorialCluster(store: SessionStore, tutorial: Tutorial)
 /** Returns false if the cluster is no longer saved, because an exam deletes all suspended clusters. */
 export function resumeTutorialCluster(store: SessionStore, tutorial: Tutorial): boolean {
   const state = store.loadSuspended(storageKeyOf(tutorial.id));
-  if (state) enterCluster(store, tutorial, state);
+  if (state) enterCluster(store, tutorial, state, store.readProgress().tutorialTerminals?.[tutorial.id]);
   return state !== undefined;
 }
 
@@ -38,6 +39,8 @@ export function leaveTutorialCluster(store: SessionStore, { isDiscarded = false 
     );
   store.leave();
   store.changeProgress((draft) => {
+    const terminal = draft.tutorialCluster?.terminal;
+    if (terminal && !isDiscarded) draft.tutorialTerminals = { ...draft.tutorialTerminals, [id]: terminal };
     delete draft.tutorialCluster;
   });
   return id;

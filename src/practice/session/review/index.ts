@@ -92,9 +92,16 @@ export class AttemptReviews {
     );
   }
 
-  /** Replaces any open lab with the attempt's state before this command. The result does not count toward progress. */
-  retry(id: number, command: number): void {
-    retryFrom(this.store, new RecordedAttempt(this.store, this.attemptStore, id), command);
+  /**
+   * Replaces any open lab with the attempt's state before this command. The result does not count toward progress.
+   * `heading` introduces the earlier commands in the terminal.
+   */
+  retry(
+    id: number,
+    command: number,
+    heading = 'These commands have already run. Their output was not recorded.',
+  ): void {
+    retryFrom(this.store, new RecordedAttempt(this.store, this.attemptStore, id), command, heading);
   }
 
   remove(id: number): void {

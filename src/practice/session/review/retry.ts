@@ -38,23 +38,34 @@ function shellsLeadingTo(shell: SavedShell, { base }: ClusterState): SavedShell[
   return shell.host === first.host && shell.user === first.user ? [shell] : [first, shell];
 }
 
-/** The terminal lists the commands that came before, without their output, and each shell has its own as history. */
-function restoreTerminal(shells: readonly SavedShell[], earlier: readonly TimelineStep[]): TerminalState {
-  const typed = earlier.filter(({ kind, isContinued }) => kind === 'command' && !isContinued);
+const isTyped = ({ kind, isContinued }: TimelineStep): boolean => kind === 'command' && !isContinued;
+
+/** Numbers the commands as in the review. A transcript with prompts would look as if their output were lost. */
+function formatCommandList(heading: string, steps: readonly TimelineStep[]): string {
+  const hostWidth = Math.max(0, ...steps.map(({ host = 'local' }) => host.length));
+  const rows = steps.flatMap((step, i) => {
+    const { host = 'local', line } = step;
+    return isTyped(step) ? [`${String(i + 1).padStart(3)}  ${host.padEnd(hostWidth)}  ${line}`] : [];
+  });
+  return rows.length === 0 ? '' : [heading, ...rows, ''].map((row) => `${printable(row)}\n`).join('');
+}
+
+/** The terminal lists the commands that came before, and each shell has its own as history. */
+function restoreTerminal(
+  shells: readonly SavedShell[],
+  earlier: readonly TimelineStep[],
+  heading: string,
+): TerminalState {
+  const typed = earlier.filter(isTyped);
   const historyOf = ({ host, user }: SavedShell): string[] =>
     typed.filter(({ shell }) => shell?.host === host && shell.user === user).map(({ line }) => line);
-  const formatLine = ({ shell, line }: TimelineStep): string => {
-    const directory = shell?.cwd === candidateHome ? '~' : shell?.cwd;
-    const prompt = shell ? `${shell.user}@${shell.host}:${directory}${shell.user === 'root' ? '#' : '$'}` : '$';
-    return `${printable(`${prompt} ${line}`)}\n`;
-  };
   return {
     shells: shells.map((shell) => ({ ...shell, history: historyOf(shell) })),
-    screen: typed.map(formatLine).join(''),
+    screen: formatCommandList(heading, earlier),
   };
 }
 
-export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command: number): void {
+export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command: number, heading: string): void {
   const { state, files } = loadStateBefore(attempt, command);
   const { setup } = attempt.record;
   const { values, hostnames, host, before } = setup;
@@ -71,7 +82,9 @@ export function retryFrom(store: SessionStore, attempt: RecordedAttempt, command
     record: { setup, about: { retryOf } },
     opened: {
       ...(values && { values }),
-      terminal: { ...restoreTerminal(shell ? shellsLeadingTo(shell, state) : [], steps.slice(0, command - 1)) },
+      terminal: {
+        ...restoreTerminal(shell ? shellsLeadingTo(shell, state) : [], steps.slice(0, command - 1), heading),
+      },
       retry: { ...retryOf, ...(hostnames && { hostnames }), ...(host !== undefined && { host }) },
       before,
     },

@@ -56,7 +56,7 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   const earlier = ['k get cm prices', 'k get cm prices -n shop', 'k create cm offers', solve, 'cd /tmp; name=prices'];
   expect(session.terminal()).toMatchObject({
     shells: [{ history: earlier }],
-    screen: earlier.map((line) => `candidate@base:~$ ${line}\n`).join(''),
+    screen: `These commands have already run. Their output was not recorded.\n${earlier.map((line, i) => `  ${i + 1}  base  ${line}\n`).join('')}\n`,
   });
   expect(await user.type('pwd; k get cm $name offers -n shop -o name', 'echo done > ~/answer.txt')).toBe(
     '/tmp\nconfigmap/prices\nconfigmap/offers\n',

@@ -71,3 +71,17 @@ it('resumes after a lab, and starts again after an exam', { tags: 'long' }, () =
   tutorial.enter('own');
   expect([tutorial.current().steps.page, listConfigMaps()]).toEqual([1, ['prepared']]);
 });
+
+it('resumes on the host where the user left it, but restarts on the base host', { tags: 'long' }, () => {
+  const { session, tutorial } = openOwnTutorial();
+  const shells = ['base', 'node01'].map((host) => ({ host, user: 'candidate', cwd: '/tmp' }));
+  session.saveTerminal({ shells });
+  session.stop();
+  expect(session.terminal()).toBeUndefined();
+  expect(session.progress.exported()).not.toContain('node01');
+  tutorial.enter('own');
+  tutorial.enter('own');
+  expect(session.terminal()).toEqual({ shells });
+  tutorial.restart(() => expect.unreachable());
+  expect(session.terminal()).toBeUndefined();
+});

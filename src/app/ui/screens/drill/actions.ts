@@ -1,5 +1,6 @@
 // The actions during a round of drills and on its summary.
 import type { DrillRound } from '#practice/session/labs/index.ts';
+import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
 import { renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
@@ -26,13 +27,13 @@ export function roundActions(app: App, state: DrillScreenState): Action[] {
   if (state.isPaused)
     return [{ name: 'drill.next', letter: 'n', keys: ['enter'], priority: 9, run: () => state.resume() }, ...common];
   return [
-    { name, letter: 's', keys: ['f4'], keyLabel: '? Enter', priority: 9, run: () => state.giveUp() },
+    { name, letter: 's', keys: ['f4'], priority: 9, run: () => state.giveUp() },
     ...common,
     { name: 'drill.insertName', letter: 'i', keys: ['shift-tab'], run: () => state.insertName() },
   ];
 }
 
-export function summaryActions(app: App, round: DrillRound): Action[] {
+export function summaryActions(app: App, round: DrillRound, next: PlanItem | undefined): Action[] {
   const retry = { name: 'drill.retry', letter: 'r', priority: 9, run: () => startDrills(app, round) };
   const again = { name: 'drill.again', letter: 'n', priority: 7, run: () => startDrills(app, round.name) };
   const showResults = (): void =>
@@ -41,7 +42,7 @@ export function summaryActions(app: App, round: DrillRound): Action[] {
       lines: (width) => renderResultDetails(round, drillStyleOf(app, width)),
     });
   return [
-    continueDayAction(app),
+    continueDayAction(app, next),
     ...(round.missed.length > 0 ? [retry] : []),
     ...(round.name === 'missed' ? [] : [again]),
     { name: 'drill.results', letter: 'd', priority: 5, run: showResults },

@@ -20,6 +20,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
+import { announceNextItem } from '../home/itemText.ts';
 import { roundActions, summaryActions } from './actions.ts';
 import { renderMarks, renderResultTable } from './results.ts';
 import { DrillScreenState } from './state.ts';
@@ -51,10 +52,11 @@ function renderDivider({ drill, isPaused }: DrillScreenState, rowsBelow: number,
   return renderBar(fraction, width - widthOf(label), theme, fraction > 1 ? theme.warning : theme.accent) + label;
 }
 
-function renderSummary(round: DrillRound, style: DrillTextStyle): string[] {
+function renderSummary(round: DrillRound, next: string, style: DrillTextStyle): string[] {
   const count = round.missed.length;
   const text = style.translations.format('drill.missedFirst', { count });
-  return [...renderRoundTotals(round, style), ...(count > 0 ? wrapSpans([{ text }], style.width) : [])];
+  const notes = [...(count > 0 ? [text] : []), next];
+  return [...renderRoundTotals(round, style), ...notes.flatMap((note) => wrapSpans([{ text: note }], style.width))];
 }
 
 /** Cuts the rows to the height. The last row then tells the user how to see the rest. */
@@ -79,10 +81,11 @@ function DrillPane({ state }: { state: DrillScreenState }) {
   const { round, drill, verdict, insertedName, terminal } = state;
   const available = bodyHeight(size) - 2 - minTerminalRows;
   const goalTheme = insertedName === undefined ? theme : { ...theme, marked: insertedName };
-  const text = (drill ? renderMarkdown(drill.goal, width - 2, goalTheme) : renderSummary(round, style)).slice(
-    0,
-    available,
-  );
+  const text = (
+    drill
+      ? renderMarkdown(drill.goal, width - 2, goalTheme)
+      : renderSummary(round, announceNextItem(app, state.next, 'Enter'), style)
+  ).slice(0, available);
   const feedback = verdict ? shortenVerdict(renderVerdict(verdict, style), available - text.length, !drill, style) : [];
   const height = bodyHeight(size) - 2 - text.length - feedback.length;
   const frame = useTerminalFrame(terminal, width, height);
@@ -127,7 +130,7 @@ function Round({ state }: { state: DrillScreenState }) {
     <Screen
       title={`cka-lab: ${translateRoundTitle(round, app.deps.translations)}`}
       note={formatStatus(app, round, drill)}
-      actions={finished ? summaryActions(app, finished) : roundActions(app, state)}
+      actions={finished ? summaryActions(app, finished, state.next) : roundActions(app, state)}
       about={['help.drill']}
       claims={({ name }) => name.startsWith('ctrl-') && isTyping && terminal.isAwaitingKey}
       acceptsText={!finished}

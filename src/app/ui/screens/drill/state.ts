@@ -1,12 +1,14 @@
 // The state of the drill screen: one terminal for the whole round, the current drill, and the last verdict.
 import { errorMessage } from '#lib/errors.ts';
 import type { DrillRound, DrillView } from '#practice/session/labs/index.ts';
+import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { Terminal } from '../../terminal/terminal.ts';
 import { renderNearMiss, renderVerdict } from '../../text/drillFeedback.ts';
 import { extractTaskNames, renderMarkdown } from '../../text/markdown.ts';
 import { createTheme } from '../../text/theme.ts';
+import { findNextItem } from '../home/today.ts';
 import { createEditorReference } from '../pages/editorReference.ts';
 import { drillStyleOf } from './style.ts';
 
@@ -16,6 +18,8 @@ export class DrillScreenState {
   verdict: DrillView | undefined;
   /** Set when the round is over. */
   finished: DrillRound | undefined;
+  /** The item of today's list that follows the finished round. */
+  next: PlanItem | undefined;
   /** The name from the goal that was last inserted at the prompt. */
   insertedName: string | undefined;
   private readonly shell: DrillShell;
@@ -81,6 +85,7 @@ export class DrillScreenState {
     if (this.finished) return;
     this.terminal.close();
     this.finished = app.session.drills.stop();
+    this.next = findNextItem(app, { kind: 'drill', id: this.finished.name });
     // The verdict of a skipped drill announces a repeat in this round, which can no longer happen.
     const announcesRepeat = this.verdict?.result?.done === false && !this.verdict.isRepeat;
     if (this.verdict?.phase === 'practicing' || announcesRepeat) this.verdict = undefined;

@@ -1,6 +1,7 @@
 // The list of available exams and previous attempts.
 import { useState } from 'react';
 import type { ExamSummary, ExamRecord } from '#practice/session/labs/index.ts';
+import { placementTest } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -31,9 +32,8 @@ function offerRow(app: App, offer: ExamSummary): ListRow<Item> {
 
 function recordRow({ theme, deps }: App, record: ExamRecord): ListRow<Item> {
   const isPassed = record.score >= record.pass;
-  const score = (isPassed ? theme.success : theme.failure)(
-    describeExamScore(record.score, isPassed, deps.translations),
-  );
+  const color = record.exam === placementTest.id ? theme.accent : isPassed ? theme.success : theme.failure;
+  const score = color(describeExamScore(record, isPassed, deps.translations));
   return {
     text: `${formatLocalTime(record.at)}  ${formatReportTitle(record, deps.translations)}`,
     right: `${score} ${alignRight(formatClockDuration(record.time), 8)}`,

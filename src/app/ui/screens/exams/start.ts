@@ -9,13 +9,13 @@ export function startExam(app: App, id: string, minutes: number, options: ExamOp
     open && !open.solved
       ? app.translate('exam.confirm.discard', { title: open.lab.title, minutes })
       : app.translate(options.practice ? 'exam.confirm.practice' : 'exam.confirm.start', { minutes });
-  app.confirm(question, () =>
+  const start = (): void =>
     app.busy(app.translate('exam.preparing'), () => {
       app.closeWork();
       const [first] = app.session.exam.start(id, options).tasks;
       // If the first task cannot be prepared, the error appears on the task list.
       app.navigate('exam');
       if (first) openTask(app, first.n);
-    }),
-  );
+    });
+  app.confirm(question, start, !open || open.solved);
 }

@@ -2,16 +2,10 @@
 import type { Tutorial } from '#practice/session/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
-import {
-  formatDomainTitle,
-  formatExamTitle,
-  formatSkillTitle,
-  formatTaskTitle,
-  translateContent,
-} from '../../text/titles.ts';
+import { translateRoundTitle } from '../../text/drillFeedback.ts';
+import { formatDomainTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { fitToWidth } from '../../text/width.ts';
 import { tutorialText } from '../tutorial/text.ts';
-import { isToDo } from './today.ts';
 
 const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>
   session.tutorial.list().find(({ tutorial }) => tutorial.id === id)?.tutorial;
@@ -20,15 +14,23 @@ function formatItemTitle(app: App, item: PlanItem): string {
   const { translations } = app.deps;
   const { kind, id, title } = item;
   if (kind === 'exam') return formatExamTitle(translations, item);
-  if (kind === 'drill' && !isToDo(item)) return app.translate('home.drillsDone');
-  const tutorial =
-    kind === 'drill' || kind === 'tutorial' ? findTutorial(app, id.replace(/^tutorial-/, '')) : undefined;
-  // A group of drills can have the same ID as a tutorial.
-  if (tutorial && (kind === 'tutorial' || id !== tutorial.id)) return tutorialText(translations, tutorial, 'title');
-  return kind === 'drill'
-    ? translateContent(translations, `drills.groups.${id}`, title)
-    : formatTaskTitle(translations, item);
+  if (kind === 'drill') return translateRoundTitle({ name: id, title }, translations);
+  const tutorial = kind === 'tutorial' ? findTutorial(app, id) : undefined;
+  return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
 }
+
+/** Names the result of `findNextItem`. */
+export const nameNextItem = (app: App, next: PlanItem | undefined): string =>
+  next
+    ? app.translate('home.nextItem', {
+        kind: app.translate(`home.kinds.${next.kind}`),
+        title: formatItemTitle(app, next),
+        minutes: next.minutes,
+      })
+    : app.translate('home.nextSummary');
+
+export const announceNextItem = (app: App, next: PlanItem | undefined, key: string): string =>
+  app.translate('home.announceNext', { key, item: nameNextItem(app, next) });
 
 /** Why the item is in the plan, or how it ended. */
 export function describeItem(app: App, { id, cause }: PlanItem): string {
@@ -61,6 +63,7 @@ export function formatItemRow(app: App, item: PlanItem): RowText {
     done: theme.success('✓'),
     copied: theme.warning('~'),
     unsolved: theme.failure('✗'),
+    abandoned: theme.warning('~'),
     'in-progress': theme.accent('▸'),
   };
   const state = kind in results && kind !== 'done' ? `${theme.quiet(app.translate(`home.states.${kind}`))} ` : '';

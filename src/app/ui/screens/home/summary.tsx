@@ -8,7 +8,7 @@ import { bodyHeight, Panel, panelWidth } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { textStyleOf } from '../../frame/text.tsx';
 import { describeStreak } from '../../text/progress.ts';
-import { renderEstimate, renderWeakestSkill } from '../../text/readiness.ts';
+import { renderEstimate, renderSkillLegend, renderWeakestSkill } from '../../text/readiness.ts';
 import { renderRule } from '../../text/rule.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
@@ -70,7 +70,7 @@ function renderSummary(app: App, { plan, tomorrow, changes, readiness, streak }:
     ...section(
       'skills',
       shownNote,
-      shown.map((change) => renderChange(change, style)),
+      shown.length > 0 ? [...shown.map((change) => renderChange(change, style)), ...renderSkillLegend(style)] : [],
     ),
     ...section('tomorrow', formatTotal(tomorrow.items), renderItems(tomorrow.items)),
     ...section('readiness', '', [...renderEstimate(readiness, style), ...renderWeakestSkill(readiness, style)]),

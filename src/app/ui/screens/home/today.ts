@@ -8,23 +8,17 @@ import { startExam } from '../exams/start.ts';
 import { openLab } from '../labs/open.ts';
 import { openTutorial } from '../tutorial/open.ts';
 
-/** Reading is not part of the saved progress, so the app remembers the planned pages that it has opened. */
-const openedPages = new WeakMap<App, readonly { day: string; item: PlanItem }[]>();
-
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
 
-/** The plan, in which the opened pages are done and the open lab is in progress. */
+/** The plan, in which the open lab is in progress. */
 export function readToday(app: App): StudyPlan {
   const plan = app.session.progress.plan();
   const open = app.session.current();
-  const pages = (openedPages.get(app) ?? []).filter(({ day }) => day === plan.today).map(({ item }) => item);
-  const others = plan.items
-    .filter(({ kind, id }) => kind !== 'page' || !pages.some((page) => page.id === id))
-    .map((item): PlanItem => {
-      const isOpen = isPending(item) && open?.lab.id === item.id && !open.solved;
-      return isOpen ? { ...item, cause: { kind: 'in-progress' } } : item;
-    });
-  return { ...plan, items: [...others.filter((item) => !isToDo(item)), ...pages, ...others.filter(isToDo)] };
+  const items = plan.items.map((item): PlanItem => {
+    const isOpen = isPending(item) && open?.lab.id === item.id && !open.solved;
+    return isOpen ? { ...item, cause: { kind: 'in-progress' } } : item;
+  });
+  return { ...plan, items };
 }
 
 /** Reopens the current task. Shows the task list instead if no task is open, the exam is paused, or time is up. */
@@ -36,9 +30,7 @@ export function continueExam(app: App, { current, state }: ExamView): void {
 /** Closing the page reveals the home screen, where the next item is selected. */
 function openPage(app: App, item: PlanItem): void {
   const { session } = app;
-  const done: PlanItem = { ...item, reason: 'done', cause: { kind: 'done' } };
-  if (isToDo(item))
-    openedPages.set(app, [...(openedPages.get(app) ?? []), { day: session.progress.plan().today, item: done }]);
+  session.progress.recordPageRead(item.id);
   app.navigate('home');
   app.docs.open(
     undefined,
@@ -59,20 +51,30 @@ export function openPlanItem(app: App, item: PlanItem): void {
   else openLab(app, item);
 }
 
-/** Call when the user has finished something. Opens the next item of today's list, or else the day's summary. */
-export function continueDay(app: App): void {
-  app.busy('', () => {
-    const { items } = readToday(app);
-    const next = items.find(({ cause }) => cause.kind === 'in-progress') ?? items.find(isToDo);
-    if (next) openPlanItem(app, next);
-    else app.navigate('summary');
-  });
+/**
+ * The item that follows the one that the user is leaving, or undefined if only the day's summary is left. The list
+ * continues from there, so that an item which the user has passed over comes last.
+ */
+export function findNextItem(app: App, left: Pick<PlanItem, 'kind' | 'id'>): PlanItem | undefined {
+  const { items } = readToday(app);
+  const position = items.findIndex(({ kind, id }) => kind === left.kind && id === left.id);
+  const others = [...items.slice(position + 1), ...items.slice(0, Math.max(0, position))];
+  return others.find(({ cause }) => cause.kind === 'in-progress') ?? others.find(isToDo);
 }
 
-export const continueDayAction = (app: App, keys: readonly string[] = ['enter']): Action & { letter: string } => ({
+/** Opens the result of `findNextItem`, which the screen must have announced. */
+export function continueDay(app: App, next: PlanItem | undefined): void {
+  app.busy('', () => (next ? openPlanItem(app, next) : app.navigate('summary')));
+}
+
+export const continueDayAction = (
+  app: App,
+  next: PlanItem | undefined,
+  keys: readonly string[] = ['enter'],
+): Action & { letter: string } => ({
   name: 'continueDay',
   letter: 'c',
   keys,
   priority: 10,
-  run: () => continueDay(app),
+  run: () => continueDay(app, next),
 });

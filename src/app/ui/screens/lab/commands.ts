@@ -44,7 +44,7 @@ export function sandboxCommands(app: App): LabCommands {
   };
   const next = (): LabCommandResult => {
     const { lab, why } = app.session.progress.next();
-    app.confirm(app.translate('lab.start', { title: lab.title }), () => startLab(app, lab));
+    app.confirm(app.translate('lab.start', { title: lab.title }), () => startLab(app, lab), true);
     return { status: 0, stdout: `${lab.id}  ${lab.title}\n${why}\n` };
   };
   return { check: refuse, hint: refuse, task: refuse, next };

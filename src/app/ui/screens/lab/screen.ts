@@ -7,6 +7,7 @@ import {
   type OpenLab,
   taskHosts,
 } from '#practice/session/labs/index.ts';
+import type { PlanItem } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { formatClockDuration } from '../../text/duration.ts';
@@ -17,7 +18,8 @@ import type { Theme } from '../../text/theme.ts';
 import { formatHintTitle } from '../../text/hint.ts';
 import { stripStyles } from '../../text/width.ts';
 import { createLabCommandHandler, type LabCommands } from './commands.ts';
-import { continueDay } from '../home/today.ts';
+import { announceNextItem } from '../home/itemText.ts';
+import { continueDay, findNextItem } from '../home/today.ts';
 import { describeCosts, describeOutcome } from './costs.ts';
 import { hintNotes, scoreNote } from './notes.ts';
 import { scorePage } from '../pager/score.ts';
@@ -39,6 +41,8 @@ class LabAssignment implements Assignment {
   private summary = '';
   private isScoreNewest = false;
   private costs: LabCosts;
+  /** The item of today's list that follows, once the lab is solved. */
+  private nextItem: PlanItem | undefined;
   private hasShownSolution = false;
   work: WorkScreenState | undefined;
 
@@ -60,6 +64,8 @@ class LabAssignment implements Assignment {
     this.open = this.app.session.opened();
     this.readAt = this.app.deps.now();
     this.costs = this.app.session.costs();
+    const { solved, lab } = this.open;
+    if (solved) this.nextItem = findNextItem(this.app, { kind: lab.incident ? 'incident' : 'lab', id: lab.id });
   }
 
   /** The user's first change ends the free check. Until then, each command may have been that change. */
@@ -73,7 +79,7 @@ class LabAssignment implements Assignment {
   }
 
   get status(): string {
-    return describeCosts(this.app, this.costs);
+    return this.open.solved ? announceNextItem(this.app, this.nextItem, 'F7') : describeCosts(this.app, this.costs);
   }
 
   get text(): string {
@@ -173,7 +179,7 @@ class LabAssignment implements Assignment {
   ];
 
   private next(): void {
-    if (this.open.solved) continueDay(this.app);
+    if (this.open.solved) continueDay(this.app, this.nextItem);
     else this.app.showMessage(this.app.translate('lab.unsolved'));
   }
 

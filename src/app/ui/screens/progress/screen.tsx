@@ -11,7 +11,13 @@ import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines, Rule, textStyleOf, useTextStyle } from '../../frame/text.tsx';
 import { renderChart } from '../../text/chart.ts';
 import { listReadinessRows, renderExamDates, renderOverview } from '../../text/progress.ts';
-import { renderEstimate, renderWeakestSkill, type SkillReadiness, sortSkills } from '../../text/readiness.ts';
+import {
+  renderEstimate,
+  renderSkillLegend,
+  renderWeakestSkill,
+  type SkillReadiness,
+  sortSkills,
+} from '../../text/readiness.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { skillScreen } from './skill.tsx';
 
@@ -35,6 +41,7 @@ function SkillList({ overview, ...selection }: SkillListProps) {
   return (
     <>
       <Rule left={app.theme.strong(app.translate('progress.bySkill'))} />
+      <Lines lines={renderSkillLegend(style)} />
       <List rows={rows} {...selection} />
     </>
   );

@@ -11,7 +11,8 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { plainText } from '../../text/inlineText.ts';
 import { describeSuggestion, formatReportTitle, renderDomainPoints, renderVerdict } from '../../text/report.ts';
 import { alignRight, fitToWidth } from '../../text/width.ts';
-import { continueDayAction } from '../home/today.ts';
+import { announceNextItem } from '../home/itemText.ts';
+import { continueDayAction, findNextItem } from '../home/today.ts';
 import { startDrills } from '../drill/start.ts';
 import { startLab } from '../lab/start.ts';
 import { reviewAction } from '../review/screen.tsx';
@@ -106,7 +107,6 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
       run: () => item && (isPractice(item) ? openForPractice(app, item) : readTask(app, report, item)),
     },
     { ...selectAction, priority: undefined },
-    continueDayAction(app, []),
     ...(item && !isPractice(item) ? [reviewTaskAction(app, report, item)] : []),
     {
       name: 'results.statistics',
@@ -125,9 +125,11 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
 function Results({ report }: { report: ExamReport }) {
   const app = useApp();
   const [selected, setSelected] = useState<Item | undefined>(report.tasks[0] ?? report.next[0]);
+  const [next] = useState(() => findNextItem(app, { kind: 'exam', id: report.exam }));
+  const own = listActions(app, report, selected, () => setSelected(report.next[0] ?? selected));
   const title = app.translate('exam.title.results', { title: formatReportTitle(report, app.deps.translations) });
   return (
-    <Panel title={title} actions={listActions(app, report, selected, () => setSelected(report.next[0] ?? selected))}>
+    <Panel title={title} actions={own.toSpliced(2, 0, continueDayAction(app, next, []))}>
       <Scores report={report} />
       <Line marginTop={1} alignSelf="flex-end">
         {app.theme.quiet(
@@ -135,6 +137,7 @@ function Results({ report }: { report: ExamReport }) {
         )}
       </Line>
       <List rows={listRows(app, report)} selected={selected} onSelect={setSelected} />
+      <Line>{announceNextItem(app, next, 'c')}</Line>
     </Panel>
   );
 }

@@ -17,7 +17,7 @@ function retryFromCommand(app: App, review: AttemptReview, { number }: ReviewedC
   const begin = (): void =>
     app.busy(app.translate('lab.preparing', { title: review.title }), () => {
       app.closeWork();
-      app.session.reviews.retry(review.id, number);
+      app.session.reviews.retry(review.id, number, app.translate('review.earlierCommands'));
       app.work('lab', review.lab);
       app.showMessage(app.translate('review.restored', { number }));
     });

@@ -10,7 +10,8 @@ import { Panel } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
-import { continueDayAction } from '../home/today.ts';
+import { nameNextItem } from '../home/itemText.ts';
+import { continueDayAction, findNextItem } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
 import { openTutorial } from './open.ts';
 import { tutorialText } from './text.ts';
@@ -35,7 +36,8 @@ function listOffers(app: App, tutorial: Tutorial): Offer[] {
     const title = tutorialText(app.deps.translations, next, 'title');
     offers.push(offer('following', 'n', title, next.minutes, () => openTutorial(app, next.id)));
   }
-  return [{ ...continueDayAction(app, []), priority: undefined, about: app.translate('home.continueDay') }, ...offers];
+  const item = findNextItem(app, { kind: 'tutorial', id: tutorial.id });
+  return [{ ...continueDayAction(app, item, []), priority: undefined, about: nameNextItem(app, item) }, ...offers];
 }
 
 function FinishedTutorial({ title, offers, isCleaned }: { title: string; offers: Offer[]; isCleaned: boolean }) {

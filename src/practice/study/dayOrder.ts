@@ -1,0 +1,55 @@
+// Keeps the items of today's list in place. No list is saved, so the one that the user is working through is planned
+// again from the results before it: those of earlier days, and today's up to the last exam.
+import type { Instant } from '#lib/sim/index.ts';
+import type { UserProgress } from '../labs/index.ts';
+import type { DoneItem } from './doneItems.ts';
+import { StudyModel } from './model.ts';
+import type { PlanItem } from './planItems.ts';
+
+export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.kind && a.id === b.id;
+
+/** The model before today's results, or before those that followed an exam today. Undefined if today has none. */
+export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
+  const { progress, sources } = model;
+  const reads = Object.entries(progress.readPages ?? {}).map(([id, at]) => ({ id, at }));
+  const results = [...progress.attempts, ...progress.drills, ...progress.exams, ...model.tutorialResults, ...reads];
+  const today = results.filter((result) => model.wasDoneToday(result));
+  if (today.length === 0) return undefined;
+  const exam = progress.exams.findLast((one) => model.wasDoneToday(one) && today.some(({ at }) => at > one.at));
+  const isEarlier = (result: { at: Instant }): boolean => !model.wasDoneToday(result) || result.at <= (exam?.at ?? -1);
+  const attempts = progress.attempts.filter(isEarlier);
+  const newLabs = new Set(progress.attempts.map(({ lab }) => lab));
+  for (const { lab } of attempts) newLabs.delete(lab);
+  const earlier: UserProgress = {
+    ...progress,
+    attempts,
+    labs: Object.fromEntries(Object.entries(progress.labs).filter(([id]) => !newLabs.has(id))),
+    drills: progress.drills.filter(isEarlier),
+    exams: progress.exams.filter(isEarlier),
+    readPages: Object.fromEntries(reads.filter(isEarlier).map(({ id, at }) => [id, at])),
+  };
+  return new StudyModel(
+    { ...sources, readProgress: () => earlier },
+    (result) => model.counts(result) && isEarlier(result),
+  );
+}
+
+/**
+ * Inserts each result after the items that preceded it on the earlier list. A result that was not on that list follows the
+ * earlier results. `done` must be sorted by time.
+ */
+export function mergeDoneItems(
+  done: readonly DoneItem[],
+  pending: readonly PlanItem[],
+  earlier: readonly PlanItem[],
+): PlanItem[] {
+  const positionOf = (item: PlanItem): number => earlier.findIndex((other) => isSameItem(other, item));
+  const items = [...pending];
+  for (const { item } of done) {
+    const position = positionOf(item);
+    const precedes = (other: PlanItem): boolean =>
+      position >= 0 && positionOf(other) >= 0 ? positionOf(other) <= position : !pending.includes(other);
+    items.splice(items.findLastIndex(precedes) + 1, 0, item);
+  }
+  return items;
+}

@@ -1,0 +1,114 @@
+// The items of today's list that are done, under the titles with which they were planned.
+import type { Instant } from '#lib/sim/index.ts';
+import { type Drill, drillGroups, type DrillRun, parseIncidentId } from '../labs/index.ts';
+import type { StudyModel, TaskResult } from './model.ts';
+import { pageMinutes, type PlanItem } from './planItems.ts';
+import { sumOf } from './practiceLevel.ts';
+import { explain, type PlanExplanation } from './reasons.ts';
+import { isFailure } from './results.ts';
+import { isAbandoned } from './scoring.ts';
+
+export interface DoneItem {
+  item: PlanItem;
+  /** Orders the results of a day. */
+  at: Instant;
+}
+
+type ResultKind = 'done' | 'copied' | 'unsolved' | 'in-progress' | 'abandoned';
+
+const toDoneItem = (
+  item: Omit<PlanItem, 'reason' | keyof PlanExplanation>,
+  at: Instant,
+  kind: ResultKind = 'done',
+): DoneItem => ({ at, item: { ...item, reason: kind === 'done' ? 'done' : 'failed', ...explain({ kind }) } });
+
+function classifyResult({ progress: { opened } }: StudyModel, task: TaskResult): ResultKind {
+  if (!isFailure(task)) return 'done';
+  if (task.points === 100) return 'copied';
+  return opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved';
+}
+
+/** `name` is a drill, a group, or `tutorial-ID`. */
+function listDrillsOfRound({ sources }: StudyModel, name: string): Drill[] {
+  const ids = sources.tutorials().find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
+  return sources.drills().filter(({ id, group }) => ids.includes(id) || group === name);
+}
+
+/** A planned round is done when half of its drills have been solved today, in any round and also as a repeat. */
+function measureRound(model: StudyModel, name: string): { runs: DrillRun[]; solved: number; needed: number } {
+  const ids = new Set(listDrillsOfRound(model, name).map(({ id }) => id));
+  const runs = model.progress.drills.filter((run) => ids.has(run.drill) && model.wasDoneToday(run));
+  const solved = new Set(runs.filter(({ done }) => done).map(({ drill }) => drill));
+  return { runs, solved: solved.size, needed: Math.ceil(ids.size / 2) };
+}
+
+/** Returns a planned round that is not done. If the user has started it, its reason says how much is left. */
+export function checkPlannedRound(model: StudyModel, round: PlanItem): PlanItem {
+  const { runs, solved, needed } = measureRound(model, round.id);
+  return runs.length === 0 ? round : { ...round, ...explain({ kind: 'unfinished-drills', solved, needed }) };
+}
+
+function findRoundTitle({ sources }: StudyModel, name: string): string {
+  const titles = new Map([
+    ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: 'Missed drills' }),
+    ...sources.drills().map(({ id, title }) => [id, title] as const),
+    ...sources.tutorials().map(({ id, title }) => [`tutorial-${id}`, title] as const),
+    ...sources.skills().map(({ id, title }) => [`skill-${id}`, title] as const),
+  ]);
+  return titles.get(name) ?? name;
+}
+
+/** The planned round if it is done, and each other round in which the user has solved a drill. */
+function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneItem[] {
+  const { runs = [], solved = 0, needed = 1 } = planned ? measureRound(model, planned.id) : {};
+  const pars = new Map(model.sources.drills().map(({ id, par }) => [id, par]));
+  const nameOf = ({ round, drill }: DrillRun): string => round?.name ?? drill;
+  const isPlanned = (run: DrillRun): boolean => runs.includes(run) && [planned?.id, 'missed'].includes(nameOf(run));
+  const others = model.progress.drills.filter(
+    (run) => run.done && pars.has(run.drill) && model.wasDoneToday(run) && !isPlanned(run),
+  );
+  const unplanned = [...new Set(others.map(nameOf))].map((id) => {
+    const own = others.filter((run) => nameOf(run) === id);
+    const seconds = sumOf(own, ({ drill, time }) => Math.min(time / 1000, 2 * (pars.get(drill) ?? 0)));
+    const minutes = Math.ceil(seconds / 60);
+    return toDoneItem({ kind: 'drill', id, title: findRoundTitle(model, id), minutes }, own[0]?.at ?? 0);
+  });
+  return planned && solved >= needed ? [toDoneItem(planned, runs[0]?.at ?? 0), ...unplanned] : unplanned;
+}
+
+/** A lab that was attempted several times has the position of the first attempt, and the result of the last one. */
+function listDoneLabs(model: StudyModel): DoneItem[] {
+  const results = model.tasks.filter((task) => task.kind === 'lab' && model.wasDoneToday(task));
+  return [...new Map(results.map((task) => [task.id, task])).values()].map((task) => {
+    const { id, title, minutes, domain } = task.lab;
+    const { startedAt } = results.find((first) => first.id === id) ?? task;
+    const kind = parseIncidentId(id) ? 'incident' : 'lab';
+    const item = { kind, id, title, minutes: model.minutesFor(minutes), domain } as const;
+    return toDoneItem(item, startedAt, classifyResult(model, task));
+  });
+}
+
+/**
+ * Oldest first. Planned items other than exams count with their planned time, so that the rest of the list does not
+ * change as the user works through it.
+ */
+export function listDoneItems(model: StudyModel, plannedRound: PlanItem | undefined): DoneItem[] {
+  const { sources, progress } = model;
+  const tutorials = sources.tutorials().flatMap(({ id, title, minutes }) => {
+    const result = model.tutorialResults.find((one) => one.id === id && model.wasDoneToday(one));
+    return result ? [toDoneItem({ kind: 'tutorial', id, title, minutes }, result.at)] : [];
+  });
+  const pages = Object.entries(progress.readPages ?? {}).flatMap(([id, at]) => {
+    const page = model.wasDoneToday({ at }) ? sources.pages().find((one) => one.id === id) : undefined;
+    return page ? [toDoneItem({ kind: 'page', id, title: page.title, minutes: pageMinutes }, at)] : [];
+  });
+  const exams = progress.exams
+    .filter((record) => model.wasDoneToday(record))
+    .map((record) => {
+      const { exam: id, title, time, startedAt } = record;
+      const minutes = Math.ceil(time / 60_000);
+      return toDoneItem({ kind: 'exam', id, title, minutes }, startedAt, isAbandoned(record) ? 'abandoned' : 'done');
+    });
+  const all = [...tutorials, ...pages, ...exams, ...listDoneRounds(model, plannedRound), ...listDoneLabs(model)];
+  return all.sort((a, b) => a.at - b.at);
+}

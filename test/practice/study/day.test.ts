@@ -1,0 +1,142 @@
+// Tests how today's list changes during a day, and what counts as practice.
+import { describe, expect, it } from 'vitest';
+import type { StudyGoal } from '#practice/labs/index.ts';
+import { isPending, type PlanItem } from '#practice/study/index.ts';
+import { minute, Student } from './student.ts';
+
+function studentWith(goal: StudyGoal): Student {
+  const student = new Student({ weakDomain: 'storage' });
+  student.progress.setGoal(goal);
+  return student;
+}
+
+const listItems = ({ progress }: Student): readonly PlanItem[] => progress.plan().items;
+const findRound = (student: Student): PlanItem | undefined => listItems(student).find(({ kind }) => kind === 'drill');
+const nameOf = ({ kind, title }: PlanItem): string => `${kind} ${title}`;
+
+describe.each(['new', 'some'] as const)('the round of drills of a user with the experience %s', (experience) => {
+  it('stays on the list if its drills are skipped, and starts no streak', () => {
+    const student = studentWith({ experience });
+    const before = listItems(student);
+    student.drill(findRound(student)?.id ?? '', 0);
+    expect(listItems(student).filter(isPending).map(nameOf)).toEqual(before.map(nameOf));
+    expect(findRound(student)?.why).toMatch(/^Skipped drills do not count\. You have solved 0 of the \d that/);
+    expect(student.progress.streak()).toEqual({ days: 0, longest: 0, today: false });
+  });
+
+  it('is done when half of its drills are solved, and keeps its title and its position', () => {
+    const student = studentWith({ experience });
+    const [before, id] = [listItems(student), findRound(student)?.id ?? ''];
+    student.drill(id, 1);
+    const cause = findRound(student)?.cause;
+    expect(cause).toMatchObject({ kind: 'unfinished-drills', solved: 1 });
+    expect(student.progress.streak().days).toBe(1);
+    student.drill(id, cause?.kind === 'unfinished-drills' ? cause.needed : 0);
+    expect(findRound(student)?.reason).toBe('done');
+    expect(listItems(student).map(nameOf)).toEqual(before.map(nameOf));
+  });
+});
+
+it.each(['new', 'some'] as const)(
+  'a finished item never changes places with another, for experience %s',
+  (experience) => {
+    for (const pick of ['find', 'findLast'] as const) {
+      const student = studentWith({ experience }).study(2);
+      for (let item = listItems(student)[pick](isPending); item; item = listItems(student)[pick](isPending)) {
+        const before = listItems(student).filter((one) => nameOf(one) === nameOf(item) || !isPending(one));
+        student.complete(item);
+        const done = listItems(student).filter((one) => !isPending(one));
+        expect(done.map(nameOf)).toEqual(before.map(nameOf));
+      }
+    }
+  },
+);
+
+it.each(['new', 'some'] as const)("tomorrow's list is as announced at every hour, for experience %s", (experience) => {
+  const student = studentWith({ experience });
+  for (let day = 0; day < 12; day++) {
+    for (const item of listItems(student).filter(isPending))
+      if (item.kind === 'drill') student.drill(item.id, day % 3);
+      else student.complete(item);
+    const announced = student.progress.tomorrow().items;
+    student.sleep();
+    const morning = student.now;
+    for (const hours of [-9, 14.9, 0]) {
+      student.now = morning + hours * 60 * minute;
+      expect(listItems(student)).toEqual(announced);
+    }
+  }
+});
+
+it('a planned page stays done after a restart, and is not planned again the next day', () => {
+  const student = studentWith({ experience: 'some' });
+  const listPages = () => listItems(student).flatMap(({ kind, id, reason }) => (kind === 'page' ? [[id, reason]] : []));
+  for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
+  student.progress.recordPageRead('ingress');
+  expect(listPages()).toEqual([['rbac', 'smaller']]);
+  student.progress.recordPageRead('rbac');
+  expect(listPages()).toEqual([['rbac', 'done']]);
+  const other = new Student();
+  other.progress.imported(student.progress.exported(), 'progress.json');
+  expect(other.store.readProgress().readPages).toEqual({ rbac: student.now });
+  student.sleep();
+  expect(listPages()).toEqual([]);
+});
+
+describe('an exam that is ended early', () => {
+  /** The student solves the first `solved` tasks, and looks at the next `read` ones for five seconds. */
+  function endEarly(student: Student, exam: string, solved: number, read: number): Student {
+    student.takeExam(exam);
+    student.store.changeProgress(({ exams }) => {
+      const record = exams.at(-1);
+      if (!record) return;
+      for (const [i, task] of record.tasks.slice(solved).entries())
+        Object.assign(task, { opened: i < read, points: 0, time: i < read ? 5000 : 0 });
+      record.time = record.tasks.reduce((sum, { time }) => sum + time, 0);
+      record.score = record.tasks.reduce((sum, { weight, points }) => sum + (weight * points) / 100, 0);
+    });
+    return student;
+  }
+
+  it.each(['placement', 'mock-a'])('leaves no result, practice time or streak if %s is only opened', (exam) => {
+    const student = endEarly(studentWith({ experience: 'some' }), exam, 0, 1);
+    const { gains: _, ...untouched } = new Student().progress.readiness();
+    expect(student.progress.readiness()).toMatchObject(untouched);
+    expect(student.progress.streak().days).toBe(0);
+    expect(listItems(student)[0]).toMatchObject({ id: exam, minutes: 1, cause: { kind: 'abandoned' } });
+    expect(listItems(student).filter(({ reason }) => reason === 'exam')).toEqual([]);
+  });
+
+  it('counts with the time spent, and only its opened tasks are results', () => {
+    const student = endEarly(new Student(), 'mock-a', 6, 0);
+    const minutes = Math.floor((student.store.readProgress().exams[0]?.time ?? 0) / minute);
+    const { missing, skills } = student.progress.readiness();
+    expect(missing).toContainEqual({ kind: 'unseen-tasks', count: 6, needed: 10 });
+    expect(missing).toContainEqual({ kind: 'exam-minutes', minutes, needed: 60, days: 21 });
+    expect(Math.min(...skills.map(({ strength }) => strength))).toBeGreaterThan(70);
+  });
+
+  it('does not raise the expected score, or keep the verdict, if the hard tasks are left unopened', () => {
+    const [cautious, honest] = [0, 99].map((read) => {
+      const student = new Student();
+      student.takeExam('mock-a');
+      expect(student.progress.readiness().verdict).toBe('ready');
+      return endEarly(student, 'mock-e', 8, read).progress.readiness();
+    });
+    expect(cautious?.expected).toBeLessThanOrEqual(honest?.expected ?? 0);
+    expect(cautious?.missing.map(({ kind }) => kind)).toContain('exam-score');
+  });
+});
+
+it('the list that follows the placement test stays the same while the user works through it', () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some', minutes: 90 });
+  student.takeExam('placement');
+  const before = listItems(student);
+  for (const item of before.filter(isPending)) {
+    student.now += minute;
+    student.complete(item);
+    expect(listItems(student).map(nameOf)).toEqual(before.map(nameOf));
+  }
+  expect(listItems(student).filter(isPending)).toEqual([]);
+});
