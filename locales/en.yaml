@@ -512,6 +512,38 @@ review:
   restored: 'Restored the state before command {number}.'
   practice: practice
 
+# Sentences that src/practice produces in English, because they are saved or are part of `--json`. The app recognizes them
+# by this text, so it must match the source code.
+sentences:
+  finding: 'Expected: {expected}. Found: {found}.'
+  otherNamespace: 'It failed, and then worked in namespace {namespace}.'
+  otherHost: 'It failed on {first}, and then worked on {second}.'
+  unverified: 'No command checked the result of this last change, and the task was not complete.'
+  recordTruncated: 'The record reached its size limit, so later commands and scores are missing.'
+  recordOfOtherVersion: 'Another version of cka-lab recorded this attempt, so it cannot be graded again or retried.'
+  recordIncomplete: 'The record is incomplete, so some commands may be missing.'
+  statesMissing: 'Some states of this attempt were not saved, so their scores are missing.'
+  cannotRetry: 'Cannot retry attempt {id}, because another version of cka-lab recorded it.'
+  cannotRetryCommand: 'Cannot retry from command {command}, because its state was not saved.'
+  noReviewsInExam: 'Reviews are not available during an exam.'
+  taskOmitted: 'Task {n} was omitted: {lab} is not available, and there is no other {domains} lab to replace it.'
+  taskReplaced: 'Task {n} is "{title}" instead of {lab}, which is not available.'
+  examShort: 'The available labs fill only {filled} of the exam''s {minutes} minutes.'
+  oneLabMatches: 'You requested {tasks} tasks, but only 1 lab matches your selection.'
+  fewLabsMatch: 'You requested {tasks} tasks, but only {labs} labs match your selection.'
+  fewMinutes: 'You requested {minutes} minutes, but the matching labs fill only {filled}.'
+  noGeneratedTasks: 'There are no generated tasks for {domains}.'
+  noLabsForExam: 'No labs are available for this exam.'
+  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.'
+  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.'
+  examChanged: 'The exam was paused or finished in another window.'
+  examPaused: 'The exam is paused. Run `cka-lab exam resume` to continue.'
+  timeIsUp: 'Time is up. Run `cka-lab exam finish` to see your results.'
+  taskClusterMissing: 'The saved cluster for task {n} was not found.'
+  noMissedDrills: 'You have no missed drills. Run `cka-lab drill` for a mixed round.'
+  tutorialBlocked: 'A lab or an exam is in progress. Finish or stop it before you open this tutorial.'
+  otherCluster: 'Another cluster is in use. Run `cka-lab tutorial {id}` to continue the tutorial.'
+
 editor:
   position: 'line {line} of {count}, column {column}'
   modified: '{name} (modified)'

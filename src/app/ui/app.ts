@@ -19,6 +19,7 @@ import { helpPage } from './screens/pager/help.ts';
 import type { PagerPage } from './screens/pager/page.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
+import { translateSentence } from './text/titles.ts';
 
 export interface AppOptions {
   deps: AppDeps;
@@ -324,7 +325,7 @@ export class AppController implements App {
       try {
         this.runAction(action);
       } catch (error) {
-        this.message = errorMessage(error);
+        this.message = translateSentence(this.deps.translations, errorMessage(error));
       }
       this.changed();
     });

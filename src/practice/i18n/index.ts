@@ -30,6 +30,13 @@ export function detectLanguage(environment: Readonly<Record<string, string | und
   return /^[a-z]+/i.exec(LC_ALL || LC_MESSAGES || LANG || '')?.[0].toLowerCase() ?? defaultLanguage;
 }
 
+/** Returns the values of the placeholders if the text is an instance of the message. */
+function matchMessage(message: string, text: string): Record<string, string> | undefined {
+  const pattern = message.replace(/[.*+?^$()|[\]\\]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.*?)');
+  const match = new RegExp(`^${pattern}$`, 's').exec(text);
+  return match ? { ...match.groups } : undefined;
+}
+
 export class Translations {
   /** Created on first use, because loading the plural rules delays the first screen. */
   private plurals: Intl.PluralRules | undefined;
@@ -52,6 +59,15 @@ export class Translations {
     const sentence = this.find(name, Number(params.count ?? 0));
     if (sentence === undefined) throw new Error(`unknown message key ${name}`);
     return sentence.replace(/\{(\w+)\}/g, (place, key) => String(params[key] ?? place));
+  }
+
+  /** Finds the message under `sentences` of which an English text is an instance. Undefined if the language is English. */
+  recognize(text: string): { name: string; params: Readonly<Record<string, string>> } | undefined {
+    for (const [name, message] of Object.entries(this.others)) {
+      const params = name.startsWith('sentences.') ? matchMessage(message, text) : undefined;
+      if (params) return { name, params };
+    }
+    return undefined;
   }
 
   private find(name: string, count: number): string | undefined {

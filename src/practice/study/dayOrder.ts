@@ -4,7 +4,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { UserProgress } from '../labs/index.ts';
 import type { DoneItem } from './doneItems.ts';
 import { StudyModel } from './model.ts';
-import type { PlanItem } from './planItems.ts';
+import { isPending, type PlanItem } from './planItems.ts';
 
 export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.kind && a.id === b.id;
 
@@ -49,7 +49,10 @@ export function mergeDoneItems(
     const position = positionOf(item);
     const precedes = (other: PlanItem): boolean =>
       position >= 0 && positionOf(other) >= 0 ? positionOf(other) <= position : !pending.includes(other);
-    items.splice(items.findLastIndex(precedes) + 1, 0, item);
+    const planned = earlier[position];
+    // An exam shows the time that was spent on it.
+    const { title, minutes } = planned && isPending(planned) && item.kind !== 'exam' ? planned : item;
+    items.splice(items.findLastIndex(precedes) + 1, 0, { ...item, title, minutes });
   }
   return items;
 }

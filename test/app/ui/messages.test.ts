@@ -4,6 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseAst } from 'vitest/node';
+import { readDrills, readExams, readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { translateSentence } from '#app/ui/text/titles.ts';
+import { taskFamilies } from '#practice/labs/index.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -141,4 +145,62 @@ it('has no English text and no missing message in any screen', () => {
     .filter((path) => /\.tsx?$/.test(path) && !notScreens.test(path))
     .flatMap((path) => findProblems(path, readFileSync(join(directory, path), 'utf8')));
   expect(problems).toEqual([]);
+});
+
+it('has a Korean title for every skill, exam, family, page and fault, and every drill that is not named by its command', () => {
+  const korean = loadTranslations('ko');
+  const drills = readDrills().filter(({ title, solution }) => {
+    const commands = solution.join(' ').toLowerCase();
+    return title.split(/[\s,]+/).some((word) => !commands.includes(word.toLowerCase()));
+  });
+  const { faults } = readIncidentCatalog();
+  const lists = {
+    skills: readSkills(),
+    exams: readExams(),
+    families: taskFamilies,
+    pages: readPages(),
+    faults,
+    drills,
+  };
+  const names = Object.entries(lists).flatMap(([kind, items]) => items.map(({ id }) => `content.${kind}.${id}`));
+  expect(names.filter((name) => !korean.has(name))).toEqual([]);
+});
+
+/** The sentences in these files of src/practice appear in reviews and reports, unless they are errors. */
+const sentenceSources =
+  /^(session\/review\/(slips|report)|session\/exams\/(start|plan|generated)|labs\/exams\/fill)\.ts$/;
+
+it('translates the slips, notices and exam notes of the core, and knows only sentences that the core has', () => {
+  const korean = loadTranslations('ko');
+  const core = join(root, 'src/practice');
+  const sentences = readdirSync(core, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /^(session|labs\/exams)\/.*\.ts$/.test(path))
+    .flatMap((path) => {
+      const tree: unknown = parseAst(readFileSync(join(core, path), 'utf8'), { lang: 'ts' });
+      const nodes = (isNode(tree) ? [...walk(tree)] : []).map(([node]) => node);
+      const thrown = nodes.filter(({ type }) => type === 'ThrowStatement').flatMap((node) => [...walk(node)]);
+      const errors = new Set(thrown.map(([node]) => node));
+      return nodes.flatMap((node) => {
+        const text = textOf(node) ?? '';
+        return /^[A-Z].* .*\.$/.test(text) ? [{ text, isShown: sentenceSources.test(path) && !errors.has(node) }] : [];
+      });
+    });
+  expect(sentences.filter(({ text, isShown }) => isShown && !korean.recognize(text))).toEqual([]);
+  const recognized = new Set(sentences.map(({ text }) => korean.recognize(text)?.name));
+  expect(messageKeys.filter((key) => key.startsWith('sentences.') && !recognized.has(key))).toEqual([]);
+});
+
+it('translates a saved sentence with its values, and keeps any other text', () => {
+  const texts = [
+    'Task 3 is "Pay $& {n}" instead of old-lab, which is not available.',
+    'There are no generated tasks for Troubleshooting and Storage.',
+    'A note from an earlier version.',
+  ];
+  expect(texts.map((text) => translateSentence(loadTranslations('ko'), text))).toEqual([
+    'old-lab 랩을 사용할 수 없어 3번 문제는 "Pay $& {n}" 랩으로 대체되었습니다.',
+    '트러블슈팅, 스토리지 영역에는 생성형 과제가 없습니다.',
+    'A note from an earlier version.',
+  ]);
+  expect(texts.map((text) => translateSentence(loadTranslations('en'), text))).toEqual(texts);
 });

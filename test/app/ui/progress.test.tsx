@@ -2,7 +2,6 @@
 import { expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatProgress } from '#app/cli/text/progressText.ts';
-import { readExams, readSkills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderChart } from '#app/ui/text/chart.ts';
 import { Student } from '../../practice/study/student.ts';
@@ -52,10 +51,4 @@ it('draws each estimate against the pass mark, and nothing for a day without one
     '    │  ██████',
     '  0 └──────────────────────────▲─',
   ]);
-});
-
-it('has a Korean title for every skill and exam', () => {
-  const korean = loadTranslations('ko');
-  const names = [...readSkills().map(({ id }) => `skills.${id}`), ...readExams().map(({ id }) => `exams.${id}`)];
-  expect(names.filter((name) => !korean.has(`content.${name}`))).toEqual([]);
 });

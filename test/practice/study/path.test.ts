@@ -110,8 +110,8 @@ it('the placement test takes 20 minutes, spans several domains, and leaves the m
     student.progress
       .plan()
       .items.filter(({ kind }) => kind === 'exam')
-      .map(({ reason }) => reason),
-  ).toEqual(['done']);
+      .map(({ cause }) => cause.kind),
+  ).toEqual(['abandoned']);
 });
 
 it.each([{}, { tasks: 5 }])('a random exam prefers unseen tasks, unless a seed is given (%j)', (size) => {

@@ -17,6 +17,7 @@ import {
   describeUnseen,
   describeVerdict,
   formatReportTitle,
+  formatSuggestionTitle,
   listFindings,
   renderAnalysis,
   renderDomainPoints,
@@ -54,7 +55,7 @@ function renderSuggestions({ next }: ExamReport, { translations, width }: TextSt
       `  ${commandOf(practice).padEnd(widest)}  `,
       ` (${describeSuggestion(practice, translations)})`,
     ];
-    return `${command}${truncateToWidth(plainText(practice.title), Math.max(20, width - widthOf(command + why)))}${why}`;
+    return `${command}${truncateToWidth(plainText(formatSuggestionTitle(practice, translations)), Math.max(20, width - widthOf(command + why)))}${why}`;
   });
 }
 
@@ -123,12 +124,13 @@ export function reportMarkdown(report: ExamReport, translations: Translations): 
   ]);
   const earlier = report.earlier.map(({ at, exam, practice, score, passed, time }) => [
     formatLocalDate(at),
-    practice ? translations.format('report.practice', { title: exam }) : exam,
+    formatReportTitle({ exam, title: exam, practice }, translations),
     describeExamScore({ exam, score }, passed, translations),
     formatClockDuration(time),
   ]);
   const suggestions = next.map(
-    (one) => `- \`${commandOf(one)}\`: ${one.title.replace(/\s+/g, ' ')} (${describeSuggestion(one, translations)})`,
+    (one) =>
+      `- \`${commandOf(one)}\`: ${formatSuggestionTitle(one, translations).replace(/\s+/g, ' ')} (${describeSuggestion(one, translations)})`,
   );
   return `${[
     `# ${formatReportTitle(report, translations)}`,

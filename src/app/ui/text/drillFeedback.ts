@@ -10,7 +10,7 @@ import type {
 import { formatShortDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import type { Theme } from './theme.ts';
-import { formatSkillTitle, translateContent } from './titles.ts';
+import { formatDrillTitle, formatSkillTitle, translateContent } from './titles.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 
 export interface DrillTextStyle {
@@ -123,7 +123,12 @@ function describeSlowest({ results }: DrillRound, translations: Translations): s
   const [slowest] = results.filter(({ done, inPar }) => done && !inPar).sort((a, b) => b.time / b.par - a.time / a.par);
   if (!slowest) return [];
   const factor = (slowest.time / slowest.par / 1000).toFixed(1);
-  return [translations.format('drill.slowest', { title: slowest.title, factor })];
+  return [
+    translations.format('drill.slowest', {
+      title: formatDrillTitle(translations, { id: slowest.drill, title: slowest.title }),
+      factor,
+    }),
+  ];
 }
 
 /** The title of a round or a group in the user's language. A round of one drill is named after the drill. */
@@ -132,6 +137,7 @@ export function translateRoundTitle(
   translations: Translations,
 ): string {
   const [, kind, id = name] = /^(tutorial|skill)-(.+)/.exec(name) ?? [];
+  if (name.startsWith('dr-')) return formatDrillTitle(translations, { id, title });
   if (kind === 'skill') return formatSkillTitle(translations, { id, title });
   return translateContent(translations, kind ? `tutorialText.${id}.title` : `drills.groups.${id}`, title);
 }

@@ -9,7 +9,7 @@ import { renderBar } from './bar.ts';
 import { formatClockDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { renderSection, type TextStyle, wrapText } from './textStyle.ts';
-import { formatDomainTitle, formatExamTitle, translateContent } from './titles.ts';
+import { formatDomainTitle, formatExamTitle, formatPageTitle, translateContent, translateSentence } from './titles.ts';
 import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
@@ -116,6 +116,10 @@ export function renderTaskSolution(
   ];
 }
 
+/** A drill is suggested by its goal, which is task text like the title of a lab. */
+export const formatSuggestionTitle = (suggestion: PracticeSuggestion, translations: Translations): string =>
+  suggestion.kind === 'page' ? formatPageTitle(translations, suggestion) : suggestion.title;
+
 export const describeSuggestion = ({ why, cause }: PracticeSuggestion, translations: Translations): string =>
   translateContent(translations, `content.suggestions.${cause.kind}`, why, cause);
 
@@ -133,7 +137,8 @@ export function listFindings(
   const mistakes = report.faults.map(({ fault, text, tasks, before }) =>
     translateContent(translations, `content.mistakes.${fault}`, text, { tasks: tasks.join(', '), before }),
   );
-  return Object.entries({ analysis: advice, mistakes, changes: report.notes ?? [] })
+  const changes = (report.notes ?? []).map((text) => translateSentence(translations, text));
+  return Object.entries({ analysis: advice, mistakes, changes })
     .filter(([, texts]) => texts.length > 0)
     .map(([name, texts]) => ({ title: translations.format(`report.${name}`), texts }));
 }
@@ -142,7 +147,7 @@ export function renderAnalysis(report: ExamReport, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const earlier = report.earlier.map(({ exam, at, score, passed, practice, time }) =>
     alignLeftRight(
-      `${formatLocalDate(at)}  ${practice ? translations.format('report.practice', { title: exam }) : exam}`,
+      `${formatLocalDate(at)}  ${formatReportTitle({ exam, title: exam, practice }, translations)}`,
       `${describeExamScore({ exam, score }, passed, translations)} ${alignRight(formatClockDuration(time), 8)}`,
       width,
     ),

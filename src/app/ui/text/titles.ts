@@ -1,5 +1,6 @@
-// The titles of domains, skills, exams and incidents in the user's language. Lab titles stay in English.
+// Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
+import { examDomains } from '#practice/labs/lab.ts';
 import { domains, type ExamDomain, parseIncidentId } from '#practice/session/labs/index.ts';
 
 interface Titled {
@@ -26,6 +27,24 @@ export const formatSkillTitle = (translations: Translations, { id, title }: Titl
 /** A custom exam has the ID of the random exam. */
 export const formatExamTitle = (translations: Translations, { id, title }: Titled): string =>
   translateContent(translations, `content.exams.${title.startsWith('Custom exam') ? 'custom' : id}`, title);
+
+export const formatPageTitle = (translations: Translations, { id, title }: Titled): string =>
+  translateContent(translations, `content.pages.${id}`, title);
+
+export const formatDrillTitle = (translations: Translations, { id, title }: Titled): string =>
+  translateContent(translations, `content.drills.${id}`, title);
+
+export const formatFamilyTitle = (translations: Translations, { id, title }: Titled): string =>
+  translateContent(translations, `content.families.${id}`, title);
+
+/** Translates a slip, a notice, a note of an exam or an error. Any other text is returned as it is. */
+export function translateSentence(translations: Translations, text: string): string {
+  const found = translations.recognize(text);
+  if (!found) return text;
+  const named = examDomains.filter((domain) => found.params.domains?.includes(domains[domain]));
+  const titles = named.map((domain) => formatDomainTitle(translations, domain)).join(', ');
+  return translations.format(found.name, { ...found.params, ...(titles && { domains: titles }) });
+}
 
 export function formatTaskTitle(translations: Translations, { id, title }: Titled): string {
   const incident = parseIncidentId(id);

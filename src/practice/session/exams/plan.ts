@@ -74,7 +74,9 @@ function matchCompetencies(text: string, labs: readonly Lab[]): string[] {
 function describeShortfall({ minutes, tasks }: ExamSelection, available: number, clock: number): string[] {
   if (tasks !== undefined && tasks > available)
     return [
-      `You requested ${tasks} tasks, but only ${available === 1 ? '1 lab matches' : `${available} labs match`} your selection.`,
+      available === 1
+        ? `You requested ${tasks} tasks, but only 1 lab matches your selection.`
+        : `You requested ${tasks} tasks, but only ${available} labs match your selection.`,
     ];
   return minutes !== undefined && minutes > clock
     ? [`You requested ${minutes} minutes, but the matching labs fill only ${clock}.`]

@@ -9,11 +9,15 @@ import { continueDayAction } from '../home/today.ts';
 import { startDrills } from './start.ts';
 import type { DrillScreenState } from './state.ts';
 import { drillStyleOf } from './style.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 
 /** Shows the last verdict on a page, because a long diff does not fit above the terminal. */
 function wholeSolutionActions(app: App, { verdict }: DrillScreenState): Action[] {
   if (!verdict?.result?.solution || (verdict.phase === 'finished' && !verdict.result.done)) return [];
-  const page = { title: verdict.title, lines: (width: number) => renderVerdict(verdict, drillStyleOf(app, width)) };
+  const page = {
+    title: formatDrillTitle(app.deps.translations, verdict),
+    lines: (width: number) => renderVerdict(verdict, drillStyleOf(app, width)),
+  };
   return [{ name: 'drill.wholeSolution', letter: 'd', run: () => app.read(page) }];
 }
 

@@ -4,6 +4,7 @@ import { type DrillTextStyle, renderSolution } from '../../text/drillFeedback.ts
 import { formatShortDuration } from '../../text/duration.ts';
 import type { Theme } from '../../text/theme.ts';
 import { alignLeftRight, widthOf } from '../../text/width.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 
 const markOf = ({ done, inPar }: DrillResult, theme: Theme): string =>
   done ? (inPar ? theme.success : theme.warning)('✓') : theme.failure('✗');
@@ -28,7 +29,8 @@ const formatColumns = (time: string, target: string, keys: string): string =>
   alignRight(time, 8) + alignRight(target, 7) + alignRight(keys, 8);
 
 function renderResultRow(result: DrillResult, { width, theme, translations }: DrillTextStyle): string {
-  const { done, time, par, keys, fewestKeys, title } = result;
+  const { done, time, par, keys, fewestKeys } = result;
+  const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
   const columns = formatColumns(
     done ? formatShortDuration(time) : translations.format('drill.columns.skipped'),
     translations.format('drill.seconds', { seconds: par }),

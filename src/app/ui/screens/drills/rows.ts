@@ -30,7 +30,7 @@ function drillRow(offer: DrillSummary, style: DrillTextStyle): DrillListRow {
   const best = offer.best === undefined ? '-' : formatShortDuration(offer.best);
   const target = translations.format('drill.seconds', { seconds: String(offer.par).padStart(3) });
   const right = `  ${fitToWidth(statusOf(offer, style), 6)}${best.padStart(7)} / ${target}`;
-  const left = `  ${offer.title.padEnd(titleWidth)}${width >= 100 ? theme.quiet(plainText(offer.goal)) : ''}`;
+  const left = `  ${fitToWidth(offer.title, titleWidth)}${width >= 100 ? theme.quiet(plainText(offer.goal)) : ''}`;
   return { text: left, right, item: offer.id };
 }
 

@@ -14,6 +14,7 @@ import { wrapSpans } from '../../text/wrap.ts';
 import { startDrills } from '../drill/start.ts';
 import { drillStyleOf } from '../drill/style.ts';
 import { listRows } from './rows.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 
 /** The number of lines that describe the selected row. */
 const previewHeight = 3;
@@ -99,7 +100,8 @@ function Drills({ offers, lastRound }: DrillsProps) {
   );
 }
 
-export function drillsScreen({ session: { drills } }: App): AppScreen {
-  const [lastRound, offers] = [drills.lastRound, drills.offers()];
+export function drillsScreen({ session: { drills }, deps }: App): AppScreen {
+  const { lastRound } = drills;
+  const offers = drills.offers().map((offer) => ({ ...offer, title: formatDrillTitle(deps.translations, offer) }));
   return { view: () => <Drills offers={offers} lastRound={lastRound} /> };
 }

@@ -3,7 +3,13 @@ import type { Tutorial } from '#practice/session/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import { formatDomainTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
+import {
+  formatPageTitle,
+  formatDomainTitle,
+  formatExamTitle,
+  formatSkillTitle,
+  formatTaskTitle,
+} from '../../text/titles.ts';
 import { fitToWidth } from '../../text/width.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
@@ -14,6 +20,7 @@ function formatItemTitle(app: App, item: PlanItem): string {
   const { translations } = app.deps;
   const { kind, id, title } = item;
   if (kind === 'exam') return formatExamTitle(translations, item);
+  if (kind === 'page') return formatPageTitle(translations, item);
   if (kind === 'drill') return translateRoundTitle({ name: id, title }, translations);
   const tutorial = kind === 'tutorial' ? findTutorial(app, id) : undefined;
   return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
@@ -33,7 +40,7 @@ export const announceNextItem = (app: App, next: PlanItem | undefined, key: stri
   app.translate('home.announceNext', { key, item: nameNextItem(app, next) });
 
 /** Why the item is in the plan, or how it ended. */
-export function describeItem(app: App, { id, cause }: PlanItem): string {
+export function describeItem(app: App, { id, cause }: Pick<PlanItem, 'id' | 'cause'>): string {
   const { translations } = app.deps;
   if (cause.kind === 'tutorial') {
     const tutorial = findTutorial(app, id);

@@ -2,7 +2,9 @@
 import { errorMessage } from '#lib/errors.ts';
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
+import { describeItem } from '../home/itemText.ts';
 import { startLab } from './start.ts';
+import { translateSentence } from '../../text/titles.ts';
 
 const commandNames = ['check', 'hint', 'task', 'next'] as const;
 
@@ -33,7 +35,7 @@ export const createLabCommandHandler =
     try {
       return app.runAction(() => commands[name](isTerminal));
     } catch (error) {
-      return { status: 1, stderr: `cka-lab: ${errorMessage(error)}\n` };
+      return { status: 1, stderr: `cka-lab: ${translateSentence(app.deps.translations, errorMessage(error))}\n` };
     }
   };
 
@@ -43,9 +45,9 @@ export function sandboxCommands(app: App): LabCommands {
     throw new Error(app.translate('lab.commands.noLab'));
   };
   const next = (): LabCommandResult => {
-    const { lab, why } = app.session.progress.next();
+    const { lab, cause } = app.session.progress.next();
     app.confirm(app.translate('lab.start', { title: lab.title }), () => startLab(app, lab), true);
-    return { status: 0, stdout: `${lab.id}  ${lab.title}\n${why}\n` };
+    return { status: 0, stdout: `${lab.id}  ${lab.title}\n${describeItem(app, { id: lab.id, cause })}\n` };
   };
   return { check: refuse, hint: refuse, task: refuse, next };
 }

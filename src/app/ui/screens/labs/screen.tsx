@@ -11,10 +11,13 @@ import { startLab } from '../lab/start.ts';
 import { LabTable } from './list.tsx';
 import { BottomPreview, SidePreview } from './preview.tsx';
 import { type LabSearch, useLabSearch } from './search.ts';
+import { formatFamilyTitle } from '../../text/titles.ts';
 
-const readLabs = ({ session }: App) => ({
+const readLabs = ({ session, deps }: App) => ({
   labs: session.labs(),
-  families: session.generated.families(),
+  families: session.generated
+    .families()
+    .map((family) => ({ ...family, title: formatFamilyTitle(deps.translations, family) })),
   /** The lab in progress, with the values of its attempt. */
   open: session.current()?.lab,
   /** The number of labs that are hidden until their exam has been taken. */

@@ -5,10 +5,11 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { renderCheckResult } from './checks.ts';
 import type { PagerPage } from './page.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 
 /** Renders the titles of related documentation pages. */
 export function renderRelatedDocs(pages: readonly DocsPage[], { width, translations }: TextStyle): string[] {
-  const titles = pages.map(({ title }) => title).join('; ');
+  const titles = pages.map((page) => formatPageTitle(translations, page)).join('; ');
   return pages.length === 0 ? [] : ['', ...wrapText(translations.format('check.related', { titles }), width)];
 }
 

@@ -4,6 +4,7 @@ import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { stripStyles } from '../../text/width.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 
 /** `task` starts with its title. `readClock` returns the task's own timer, which an exam's timer replaces. */
 export function createEditorReference(
@@ -13,8 +14,12 @@ export function createEditorReference(
 ): EditorReference {
   const { pages, exam } = app.session;
   const related = app.screen.listPages?.() ?? [];
+  const translatePage = (page: DocsPage): DocsPage => ({
+    ...page,
+    title: formatPageTitle(app.deps.translations, page),
+  });
   const toSection = (key: string, own: readonly DocsPage[]) =>
-    own.length === 0 ? [] : [{ title: app.translate(key), pages: own }];
+    own.length === 0 ? [] : [{ title: app.translate(key), pages: own.map(translatePage) }];
   return {
     task: task.map(stripStyles),
     sections: [...toSection('docs.groups.task', related), ...toSection('actions.pages.all.label', pages.all())],

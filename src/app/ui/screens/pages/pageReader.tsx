@@ -21,6 +21,7 @@ import { fitToWidth, stripStyles } from '../../text/width.ts';
 import { pageWidth } from '../pager/view.tsx';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 
 /** A fenced code block and its line range. */
 interface CodeExample {
@@ -34,7 +35,7 @@ const contextLines = 3;
 
 function renderPage({ page, line, words }: FoundPage, style: TextStyle) {
   const { width, theme } = style;
-  const lines: string[] = [...renderMarkdown(`# ${page.title}`, width, theme), ''];
+  const lines: string[] = [...renderMarkdown(`# ${formatPageTitle(style.translations, page)}`, width, theme), ''];
   const examples: CodeExample[] = [];
   for (const part of splitPageParts(page)) {
     const first = lines.length;
@@ -75,7 +76,7 @@ export function PageReader({ docs, found, actions }: { docs: DocsOverlay; found:
     scroll.scrollTo((matches[next] ?? 0) - contextLines);
   };
   const shown: KeptPage = {
-    title: found.page.title,
+    title: formatPageTitle(app.deps.translations, found.page),
     first: scroll.first,
     lines: (wanted) => (wanted === width ? lines : renderPage(found, app.textStyle(wanted)).lines),
   };

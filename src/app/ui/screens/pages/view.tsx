@@ -7,10 +7,11 @@ import { Region } from '../../frame/layout.tsx';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
-import { widthOf } from '../../text/width.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PageReader } from './pageReader.tsx';
+import { formatPageTitle } from '../../text/titles.ts';
 
 /** One row per page: its title, followed by the matching line or the first sentence. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {
@@ -18,12 +19,18 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   const { translations } = app.deps;
   const { pages } = app.session;
   return useMemo(() => {
-    const width = Math.max(0, ...pages.all().map(({ title }) => title.length));
+    const titleOf = (page: DocsPage): string => formatPageTitle(translations, page);
+    const width = Math.max(0, ...pages.all().map((page) => widthOf(titleOf(page))));
     const toRow = (item: FoundPage) => ({
-      text: `${item.page.title.padEnd(width)}  ${item.line ?? firstSentence(item.page)}`,
+      text: `${fitToWidth(titleOf(item.page), width)}  ${item.line ?? firstSentence(item.page)}`,
       item,
     });
-    const rows = pages.search(query).map(toRow);
+    const found = pages.search(query);
+    // The search knows only the English text.
+    const matchesTranslation = (page: DocsPage): boolean =>
+      titleOf(page) !== page.title && titleOf(page).includes(query.trim()) && !found.some((one) => one.page === page);
+    const byTitle = pages.all().flatMap((page) => (matchesTranslation(page) ? [{ page, words: [] }] : []));
+    const rows = [...found, ...byTitle].map(toRow);
     if (query.trim() !== '') return rows;
     const toSection = (key: string, own: readonly ListRow<FoundPage>[]) =>
       own.length === 0 ? [] : [{ text: translations.format(`docs.groups.${key}`) }, ...own];

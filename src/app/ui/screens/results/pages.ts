@@ -6,11 +6,14 @@ import { renderCodeLines } from '../../text/code.ts';
 import { describeTaskResult, renderAnalysis, renderTaskChecks, renderTaskSolution } from '../../text/report.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import type { PagerPage } from '../pager/page.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 
 export function taskPage(app: App, task: TaskReport, pages: readonly DocsPage[]): PagerPage {
   const { theme } = app;
   const color = task.points === 100 ? theme.success : task.points === 0 ? theme.failure : theme.warning;
-  const related = app.translate('report.related', { pages: pages.map(({ title }) => title).join('; ') });
+  const related = app.translate('report.related', {
+    pages: pages.map((page) => formatPageTitle(app.deps.translations, page)).join('; '),
+  });
   return {
     title: app.translate('report.task.title', { n: task.n, title: task.title }),
     lines: (width) => [

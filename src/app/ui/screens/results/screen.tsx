@@ -9,7 +9,13 @@ import { Panel } from '../../frame/screen.tsx';
 import { Line, Lines, useTextStyle } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { plainText } from '../../text/inlineText.ts';
-import { describeSuggestion, formatReportTitle, renderDomainPoints, renderVerdict } from '../../text/report.ts';
+import {
+  describeSuggestion,
+  formatReportTitle,
+  formatSuggestionTitle,
+  renderDomainPoints,
+  renderVerdict,
+} from '../../text/report.ts';
 import { alignRight, fitToWidth } from '../../text/width.ts';
 import { announceNextItem } from '../home/itemText.ts';
 import { continueDayAction, findNextItem } from '../home/today.ts';
@@ -47,7 +53,7 @@ const listRows = (app: App, { tasks, next }: ExamReport): ListRow<Item>[] => [
   ...tasks.map((task) => taskRow(app, task)),
   ...(next.length > 0 ? [{ text: '' }, { text: app.translate('report.next') }] : []),
   ...next.map((item) => ({
-    text: `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(item.title)}`,
+    text: `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(formatSuggestionTitle(item, app.deps.translations))}`,
     right: ` ${describeSuggestion(item, app.deps.translations)}`,
     item,
   })),

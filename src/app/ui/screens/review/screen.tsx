@@ -9,6 +9,7 @@ import { Screen } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { renderBar } from '../../text/bar.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
+import { formatExamTitle } from '../../text/titles.ts';
 import { formatReviewTitle, renderCommandDetails, renderHeadline, renderSolution, renderSummary } from './text.ts';
 import { ReviewPanes } from './view.tsx';
 
@@ -25,11 +26,20 @@ function retryFromCommand(app: App, review: AttemptReview, { number }: ReviewedC
   else app.confirm(app.translate('review.discard', { title: open.lab.title, number }), begin);
 }
 
+/** The record has only the English title of its exam. */
+function withExamTitle({ session, deps }: App, review: AttemptReview): AttemptReview {
+  const { exam } = review;
+  const record = exam && session.exam.reports().find(({ startedAt }) => startedAt === exam.startedAt);
+  if (!record) return review;
+  return { ...review, exam: { ...exam, title: formatExamTitle(deps.translations, { ...exam, id: record.exam }) } };
+}
+
 function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
   const app = useApp();
   const { commands, checks, slips } = review;
   const suspect = checks.find(({ outcome }) => outcome === 'broken')?.command ?? slips[0]?.command;
   const [selected, setSelected] = useState(commands.find(({ number }) => number === suspect) ?? commands[0]);
+  const [titled] = useState(() => withExamTitle(app, review));
 
   const retryAction = (command: ReviewedCommand): Action => ({
     name: 'review.retry',
@@ -65,7 +75,7 @@ function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
     { name: 'review.solution', letter: 's', keys: ['f4'], priority: 6, run: showSolution },
     backAction(onBack),
   ];
-  const title = app.translate('review.title', { title: formatReviewTitle(review, app.deps.translations) });
+  const title = app.translate('review.title', { title: formatReviewTitle(titled, app.deps.translations) });
   const note = review.number === undefined ? '' : app.translate('review.attempt', { id: review.number });
   return (
     <Screen title={title} note={note} actions={actions} about={['help.review']} margin={1}>

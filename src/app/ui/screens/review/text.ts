@@ -11,6 +11,7 @@ import { renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderSection, type TextStyle } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
+import { translateContent, translateSentence } from '../../text/titles.ts';
 import { alignLeftRight, alignRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { extractScriptCommands } from '../pager/solution.ts';
@@ -50,7 +51,9 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
   const score = points === null ? format('noScore') : translations.format('check.total', { points });
   return [
     ...wrapSpans([{ text: score, style }, { text: ` · ${facts.join(' · ')}` }], width),
-    ...notices.flatMap((text) => wrapSpans([{ text, style: theme.warning }], width)),
+    ...notices.flatMap((text) =>
+      wrapSpans([{ text: translateSentence(translations, text), style: theme.warning }], width),
+    ),
   ];
 }
 
@@ -103,7 +106,11 @@ export function renderCommandNotes(
     ...review.slips
       .filter(isOwn)
       .map(
-        (slip) => [theme.warning('!'), `${translations.format(`review.slip.${slip.kind}`)}. ${slip.message}`] as const,
+        (slip) =>
+          [
+            theme.warning('!'),
+            `${translations.format(`review.slip.${slip.kind}`)}. ${translateSentence(translations, slip.message)}`,
+          ] as const,
       ),
     ...broke.map((id) => [theme.failure('✗'), format('broke', { title: titleOf(id) })] as const),
     ...passed.map((id) => [theme.success('✓'), format('passed', { title: titleOf(id) })] as const),
@@ -188,7 +195,8 @@ function describeFault(
   const when = ({ at, command }: { at: number; command: number }) => ({ time: formatClockDuration(at), command });
   const shown = evidence ? format('evidence', when(evidence)) : format('noEvidence');
   const later = timeToRepair === null ? '' : `, ${format('later', { duration: formatClockDuration(timeToRepair) })}`;
-  return `${fault}: ${shown}; ${repair ? format('repair', when(repair)) + later : format('noRepair')}.`;
+  const title = translateContent(translations, `content.faults.${fault}`, fault);
+  return `${title}: ${shown}; ${repair ? format('repair', when(repair)) + later : format('noRepair')}.`;
 }
 
 /** Renders the sections about the whole attempt, each after an empty line. */
@@ -208,7 +216,15 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
       ),
     ),
     faults: list(review.faults.map((fault) => describeFault(fault, translations))),
-    slips: list(review.slips.map((slip) => format('item.slip', { ...slip, kind: format(`slip.${slip.kind}`) }))),
+    slips: list(
+      review.slips.map(({ command, kind, message }) =>
+        format('item.slip', {
+          command,
+          kind: format(`slip.${kind}`),
+          message: translateSentence(translations, message),
+        }),
+      ),
+    ),
     failed: list(
       failed.map(({ number, line, status }) =>
         format('item.failed', { number, status: String(status), line: line.split('\n')[0] ?? '' }),
