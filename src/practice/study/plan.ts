@@ -105,7 +105,8 @@ class DayList {
 
   addDrillRound(): void {
     const { model, earlierRound } = this;
-    if (this.items.some(({ kind, id }) => kind === 'drill' && (!earlierRound || id === earlierRound.id))) return;
+    const isReplaceable = !earlierRound || earlierRound.reason === 'smaller';
+    if (this.items.some(({ kind, id }) => kind === 'drill' && (isReplaceable || id === earlierRound.id))) return;
     const chooseRound = (): PlanItem | undefined =>
       this.course
         ? planTutorialDrills(model, this.course)
@@ -116,14 +117,21 @@ class DayList {
     if (round.reason === 'due') this.picker.addRepetition(round.minutes);
   }
 
-  get isStuck(): boolean {
-    return this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
+  private planTask({ lab: { id, title, domain, minutes }, ...explanation }: LabRecommendation): PlanItem {
+    const kind = parseIncidentId(id) ? 'incident' : 'lab';
+    return { kind, id, title, minutes: this.model.minutesFor(minutes), ...explanation, domain };
   }
 
-  /** Adds the remaining tasks of the earlier list, unless other work has taken their time. Returns the recommended lab. */
+  /**
+   * Adds an easier lab for a user who is stuck, and the remaining tasks of the earlier list, unless other work has taken
+   * their time. Returns the recommended lab.
+   */
   keepTasks(earlier: readonly PlanItem[]): LabRecommendation | undefined {
     const plannedMinutes = (item: PlanItem): number => (earlier.find((one) => isSameItem(one, item)) ?? item).minutes;
     const total = Math.max(this.minutes, sumOf(earlier, plannedMinutes));
+    const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
+    const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
+    if (easier?.reason === 'smaller' && this.minutesLeft > 0) this.items.push(this.planTask(easier));
     for (const item of earlier.filter((one) => isPending(one) && (one.kind === 'lab' || one.kind === 'incident'))) {
       const fits = sumOf([...this.items, item], plannedMinutes) <= total;
       if (fits && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
@@ -142,14 +150,13 @@ class DayList {
     const timeForLabs = (): number => this.minutesLeft - (incident?.minutes ?? 0);
     const first = picker.pick(timeForLabs());
     for (let choice = first; choice; choice = picker.pick(timeForLabs())) {
-      const { lab, ...explanation } = choice;
+      const { lab } = choice;
       if (this.course && choice.reason === 'new' && !picker.taught.has(lab.id)) break;
       const minutes = model.minutesFor(lab.minutes);
       // A lab that is longer than the user's day would otherwise never be planned.
       const isOnlyTask = !incident && this.items.every(({ kind }) => kind === 'drill' || kind === 'page');
       if (minutes > timeForLabs() && !(isOnlyTask && timeForLabs() > 0)) break;
-      const { id, title, domain } = lab;
-      this.items.push({ kind: parseIncidentId(id) ? 'incident' : 'lab', id, title, minutes, ...explanation, domain });
+      this.items.push(this.planTask(choice));
       picker.take(lab);
     }
     if (incident && !this.items.some(({ id }) => id === incident.id)) this.items.push(incident);
@@ -174,8 +181,8 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   list.addSmallerSteps();
   list.addTutorials(tutorials);
   list.addDrillRound();
-  // The tasks are chosen again only after an exam, or for a user who is stuck.
-  const isKept = earlierModel?.progress.exams.length === model.progress.exams.length && !list.isStuck;
+  // The tasks are chosen again only after an exam.
+  const isKept = earlierModel?.progress.exams.length === model.progress.exams.length;
   const next = isKept ? list.keepTasks(earlier) : list.addTasks();
   return {
     today,

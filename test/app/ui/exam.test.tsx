@@ -98,7 +98,7 @@ it('generates an exam from the selected options', { tags: 'long' }, async () => 
   await type(keys.down, ' ', keys.up, keys.up, ' ', '\r');
   expect(frame()).toMatch(/\n You have no failed labs to retry with these options\. +\^G Menu$/);
   await type(' ', '\r');
-  expect(frame()).toMatch(/\n Start the 90-minute exam\? It cannot be paused\. +y Yes {2}n No$/);
+  expect(frame()).toMatch(/\n Start the 90-minute exam\? It cannot be paused\. +Enter Yes {2}n No$/);
 });
 
 it('warns once at each threshold, stops the clock while paused, and ends the exam when time is up', {

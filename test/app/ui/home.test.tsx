@@ -133,7 +133,7 @@ it.each([
     vi.spyOn(student.session.drills, 'start').mockImplementation(recordStart);
     expect(listPending().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['page', 'drill', 'lab']));
     await type('\r', keys.escape);
-    expect(frame()).toMatch(/^ {3}✓ .* Ingress .*\n > · .* create ingress /m);
+    expect(frame()).toMatch(/^ {3}✓ .* (Ingress|인그레스) .*\n > · .* create ingress /m);
     const findNext = () => readToday(app).items.find(isToDo);
     for (let next = findNext(); next; next = findNext()) {
       continueDay(app, next);
@@ -161,7 +161,7 @@ it('names the item that follows an exam, and gives the placement test no verdict
   const enter = vi.spyOn(student.session.tutorial, 'enter').mockImplementation(() => expect.unreachable());
   const { frame, type } = await openHome(student, 80, 24);
   await type('e', '\x1b[F');
-  expect(frame()).toMatch(/placement +starting level \d+ of 100/);
+  expect(frame()).toMatch(/placement +\S+ +starting level [\d.]+ of 100/);
   await type('\r');
   expect(frame()).toContain(`Next (c): Tutorial "${next?.title}", ${next?.minutes} min`);
   await type('c');
