@@ -152,9 +152,9 @@ it.each([
 );
 
 it('names the item that follows an exam, and gives the placement test no verdict', async () => {
-  const student = new Student({ weakDomain: 'troubleshooting' });
+  const student = new Student();
   student.progress.setGoal({ experience: 'some', minutes: 90 });
-  student.takeExam('placement');
+  student.takeExam('placement', Object.fromEntries(student.store.labs().map(({ id }) => [id, 10])));
   const next = student.progress.plan().items.find(isPending);
   expect(next?.kind).toBe('tutorial');
   vi.spyOn(student.session.tutorial, 'isPossible', 'get').mockReturnValue(true);

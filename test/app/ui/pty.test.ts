@@ -177,11 +177,11 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await first.press('2031-04-14\r', '> Minutes per day');
     await first.press('14\r', /Exam in 42 days.*> · {2}Exam +Placement test.*show where to start\..*Menu/s);
     await first.press('\r', 'Start the 20-minute exam?');
-    await first.press('y', 'base:~$');
+    await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Finish the exam?');
     await first.press('y', 'cka-lab: results for Placement test');
     await first.press('\x1b', 'cka-lab: exams');
-    await first.press('\x1b', /✓ {2}Exam +Placement test.*Menu/s);
+    await first.press('\x1b', /~ {2}Exam +Placement test +not attempted +1 min.*Menu/s);
     first.child.write('\r');
     while ((await first.playItem()) !== 'summary');
     await first.see(/Streak: 1 day .*── Tomorrow.*── Readiness/s);
@@ -252,8 +252,8 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('\x071');
     await see('namespace/local-path-storage\nnamespace/shop\n');
     child.write('\x072cka-lab next\r');
-    await see(/ Start ".*"\? {2}y Yes/);
-    child.write('y');
+    await see(/ Start ".*"\? {2}Enter Yes/);
+    child.write('\r');
     await see('F2 Check');
     child.write('cka-lab hint\r');
     await see(/\nHint 1 of \d\n.*:~\$ *\n/);

@@ -94,10 +94,8 @@ it.each(sizes)('reviews a lab and retries from a command at %dx%d', async (colum
   await type('r');
   expect(frame()).toContain('Leave "A web server" and retry from command 7?');
   await type('y');
-  expect(retry.mock.calls).toEqual([[7, 7]]);
-  expect(frame()).toMatch(
-    /^ cka-lab: A web server.*Restored the state after the commands shown, before command 7\. +\^G Menu$/s,
-  );
+  expect(retry.mock.calls).toEqual([[7, 7, expect.stringContaining('have already run')]]);
+  expect(frame()).toMatch(/^ cka-lab: A web server.*Restored the state before command 7\. +\^G Menu$/s);
 });
 
 it('has a Korean footer and menu', { tags: 'long' }, async () => {
