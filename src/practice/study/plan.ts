@@ -84,11 +84,13 @@ class DayList {
   }
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */
-  addTutorials(tutorials: readonly Tutorial[]): void {
+  addTutorials(tutorials: readonly Tutorial[], kept: readonly PlanItem[] | undefined): void {
     const { model, picker } = this;
     const isBeginner = model.progress.goal?.experience === 'new';
     const course = model.sources.tutorials().filter((tutorial) => !tutorials.includes(tutorial));
-    for (const tutorial of tutorials) {
+    const isOnList = ({ id }: Tutorial): boolean =>
+      kept?.some((item) => item.kind === 'tutorial' && item.id === id) ?? true;
+    for (const tutorial of tutorials.filter(isOnList)) {
       const used = this.minutesOf('tutorial');
       const fits = tutorial.minutes <= this.minutesLeft || this.items.length === 0;
       if (!fits || (used > 0 && (!isBeginner || used + tutorial.minutes > (this.minutes * 2) / 3))) break;
@@ -179,11 +181,11 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacementTest(model)) list.addPlacementTest();
   list.addSmallerSteps();
-  list.addTutorials(tutorials);
+  // The tutorials and the tasks are chosen again only after an exam.
+  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
+  list.addTutorials(tutorials, kept);
   list.addDrillRound();
-  // The tasks are chosen again only after an exam.
-  const isKept = earlierModel?.progress.exams.length === model.progress.exams.length;
-  const next = isKept ? list.keepTasks(earlier) : list.addTasks();
+  const next = kept ? list.keepTasks(kept) : list.addTasks();
   return {
     today,
     examDate: daysLeft === null ? null : examDate,

@@ -128,8 +128,8 @@ globalThis.Date = class extends Date {
     press,
     /** Closes a page, gives up a round of drills, or solves a lab with its solution. Then opens the next item. */
     async playItem(): Promise<'drills' | 'lab' | 'page' | 'summary'> {
-      await app.see(/today's list is done|base:~\$|^ Documentation /);
-      if (header().includes("today's list is done")) return 'summary';
+      await app.see(/── Done today|base:~\$|^ Documentation /);
+      if (app.seen().includes('── Done today')) return 'summary';
       if (header().startsWith(' Documentation ')) {
         await press('\x1b', /✓ {2}Page .*Menu/s);
         app.child.write('\r');
@@ -186,11 +186,11 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     while ((await first.playItem()) !== 'summary');
     await first.see(/Streak: 1 day .*── Tomorrow.*── Readiness/s);
     expect(first.listItems('Done today').length).toBeGreaterThan(1);
-    expect(first.listItems('Done today')).toContain('Exam: Placement test');
+    expect(first.listItems('Done today')[0]).toMatch(/^Exam: Placement test/);
     expect(first.seen()).toMatch(/── Skills that moved.*\n {3}\S.* untested → +\d+%/);
     const promised = first.listItems('Tomorrow');
     expect(promised).not.toEqual([]);
-    await first.press('\r', /── Today .* all done.*> +Summary/s);
+    await first.press('\r', /── Today .*> · {2}Drills.*Skipped drills do not count/s);
     first.child.write('q');
     expect(await first.exit()).toBe(0);
 

@@ -135,7 +135,8 @@ it('the list that follows the placement test stays the same while the user works
   const before = listItems(student);
   for (const item of before.filter(isPending)) {
     student.now += minute;
-    student.complete(item);
+    if (item === before.find(({ kind }) => kind === 'lab')) student.attempt(item.id, { points: 0 });
+    else student.complete(item);
     expect(listItems(student).map(nameOf)).toEqual(before.map(nameOf));
   }
   expect(listItems(student).filter(isPending)).toEqual([]);

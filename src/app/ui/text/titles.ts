@@ -1,6 +1,5 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
-import { examDomains } from '#practice/labs/lab.ts';
 import { domains, type ExamDomain, parseIncidentId } from '#practice/session/labs/index.ts';
 
 interface Titled {
@@ -41,8 +40,8 @@ export const formatFamilyTitle = (translations: Translations, { id, title }: Tit
 export function translateSentence(translations: Translations, text: string): string {
   const found = translations.recognize(text);
   if (!found) return text;
-  const named = examDomains.filter((domain) => found.params.domains?.includes(domains[domain]));
-  const titles = named.map((domain) => formatDomainTitle(translations, domain)).join(', ');
+  const named = Object.entries(domains).filter(([, title]) => found.params.domains?.includes(title));
+  const titles = named.map(([id]) => translations.format(`home.domains.${id}`)).join(', ');
   return translations.format(found.name, { ...found.params, ...(titles && { domains: titles }) });
 }
 
