@@ -138,7 +138,7 @@ it.each([
     for (let next = findNext(); next; next = findNext()) {
       continueDay(app, next);
       await waitForStableFrame();
-      expect(app.docs.isOpen ? app.docs.request?.page.id : opened.at(-1)).toBe(next.id);
+      expect(app.docs.isOpen ? app.docs.reading?.page.id : opened.at(-1)).toBe(next.id);
       if (next.kind === 'page') await type(keys.escape);
       student.complete(next);
     }
@@ -181,4 +181,20 @@ it('starts an exam with Enter, unless that would discard a lab', async () => {
   await type('\r', '\r');
   expect(frame()).toMatch(/Discard .* y Yes +n No$/);
   expect(start).toHaveBeenCalledOnce();
+});
+
+it('shows pages, drills, families and the notes of an exam in Korean, and finds them by those titles', async () => {
+  const student = new Student();
+  student.takeExam('mock-a');
+  const notes = ["The available labs fill only 90 of the exam's 120 minutes."];
+  student.store.changeProgress(({ exams }) => void Object.assign(exams[0] ?? {}, { notes }));
+  const { frame, type } = await openHome(student, 80, 24, 'ko');
+  await type('o', '스태틱');
+  expect(frame()).toContain('> 스태틱 파드');
+  await type(keys.escape, 'd', '들여');
+  expect(frame()).toContain('들여쓰기 수정');
+  await type(keys.escape, keys.escape, 'l', '어드미션');
+  expect(frame()).toContain('> 스케줄링과 어드미션');
+  await type(keys.escape, keys.escape, 'e', '\x1b[F', '\r', 's');
+  expect(frame()).toContain('시험 시간 120분 중 90분 분량뿐입니다.');
 });

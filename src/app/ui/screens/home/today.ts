@@ -6,7 +6,7 @@ import type { Action } from '../../frame/actions.ts';
 import { startDrills } from '../drill/start.ts';
 import { startExam } from '../exam/actions.ts';
 import { openLab } from '../lab/start.ts';
-import { openTutorial } from '../tutorial/open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
 

@@ -10,14 +10,13 @@ import {
 import type { PlanItem } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
+import { extractScriptCommands } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { connectionNote, docsLinkLines, formatHintTitle } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { announceNextItem } from '../home/itemText.ts';
 import { continueDay, findNextItem } from '../home/today.ts';
-import { scorePage } from '../pager/score.ts';
-import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { scenarioScreen } from '../steps/scenario.ts';
 import type { TaskNote } from '../work/fit.ts';
@@ -26,6 +25,7 @@ import { type Assignment, WorkScreenState } from '../work/state.ts';
 import type { LabCommands } from './commands.ts';
 import { describeCosts, describeOutcome } from './costs.ts';
 import { hintNotes, scoreNote } from './notes.ts';
+import { scorePage, solutionPage } from './pages.ts';
 import { resetAction } from './start.ts';
 
 /** A snapshot of the session's open lab, with a timer that keeps running between refreshes. */

@@ -8,7 +8,7 @@ import { startDrills } from '../drill/start.ts';
 import { nameNextItem } from '../home/itemText.ts';
 import { continueDayAction, findNextItem } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
-import { openTutorial } from './open.ts';
+import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from './text.ts';
 
 interface Offer extends Action {
