@@ -7,7 +7,7 @@ import { parseAst } from 'vitest/node';
 import { readDrills, readExams, readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { translateSentence } from '#app/ui/text/titles.ts';
-import { taskFamilies } from '#practice/labs/index.ts';
+import { listTaskFamilies } from '#practice/labs/index.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -157,7 +157,7 @@ it('has a Korean title for every skill, exam, family, page and fault, and every 
   const lists = {
     skills: readSkills(),
     exams: readExams(),
-    families: taskFamilies,
+    families: listTaskFamilies(),
     pages: readPages(),
     faults,
     drills,
@@ -194,12 +194,12 @@ it('translates the slips, notices and exam notes of the core, and knows only sen
 it('translates a saved sentence with its values, and keeps any other text', () => {
   const texts = [
     'Task 3 is "Pay $& {n}" instead of old-lab, which is not available.',
-    'There are no generated tasks for Troubleshooting and Storage.',
+    'There are no generated tasks for Storage and Troubleshooting.',
     'A note from an earlier version.',
   ];
   expect(texts.map((text) => translateSentence(loadTranslations('ko'), text))).toEqual([
     'old-lab 랩을 사용할 수 없어 3번 문제는 "Pay $& {n}" 랩으로 대체되었습니다.',
-    '트러블슈팅, 스토리지 영역에는 생성형 과제가 없습니다.',
+    '스토리지, 트러블슈팅 영역에는 생성형 과제가 없습니다.',
     'A note from an earlier version.',
   ]);
   expect(texts.map((text) => translateSentence(loadTranslations('en'), text))).toEqual(texts);
