@@ -66,14 +66,15 @@ home:
   toGo:
     one: '{done} of {total} done, {count} minute to go'
     other: '{done} of {total} done, {count} minutes to go'
-  continueDay: the next item of today's list, or the day's summary
+  announceNext: 'Next ({key}): {item}'
+  nextItem: '{kind} "{title}", {minutes} min'
+  nextSummary: the summary of your day
   summary: what you did today, and tomorrow's list
   summarySoFar: You can stop at any time. The summary shows your day so far.
   summaryReady: You have finished today's list. Press Enter to see what changed.
   allDone: all done
   minutes: '{count} min'
   incidentLevel: 'Level {level} incident'
-  drillsDone: "Today's drills"
   notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
   nextMockExam: 'Your next mock exam is on {date}.'
   kinds:
@@ -89,6 +90,7 @@ home:
     in-progress: in progress
     copied: with the solution
     unsolved: not solved
+    abandoned: not attempted
   when:
     today: today
     yesterday: yesterday
@@ -112,6 +114,8 @@ home:
     incident: As in the exam, you have to find the cause without knowing the topic.
     mock-exam: Take it in one sitting. Exam results count most toward your readiness.
     placement: A few short tasks from different domains show where to start.
+    unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
+    abandoned: You ended this exam at its start, so it does not count toward your readiness.
     done: Done.
     unsolved: Not solved. It returns tomorrow.
     copied: Solved with the solution. It returns tomorrow.
@@ -178,6 +182,7 @@ progress:
   range: '{low} to {high} of {weight}'
   noData: not enough data
   untested: untested
+  skillLegend: '%: your expected score in a new task on the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
   examDate: 'Exam: {date}'
@@ -260,6 +265,7 @@ report:
   changes: Changes to this exam
   next: Practice next
   first: This is your first exam.
+  scoreLevel: 'starting level {score} of 100'
   scorePassed: '{score} of 100, passed'
   scoreNotPassed: '{score} of 100, not passed'
   practice: '{title} (practice)'
@@ -502,8 +508,41 @@ review:
   noCommands: No commands were recorded.
   notRecorded: There is no record of this attempt.
   discard: 'Leave "{title}" and retry from command {number}?'
-  restored: 'Restored the state after the commands shown, before command {number}.'
+  earlierCommands: These commands have already run. Their output was not recorded.
+  restored: 'Restored the state before command {number}.'
   practice: practice
+
+# Sentences that src/practice produces in English, because they are saved or are part of `--json`. The app recognizes them
+# by this text, so it must match the source code.
+sentences:
+  finding: 'Expected: {expected}. Found: {found}.'
+  otherNamespace: 'It failed, and then worked in namespace {namespace}.'
+  otherHost: 'It failed on {first}, and then worked on {second}.'
+  unverified: 'No command checked the result of this last change, and the task was not complete.'
+  recordTruncated: 'The record reached its size limit, so later commands and scores are missing.'
+  recordOfOtherVersion: 'Another version of cka-lab recorded this attempt, so it cannot be graded again or retried.'
+  recordIncomplete: 'The record is incomplete, so some commands may be missing.'
+  statesMissing: 'Some states of this attempt were not saved, so their scores are missing.'
+  cannotRetry: 'Cannot retry attempt {id}, because another version of cka-lab recorded it.'
+  cannotRetryCommand: 'Cannot retry from command {command}, because its state was not saved.'
+  noReviewsInExam: 'Reviews are not available during an exam.'
+  taskOmitted: 'Task {n} was omitted: {lab} is not available, and there is no other {domains} lab to replace it.'
+  taskReplaced: 'Task {n} is "{title}" instead of {lab}, which is not available.'
+  examShort: 'The available labs fill only {filled} of the exam''s {minutes} minutes.'
+  oneLabMatches: 'You requested {tasks} tasks, but only 1 lab matches your selection.'
+  fewLabsMatch: 'You requested {tasks} tasks, but only {labs} labs match your selection.'
+  fewMinutes: 'You requested {minutes} minutes, but the matching labs fill only {filled}.'
+  noGeneratedTasks: 'There are no generated tasks for {domains}.'
+  noLabsForExam: 'No labs are available for this exam.'
+  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.'
+  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.'
+  examChanged: 'The exam was paused or finished in another window.'
+  examPaused: 'The exam is paused. Run `cka-lab exam resume` to continue.'
+  timeIsUp: 'Time is up. Run `cka-lab exam finish` to see your results.'
+  taskClusterMissing: 'The saved cluster for task {n} was not found.'
+  noMissedDrills: 'You have no missed drills. Run `cka-lab drill` for a mixed round.'
+  tutorialBlocked: 'A lab or an exam is in progress. Finish or stop it before you open this tutorial.'
+  otherCluster: 'Another cluster is in use. Run `cka-lab tutorial {id}` to continue the tutorial.'
 
 editor:
   position: 'line {line} of {count}, column {column}'
@@ -997,7 +1036,7 @@ help:
   grading: Each task is graded in the state it was in when the exam ended. The results appear when grading is complete.
   drills: Enter starts the selected round, group, or drill. A drill's row shows your best time and the target time.
   drill: |
-    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. F4 also shows the solution, and F6 ends the round.
+    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. Entering `?` at the prompt also shows the solution, and F6 ends the round.
 
     If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up or take more than twice the target time. Missed drills come first in the next round.
   prompt:

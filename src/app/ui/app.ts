@@ -18,6 +18,7 @@ import { helpPage } from './screens/pager/help.ts';
 import { DocsOverlay } from './screens/pages/overlay.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
+import { translateSentence } from './text/titles.ts';
 
 export interface AppOptions {
   deps: AppDeps;
@@ -297,8 +298,8 @@ export class AppController implements App {
     this.closeWork();
   }
 
-  confirm(text: string, yes: () => void): void {
-    this.input.question = { text, yes };
+  confirm(text: string, yes: () => void, isYesDefault = false): void {
+    this.input.question = { text, yes, isYesDefault };
     this.changed();
   }
 
@@ -327,7 +328,7 @@ export class AppController implements App {
       try {
         this.runAction(action);
       } catch (error) {
-        this.message = errorMessage(error);
+        this.message = translateSentence(this.deps.translations, errorMessage(error));
       }
       this.changed();
     });

@@ -10,6 +10,7 @@ import { wrapText } from '../../text/textStyle.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PageReader } from './pageReader.tsx';
+import { formatPageTitle } from '../../text/titles.ts';
 
 /** One row per page: its title, followed by the matching line or the first sentence. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {
@@ -17,8 +18,14 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   const { translations } = app.deps;
   const { pages } = app.session;
   return useMemo(() => {
-    const toRow = (item: FoundPage) => ({ cells: [item.page.title, item.line ?? firstSentence(item.page)], item });
-    const rows = pages.search(query).map(toRow);
+    const titleOf = (page: DocsPage): string => formatPageTitle(translations, page);
+    const toRow = (item: FoundPage) => ({ cells: [titleOf(item.page), item.line ?? firstSentence(item.page)], item });
+    const found = pages.search(query);
+    // The search knows only the English text.
+    const matchesTranslation = (page: DocsPage): boolean =>
+      titleOf(page) !== page.title && titleOf(page).includes(query.trim()) && !found.some((one) => one.page === page);
+    const byTitle = pages.all().flatMap((page) => (matchesTranslation(page) ? [{ page, words: [] }] : []));
+    const rows = [...found, ...byTitle].map(toRow);
     if (query.trim() !== '') return rows;
     const toSection = (key: string, own: readonly ListRow<FoundPage>[]) =>
       own.length === 0 ? [] : [{ cells: [translations.format(`docs.groups.${key}`)] }, ...own];

@@ -5,7 +5,8 @@ import { type Action, actionLabel, homeAction } from '../../frame/actions.ts';
 import { ListScreen } from '../../frame/listScreen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { startDrills } from '../drill/start.ts';
-import { continueDayAction } from '../home/today.ts';
+import { nameNextItem } from '../home/itemText.ts';
+import { continueDayAction, findNextItem } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from './text.ts';
@@ -30,7 +31,8 @@ function listOffers(app: App, tutorial: Tutorial): Offer[] {
     const title = tutorialText(app.deps.translations, next, 'title');
     offers.push(offer('following', 'n', title, next.minutes, () => openTutorial(app, next.id)));
   }
-  return [{ ...continueDayAction(app, []), priority: undefined, about: app.translate('home.continueDay') }, ...offers];
+  const item = findNextItem(app, { kind: 'tutorial', id: tutorial.id });
+  return [{ ...continueDayAction(app, item, []), priority: undefined, about: nameNextItem(app, item) }, ...offers];
 }
 
 /** `isCleaned` is true if the objects of the tutorial were deleted. */
