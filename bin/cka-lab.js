@@ -8,6 +8,8 @@ const words = process.argv.slice(2, 4);
  */
 function use() {
   if (words.length === 0 || /^(?:--first-screen|open|sandbox|tutorial|walk)$/.test(words[0])) return 'app';
+  // A reset usually loads a prepared state, and simulates nothing.
+  if (words[0] === 'reset') return 'resetting';
   if (/^(?:-|__complete|(?:help|version|completion)$)/.test(words[0])) return 'options';
   // An exam creates its clusters when tasks are opened.
   if (words[0] === 'exam') return words[1] === 'task' ? 'making' : words[1] === 'finish' ? 'grading' : 'command';

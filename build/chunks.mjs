@@ -85,7 +85,6 @@ export const sharedChunks = {
     'src/app/serve/spdy/connection.ts',
     'src/app/serve/websocket/',
     'src/app/store/attempts/changes.ts',
-    'src/app/store/attempts/states.ts',
     'src/app/run/listen.ts',
     'src/app/store/migrations.ts',
     'src/app/content/prebuiltClusters.ts',
@@ -93,6 +92,8 @@ export const sharedChunks = {
   ],
   /** CEL, which a check needs even if it writes nothing, and most writes do not need. */
   cel: ['src/kubernetes/apimachinery/cel/'],
+  /** The states in the record of an attempt. A reset saves one, and needs nothing else of `writing`. */
+  states: ['src/app/store/attempts/states.ts'],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],
   /** Loaders that a read-only command needs only if encryption is configured or a certificate has changed. */

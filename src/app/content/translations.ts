@@ -1,5 +1,6 @@
 // Loads the translations for the user's language from the package directory.
 import { join } from 'node:path';
+import { memoizeByText } from '#lib/memoize.ts';
 import {
   detectLanguage,
   parseMessageCatalog,
@@ -7,7 +8,7 @@ import {
   defaultLanguage,
   Translations,
 } from '#practice/i18n/index.ts';
-import { packageDirectory, createContentReader } from './packageFolder.ts';
+import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
 import { readSources } from './scenarioDirectory.ts';
 
 const translationsDirectory = (): string => join(packageDirectory(), 'locales');
@@ -31,15 +32,23 @@ const readLanguages = createContentReader('locales', translationsDirectory, load
 
 export const availableLanguages = (): string[] => readLanguages().map(([name]) => name);
 
+/** Parses only this language if the prebuilt content is current. */
+const readMessages = memoizeByText((language: string): MessageCatalog | undefined => {
+  const built = getPrebuiltContent('locales');
+  const languages: ReturnType<typeof loadLanguages> = built?.isStill(translationsDirectory())
+    ? built.findLines(`[${JSON.stringify(language)},{`).map((line) => JSON.parse(line))
+    : readLanguages();
+  return new Map(languages).get(language);
+});
+
 /**
  * Returns the translations for the requested language, or else for the system language with English as the fallback.
  * Throws if a requested language is unsupported.
  */
 export function loadTranslations(requested?: string): Translations {
-  const known = new Map(readLanguages());
-  const english = known.get(defaultLanguage) as MessageCatalog;
+  const english = readMessages(defaultLanguage) as MessageCatalog;
   const wanted = requested ?? detectLanguage(process.env);
-  const messages = known.get(wanted);
+  const messages = readMessages(wanted);
   if (messages && wanted !== defaultLanguage) return new Translations(wanted, messages, english);
   if (requested !== undefined && requested !== defaultLanguage)
     throw new Error(

@@ -45,10 +45,11 @@ export function formatCurrentPage(open: OpenLab, { theme, width }: OutputStyle, 
 
 /** What the setup printed and what went wrong in it, followed by an empty line. */
 export function formatSetupReport(report: SetupReport | undefined, style: OutputStyle): string {
+  if (!report) return '';
   const { theme, translations } = inEnglish(style);
   const lines = [
-    ...(report?.output ? report.output.split('\n') : []),
-    ...formatSetupProblems(report?.problems ?? [], translations).map((line) => theme.warning(line)),
+    ...(report.output ? report.output.split('\n') : []),
+    ...formatSetupProblems(report.problems, translations).map((line) => theme.warning(line)),
   ];
   return lines.length === 0 ? '' : joinLines([...lines, '']);
 }

@@ -10,7 +10,7 @@ import { findTaskOfHost } from './hosts.ts';
 import { generateLabs } from '../generatedLabs.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
 import { type ExamReport, buildExamReport } from './report.ts';
-import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsForExam } from './start.ts';
+import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsToFill } from './start.ts';
 import { ExamTasks } from './tasks.ts';
 import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
 import type { TerminalState, SavedShell } from '../terminal/index.ts';
@@ -50,17 +50,18 @@ export class ExamRunner {
     const { store } = this;
     this.refuseWhenRunning();
     const exam = createRunningExam(store, id, options);
-    const labs = listLabsForExam(store, exam).filter(({ id }) => exam.tasks.some(({ lab }) => lab === id));
-    const generated = generateLabs(store, exam.tasks);
+    const labs = listLabsToFill(store, exam);
     store.transact(() => {
       this.refuseWhenRunning();
-      store.leave();
+      const { opened, tutorialCluster } = store.readProgress();
+      // Leaving loads and saves the cluster even if it is the sandbox.
+      if (opened || tutorialCluster) store.leave();
       store.clearSuspended();
       store.changeProgress((draft) => {
         delete draft.opened;
         delete draft.tutorialCluster;
       });
-      store.saveLabs([...labs, ...generated]);
+      store.saveLabs(labs);
       store.changeExam(() => exam);
     });
     return this.running();

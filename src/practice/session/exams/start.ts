@@ -19,7 +19,7 @@ import { fnv32 } from '#lib/sim/index.ts';
 import { placementTest } from '../../study/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
-import { generateLabs } from '../generatedLabs.ts';
+import { generateLabs, isGeneratedLabId } from '../generatedLabs.ts';
 import { type ExamSelection, planExam } from './plan.ts';
 import { examWarnings } from './view.ts';
 
@@ -47,10 +47,19 @@ export interface ExamOptions extends ExamSelection {
 }
 
 /** Returns the labs that an exam can use: the offered labs, and its own if it reserves them. */
-export function listLabsForExam(store: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
+function listLabsForExam(store: SessionStore, { tasks }: Pick<ExamPlan, 'tasks'>): Lab[] {
   const offered = store.labs();
   const others = tasks.filter(({ lab }) => !offered.some(({ id }) => id === lab));
   return [...offered, ...others.flatMap(({ lab }) => store.findLab(lab) ?? [])];
+}
+
+/** Returns the labs of the tasks, including generated ones. Loads the others only if a task needs a substitute. */
+export function listLabsToFill(store: SessionStore, plan: Pick<ExamPlan, 'tasks'>): Lab[] {
+  const ids = [...new Set(plan.tasks.map(({ lab }) => lab))].filter((id) => !isGeneratedLabId(id));
+  const planned = ids.flatMap((id) => store.findLab(id) ?? []);
+  const generated = generateLabs(store, plan.tasks);
+  const isComplete = plan.tasks.every(({ lab }) => [...planned, ...generated].some(({ id }) => id === lab));
+  return [...(isComplete ? planned : listLabsForExam(store, plan)), ...generated];
 }
 
 export function listExams(store: SessionStore): ExamSummary[] {
@@ -109,9 +118,7 @@ export function createRunningExam(
   const seed = givenSeed ?? seedFor(store, id);
   const plan = planExam(store, id, seed, { preferUnseen: givenSeed === undefined, ...choice });
   const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
-  const labs = [...listLabsForExam(store, plan), ...generateLabs(store, plan.tasks)].map((lab) =>
-    pinRelease(lab, release),
-  );
+  const labs = listLabsToFill(store, plan).map((lab) => pinRelease(lab, release));
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
   if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
   const hosts = assignTaskHostnames(id, seed, tasks);
