@@ -35,10 +35,11 @@ function createReplacer(names: Hostnames, derived: readonly Replacement[] = []):
 function mapStrings<Value>(root: Value, replace: (text: string) => string): Value {
   const results = new Map<unknown, unknown>();
   const mapObject = (value: object): object => {
-    const before = Object.entries(value);
-    const after = before.map(([key, item]) => [visit(key) as string, visit(item)] as const);
-    if (after.every(([key, item], i) => key === before[i]?.[0] && item === before[i][1])) return value;
-    return Array.isArray(value) ? after.map(([, item]) => item) : Object.fromEntries(after);
+    const isArray = Array.isArray(value);
+    const isChanged = (item: unknown): boolean => visit(item) !== item;
+    if (!Object.values(value).some(isChanged) && (isArray || !Object.keys(value).some(isChanged))) return value;
+    if (isArray) return value.map(visit);
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [visit(key), visit(item)]));
   };
   const visit = (value: unknown): unknown => {
     if (typeof value !== 'string' && (typeof value !== 'object' || value === null)) return value;

@@ -32,7 +32,9 @@ export const loadSigningKey = memoizeByText((privateKey: string): SigningKey => 
   const keyId = keyIdOf(exportPublicKey(key));
   if (key.asymmetricKeyType === 'ec')
     return { keyId, algorithm: sequence(oid(ecdsaWithSha256)), sign: (data) => signEcdsa(key, data) };
+  // Renaming the hosts of a cluster issues most of its certificates a second time.
+  const signRsa = memoizeByText((data: string) => sign('sha256', Buffer.from(data, 'latin1'), key));
   return key.asymmetricKeyType === 'rsa'
-    ? { keyId, algorithm: sequence(oid(sha256WithRSA), derNull()), sign: (data) => sign('sha256', data, key) }
+    ? { keyId, algorithm: sequence(oid(sha256WithRSA), derNull()), sign: (data) => signRsa(data.toString('latin1')) }
     : { keyId, algorithm: sequence(oid(ed25519)), sign: (data) => sign(null, data, key) };
 });
