@@ -55,6 +55,12 @@ function listDrainObjects({ node, namespace, app, barePod, obstacles: own }: Dra
   ];
 }
 
+const hasOriginalBudget = expectThat(
+  'budget != null && budget.metadata.generation == 1',
+  'the original PodDisruptionBudget',
+  'it was modified or deleted',
+);
+
 function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
   const remaining = `pods.filter(p, p.spec.?nodeName.orValue("") == "${node}" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")).map(p, p.metadata.name)`;
   const ready = 'object.status.?readyReplicas.orValue(0)';
@@ -98,14 +104,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       why: 'Deleting Pods directly bypasses the PodDisruptionBudget.',
       weight: 20,
       with: { budget: { resource: 'poddisruptionbudgets.policy', namespace, name: app } },
-      always: [
-        { that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready },
-        expectThat(
-          'budget != null && budget.metadata.generation == 1',
-          'the original PodDisruptionBudget',
-          'it was modified or deleted',
-        ),
-      ],
+      always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }, hasOriginalBudget],
     },
     protectObjects(
       `The Pod template${hasBudget ? ' and the PodDisruptionBudget are' : ' is'} unchanged`,

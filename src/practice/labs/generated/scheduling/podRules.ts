@@ -123,6 +123,37 @@ function describeAffinity({ relation, anchor, namespace }: AffinitySpec): string
   return `its Pods are ${relation === 'near' ? 'scheduled only' : 'never scheduled'} on a node that runs a Pod labeled ${code(`app=${anchor.app}`)} in ${place}`;
 }
 
+function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
+  const { namespace, relation, anchor, target } = spec;
+  const [hasAnchor, isForeign] = [relation !== 'one-per-node', anchor.namespace !== namespace];
+  return [
+    taskScript(
+      'preferred',
+      'States only a preference, which the scheduler can override.',
+      patchApp(spec, affinityOf(spec, { isRequired: false })),
+    ),
+    taskScript(
+      'topology-key',
+      'Uses a topology key that has the same value on all nodes.',
+      patchApp(spec, affinityOf(spec, { topologyKey: 'kubernetes.io/os' })),
+    ),
+    hasAnchor && taskScript('hostname', 'Selects the node that is suitable today.', patchApp(spec, pinTo(target))),
+    isForeign &&
+      relation === 'near' &&
+      taskScript(
+        'all-namespaces',
+        'Matches Pods with that label in every namespace.',
+        patchApp(spec, affinityOf(spec, { scope: { namespaceSelector: {} } })),
+      ),
+    isForeign &&
+      taskScript(
+        'own-namespace',
+        'Omits `namespaces`, so the term matches no Pods.',
+        patchApp(spec, affinityOf({ ...spec, anchor: { ...anchor, namespace } })),
+      ),
+  ];
+}
+
 export const affinityGoal = defineGoal<AffinitySpec>({
   id: 'pod-affinity',
   levels: [2, 3],
@@ -179,32 +210,7 @@ export const affinityGoal = defineGoal<AffinitySpec>({
           : protectNodes(spec),
       ],
       solution: script(patchApp(spec, affinityOf(spec)), awaitApp(spec)),
-      wrong: [
-        taskScript(
-          'preferred',
-          'States only a preference, which the scheduler can override.',
-          patchApp(spec, affinityOf(spec, { isRequired: false })),
-        ),
-        taskScript(
-          'topology-key',
-          'Uses a topology key that has the same value on all nodes.',
-          patchApp(spec, affinityOf(spec, { topologyKey: 'kubernetes.io/os' })),
-        ),
-        hasAnchor && taskScript('hostname', 'Selects the node that is suitable today.', patchApp(spec, pinTo(target))),
-        isForeign &&
-          relation === 'near' &&
-          taskScript(
-            'all-namespaces',
-            'Matches Pods with that label in every namespace.',
-            patchApp(spec, affinityOf(spec, { scope: { namespaceSelector: {} } })),
-          ),
-        isForeign &&
-          taskScript(
-            'own-namespace',
-            'Omits `namespaces`, so the term matches no Pods.',
-            patchApp(spec, affinityOf({ ...spec, anchor: { ...anchor, namespace } })),
-          ),
-      ],
+      wrong: listAffinityMistakes(spec),
       explanation: [notes],
     };
   },

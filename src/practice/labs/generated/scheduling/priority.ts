@@ -1,3 +1,4 @@
+// The goal that creates a PriorityClass and assigns it to a Deployment.
 import { protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appManifest,

@@ -2,7 +2,7 @@
 import type { CheckCondition } from '../../checks/condition.ts';
 import { expectNone, selectsLabels, type TaskCheck } from '../checks.ts';
 import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
-import { defineGoal, type TaskContent } from '../family.ts';
+import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
 import { applyCommand, script, taskScript } from '../scripts.ts';
@@ -108,6 +108,14 @@ function expectSelector(labels: Record<string, string>): CheckCondition {
   };
 }
 
+const reserveVolume = (claim: Claim, volume: string): TaskScript =>
+  taskScript(
+    'claim-ref',
+    'Reserves the volume with a `claimRef`, which modifies it.',
+    `kubectl patch pv ${volume} -p '${JSON.stringify({ spec: { claimRef: { namespace: claim.namespace, name: claim.name } } })}'`,
+    applyClaim(claim),
+  );
+
 export const selectGoal = defineGoal<SelectionSpec>({
   id: 'select',
   levels: [1, 2],
@@ -173,13 +181,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
           'Omits the class, so the PVC gets the default class and stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
-        criterion === 'name' &&
-          taskScript(
-            'claim-ref',
-            'Reserves the volume with a `claimRef`, which modifies it.',
-            `kubectl patch pv ${name} -p '${JSON.stringify({ spec: { claimRef: { namespace, name: claim.name } } })}'`,
-            applyClaim(claim),
-          ),
+        criterion === 'name' && reserveVolume(claim, name),
       ],
       explanation: [
         notes,

@@ -1,3 +1,4 @@
+// The goal that creates a StorageClass for dynamic provisioning.
 import type { TaskCheck } from '../checks.ts';
 import { appManifest, awaitApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';

@@ -1,3 +1,4 @@
+// The goal that binds a new PVC to a released volume.
 import { appManifest, awaitApp } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
