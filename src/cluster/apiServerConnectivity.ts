@@ -8,6 +8,7 @@ import type { AuthenticatedUser } from '#kubernetes/apiserver/users.ts';
 import type { Credential } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
+import { memoizeByText } from '#lib/memoize.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { signJwt, verifyJwt } from '#lib/pki/jwt.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -64,11 +65,13 @@ interface ResolvedEndpoint {
   host?: HostState | undefined;
 }
 
+const listHostsEntries = memoizeByText(parseHostsFile);
+
 /** Resolves host names through the client host's /etc/hosts. */
 function resolveServer(server: string, from: HostState, hosts: readonly HostState[]): ResolvedEndpoint {
   const [, name = '', port = '443'] = /^https:\/\/([^:/]+)(?::(\d+))?/.exec(server) ?? [];
   const ip =
-    parseHostsFile(readFile(from, '/etc/hosts') ?? '').find(({ names }) => names.includes(name))?.address ?? name;
+    listHostsEntries(readFile(from, '/etc/hosts') ?? '').find(({ names }) => names.includes(name))?.address ?? name;
   return {
     address: `${ip}:${port}`,
     ip,

@@ -72,7 +72,8 @@ export function failUnstartableUnits(
 ): void {
   for (const host of hosts) {
     if (host.runtime !== 'hollow') failUnitIfUnstartable(host, 'containerd', now, enqueue, startContainerd);
-    for (const name in host.units) if (name !== 'kubelet') failUnitIfUnstartable(host, name, now, enqueue);
+    for (const name in host.units)
+      if (name !== 'kubelet' && host.units[name]?.fresh) failUnitIfUnstartable(host, name, now, enqueue);
     const nodeName = nodeNameOf(host);
     failUnitIfUnstartable(host, 'kubelet', now, enqueue, runKubeletStartup);
     if (nodeNameOf(host) !== nodeName) onRenamed(host, nodeName);

@@ -15,7 +15,14 @@ import {
 import type { Etcd } from '#kubernetes/etcd/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import type { PortListener } from '#lib/wire/index.ts';
-import { getHaproxyBackends, type HostPod, type HostState, findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
+import {
+  type ContainerRun,
+  getHaproxyBackends,
+  type HostPod,
+  type HostState,
+  findHostOfNode,
+  nodeNameOf,
+} from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { etcdListenerAt } from './etcd/listener.ts';
 import { flushDatabaseFile } from './etcd/members.ts';
@@ -27,11 +34,22 @@ import type { EnqueueReconcile } from './hostLifecycle.ts';
  * Whether a Pod has a container that makes network calls and has not been simulated to its end. Other activity may
  * change the responses it gets.
  */
-const asksNetwork = ({ containers }: HostPod): boolean =>
-  Object.values(containers).some(({ run }) => run?.asksNetwork && !(run.exit && run.past?.until === run.exit.at));
+const asksNetwork = (pod: HostPod): boolean => hasRun(pod, isUnfinishedClient);
 
-const hasClientScript = (pod: HostPod): boolean =>
-  Object.values(pod.containers).some(({ run }) => run?.isClientScript) && asksNetwork(pod);
+const isUnfinishedClient = (run: ContainerRun): boolean =>
+  Boolean(run.asksNetwork) && !(run.exit && run.past?.until === run.exit.at);
+const isClientScript = (run: ContainerRun): boolean => Boolean(run.isClientScript);
+
+const hasClientScript = (pod: HostPod): boolean => hasRun(pod, isClientScript) && asksNetwork(pod);
+
+/** Allocates nothing, because it is called for every Pod at every instant. */
+function hasRun({ containers }: HostPod, matches: (run: ContainerRun) => boolean): boolean {
+  for (const name in containers) {
+    const run = containers[name]?.run;
+    if (run && matches(run)) return true;
+  }
+  return false;
+}
 
 export interface ListenerDeps {
   server(): ApiServer;

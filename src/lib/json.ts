@@ -18,8 +18,24 @@ export function deepCopy<T>(value: T): T {
   if (Array.isArray(value)) return value.map(deepCopy) as T;
   if (value === null || typeof value !== 'object') return value;
   const out: Record<string, unknown> = {};
-  for (const key in value) out[key] = deepCopy(value[key]);
+  for (const key in value) {
+    const field = value[key];
+    out[key] = typeof field === 'object' ? deepCopy(field) : field;
+  }
   return out as T;
+}
+
+/**
+ * Returns `{ ...object, ...fields }`. Use it for objects that are read often: in Node.js 20, an object that a spread has
+ * created gets a hidden class of its own when it is extended or frozen, so that no property access to it is cached.
+ */
+export const withFields = <T extends object>(object: T, fields?: Partial<T>): T => Object.assign({}, object, fields);
+
+/** Returns a shallow copy without one field, several times faster than `delete` or a rest pattern. */
+export function withoutField<T extends object, Name extends keyof T>(object: T, name: Name): Omit<T, Name> {
+  const copy: Json = {};
+  for (const key in object) if (key !== String(name)) copy[key] = object[key];
+  return copy;
 }
 
 /** Compares JSON values, ignoring key order and treating undefined as absent. */
@@ -42,7 +58,9 @@ export function deepEqual(a: Json, b: Json): boolean {
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== 'object' || Object.isFrozen(value)) return value;
   Object.freeze(value);
-  for (const key in value) deepFreeze(value[key]);
+  // A for-in loop over an array would convert each index to a string.
+  if (Array.isArray(value)) for (const item of value) deepFreeze(item);
+  else for (const key in value) if (typeof value[key] === 'object') deepFreeze(value[key]);
   return value;
 }
 

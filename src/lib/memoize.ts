@@ -8,8 +8,9 @@ export function memoizeByText<Texts extends string[], Result>(
 ): (...texts: Texts) => Result {
   const results = new Map<string, Result>();
   return (...texts) => {
-    const key = texts.join('\0');
-    if (results.has(key)) return results.get(key) as Result;
+    const key = (texts.length === 1 && texts[0]) || texts.join('\0');
+    const known = results.get(key);
+    if (known !== undefined || results.has(key)) return known as Result;
     if (results.size >= maxEntries) results.clear();
     const result = compute(...texts);
     results.set(key, result);

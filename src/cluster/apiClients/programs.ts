@@ -1,5 +1,6 @@
 // What each program with a ServiceAccount watches, and the lines that it logs while it cannot.
 import { formatKlogHeader } from '#lib/go/klog.ts';
+import { memoizeByText } from '#lib/memoize.ts';
 import type { ApiConnectionError, RecurringLine } from '#linux/host/index.ts';
 import type { RequiredRequest } from '../apiServerConnectivity.ts';
 
@@ -52,15 +53,17 @@ export function formatConnectionErrors(
   );
 }
 
-export function formatWatchError(program: string, kind: string, cause: string): Omit<RecurringLine, 'from'> {
+export const formatWatchError = (program: string, kind: string, cause: string): Omit<RecurringLine, 'from'> => ({
+  text: formatWatchErrorText(program, kind, cause),
+  ...reflectorRetries,
+});
+
+const formatWatchErrorText = memoizeByText((program: string, kind: string, cause: string): string => {
   const error = `failed to list *v1.${kind}: ${cause}`;
+  if (program === 'coredns') return `[ERROR] plugin/kubernetes: Failed to watch: ${error}`;
   const message = `"Failed to watch" err=${JSON.stringify(error)} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:177" type="*v1.${kind}"`;
-  const text =
-    program === 'coredns'
-      ? `[ERROR] plugin/kubernetes: Failed to watch: ${error}`
-      : formatError('reflector.go:227', message);
-  return { text, ...reflectorRetries };
-}
+  return formatError('reflector.go:227', message);
+});
 
 /** What the API server logs for each request with a token that none of its keys verifies. */
 export const invalidTokenLine = {

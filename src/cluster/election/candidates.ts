@@ -57,12 +57,15 @@ export function leaderCredentialOf(program: LeaderElectedProgram, hosts: readonl
 }
 
 /** Lists all leaders in the form `kube-scheduler/controlplane`. */
-export const listLeaderKeys = (hosts: readonly HostState[]): string[] =>
-  hosts.flatMap(({ name, candidates = {} }) =>
-    Object.entries(candidates)
-      .filter(([, candidate]) => isLeading(candidate))
-      .map(([program]) => `${program}/${name}`),
-  );
+export function listLeaderKeys(hosts: readonly HostState[]): string[] {
+  const keys: string[] = [];
+  for (const { name, candidates } of hosts)
+    for (const program in candidates) {
+      const candidate = candidates[program];
+      if (candidate && isLeading(candidate)) keys.push(`${program}/${name}`);
+    }
+  return keys;
+}
 
 /** Returns the renewal interval of the leader with this holderIdentity, or undefined if it is not leading. */
 export function leaderRenewInterval(holderIdentity: string, hosts: readonly HostState[]): number | undefined {

@@ -40,7 +40,9 @@ export class FieldPath {
   }
 
   child(...names: string[]): FieldPath {
-    return names.reduce<FieldPath>((path, name) => new FieldPath(path.text ? `${path.text}.${name}` : name), this);
+    let { text } = this;
+    for (const name of names) text = text ? `${text}.${name}` : name;
+    return new FieldPath(text);
   }
 
   index(i: number): FieldPath {

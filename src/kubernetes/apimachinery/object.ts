@@ -1,5 +1,5 @@
 // Types and helpers shared by all API objects: metadata, copying, comparison and keys.
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, type Json, withFields } from '#lib/json.ts';
 
 /** Mirrors k8s.io/apimachinery/pkg/apis/meta/v1.ObjectMeta. */
 export interface ObjectMeta {
@@ -59,7 +59,7 @@ export const isObjectList = (response: Json): boolean =>
 
 /** Returns a mutable copy. It shares the managedFields, which are large and only ever replaced. */
 export function copyMetadata<T extends ObjectMeta>(metadata: T): T {
-  const copy = { ...metadata };
+  const copy = withFields(metadata);
   for (const field in copy) if (field !== 'managedFields') copy[field] = deepCopy(copy[field]);
   return copy;
 }
@@ -71,14 +71,20 @@ export function copyObject<T extends KubeObject>(object: T): T {
   return copy as T;
 }
 
-/** Most calls format the current second. */
-let lastFormatted = { second: Number.NaN, text: '' };
+/** Most calls format one of a few recent seconds. */
+const formattedSeconds = new Map<number, string>();
+const maxFormattedSeconds = 500;
 
 /** Formats a timestamp as metav1.Time: whole seconds, in UTC. */
 export function formatTime(at: number): string {
   const second = Math.floor(at / 1000);
-  if (second !== lastFormatted.second) lastFormatted = { second, text: `${new Date(at).toISOString().slice(0, 19)}Z` };
-  return lastFormatted.text;
+  let text = formattedSeconds.get(second);
+  if (text === undefined) {
+    if (formattedSeconds.size >= maxFormattedSeconds) formattedSeconds.clear();
+    text = `${new Date(at).toISOString().slice(0, 19)}Z`;
+    formattedSeconds.set(second, text);
+  }
+  return text;
 }
 
 /** Formats a timestamp as metav1.MicroTime. */

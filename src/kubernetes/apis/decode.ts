@@ -6,7 +6,6 @@ import { deepCopy, type Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
 import { validateRfc3339 } from '#lib/go/rfc3339.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
-import { nullFields } from './emptyFields.ts';
 import {
   goElementType,
   goTypeName,
@@ -99,8 +98,8 @@ function decodeScalar(value: Json, schema: OpenApiSchema, type: OpenApiSchema, a
 }
 
 function checkInteger(value: number | bigint, schema: OpenApiSchema, format: string, at: DecodePosition): void {
-  const [low, high] = ranges[format] ?? (ranges.int64 as [bigint, bigint]);
   if (typeof value === 'number' && (value | 0) === value) return;
+  const [low, high] = ranges[format] ?? (ranges.int64 as [bigint, bigint]);
   if (!isIntegerValue(value) || BigInt(value) < low || BigInt(value) > high)
     throw mismatch(value, schema, at, `number ${value}`);
 }
@@ -145,8 +144,7 @@ function decodeStruct(value: Json, node: ResolvedSchema, at: DecodePosition, str
   const type = structTypeOf(node);
   const struct = type.shortName ?? at.struct;
   const out: Record<string, Json> = {};
-  for (const name of Object.keys(value).sort()) {
-    const field = type.field(name);
+  for (const { name, field } of type.layoutOf(value)) {
     const given = value[name];
     if (!field) {
       if (type.isOpen) out[name] = deepCopy(given);
@@ -248,8 +246,8 @@ export function applySchemaDefaults(value: Json, schema: OpenApiSchema, typeName
     for (const key in value) applySchemaDefaults(value[key], type.additionalProperties);
     return;
   }
-  for (const field of nullFields(name)) value[field] ??= null;
   const struct = structTypeOf({ name, schema: type });
+  for (const field of struct.nullFields) value[field] ??= null;
   for (const { field, fallback } of struct.defaults) if (value[field] === undefined) value[field] = deepCopy(fallback);
   for (const field in value) {
     const child = typeof value[field] === 'object' ? struct.field(field) : undefined;

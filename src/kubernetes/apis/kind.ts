@@ -52,6 +52,8 @@ export interface Kind<T = Json> {
 
   /** Applies the defaults that schema.json lacks, in place (upstream: pkg/apis/<group>/<version>/defaults.go). */
   applyDefaults?(object: Json): void;
+  /** Set if `applyDefaults` changes nothing outside `spec`, so that a status update can skip it. */
+  readonly defaultsOnlySpec?: boolean;
   /**
    * Clears fields that a client may not set on create and fills in server-set fields, in place (upstream:
    * strategy.PrepareForCreate). Status has already been cleared.

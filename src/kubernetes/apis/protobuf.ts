@@ -63,6 +63,7 @@ export function mayBeNil(message: string, name: string): boolean | undefined {
 }
 
 function varint(value: number): string {
+  if (value === (value & 127)) return String.fromCharCode(value);
   let rest = value < 0 ? BigInt.asUintN(64, BigInt(value)) : BigInt(value);
   let text = '';
   for (; rest > 127n; rest >>= 7n) text += String.fromCharCode(Number(rest & 127n) | 128);
@@ -72,7 +73,7 @@ function varint(value: number): string {
 export const encodeVarintField = (number: number, value: number): string => varint(number * 8) + varint(value);
 export const encodeBytesField = (number: number, value: string): string =>
   varint(number * 8 + 2) + varint(value.length) + value;
-const utf8 = (text: string): string => Buffer.from(text).toString('latin1');
+const utf8 = (text: string): string => (/^[ -~]*$/.test(text) ? text : Buffer.from(text).toString('latin1'));
 const json = (value: Json): string => utf8(JSON.stringify(value));
 
 function encodeTimestamp(text: string | undefined): string {
@@ -121,9 +122,9 @@ function field({ number, name, type, isList, isMap, isPointer, isAdded }: Field,
 }
 
 function message(type: string, object: Json): string {
-  return fieldsOf(type)
-    .map((each) => field(each, object))
-    .join('');
+  let bytes = '';
+  for (const each of fieldsOf(type)) bytes += field(each, object);
+  return bytes;
 }
 
 /** Encodes the object as the API server stores it. Returns undefined for kinds that are stored as JSON. */

@@ -183,8 +183,12 @@ export const matchesQuotaScopes = (quota: KubeObject, resource: string, object: 
   scopesOf(quota).every((requirement) => getOwn(evaluators, resource)?.inScope?.(object, requirement) ?? false);
 
 /** Whether an update changes the object's quota usage. */
-export const hasQuotaUsageChanged = (resource: string, old: Json, object: Json): boolean =>
-  !deepEqual(formatQuotaUsage(computeQuotaUsage(resource, old)), formatQuotaUsage(computeQuotaUsage(resource, object)));
+export function hasQuotaUsageChanged(resource: string, old: Json, object: Json): boolean {
+  if (!getOwn(evaluators, resource)) return false;
+  if (resource === 'pods' && old.spec === object.spec && isPodTerminal(old) === isPodTerminal(object)) return false;
+  const format = (each: Json): Record<string, string> => formatQuotaUsage(computeQuotaUsage(resource, each));
+  return !deepEqual(format(old), format(object));
+}
 
 export const formatQuotaUsage = (usage: QuotaUsage): Record<string, string> =>
   mapValues(usage, (value) => value.toString());

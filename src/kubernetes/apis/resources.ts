@@ -150,6 +150,7 @@ function buildResourceInfo(
   const text = formatGroupResource({ group, resource: r.name });
   const stored = storedAs[`${r.groupVersion}/${r.kind}`];
   const kind = kindsByResource.get(`${text}/${version}`) ?? kindsByResource.get(text) ?? { resource: text };
+  let typeName: string | undefined;
   const info: ResourceDefinition = {
     group,
     version,
@@ -163,7 +164,8 @@ function buildResourceInfo(
     subresources,
     // Lazy getters: the data is large, so it is loaded only for the kinds that a command uses.
     get typeName() {
-      return typeOfKind(group, version, r.kind, release) ?? '';
+      typeName ??= typeOfKind(group, version, r.kind, release) ?? '';
+      return typeName;
     },
     get schema() {
       return getSchemaByName(this.typeName, release) ?? { type: 'object' };

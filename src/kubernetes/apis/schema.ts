@@ -1,5 +1,5 @@
 // The schemas of all API types: a real API server's OpenAPI document (schema.json), with the changes of later releases.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, withFields } from '#lib/json.ts';
 import { baselineRelease, newestRelease, type Release } from '#releases/index.ts';
 import type { SchemaLookup } from '../apimachinery/strategicMerge.ts';
 import goTypes from './facts/goTypes.json' with { type: 'json' };
@@ -44,11 +44,11 @@ const recorded = types as unknown as Record<string, OpenApiSchema>;
 const boundRelease = Symbol('release');
 type BoundSchema = OpenApiSchema & { [boundRelease]?: Release };
 
-export const referenceTo = (name: string, release: Release): OpenApiSchema => bindReferences({ $ref: name }, release);
+export const referenceTo = (name: string, release: Release): BoundSchema => ({ $ref: name, [boundRelease]: release });
 
 function bindReferences(schema: OpenApiSchema, release: Release): BoundSchema {
   const { $ref, items, additionalProperties, properties } = schema;
-  if ($ref) return { ...schema, [boundRelease]: release };
+  if ($ref) return withFields<BoundSchema>(schema, { [boundRelease]: release });
   if (items) return { ...schema, items: bindReferences(items, release) };
   if (additionalProperties) return { ...schema, additionalProperties: bindReferences(additionalProperties, release) };
   if (!properties) return schema;

@@ -1,7 +1,7 @@
 // What decoding and defaulting need to know about the fields of a struct. It comes from several tables, so it is
 // collected once per field instead of once per request.
 import { getOwn } from '#lib/json.ts';
-import { isNonPointerField, isOmittedWhenEmpty } from './emptyFields.ts';
+import { isNonPointerField, isOmittedWhenEmpty, nullFields } from './emptyFields.ts';
 import { declaredGoType, type OpenApiSchema, type ResolvedSchema, resolveSchemaRef, shortTypeName } from './schema.ts';
 
 export class StructField {
@@ -42,20 +42,40 @@ const isUsableDefault = (schema: OpenApiSchema): boolean =>
   Array.isArray(schema.default) ||
   resolveSchemaRef(schema).schema.type === 'object';
 
+/** The keys of a value in the order in which they are decoded. An unknown key has no field. */
+type FieldLayout = readonly { name: string; field: StructField | undefined }[];
+
+const maxLayoutsPerType = 16;
+
+const areSameKeys = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((key, i) => key === b[i]);
+
 class StructType {
   readonly shortName: string | undefined;
   /** Whether unknown fields are kept. */
   readonly isOpen: boolean;
   readonly defaults: readonly { field: string; fallback: unknown }[];
+  readonly nullFields: readonly string[];
   private readonly fields = new Map<string, StructField>();
+  private readonly layouts: { keys: readonly string[]; layout: FieldLayout }[] = [];
 
   constructor(readonly node: ResolvedSchema) {
     const { properties } = node.schema;
     this.shortName = node.name ? shortTypeName(node.name) : undefined;
+    this.nullFields = nullFields(node.name);
     this.isOpen = node.schema['x-kubernetes-preserve-unknown-fields'] || !properties;
     this.defaults = Object.entries(properties ?? {}).flatMap(([field, schema]) => {
       return hasDefault(node, field, schema) && isUsableDefault(schema) ? [{ field, fallback: schema.default }] : [];
     });
+  }
+
+  /** Sorts the keys of a value and looks up their fields. A component sends the same keys again and again. */
+  layoutOf(value: object): FieldLayout {
+    const keys = Object.keys(value);
+    for (const known of this.layouts) if (areSameKeys(known.keys, keys)) return known.layout;
+    const layout = keys.toSorted().map((name) => ({ name, field: this.field(name) }));
+    if (this.layouts.unshift({ keys, layout }) > maxLayoutsPerType) this.layouts.pop();
+    return layout;
   }
 
   field(name: string): StructField | undefined {

@@ -2,7 +2,7 @@
 import { applySchemaDefaults, decode, type DecodeResult, DecodeError } from '../apis/decode.ts';
 import { formatGroupVersion, type GroupVersionKind } from '../apis/resources.ts';
 import { type OpenApiSchema, getSchemaByName, typeOfKind } from '../apis/schema.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, type Json, withFields } from '#lib/json.ts';
 import { type ApiError, badRequest } from '../apimachinery/status.ts';
 import { checkBodyKind } from './bodyKind.ts';
 import { getQueryParam, type RequestContext, type ResourceContext } from './context.ts';
@@ -46,7 +46,9 @@ export function decodeAs(
   if (decoded.strict.length > 0 && validation === 'Strict')
     throw createError(`strict decoding error: ${decoded.strict.join(', ')}`);
   if (validation === 'Warn') for (const text of decoded.strict) context.warn(text);
-  const object = { ...decoded.value, apiVersion: formatGroupVersion(target), kind: target.kind };
+  const object = decoded.value;
+  object.apiVersion = formatGroupVersion(target);
+  object.kind = target.kind;
   object.metadata ??= {};
   return object;
 }
@@ -83,11 +85,12 @@ export function decodeUpdate(context: ResourceContext): Json {
     return decodeObject(context);
   const object = decodeAs(
     context,
-    { ...body, metadata: { ...body.metadata, managedFields: null }, spec: null },
+    withFields(body, { metadata: withFields(body.metadata, { managedFields: null }), spec: null }),
     resource,
   );
   const { apiVersion, kind, metadata, status = {} } = object;
   applySchemaDefaults(status, resource.schema.properties?.status ?? {});
+  if (resource.logic.defaultsOnlySpec) return { apiVersion, kind, metadata, spec: stored.spec, status };
   // The defaults of a kind read the spec and assign to it.
   const whole = { apiVersion, kind, metadata, spec: deepCopy(stored.spec), status };
   resource.logic.applyDefaults?.(whole);

@@ -4,7 +4,7 @@ import type { Json } from '#lib/json.ts';
 import { noSuchResource } from '../apimachinery/status.ts';
 import { splitGroupVersion } from '../apis/resources.ts';
 import type { ApiHandlerResult, RequestContext } from './context.ts';
-import { buildAggregatedDiscovery, listServedGroups, toApiGroup, buildApiResourceList } from './discovery/groups.ts';
+import { buildAggregatedDiscovery, listServedGroups, toApiGroup, getApiResourceList } from './discovery/groups.ts';
 import { handleHealthCheck } from './discovery/health.ts';
 import { renderApiServerMetrics } from './discovery/metrics.ts';
 import { buildOpenApiIndex, buildOpenApiV2, buildOpenApiV3 } from './discovery/openapi.ts';
@@ -46,7 +46,7 @@ const documents: Readonly<Record<string, (context: RequestContext) => Json>> = {
   '/metrics': renderApiServerMetrics,
   '/openapi/v2': buildOpenApiV2,
   '/openapi/v3': buildOpenApiIndex,
-  '/api/v1': (context) => buildApiResourceList(context, '', 'v1'),
+  '/api/v1': (context) => getApiResourceList(context, '', 'v1'),
 };
 
 /** Handles a request for a non-resource path. Throws NotFound for unknown paths. */
@@ -74,7 +74,7 @@ function documentAt(context: RequestContext, path: string): Json {
   }
   const [, group, v, rest] = /^\/apis\/([^/]+)(?:\/([^/]+))?(\/.*)?$/.exec(path) ?? [];
   if (!group || rest) throw noSuchResource();
-  if (v) return buildApiResourceList(context, group, v);
+  if (v) return getApiResourceList(context, group, v);
   const found = listServedGroups(context).find((g) => g.name === group);
   if (!found) throw noSuchResource();
   return { kind: 'APIGroup', apiVersion: 'v1', ...toApiGroup(found) };

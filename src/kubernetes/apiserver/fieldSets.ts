@@ -1,13 +1,18 @@
 // Field sets in the fieldsV1 format of structured-merge-diff: building them from values, set operations and formatting.
 import { nullFields } from '../apis/emptyFields.ts';
 import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
-import { byCodePoint } from '#lib/go/goFormat.ts';
-import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { deepEqual, getOwn, type Json, isObject, withFields } from '#lib/json.ts';
+import { memoizeByText } from '#lib/memoize.ts';
+import { emptyFieldSet, type FieldSet, FieldSetBuilder, sortFieldSet } from './fieldSetBuilder.ts';
 
-/** A set of fields, such as `{"f:spec": {"f:replicas": {}}}`. The key `.` denotes the containing element itself. */
-export interface FieldSet {
-  [element: string]: FieldSet;
-}
+export { type FieldSet, sortFieldSet };
+
+// A cached string is also hashed only once, which makes it a much faster key than a new one.
+const fieldElement = memoizeByText((field: string) => `f:${field}`);
+const fieldOfElement = memoizeByText((name: string) => (name.startsWith('f:') ? name.slice(2) : undefined));
+const itemElementsBy = memoizeByText((key: string) =>
+  memoizeByText((value: string) => `k:${JSON.stringify({ [key]: value })}`),
+);
 
 /**
  * Returns the path element for a list item: by its keys (map list) or its value (set list), or undefined for an atomic
@@ -17,18 +22,21 @@ export function listItemPathElement(item: Json, schema: OpenApiSchema): string |
   const type = schema['x-kubernetes-list-type'];
   if (type === 'set') return `v:${JSON.stringify(item)}`;
   if (type !== 'map') return undefined;
+  const names = schema['x-kubernetes-list-map-keys'] ?? [];
+  const only = names.length === 1 ? names[0] : undefined;
+  if (only !== undefined && typeof item[only] === 'string') return itemElementsBy(only)(item[only]);
   const { properties } = resolveSchemaRef(schema.items ?? anySchema).schema;
   const keys: Json = {};
   // A key that the item omits takes the schema's default, such as a port's protocol.
-  for (const key of [...(schema['x-kubernetes-list-map-keys'] ?? [])].sort())
-    keys[key] = item[key] ?? getOwn(properties, key)?.default;
+  for (const key of names.toSorted()) keys[key] = item[key] ?? getOwn(properties, key)?.default;
   return `k:${JSON.stringify(keys)}`;
 }
 
 /** Whether the value is owned as a whole instead of field by field. */
 export function isAtomic(value: Json, schema: OpenApiSchema): boolean {
   if (value === null || typeof value !== 'object') return true;
-  if (Array.isArray(value)) return !['map', 'set'].includes(schema['x-kubernetes-list-type'] ?? '');
+  if (Array.isArray(value))
+    return schema['x-kubernetes-list-type'] !== 'map' && schema['x-kubernetes-list-type'] !== 'set';
   return (schema['x-kubernetes-map-type'] ?? resolveSchemaRef(schema).schema['x-kubernetes-map-type']) === 'atomic';
 }
 
@@ -37,54 +45,24 @@ export function ownedChildren(value: Json, schema: OpenApiSchema): [string, Json
   if (isAtomic(value, schema)) return [];
   const type = resolveSchemaRef(schema).schema;
   if (!Array.isArray(value)) return Object.keys(value).map((key) => [`f:${key}`, value[key], fieldSchema(type, key)]);
-  const itemSchema = schema['x-kubernetes-list-type'] === 'set' ? anySchema : (type.items ?? anySchema);
+  const itemSchema = itemSchemaOf(schema);
   return value.map((item) => [listItemPathElement(item, schema) as string, item, itemSchema]);
 }
 
 const anySchema: OpenApiSchema = {};
 
+const itemSchemaOf = (list: OpenApiSchema): OpenApiSchema =>
+  list['x-kubernetes-list-type'] === 'set' ? anySchema : (resolveSchemaRef(list).schema.items ?? anySchema);
+
 const fieldSchema = (type: OpenApiSchema, field: string): OpenApiSchema =>
   getOwn(type.properties, field) ?? type.additionalProperties ?? anySchema;
 
-/** Returns a function that finds an individually owned child of a value by its path element. */
-function childFinder(value: Json, schema: OpenApiSchema): (name: string) => Json {
-  if (isAtomic(value, schema)) return () => undefined;
-  if (!Array.isArray(value)) return (name) => (name.startsWith('f:') ? getOwn(value, name.slice(2)) : undefined);
+/** Returns the individually owned items of a list by path element, or undefined for any other value. */
+function indexOwnedItems(value: Json, schema: OpenApiSchema): Map<string | undefined, Json> | undefined {
+  if (!Array.isArray(value) || isAtomic(value, schema)) return undefined;
   const items = new Map<string | undefined, Json>();
   for (const item of value) items.set(listItemPathElement(item, schema), item);
-  return (name) => items.get(name);
-}
-
-interface Element {
-  name: string;
-  /** The values of a list item's keys. */
-  values: readonly Json[] | undefined;
-}
-
-const elementOf = (name: string): Element => ({
-  name,
-  values: name.startsWith('k:') ? Object.values(JSON.parse(name.slice(2)) as object) : undefined,
-});
-
-/** List items are sorted by their key values, with numbers compared numerically. */
-function byElement(a: Element, b: Element): number {
-  const others = b.values;
-  if (!a.values || !others) return byCodePoint(a.name, b.name);
-  const differing = a.values.map((value, i) =>
-    typeof value === 'number' && typeof others[i] === 'number'
-      ? value - others[i]
-      : byCodePoint(String(value), String(others[i])),
-  );
-  return differing.find((difference) => difference !== 0) ?? 0;
-}
-
-/** Sorts the top-level elements in the order in which the API server serializes them. */
-export function sortFieldSet(set: FieldSet): FieldSet {
-  const names = Object.keys(set);
-  if (names.length < 2) return set;
-  const sorted: FieldSet = {};
-  for (const { name } of names.map(elementOf).sort(byElement)) sorted[name] = set[name] as FieldSet;
-  return sorted;
+  return items;
 }
 
 /** Returns the set of all fields in a value. List items are members themselves (`.`); maps and structs are not. */
@@ -100,8 +78,7 @@ export function toFieldSet(value: Json, schema: OpenApiSchema, isItem = false): 
  * Returns the value that Go serializes for an unset struct field, or undefined if it is omitted. A field that still has
  * this value is not attributed to a manager.
  */
-function unsetFieldValue(struct: OpenApiSchema, element: string): Json {
-  const field = element.slice(2);
+function unsetFieldValue(struct: OpenApiSchema, field: string): Json {
   const { name, schema } = resolveSchemaRef(struct);
   const { properties, required } = schema;
   const value = getOwn(properties, field)?.default;
@@ -109,26 +86,46 @@ function unsetFieldValue(struct: OpenApiSchema, element: string): Json {
   return isZero ? value : required?.includes(field) || nullFields(name).includes(field) ? null : undefined;
 }
 
-/** Returns the fields of `value` that were added or changed relative to `old`. */
+const hasOwnedChildren = (value: Json, schema: OpenApiSchema): boolean =>
+  !isAtomic(value, schema) && (Array.isArray(value) ? value.length > 0 : hasKeys(value));
+
+function hasKeys(value: object): boolean {
+  for (const _ in value) return true;
+  return false;
+}
+
+/** Returns the fields of `value` that were added or changed relative to `old`. The result is frozen. */
 export function changedFields(value: Json, old: Json, schema: OpenApiSchema): FieldSet | undefined {
   if (deepEqual(value, old)) return undefined;
-  const children = ownedChildren(value, schema);
   // Emptying a value does not take ownership of it: fields were removed and none were added.
-  if (children.length === 0) return ownedChildren(old, schema).length > 0 ? undefined : {};
-  const findOld = childFinder(old, schema);
-  const set: FieldSet = {};
-  for (const child of children) {
-    const name = child[0];
-    const was = findOld(name);
-    const changed = changedFields(
-      child[1],
-      was === undefined && isObject(old) ? unsetFieldValue(schema, name) : was,
-      child[2],
-    );
-    if (changed) set[name] = changed;
+  if (!hasOwnedChildren(value, schema)) return hasOwnedChildren(old, schema) ? undefined : emptyFieldSet;
+  const set = Array.isArray(value) ? findChangedItems(value, old, schema) : findChangedKeys(value, old, schema);
+  return (old === undefined ? set.with('.', emptyFieldSet) : set).build();
+}
+
+function findChangedItems(list: readonly Json[], old: Json, schema: OpenApiSchema): FieldSetBuilder {
+  const oldItems = indexOwnedItems(old, schema);
+  const itemSchema = itemSchemaOf(schema);
+  let set = FieldSetBuilder.empty();
+  for (const item of list) {
+    const name = listItemPathElement(item, schema) as string;
+    const changed = changedFields(item, oldItems?.get(name), itemSchema);
+    if (changed) set = set.with(name, changed);
   }
-  if (old === undefined) set['.'] = {};
-  return Object.keys(set).length > 0 ? sortFieldSet(set) : undefined;
+  return set;
+}
+
+function findChangedKeys(value: Record<string, Json>, old: Json, schema: OpenApiSchema): FieldSetBuilder {
+  const type = resolveSchemaRef(schema).schema;
+  const existed = isObject(old);
+  let set = FieldSetBuilder.empty();
+  for (const field in value) {
+    let was = existed ? getOwn(old, field) : undefined;
+    if (was === undefined && existed) was = unsetFieldValue(schema, field);
+    const changed = value[field] === was ? undefined : changedFields(value[field], was, fieldSchema(type, field));
+    if (changed) set = set.with(fieldElement(field), changed);
+  }
+  return set;
 }
 
 /** Whether the element itself is a member of the set, not only its descendants. */
@@ -162,7 +159,8 @@ export function intersectFieldSets(a: FieldSet, b: FieldSet): FieldSet | undefin
 /** Returns the schema of a path element. */
 function elementSchema(name: string, schema: OpenApiSchema): OpenApiSchema {
   const type = resolveSchemaRef(schema).schema;
-  if (name.startsWith('f:')) return fieldSchema(type, name.slice(2));
+  const field = fieldOfElement(name);
+  if (field !== undefined) return fieldSchema(type, field);
   return name.startsWith('v:') ? anySchema : (type.items ?? anySchema);
 }
 
@@ -206,26 +204,30 @@ export function filterExistingFields(
   old?: Json,
 ): FieldSet | undefined {
   if (value === undefined) return undefined;
-  if (value === old) return set;
-  const names = Object.keys(set);
-  if (names.length === 0) return set;
-  const find = childFinder(value, schema);
-  const findOld = childFinder(Array.isArray(old) ? undefined : old, schema);
-  const out: FieldSet = {};
-  let isSame = true;
-  for (const name of names) {
+  if (value === old || !hasKeys(set)) return set;
+  const items = indexOwnedItems(value, schema);
+  const fields = isObject(value) && !isAtomic(value, schema) ? value : undefined;
+  const oldFields = fields && isObject(old) ? old : undefined;
+  let filtered = set;
+  for (const name in set) {
+    if (name === '.') continue;
     const part = set[name] as FieldSet;
-    const rest =
-      name === '.' ? part : filterExistingFields(part, find(name), elementSchema(name, schema), findOld(name));
-    if (rest) out[name] = rest;
-    isSame &&= rest === part;
+    const field = fieldOfElement(name);
+    const child = items ? items.get(name) : field === undefined ? undefined : getOwn(fields, field);
+    if (child !== undefined && !hasKeys(part)) continue;
+    const oldChild = field === undefined ? undefined : getOwn(oldFields, field);
+    const rest = filterExistingFields(part, child, elementSchema(name, schema), oldChild);
+    if (rest === part) continue;
+    if (filtered === set) filtered = { ...set };
+    if (rest) filtered[name] = rest;
+    else delete filtered[name];
   }
-  if (isSame) return set;
-  return Object.keys(out).length > 0 ? out : undefined;
+  return hasKeys(filtered) ? filtered : undefined;
 }
 
 export function unionFieldSets(a: FieldSet, b: FieldSet): FieldSet {
-  const out: FieldSet = { ...a };
+  if (b === emptyFieldSet) return sortFieldSet(a);
+  const out = withFields(a);
   for (const [name, part] of Object.entries(b)) out[name] = out[name] ? unionFieldSets(out[name], part) : part;
   return sortFieldSet(out);
 }

@@ -54,7 +54,7 @@ import { handleList } from './handlers/list.ts';
 import { handleGet } from './handlers/read.ts';
 import { handleWatch, type WatchPollResult, watchSince } from './handlers/watch.ts';
 import { impersonate } from './impersonation.ts';
-import { withCurrentHeartbeats } from './leases.ts';
+import { hasHeartbeats, withCurrentHeartbeats } from './leases.ts';
 import { transformResponseForAccept, transformWatchEventForAccept } from './representations.ts';
 import { type RequestInfo, parseRequestInfo, type RequestVerb } from './route.ts';
 import { selectedName } from './selectors.ts';
@@ -125,6 +125,7 @@ export class ApiServer implements Transport, ApiServerServices {
     readonly options: ApiServerDeps,
   ) {
     this.storage = new Storage(etcd, {
+      isDerived: (info) => info.isCustom || hasHeartbeats(info),
       derive(info, object) {
         return info.isCustom
           ? toServedCustomResource(info, object)

@@ -8,6 +8,9 @@ import { lastRenewalTime } from '../client/leaderElection.ts';
 /** The parts of a Lease that identify its holder. */
 export type LeaseIdentity = Pick<KubeObject, 'metadata'> & { spec?: Json };
 
+export const hasHeartbeats = ({ prefix }: ResourceDefinition): boolean =>
+  prefix === '/registry/leases/' || prefix === '/registry/minions/';
+
 /**
  * Returns a Lease or Node with current heartbeat times if its holder is running. `renewedEvery` returns the renewal
  * interval of a Lease.
@@ -19,7 +22,6 @@ export function withCurrentHeartbeats(
   now: () => number,
 ): KubeObject {
   if (prefix === '/registry/leases/') return withLatestRenewal(object, renewedEvery(object), now());
-  if (prefix !== '/registry/minions/') return object;
   return renewedEvery({ metadata: { name: object.metadata.name, namespace: 'kube-node-lease' } })
     ? withLatestNodeReport(object, now())
     : object;

@@ -1,7 +1,7 @@
 // Tracks field ownership in metadata.managedFields.
 import { formatGroupVersion } from '../apis/resources.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+import { type Json, withFields } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { getFieldManager, type ResourceContext, type ParsedManagedFields } from './context.ts';
 import {
@@ -28,14 +28,21 @@ const serverManagedMetadata = new Set([
   'selfLink',
 ]);
 
+const separateFields = new Set(['apiVersion', 'kind', 'metadata', 'status']);
+
 /** Returns the part of the object that a write to this subresource can own. */
 export function pickOwnableFields(object: Json, subresource: string, hasStatus: boolean): Json {
-  const { apiVersion: _, kind: __, metadata, status, ...others } = object;
-  const withStatus = status === undefined ? others : { ...others, status };
-  const rest = subresource === 'status' ? { status } : hasStatus ? others : withStatus;
-  const kept: Json = {};
-  for (const field in metadata) if (!serverManagedMetadata.has(field)) kept[field] = metadata[field];
-  return Object.keys(kept).length > 0 ? { ...rest, metadata: kept } : rest;
+  const { metadata, status } = object;
+  const picked: Json = {};
+  if (subresource !== 'status')
+    for (const field in object) if (!separateFields.has(field)) picked[field] = object[field];
+  if (subresource === 'status' || (!hasStatus && status !== undefined)) picked.status = status;
+  for (const field in metadata) {
+    if (serverManagedMetadata.has(field)) continue;
+    picked.metadata ??= {};
+    picked.metadata[field] = metadata[field];
+  }
+  return picked;
 }
 
 /** Returns the subresource through which the object was written. */
@@ -88,6 +95,7 @@ function setManagedFields(object: Json, entries: readonly ParsedManagedFields[])
 const maxUpdateManagers = 10;
 
 function capUpdateManagers(entries: readonly ParsedManagedFields[]): ParsedManagedFields[] {
+  if (entries.length <= maxUpdateManagers) return [...entries];
   const updaters = entries.filter(({ operation }) => operation === 'Update').sort(compareEntries);
   if (updaters.length <= maxUpdateManagers) return [...entries];
   const old = updaters.slice(0, updaters.length - maxUpdateManagers + 1);
@@ -143,18 +151,20 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
   const hasStatus = resource.subresources.has('status');
   const value = pickOwnableFields(object, info.subresource, hasStatus);
   // `metadata` itself always exists and has no owner.
+  const oldValue = old ? pickOwnableFields(old, info.subresource, hasStatus) : {};
+  oldValue.metadata ??= {};
   const changed = changedFields(
     value,
-    { metadata: {}, ...(old && pickOwnableFields(old, info.subresource, hasStatus)) },
+    oldValue,
     resource.isCustom ? resource.schema : referenceTo(resource.typeName, context.server.release()),
   );
-  const whole = { ...object, apiVersion: undefined, kind: undefined };
+  const whole = withFields(object, { apiVersion: undefined, kind: undefined });
   const entries: ParsedManagedFields[] = [];
   const describedObject = before === old?.metadata.managedFields ? old : undefined;
   for (const entry of before) {
     const left = filterExistingFields(entry.fieldsV1, whole, resource.schema, describedObject);
     const rest = left && !isRequestManagerEntry(context, entry, 'Update') ? subtractFieldSet(left, changed) : left;
-    if (rest) entries.push({ ...entry, fieldsV1: rest });
+    if (rest) entries.push(rest === entry.fieldsV1 ? entry : withFields(entry, { fieldsV1: rest }));
   }
   if (changed && Object.keys(changed).length > 0) {
     const own = entries.findIndex((entry) => isRequestManagerEntry(context, entry, 'Update'));

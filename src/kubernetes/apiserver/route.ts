@@ -42,10 +42,9 @@ export function queryFlag(request: Query, name: string): boolean {
 }
 
 export function parseRequestInfo(request: ApiRequest): RequestInfo {
-  const parts = request.path
-    .split('/')
-    .filter((part) => part !== '')
-    .map((part) => (part.includes('%') ? decodeURIComponent(part) : part));
+  const parts: string[] = [];
+  for (const part of request.path.split('/'))
+    if (part !== '') parts.push(part.includes('%') ? decodeURIComponent(part) : part);
   const info: RequestInfo = {
     isResource: false,
     verb: methodVerbs[request.method],
@@ -75,8 +74,10 @@ export function parseRequestInfo(request: ApiRequest): RequestInfo {
     info.namespace = parts[1];
     parts.splice(0, 2);
   }
-  [info.resource = '', info.name, info.subresource = ''] = parts;
-  info.rest = parts.slice(3).join('/');
+  info.resource = parts[0] ?? '';
+  info.name = parts[1];
+  info.subresource = parts[2] ?? '';
+  if (parts.length > 3) info.rest = parts.slice(3).join('/');
   if (info.resource === 'namespaces' && info.group === '' && info.name !== undefined) info.namespace = info.name;
   refineVerb(info, request);
   return info;

@@ -13,21 +13,36 @@ const maxGrpcMessageBytes = 2 * 1024 * 1024;
 export const requestTooLarge = (): ApiError =>
   createApiError(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxRequestBodyBytes}`);
 
-/**
- * Whether the value's JSON encoding exceeds `limit` bytes. Skips counting bytes when the string length already rules
- * that out.
- */
-function exceedsJsonSize(value: Json, limit: number): boolean {
-  const text = JSON.stringify(value) ?? '';
-  return text.length * 3 > limit && Buffer.byteLength(text) > limit;
+/** The most bytes that JSON needs for a UTF-16 code unit (`\u0000`) and for a number. */
+const maxBytesPerCodeUnit = 6;
+const maxNumberBytes = 25;
+
+/** Successive versions of an object share most of their frozen parts. */
+const frozenSizeBounds = new WeakMap<object, number>();
+/** Smaller values are measured faster than they are cached. */
+const minCachedBound = 1_000;
+
+/** Returns an upper bound for the size of the value's JSON encoding, including a separator. */
+function boundJsonSize(value: Json): number {
+  if (typeof value === 'number') return maxNumberBytes + 1;
+  if (value === null || typeof value !== 'object') return String(value).length * maxBytesPerCodeUnit + 3;
+  const known = frozenSizeBounds.get(value);
+  if (known !== undefined) return known;
+  let size = 3;
+  if (Array.isArray(value)) for (const item of value) size += boundJsonSize(item);
+  else for (const key in value) size += boundJsonSize(key) + boundJsonSize(value[key]);
+  if (size > minCachedBound && Object.isFrozen(value)) frozenSizeBounds.set(value, size);
+  return size;
 }
+
+const exceedsJsonSize = (value: Json, limit: number): boolean => Buffer.byteLength(JSON.stringify(value) ?? '') > limit;
 
 /** Requests from control plane components are not checked, because they are never this large. */
 export function checkRequestSize({ body, credential, path }: ApiRequest): void {
+  if (body === undefined || credential.kind === 'component') return;
   // The body of these requests stands for a stream, which has no size limit.
   if (/\/pods\/[^/]+\/(exec|attach|portforward)$/.test(path)) return;
-  if (body !== undefined && credential.kind !== 'component' && exceedsJsonSize(body, maxRequestBodyBytes))
-    throw requestTooLarge();
+  if (exceedsJsonSize(body, maxRequestBodyBytes)) throw requestTooLarge();
 }
 
 /** Estimates the value's size in protobuf, the storage format of built-in kinds, which omits field names. */
@@ -46,7 +61,7 @@ function estimateProtobufSize(value: Json): number {
  * too large.
  */
 export function fitToEtcdLimit(object: KubeObject, isCustom: boolean): KubeObject {
-  if (!exceedsJsonSize(object, maxEtcdRequestBytes)) return object;
+  if (boundJsonSize(object) <= maxEtcdRequestBytes || !exceedsJsonSize(object, maxEtcdRequestBytes)) return object;
   const sizeOf = (value: Json): number =>
     isCustom ? Buffer.byteLength(JSON.stringify(value)) : estimateProtobufSize(value);
   if (sizeOf(object) <= maxEtcdRequestBytes) return object;

@@ -1,7 +1,7 @@
 // The API server's etcd storage layer: builds keys, maps revisions to resourceVersions, applies encryption at rest, and
 // derives time-dependent fields (such as Lease renewals) on read.
 import type { ResourceDefinition } from '../apis/resources.ts';
-import { deepFreeze } from '#lib/json.ts';
+import { deepFreeze, withFields, withoutField } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { ApiError, createApiError, objectModifiedError } from '../apimachinery/status.ts';
 import type { Etcd, KeyValue, StoredEvent } from '../etcd/index.ts';
@@ -29,13 +29,26 @@ export interface StoredChange {
 }
 
 export interface StorageOptions {
-  /** Transforms each stored object on read, before it is returned. */
+  /** Whether the objects of a resource are transformed with `derive` on read. */
+  isDerived(info: ResourceDefinition): boolean;
   derive(info: ResourceDefinition, object: KubeObject): KubeObject;
   /** Returns the contents of the encryption configuration file, if one is configured. */
   encryption(): string | undefined;
 }
 
+interface DecodedList {
+  encryption: string | undefined;
+  kvs: readonly KeyValue[];
+  objects: readonly KubeObject[];
+}
+
+const withResourceVersion = (object: KubeObject, revision: number): KubeObject =>
+  deepFreeze(withFields(object, { metadata: withFields(object.metadata, { resourceVersion: String(revision) }) }));
+
 export class Storage {
+  /** The latest list under each prefix. The next one usually differs in few objects. */
+  private readonly lists = new Map<string, DecodedList>();
+
   constructor(
     readonly etcd: Etcd,
     private readonly options: StorageOptions,
@@ -47,8 +60,18 @@ export class Storage {
   }
 
   list(info: ResourceDefinition, namespace: string | undefined): KubeObject[] {
+    const prefix = storagePrefixOf(info, namespace);
+    const kvs = this.etcd.entriesUnder(prefix);
+    if (kvs.length === 0) return [];
     const encryption = this.options.encryption();
-    return this.etcd.entriesUnder(storagePrefixOf(info, namespace)).map((kv) => this.read(info, kv, encryption));
+    const known = this.lists.get(prefix);
+    const last = known?.encryption === encryption ? known : undefined;
+    const objects =
+      last?.kvs === kvs
+        ? last.objects
+        : kvs.map((kv, i) => (last?.kvs[i] === kv && last.objects[i]) || this.objectOf(info, kv, encryption));
+    this.lists.set(prefix, { encryption, kvs, objects });
+    return this.options.isDerived(info) ? objects.map((object) => this.options.derive(info, object)) : objects.slice();
   }
 
   /**
@@ -104,7 +127,7 @@ export class Storage {
     if (event.type === 'PUT')
       return { revision: event.revision, object: this.objectOf(info, event.kv, encryption), old };
     // A deleted object is reported with the revision of its deletion.
-    const last = old && deepFreeze({ ...old, metadata: { ...old.metadata, resourceVersion: String(event.revision) } });
+    const last = old && withResourceVersion(old, event.revision);
     return { revision: event.revision, object: undefined, old: last };
   }
 
@@ -119,7 +142,8 @@ export class Storage {
   }
 
   private read(info: ResourceDefinition, kv: KeyValue, encryption: string | undefined): KubeObject {
-    return this.options.derive(info, this.objectOf(info, kv, encryption));
+    const object = this.objectOf(info, kv, encryption);
+    return this.options.isDerived(info) ? this.options.derive(info, object) : object;
   }
 
   /** Decodes a stored value into a frozen object and sets its resourceVersion. */
@@ -127,7 +151,7 @@ export class Storage {
     const known = decodedCache.get(kv);
     if (known && known.encryption === encryption) return known.object;
     const value: KubeObject = decryptFromStorage(encryption, info, kv.key, kv.value);
-    const object = deepFreeze({ ...value, metadata: { ...value.metadata, resourceVersion: String(kv.modRevision) } });
+    const object = withResourceVersion(value, kv.modRevision);
     decodedCache.set(kv, { encryption, object });
     return object;
   }
@@ -141,14 +165,14 @@ export class Storage {
     if (this.etcd.state.alarms?.some(({ alarm }) => alarm === 1))
       throw createApiError(500, '', 'etcdserver: mvcc: database space exceeded');
     const key = storageKeyOf(info, object.metadata.namespace, object.metadata.name);
-    const { resourceVersion: _, ...metadata } = object.metadata;
+    const metadata = withoutField(object.metadata, 'resourceVersion');
     const encryption = this.options.encryption();
     const value = encryptForStorage(
       encryption,
       info,
       key,
       this.etcd.revision,
-      deepFreeze(fitToEtcdLimit({ ...object, metadata }, info.isCustom === true)),
+      deepFreeze(fitToEtcdLimit(withFields(object, { metadata }), info.isCustom === true)),
     );
     const put = lease === undefined ? { put: key, value } : { put: key, value, lease };
     if (!this.etcd.txn([{ key, modRevision }], [put]).succeeded) return undefined;

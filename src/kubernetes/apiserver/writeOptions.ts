@@ -46,6 +46,7 @@ function patchErrors(context: RequestContext): FieldError[] {
 }
 
 export function checkWriteOptions(context: RequestContext, kind: Exclude<OptionsKind, 'DeleteOptions'>): void {
+  if (!context.request.query && kind !== 'PatchOptions') return;
   const validation = getQueryParam(context, 'fieldValidation') ?? '';
   throwIfInvalid(kind, [
     ...(kind === 'PatchOptions' ? patchErrors(context) : []),

@@ -1,5 +1,6 @@
 // Controller names accepted by kube-controller-manager's --controllers flag: `deployment-controller`, or `deployment`
 // as before v1.28.
+import { memoizeByText } from '#lib/memoize.ts';
 
 const controllerNames =
   'serviceaccount-token endpoints endpointslice endpointslice-mirroring replicationcontroller pod-garbage-collector resourcequota namespace serviceaccount garbage-collector daemonset job deployment replicaset horizontal-pod-autoscaler disruption statefulset cronjob certificatesigningrequest-signing certificatesigningrequest-approving certificatesigningrequest-cleaner ttl bootstrap-signer token-cleaner node-ipam node-lifecycle service-lb node-route cloud-node-lifecycle persistentvolume-binder persistentvolume-attach-detach persistentvolume-expander clusterrole-aggregation persistentvolumeclaim-protection persistentvolume-protection volumeattributesclass-protection ttl-after-finished root-ca-certificate-publisher kube-apiserver-serving-clustertrustbundle-publisher ephemeral-volume storageversion-garbage-collector resourceclaim legacy-serviceaccount-token-cleaner validatingadmissionpolicy-status service-cidr storage-version-migrator selinux-warning taint-eviction device-taint-eviction podgroup-protection';
@@ -19,10 +20,10 @@ const aliases: Readonly<Record<string, string>> = {
 };
 
 /** Maps every spelling of a controller name to the same string. */
-function normalizeName(name: string): string {
+const normalizeName = memoizeByText((name: string): string => {
   const letters = name.replaceAll('-', '').replace(/(controller)+$/, '');
   return aliases[letters] ?? letters;
-}
+});
 
 const normalizedNames = new Set(controllerNames.split(' ').map(normalizeName));
 

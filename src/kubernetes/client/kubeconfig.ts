@@ -2,6 +2,7 @@
 import { tryOr } from '#lib/errors.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
+import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { Credential } from './types.ts';
 
@@ -70,12 +71,15 @@ export interface ResolvedKubeconfig {
   token?: string;
 }
 
+/** A client that cannot connect loads its kubeconfig again for every attempt. */
+const parseKubeconfig = memoizeByText((text: string): Json => parseYaml(text));
+
 const findNamedEntry = (list: Json, name: string, kind: string): Json =>
   (Array.isArray(list) ? list : []).find((each) => each?.name === name)?.[kind] ?? {};
 
 /** `read` returns the contents of files that the kubeconfig references. Throws the parser's error for invalid YAML. */
 export function currentIn(text: string, read: (path: string) => string | undefined): ResolvedKubeconfig {
-  const config = parseYaml(text) ?? {};
+  const config = parseKubeconfig(text) ?? {};
   const context = findNamedEntry(config.contexts, config['current-context'], 'context');
   const cluster = findNamedEntry(config.clusters, context.cluster ?? '', 'cluster');
   const user = findNamedEntry(config.users, context.user ?? '', 'user');

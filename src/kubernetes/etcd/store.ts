@@ -81,8 +81,8 @@ export const emptyEtcd = (): EtcdState => ({
 
 export class Etcd {
   private sorted: string[] = [];
-  /** Cached results of `folder` by prefix, invalidated when a key under the prefix changes. */
-  private readonly prefixCache = new Map<string, KeyValue[]>();
+  /** The results of `entriesUnder` by prefix. Each is replaced when a key under its prefix changes. */
+  private readonly prefixCache = new Map<string, readonly KeyValue[]>();
   /** A lower bound for the next lease expiry. It stays valid because a lease is only ever extended. */
   private noExpiryBefore = 0;
   /** Called before a key is written, while its old value is still readable. */
@@ -174,11 +174,11 @@ export class Etcd {
     const holds = compares.every(({ key, modRevision }) => (this.state.keys[key]?.modRevision ?? 0) === modRevision);
     if (!holds) return { succeeded: false, revision: this.state.revision };
     const revision = this.state.revision + 1;
-    const events = operations.flatMap((operation) =>
-      'put' in operation
-        ? [this.write(operation.put, operation.value, revision, operation.lease)]
-        : this.remove(operation.delete, revision),
-    );
+    const events: StoredEvent[] = [];
+    for (const operation of operations) {
+      if ('put' in operation) events.push(this.write(operation.put, operation.value, revision, operation.lease));
+      else events.push(...this.remove(operation.delete, revision));
+    }
     if (events.length > 0) this.state.revision = revision;
     this.state.events.push(...events);
     return { succeeded: true, revision: this.state.revision };
@@ -259,7 +259,7 @@ export class Etcd {
     }
     if (!prev) this.sorted.splice(this.searchKey(key), 0, key);
     this.state.keys[key] = kv;
-    this.invalidatePrefixesOf(key);
+    this.updatePrefixesOf(key, prev, kv);
     return prev ? { type: 'PUT', revision, kv, prev } : { type: 'PUT', revision, kv };
   }
 
@@ -268,7 +268,7 @@ export class Etcd {
     if (!prev) return [];
     delete this.state.keys[key];
     this.sorted.splice(this.searchKey(key), 1);
-    this.invalidatePrefixesOf(key);
+    this.updatePrefixesOf(key, prev, undefined);
     return [
       {
         type: 'DELETE',
@@ -279,9 +279,16 @@ export class Etcd {
     ];
   }
 
-  private invalidatePrefixesOf(key: string): void {
-    for (let end = key.lastIndexOf('/'); end >= 0; end = end === 0 ? -1 : key.lastIndexOf('/', end - 1))
-      this.prefixCache.delete(key.slice(0, end + 1));
+  /** An update replaces one entry of the cached lists. They are rebuilt after a key is created or deleted. */
+  private updatePrefixesOf(key: string, prev: KeyValue | undefined, kv: KeyValue | undefined): void {
+    for (let end = key.indexOf('/'); end >= 0; end = key.indexOf('/', end + 1)) {
+      const prefix = key.slice(0, end + 1);
+      const kvs = this.prefixCache.get(prefix);
+      if (!kvs) continue;
+      const index = prev ? kvs.indexOf(prev) : -1;
+      if (kv && index >= 0) this.prefixCache.set(prefix, kvs.with(index, kv));
+      else this.prefixCache.delete(prefix);
+    }
   }
 
   /** Returns the index of `key` in the sorted keys, or its insertion point. */

@@ -1,9 +1,12 @@
 // The snapshot of nodes and their Pods that one scheduling cycle uses.
+import { memoizeFrozen } from '#lib/json.ts';
 import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import type { Node, ObjectOf, Pod, ResourceName } from '../apis/types.ts';
 import type { Client } from '../client/index.ts';
 import { sumRequests, parseResourceAmounts, nonZeroRequestsOf, requestsOf } from './amounts.ts';
 import type { SchedulerLister, NodeInfo } from './framework.ts';
+
+const allocatableOf = memoizeFrozen((node: Node) => parseResourceAmounts(node.status?.allocatable));
 
 export function createNodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
   const labels = node.metadata.labels ?? {};
@@ -11,7 +14,7 @@ export function createNodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
     node,
     name: node.metadata.name,
     labels,
-    allocatable: parseResourceAmounts(node.status?.allocatable),
+    allocatable: allocatableOf(node),
     pods,
     requested: sumRequests(pods, requestsOf),
     requestedNonZero: sumRequests(pods, nonZeroRequestsOf),

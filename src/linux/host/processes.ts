@@ -52,7 +52,9 @@ export function* listHostPrograms({ awayUntil, processes, pods }: HostState): Ge
 
 /** Matches the bare program name or any path that ends with it. */
 const isNamed = (path = '', program: string): boolean =>
-  path.endsWith(program) && (path.length === program.length || path[path.length - program.length - 1] === '/');
+  (path.length === program.length ||
+    (path.length > program.length && path[path.length - program.length - 1] === '/')) &&
+  path.endsWith(program);
 
 /**
  * The command line of a running program, or undefined. A container run with a recorded exit, such as one that failed to

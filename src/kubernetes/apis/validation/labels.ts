@@ -1,4 +1,5 @@
 // Validates labels, annotations and label selectors. Mirrors apimachinery's metav1 validation.
+import { memoizeByText } from '#lib/memoize.ts';
 import { compareText } from '#lib/strings.ts';
 import type { FieldError } from '../../apimachinery/fieldErrors.ts';
 import { type FieldPath, forbiddenField, invalidValue, required, tooLong } from '../../apimachinery/fieldErrors.ts';
@@ -16,7 +17,20 @@ export function sortedEntries<T>(map: Record<string, T> | undefined | null): [st
 export const validateLabelValue = (at: FieldPath, value: string): FieldError[] =>
   validateWithNameRule(isValidLabelValue, at, value);
 
+const isLabelKey = memoizeByText((key: string) => isQualifiedName(key).length === 0);
+const isLabelValue = memoizeByText((value: string) => isValidLabelValue(value).length === 0);
+
+/** Every write validates all labels, and few of them are new. */
+function areLabelsValid(labels: Record<string, string> | undefined): boolean {
+  for (const key in labels) {
+    const value = labels[key];
+    if (typeof value !== 'string' || !isLabelKey(key) || !isLabelValue(value)) return false;
+  }
+  return true;
+}
+
 export function validateLabels(at: FieldPath, labels: Record<string, string> | undefined): FieldError[] {
+  if (areLabelsValid(labels)) return [];
   return sortedEntries(labels).flatMap(([key, value]) => [
     ...validateQualifiedName(at, key),
     ...validateLabelValue(at, value),
@@ -24,6 +38,7 @@ export function validateLabels(at: FieldPath, labels: Record<string, string> | u
 }
 
 export function validateAnnotations(at: FieldPath, annotations: Record<string, string> | undefined): FieldError[] {
+  if (!annotations) return [];
   const entries = sortedEntries(annotations);
   const errors = entries.flatMap(([key]) =>
     isQualifiedName(key.toLowerCase()).map((text) => invalidValue(at, key, text)),

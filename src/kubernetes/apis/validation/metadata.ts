@@ -160,6 +160,7 @@ export function validateMetadataUpdate(
     'deletionTimestamp',
     'deletionGracePeriodSeconds',
   ] as const) {
+    if (metadata[field] === old.metadata[field]) continue;
     errors.push(...validateImmutableField(metadataPath.child(field), metadata[field], old.metadata[field]));
   }
   return [

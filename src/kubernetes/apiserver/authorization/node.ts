@@ -104,8 +104,7 @@ function checkNodeRelationship(
   if (subresource) return 'cannot read subresource';
   if (!name) return 'No Object name found';
   const node = user.name.slice(nodePrefix.length);
-  const pods = objects('pods', namespace).filter((pod) => pod.spec.nodeName === node);
-  return pods.some((pod) => names(pod, objects).includes(name))
+  return objects('pods', namespace).some((pod) => pod.spec.nodeName === node && names(pod, objects).includes(name))
     ? undefined
     : `no relationship found between node '${node}' and this object`;
 }

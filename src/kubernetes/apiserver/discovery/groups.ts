@@ -2,7 +2,7 @@
 // (apidiscovery.k8s.io/v2).
 import { createHash } from 'node:crypto';
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+import { deepFreeze, type Json } from '#lib/json.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
 import { builtInApiOf, formatGroupVersion, type ResourceDefinition, type Subresource } from '../../apis/resources.ts';
 import type { RequestContext } from '../context.ts';
@@ -69,7 +69,19 @@ export function toApiGroup({ name, versions, preferred }: Group): Json {
 export const listGroupVersionResources = (context: RequestContext, group: string, v: string): ResourceDefinition[] =>
   context.server.resources().filter((r) => r.group === group && r.version === v);
 
-export function buildApiResourceList(context: RequestContext, group: string, v: string): Json {
+const resourceListCache = new WeakMap<readonly ResourceDefinition[], Map<string, Json>>();
+
+/** Returns a frozen document, which is cached for the same reason as the groups. */
+export function getApiResourceList(context: RequestContext, group: string, v: string): Json {
+  const resources = context.server.resources();
+  const lists = resourceListCache.get(resources) ?? new Map<string, Json>();
+  resourceListCache.set(resources, lists);
+  const key = `${group}/${v}`;
+  if (!lists.has(key)) lists.set(key, deepFreeze(buildApiResourceList(context, group, v)));
+  return lists.get(key);
+}
+
+function buildApiResourceList(context: RequestContext, group: string, v: string): Json {
   const resources = listGroupVersionResources(context, group, v);
   if (resources.length === 0) throw noSuchResource();
   const entries = resources.flatMap((r) => [

@@ -5,7 +5,7 @@ import { dropDisabledFields } from '../../apis/featureGates.ts';
 import type { SubresourceStrategy, StrategyContext } from '../../apis/kind.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import { validateMetadata, validateMetadataUpdate } from '../../apis/validation/metadata.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json, withFields, withoutField } from '#lib/json.ts';
 import { copyMetadata, formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { alreadyExists, badRequest, createApiError, invalid, objectModifiedError } from '../../apimachinery/status.ts';
 import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
@@ -66,7 +66,7 @@ export function ensureRequestNamespace({ resource, info }: ResourceContext, { me
 function initializeMetadata(context: ResourceContext, object: Json): void {
   const { metadata } = object;
   for (const field of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'resourceVersion', 'selfLink', 'generation'])
-    delete metadata[field];
+    if (field in metadata) delete metadata[field];
   ensureRequestNamespace(context, object);
   if (!metadata.name && metadata.generateName) metadata.name = generateName(context, metadata.generateName);
   metadata.creationTimestamp = formatTime(context.now);
@@ -129,6 +129,11 @@ function throwIfExists(context: ResourceContext, object: Json): KubeObject {
 const toStored = (resource: ResourceDefinition, object: KubeObject): KubeObject =>
   resource.storedAs && resource.logic.toStored ? resource.logic.toStored(object) : object;
 
+function setOrDelete(object: Json, field: string, value: Json): void {
+  if (value !== undefined) object[field] = value;
+  else if (field in object) delete object[field];
+}
+
 /**
  * Copies the metadata that an update cannot change from the stored object. A different UID or a client-set
  * deletionTimestamp is kept so that validation rejects it.
@@ -142,8 +147,7 @@ function keepMetadata(object: Json, old: KubeObject): void {
     ...(old.metadata.deletionTimestamp ? ['deletionTimestamp', 'deletionGracePeriodSeconds'] : []),
   ]) {
     const value = (old.metadata as Json)[field];
-    if (value === undefined) delete object.metadata[field];
-    else object.metadata[field] = value;
+    setOrDelete(object.metadata, field, value);
   }
 }
 
@@ -176,8 +180,7 @@ function keepAllButStatus(object: Json, old: KubeObject): void {
     managedFields,
   };
   for (const [field, value] of Object.entries(kept)) {
-    if (value === undefined) delete object.metadata[field];
-    else object.metadata[field] = value;
+    setOrDelete(object.metadata, field, value);
   }
 }
 
@@ -257,9 +260,9 @@ export function updateObject(context: ResourceContext, object: Json, old: KubeOb
   hooks.allocate?.(context, object, old);
   validateUpdate(context, object, old);
   for (const text of resource.logic.warnings?.(object, old) ?? []) context.warn(text);
-  delete object.metadata.resourceVersion;
-  const { resourceVersion: _, ...oldMetadata } = old.metadata;
-  if (deepEqual(object, { ...old, metadata: oldMetadata }) && !server.storage.isStale(resource, old)) return old;
+  object.metadata = withoutField(object.metadata, 'resourceVersion');
+  const unversioned = withFields(old, { metadata: withoutField(old.metadata, 'resourceVersion') });
+  if (deepEqual(object, unversioned) && !server.storage.isStale(resource, old)) return old;
   if (!context.isAdmitted) runValidatingAdmission(createAdmissionRequest(context, 'UPDATE', object, old));
   if (context.dryRun)
     return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } };

@@ -60,7 +60,7 @@ function reconcile(of: ReplicaKind, key: string, context: ComponentContext): Req
   const set = client.find(of.resource, name, namespace);
   if (!set) return undefined;
   const all = client.list('pods', { namespace });
-  const terminating = all.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid && isPodTerminating(pod));
+  const terminating = all.filter((pod) => isPodTerminating(pod) && controllerOf(pod)?.uid === set.metadata.uid);
   const pods = claimObjects(client, all.filter(isActive), {
     resource: 'pods',
     owner: set,
@@ -130,14 +130,15 @@ function writeStatus(
 ): void {
   const required = Object.entries(set.spec.template?.metadata?.labels ?? {});
   const minReady = set.spec.minReadySeconds ?? 0;
+  const ready = pods.filter(isReady);
   const status: ReplicaSetStatus = {
     replicas: pods.length,
     ...withoutZeros({
       fullyLabeledReplicas: pods.filter((pod) =>
         required.every(([name, value]) => pod.metadata.labels?.[name] === value),
       ).length,
-      readyReplicas: pods.filter(isReady).length,
-      availableReplicas: pods.filter((pod) => isAvailable(pod, minReady, context)).length,
+      readyReplicas: ready.length,
+      availableReplicas: minReady ? ready.filter((pod) => isAvailable(pod, minReady, context)).length : ready.length,
       observedGeneration: set.metadata.generation,
       conditions: conditions(set, pods.length, failure, context),
     }),

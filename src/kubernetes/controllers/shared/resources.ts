@@ -9,6 +9,7 @@ import {
 } from '../../apis/resources.ts';
 import type { CustomResourceDefinition } from '../../apis/types.ts';
 import type { Client, ComponentWatch } from '../../client/index.ts';
+import { groupBy } from '#lib/groupBy.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 export interface DeletableResource {
@@ -34,6 +35,8 @@ const builtIn: readonly DeletableResource[] = builtInResources
     kind: info.kind,
     namespaced: info.namespaced,
   }));
+
+const builtInByKind = groupBy(builtIn, ({ kind }) => kind);
 
 function listCustomResources(client: Client): DeletableResource[] {
   const isServed = ({ status }: CustomResourceDefinition): boolean =>
@@ -68,7 +71,9 @@ export function resourceOfKind(
 ): DeletableResource | undefined {
   const { group } = splitGroupVersion(apiVersion);
   const fits = (r: DeletableResource): boolean => r.kind === kind && r.group === group;
-  return builtIn.find(fits) ?? (group.includes('.') ? listCustomResources(client).find(fits) : undefined);
+  return (
+    builtInByKind.get(kind)?.find(fits) ?? (group.includes('.') ? listCustomResources(client).find(fits) : undefined)
+  );
 }
 
 /** Returns watches on all built-in resources except Events, and on all custom resources through the name `*`. */

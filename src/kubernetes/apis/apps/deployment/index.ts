@@ -28,6 +28,7 @@ export const deployment: Kind<Deployment> = {
   generation: 'spec',
   podTemplate: ['spec', 'template'],
   applyDefaults: applyDeploymentDefaults,
+  defaultsOnlySpec: true,
   prepareForUpdate: (object, old) => {
     // Annotations are copied to the ReplicaSets, so changing them changes the desired state.
     if (!deepEqual(object.metadata.annotations ?? {}, old.metadata.annotations ?? {}))

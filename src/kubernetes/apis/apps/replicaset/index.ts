@@ -48,6 +48,7 @@ export const replicaSet: Kind<ReplicaSet> = {
     setDefaults(object.spec, { replicas: 1 });
     applyTemplateDefaults(object.spec.template);
   },
+  defaultsOnlySpec: true,
   prepareForCreate: (object) => {
     object.status = { replicas: 0 };
   },

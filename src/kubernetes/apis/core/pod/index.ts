@@ -26,6 +26,7 @@ export const pod: Kind<Pod> = {
   generation: 'spec',
   podTemplate: [],
   applyDefaults: applyPodDefaults,
+  defaultsOnlySpec: true,
   prepareForCreate: preparePodForCreate,
   prepareForUpdate: (object) => mirrorServiceAccount(object.spec),
   validate: validatePod,
