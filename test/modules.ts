@@ -154,6 +154,8 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'app/store': {
     imports: [
       ...below('app/store'),
+      'linux/host',
+      'kubernetes/etcd',
       'kubernetes/client',
       'clients/kubectl',
       'cluster',
@@ -202,7 +204,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/session': {
     imports: [...below('app/session'), 'cluster', 'practice/labs', 'practice/session'],
-    packages: files,
+    packages: [...files, 'node:crypto'],
   },
   'app/shell': {
     imports: [

@@ -21,6 +21,7 @@ import {
   type HostPod,
   type HostState,
   findHostOfNode,
+  listLoadedPods,
   nodeNameOf,
 } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -136,9 +137,10 @@ export class ClusterListeners {
     this.catchUpPods(asksNetwork);
   }
 
+  /** `filter` may select only Pods that make network calls. */
   private catchUpPods(filter: (pod: HostPod) => boolean): void {
     for (const host of this.state.hosts)
-      if (Object.values(host.pods).some(filter)) catchUpHostPods(host, this.contextOf(host), filter);
+      if (listLoadedPods(host).some(filter)) catchUpHostPods(host, this.contextOf(host), filter);
   }
 
   /** Call before reading a path: flushes lazily written container logs and etcd's database file. */

@@ -4,8 +4,8 @@ import { errorMessage } from '#lib/errors.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { Session } from '#practice/session/labs/index.ts';
-import type { AppDeps, TerminalWindow, AppShell } from './appDeps.ts';
-import type { App, AppScreen, ScreenName, TerminalSize } from './context.ts';
+import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
+import type { App, AppScreen, PagerPage, ScreenName, TerminalSize } from './context.ts';
 import type { Action } from './frame/actions.ts';
 import { InputRouter } from './frame/input.ts';
 import { Regions } from './frame/regions.ts';
@@ -14,9 +14,8 @@ import type { CursorPosition } from './screen/screen.ts';
 import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
 import { screens } from './screens/index.ts';
-import { DocsOverlay } from './screens/pages/overlay.ts';
 import { helpPage } from './screens/pager/help.ts';
-import type { PagerPage } from './screens/pager/page.ts';
+import { DocsOverlay } from './screens/pages/overlay.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
 
@@ -187,12 +186,16 @@ export class AppController implements App {
     return this.deps.translations.format(key, params);
   }
 
-  textStyle(width: number): TextStyle {
-    return { width, theme: this.theme, translations: this.deps.translations };
+  textStyle(width: number, theme = this.theme): TextStyle {
+    return { width, theme, translations: this.deps.translations };
   }
 
   navigate(name: ScreenName): void {
     this.show(screens[name](this));
+  }
+
+  load(name: ScreenName): void {
+    this.busy('', () => this.navigate(name));
   }
 
   work(name: ScreenName, about: string): void {

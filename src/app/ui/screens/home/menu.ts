@@ -6,8 +6,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { chooseIncidentLevel } from '../lab/incident.ts';
 import { startLab } from '../lab/start.ts';
-import { openSandbox } from '../sandbox/open.ts';
-import { openTutorial } from '../tutorial/open.ts';
+import { openSandbox, openTutorial } from '../sandbox/open.ts';
 import { continueExam } from './today.ts';
 
 export interface HomeMenuItem extends Action {
@@ -71,8 +70,8 @@ export function buildMenu(app: App, plan: StudyPlan): HomeMenuItem[] {
     ...first,
     item('labs', 'l', () => app.navigate('labs')),
     item('exam', 'e', () => app.navigate(session.exam.isRunning ? 'exam' : 'exams')),
-    item('drills', 'd', () => app.busy('', () => app.navigate('drills'))),
-    item('progress', 'p', () => app.busy('', () => app.navigate('progress'))),
+    item('drills', 'd', () => app.load('drills')),
+    item('progress', 'p', () => app.load('progress')),
     item('sandbox', 's', () => openSandbox(app)),
     item('incident', 'i', () => chooseIncidentLevel(app)),
     ...(isTutorialFirst ? [] : [createTutorialItem(app)]),

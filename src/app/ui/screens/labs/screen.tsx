@@ -1,15 +1,19 @@
 // The lab list, with a preview of the selected lab.
 import { useState } from 'react';
-import { type Lab, previewLab, printable } from '#practice/session/labs/index.ts';
+import { type Lab, previewLab } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction } from '../../frame/actions.ts';
+import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
-import { Split } from '../../frame/layout.tsx';
+import { Split, useColumnWidth } from '../../frame/layout.tsx';
 import { selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
+import { Excerpt } from '../../frame/text.tsx';
+import { renderMarkdown } from '../../text/markdown.ts';
+import { wrapText } from '../../text/textStyle.ts';
+import { formatDomainTitle } from '../../text/titles.ts';
 import { startLab } from '../lab/start.ts';
+import { pageWidth } from '../pager/view.tsx';
 import { LabTable } from './list.tsx';
-import { BottomPreview, SidePreview } from './preview.tsx';
 import { type LabSearch, useLabSearch } from './search.ts';
 
 const readLabs = ({ session }: App) => ({
@@ -43,9 +47,9 @@ function stopAction(app: App, open: Lab, onStopped: () => void): Action {
 
 function listActions(app: App, search: LabSearch, stop: Action | undefined): Action[] {
   const clear = { name: 'labs.clear', letter: 'c', keys: ['escape', 'ctrl-u'], priority: 8, run: search.clear };
-  const home = backAction(() => app.navigate('home'), 'home', ['ctrl-d']);
+  const home = homeAction(app, ['ctrl-d']);
   return [
-    { name: 'open', keys: ['enter'], priority: 9, run: () => openSelection(app, search) },
+    enterAction(() => openSelection(app, search)),
     ...(search.selectedFamily ? [{ name: 'labs.level', keyLabel: '←→', priority: 9 }] : []),
     selectAction,
     { name: 'labs.filter', keyLabel: '', priority: 4 },
@@ -56,15 +60,37 @@ function listActions(app: App, search: LabSearch, stop: Action | undefined): Act
   ];
 }
 
+/** Beside the list, the task follows its title. Below it, headings and blank lines are left out to fit more of it. */
+function Preview({
+  lab,
+  isBeside,
+}: {
+  lab: Pick<Lab, 'id' | 'title' | 'domain' | 'task'> | undefined;
+  isBeside: boolean;
+}) {
+  const { theme, size, deps } = useApp();
+  const width = Math.min(pageWidth(size), useColumnWidth());
+  if (!isBeside) {
+    const lines = renderMarkdown(lab?.task.replace(/^\*\*(Context|Task)\*\*$/gm, '') ?? '', width, theme);
+    return <Excerpt title={lab?.id} lines={lines.filter(Boolean)} height={Math.floor(size.rows * 0.3)} />;
+  }
+  if (!lab) return null;
+  const lines = [
+    ...wrapText(lab.title, width).map(theme.title),
+    ...wrapText(formatDomainTitle(deps.translations, lab.domain), width).map(theme.quiet),
+    '',
+    ...renderMarkdown(lab.task, width, theme),
+  ];
+  return <Excerpt title={lab.id} lines={lines} height={bodyHeight(size)} />;
+}
+
 function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const app = useApp();
   const { size } = app;
   const [{ labs, families, open, reserved }, setLabs] = useState(initial);
   const search = useLabSearch(labs, families, open?.id);
-  useKeys(({ name, text }) => {
-    if (name === 'text' || name === 'paste') search.type(printable(text.replace(/\s/g, ' ')));
-    else if (name === 'backspace') search.erase();
-    else if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
+  useKeys(({ name }) => {
+    if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
   });
   const { selected, selectedFamily: family, matches, level } = search;
   const lab = selected?.state === 'open' ? open : selected && previewLab(selected);
@@ -75,18 +101,21 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
     : app.translate(reserved > 0 ? 'labs.totalWithReserved' : 'labs.total', { count: labs.length, solved, reserved });
   const stop = open && stopAction(app, open, () => setLabs(readLabs(app)));
   return (
-    <Screen title={app.translate('labs.title')} note={note} actions={listActions(app, search, stop)} acceptsText>
+    <Screen
+      title={app.translate('labs.title')}
+      note={note}
+      actions={listActions(app, search, stop)}
+      margin={1}
+      acceptsText
+    >
       {size.columns >= 120 ? (
-        <Split
-          leftWidth={Math.min(92, Math.floor(size.columns * 0.62))}
-          gap={0}
-          left={<LabTable search={search} />}
-          right={<SidePreview lab={preview} height={bodyHeight(size)} />}
-        />
+        <Split leftWidth={Math.min(90, Math.floor(size.columns * 0.6))} left={<LabTable search={search} />}>
+          <Preview lab={preview} isBeside />
+        </Split>
       ) : (
         <>
           <LabTable search={search} />
-          <BottomPreview lab={preview} height={Math.floor(size.rows * 0.3)} />
+          <Preview lab={preview} isBeside={false} />
         </>
       )}
     </Screen>
