@@ -3,6 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { renderHeadline, renderSummary } from '#app/ui/screens/review/text.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
@@ -94,10 +95,8 @@ it.each(sizes)('reviews a lab and retries from a command at %dx%d', async (colum
   await type('r');
   expect(frame()).toContain('Leave "A web server" and retry from command 7?');
   await type('y');
-  expect(retry.mock.calls).toEqual([[7, 7]]);
-  expect(frame()).toMatch(
-    /^ cka-lab: A web server.*Restored the state after the commands shown, before command 7\. +\^G Menu$/s,
-  );
+  expect(retry.mock.calls).toEqual([[7, 7, expect.stringContaining('have already run')]]);
+  expect(frame()).toMatch(/^ cka-lab: A web server.*Restored the state before command 7\. +\^G Menu$/s);
 });
 
 it('has a Korean footer and menu', { tags: 'long' }, async () => {
@@ -135,4 +134,13 @@ it('prints the review without control characters', () => {
   expect(text.replace(/`.* review 7/, '`cka-lab review 7')).toMatchSnapshot();
   expect(reviewJson(review)).not.toMatch(/[\x1b\x9b]/);
   expect(JSON.parse(reviewJson(review))).toEqual({ ...review, exam: null, retryOf: null });
+});
+
+it('translates the slips, the notices and the faults', () => {
+  const style = { theme: plainTheme, width: 200, translations: loadTranslations('ko') };
+  const noted = { ...review, notices: ['The record is incomplete, so some commands may be missing.'] };
+  const text = [...renderHeadline(noted, style), ...renderSummary(noted, style)].join('\n');
+  expect(text).toContain('기록이 완전하지 않아');
+  expect(text).toContain('명령 1: 잘못된 네임스페이스. 실패한 뒤 shop 네임스페이스에서 성공했습니다.');
+  expect(text).toContain('디플로이먼트의 레플리카가 0개임: ');
 });

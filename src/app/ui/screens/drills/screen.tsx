@@ -12,6 +12,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { startDrills } from '../drill/start.ts';
 import { listRows } from './rows.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 
 /** The number of lines that describe the selected row. */
 const previewHeight = 3;
@@ -84,7 +85,8 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
   );
 }
 
-export function drillsScreen({ session: { drills } }: App): AppScreen {
-  const [lastRound, offers] = [drills.lastRound, drills.offers()];
+export function drillsScreen({ session: { drills }, deps }: App): AppScreen {
+  const { lastRound } = drills;
+  const offers = drills.offers().map((offer) => ({ ...offer, title: formatDrillTitle(deps.translations, offer) }));
   return { view: () => <Drills offers={offers} lastRound={lastRound} /> };
 }

@@ -1,6 +1,7 @@
 // The list of available exams and previous attempts.
 import { useState } from 'react';
 import type { ExamRecord, ExamSummary } from '#practice/session/labs/index.ts';
+import { placementTest } from '#practice/study/index.ts';
 import { formatLocalTime } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';
@@ -26,7 +27,8 @@ function offerRow(app: App, item: ExamSummary): ListRow<Item> {
 
 function recordRow({ theme, deps: { translations } }: App, item: ExamRecord): ListRow<Item> {
   const isPassed = item.score >= item.pass;
-  const score = (isPassed ? theme.success : theme.failure)(describeExamScore(item.score, isPassed, translations));
+  const color = item.exam === placementTest.id ? theme.accent : isPassed ? theme.success : theme.failure;
+  const score = color(describeExamScore(item, isPassed, translations));
   const title = `${formatLocalTime(item.at)}  ${formatReportTitle(item, translations)}`;
   return { cells: [title, formatClockDuration(item.time), score], item };
 }

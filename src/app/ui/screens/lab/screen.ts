@@ -7,6 +7,7 @@ import {
   type OpenLab,
   taskHosts,
 } from '#practice/session/labs/index.ts';
+import type { PlanItem } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { extractScriptCommands } from '../../text/code.ts';
@@ -14,7 +15,8 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { connectionNote, docsLinkLines, formatHintTitle } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { continueDay } from '../home/today.ts';
+import { announceNextItem } from '../home/itemText.ts';
+import { continueDay, findNextItem } from '../home/today.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { scenarioScreen } from '../steps/scenario.ts';
 import type { TaskNote } from '../work/fit.ts';
@@ -35,6 +37,8 @@ class LabAssignment implements Assignment {
   private summary = '';
   private isScoreNewest = false;
   private costs: LabCosts;
+  /** The item of today's list that follows, once the lab is solved. */
+  private nextItem: PlanItem | undefined;
   private hasShownSolution = false;
   readonly work: WorkScreenState;
 
@@ -57,6 +61,8 @@ class LabAssignment implements Assignment {
     this.open = this.app.session.opened();
     this.readAt = this.app.deps.now();
     this.costs = this.app.session.costs();
+    const { solved, lab } = this.open;
+    if (solved) this.nextItem = findNextItem(this.app, { kind: lab.incident ? 'incident' : 'lab', id: lab.id });
   }
 
   /** The user's first change ends the free check. Until then, each command may have been that change. */
@@ -70,7 +76,7 @@ class LabAssignment implements Assignment {
   }
 
   get status(): string {
-    return describeCosts(this.app, this.costs);
+    return this.open.solved ? announceNextItem(this.app, this.nextItem, 'F7') : describeCosts(this.app, this.costs);
   }
 
   get text(): string {
@@ -146,7 +152,7 @@ class LabAssignment implements Assignment {
   ];
 
   private next(): void {
-    if (this.open.solved) continueDay(this.app);
+    if (this.open.solved) continueDay(this.app, this.nextItem);
     else this.app.showMessage(this.app.translate('lab.unsolved'));
   }
 
