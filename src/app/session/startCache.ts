@@ -28,14 +28,14 @@ function shiftStart(
   return { ...decodeStart(timeShiftSavedCluster(lines, state, Date.now(), origin)), isShifted: true };
 }
 
-function bringToPresent(lines: readonly string[], input: StartInput): PreparedStart | undefined {
+function bringToPresent(lines: readonly string[], input: StartInput, margin: number): PreparedStart | undefined {
   const start = decodeStart(lines);
   const { origin, aging, state } = start;
   const now = Date.now();
   if (aging === 'sleep') return chooseDeployedTime(origin.at) === origin.at ? start : undefined;
   if (now < origin.at) return undefined;
   // A setup leaves the cluster's clock ahead of the computer's. The state is current until that has caught up.
-  if (now <= state.sim.now) return start;
+  if (now + margin <= state.sim.now) return start;
   return aging === 'shift' ? shiftStart(lines, start, input) : undefined;
 }
 
@@ -48,10 +48,10 @@ export function createStartCache(home: string, build: string, maxBytes = maxCach
       .update(JSON.stringify([build, input]))
       .digest('hex');
   return {
-    load: (input) => {
+    load: (input, margin) => {
       const name = nameOf(input);
       const lines = directory.read(name)?.toString().split('\n');
-      return lines?.[0] === name ? bringToPresent(lines, input) : undefined;
+      return lines?.[0] === name ? bringToPresent(lines, input, margin) : undefined;
     },
     save: (input, { state, ...rest }) => {
       const name = nameOf(input);

@@ -40,7 +40,7 @@ export interface PreparedStart extends PreparedLabCluster {
 
 /** Neither method fails or takes a lock. */
 export interface StartCache {
-  /** Returns undefined if there is no entry that is valid at the current time. */
-  load(input: StartInput): PreparedStart | undefined;
+  /** Returns undefined if there is no entry that is valid now, and for `margin` more milliseconds. */
+  load(input: StartInput, margin: number): PreparedStart | undefined;
   save(input: StartInput, start: PreparedStart): void;
 }

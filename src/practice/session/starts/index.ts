@@ -14,6 +14,9 @@ export type StartRequest =
   | { kind: 'drill'; id: string; run: number }
   | { kind: 'examTask'; task: RequestedTask; tasks: TaskHosts[] };
 
+/** An entry that expires this soon is replaced, so that repeating a request more often leaves no gap. */
+const renewalMargin = 20_000;
+
 const hostsOfTask = ({ n, host, hostnames }: TaskHosts): TaskHosts => ({
   n,
   ...(host !== undefined && { host }),
@@ -49,7 +52,7 @@ function resolveRequest(store: SessionStore, request: StartRequest): StartInput 
 
 /** Puts a starting state in the cache, and changes nothing else. Throws what opening the item would throw. */
 export function prepareStart(store: SessionStore, request: StartRequest): void {
-  if (store.starts) loadOrPrepareStart(store, resolveRequest(store, request));
+  if (store.starts) loadOrPrepareStart(store, resolveRequest(store, request), renewalMargin);
 }
 
 /** Creates the requests for what the user would get by opening an item now. */

@@ -52,8 +52,8 @@ function withCurrentBaselines(lab: Lab, start: PreparedStart): PreparedStart {
 }
 
 /** Returns a state that the caller may mutate. Only the cache changes, so this can be canceled. */
-export function loadOrPrepareStart(store: SessionStore, input: StartInput): PreparedStart {
-  const cached = store.starts?.load(input);
+export function loadOrPrepareStart(store: SessionStore, input: StartInput, margin = 0): PreparedStart {
+  const cached = store.starts?.load(input, margin);
   if (cached) return withCurrentBaselines(input.lab, cached);
   const start = runStartSetup(store, input);
   store.starts?.save(input, start);

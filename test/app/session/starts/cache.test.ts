@@ -147,6 +147,19 @@ it.each([
   expect(other.setups).toBe(1);
 });
 
+it('preparing again replaces a state that is about to expire, while opening still uses it', () => {
+  const home = createTinyHome();
+  home.store.findLab = () => played;
+  const request = home.session.starts.ofLab(played.id);
+  prepareStart(home.store, request);
+  prepareStart(home.store, request);
+  passTime(50_000);
+  home.session.start(played.id);
+  expect(home.setups).toBe(1);
+  prepareStart(home.store, request);
+  expect(home.setups).toBe(2);
+});
+
 it('deletes the least recently used entries to stay within its limit', () => {
   const home = createTinyHome();
   const open = (name: string): number => {
