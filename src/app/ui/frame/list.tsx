@@ -45,45 +45,61 @@ export function moveSelection<Item>(
   return items[Math.max(0, Math.min(items.length - 1, index + step))];
 }
 
-function VisibleRows<Item>(props: ListProps<Item> & BoxSize) {
-  const { rows, columns = ['fill'], header, selected, onSelect, width } = props;
+type CellLayout = BoxProps & { fills?: boolean };
+
+const spanningLayouts: readonly CellLayout[] = [{ fills: true }, {}];
+
+function layOutColumns({ rows, columns = ['fill'], header }: ListContent<unknown>, maxWidth: number): CellLayout[] {
+  const table = [
+    header ?? [],
+    ...rows.filter((row) => row.item !== undefined && !row.isSpanning).map((row) => row.cells),
+  ];
+  return columns.map((column, x) => {
+    if (column === 'fill') return { fills: true };
+    const width = Math.min(maxWidth, Math.max(...table.map((cells) => widthOf(cells[x] ?? ''))));
+    return { width, justifyContent: column === 'right' ? 'flex-end' : 'flex-start' };
+  });
+}
+
+/** The first cell follows the mark of the selection, and an empty column takes no space. */
+const Cells = ({
+  cells,
+  layouts,
+  indent = 3,
+}: {
+  cells: readonly string[];
+  layouts: readonly CellLayout[];
+  indent?: number;
+}) =>
+  layouts.map(
+    (layout, x) =>
+      Boolean(layout.fills || layout.width || cells[x]) && (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its position
+        <Cell key={x} marginLeft={x === 0 ? indent : 2} {...layout}>
+          {cells[x] ?? ''}
+        </Cell>
+      ),
+  );
+
+function VisibleRows<Item>({ selected, onSelect, width, height: available, ...content }: ListProps<Item> & BoxSize) {
+  const { rows, header } = content;
   const app = useApp();
   const { theme } = app;
-  const height = props.height - (header ? 1 : 0);
+  const height = available - (header ? 1 : 0);
   useKeys((key) => {
     const items = rows.flatMap(({ item }) => item ?? []);
     const next = moveSelection(items, selected, key, height);
     if (next !== undefined) onSelect(next);
     return next !== undefined;
   });
-  const measure = (x: number): number =>
-    Math.max(
-      widthOf(header?.[x] ?? ''),
-      ...rows.map(({ cells, item, isSpanning }) => (item === undefined || isSpanning ? 0 : widthOf(cells[x] ?? ''))),
-    );
-  const layouts = columns.map((column, x): BoxProps & { fills?: boolean } =>
-    column === 'fill'
-      ? { fills: true }
-      : { width: Math.min(measure(x), width - 3), justifyContent: column === 'right' ? 'flex-end' : 'flex-start' },
-  );
-  // The first cell follows the mark of the selection, and an empty column takes no space.
-  const renderCells = (cells: readonly string[]) =>
-    layouts.map(
-      (layout, x) =>
-        layout.width !== 0 && (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its position
-          <Cell key={x} marginLeft={x === 0 ? 3 : 2} {...layout}>
-            {cells[x] ?? ''}
-          </Cell>
-        ),
-    );
+  const layouts = layOutColumns(content, width - 3);
   const selectedRow = rows.findIndex(({ item }) => item !== undefined && item === selected);
   const first = firstVisibleRow(rows.length, height, selectedRow);
   const renderRow = ({ cells, item, isSpanning }: ListRow<Item>, index: number) => {
     if (item === undefined)
       return (
         <Row key={index} width={width}>
-          <SpanningCells cells={cells.map(theme.strong)} indent={1} />
+          <Cells cells={cells.map(theme.strong)} layouts={spanningLayouts} indent={1} />
         </Row>
       );
     const isSelected = index === selectedRow;
@@ -92,26 +108,21 @@ function VisibleRows<Item>(props: ListProps<Item> & BoxSize) {
     return (
       <Row key={index} width={width} highlight={isSelected ? theme.chosen : undefined} onClick={click}>
         {isSelected && <Cell position="absolute">{' >'}</Cell>}
-        {isSpanning ? <SpanningCells cells={cells} indent={3} /> : renderCells(cells)}
+        <Cells cells={cells} layouts={isSpanning ? spanningLayouts : layouts} />
       </Row>
     );
   };
   return (
     <>
-      {header && <Row width={width}>{renderCells(header.map(theme.quiet))}</Row>}
+      {header && (
+        <Row width={width}>
+          <Cells cells={header.map((title) => title && theme.quiet(title))} layouts={layouts} />
+        </Row>
+      )}
       {rows.slice(first, first + height).map((row, y) => renderRow(row, first + y))}
     </>
   );
 }
-
-const SpanningCells = ({ cells: [text = '', note = ''], indent }: { cells: readonly string[]; indent: number }) => (
-  <>
-    <Cell fills marginLeft={indent}>
-      {text}
-    </Cell>
-    {note !== '' && <Cell marginLeft={2}>{note}</Cell>}
-  </>
-);
 
 /** Takes the rows that its siblings leave. The selection bar extends one column into the left margin. */
 export const List = <Item,>(list: ListProps<Item>) => (

@@ -88,7 +88,10 @@ interface TraceListProps<Item> {
   format(item: Item): string;
 }
 
-/** The steps or requests below a diagram, between two rules. Only the visible ones are formatted. */
+/**
+ * The steps or requests below a diagram, between two rules. Each row is one string instead of a `Row` of cells,
+ * because the list can be beside a terminal, where every node slows down typing.
+ */
 export function TraceList<Item>({ items, index, format }: TraceListProps<Item>) {
   const { theme } = useApp();
   return (

@@ -5,8 +5,9 @@ import type { ClusterComponent, ComponentBox } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
-import { wrapText } from '../../text/textStyle.ts';
+import { renderMarkdown } from '../../text/markdown.ts';
 import { alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
+import { cutAtSentence } from '../../text/wrap.ts';
 import {
   Arrow,
   arrowWidth,
@@ -98,7 +99,7 @@ function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene
 export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; height: number }) {
   const { theme } = useApp();
   const width = useColumnWidth();
-  const explanation = scene.explanation.flatMap((text) => wrapText(text, width));
+  const explanation = scene.explanation.flatMap((text) => renderMarkdown(text, width, theme));
   const actorWidth = Math.min(28, Math.max(0, ...scene.rows.map(({ actor }) => widthOf(actor))));
   const formatStep = ({ number, revision, actor, action, later }: StepRow): string => {
     const numbers = `${String(number).padStart(3)} ${String(Number.isInteger(revision) ? revision : '✗').padStart(6)}`;
@@ -109,7 +110,7 @@ export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; h
       <Line>{theme.strong(scene.startedBy)}</Line>
       <ComponentBoxes scene={scene} />
       <TraceList items={scene.rows} index={scene.index} format={formatStep} />
-      <Lines lines={explanation} height={Math.max(3, Math.min(explanation.length, Math.max(4, height >> 2)))} />
+      <Lines lines={cutAtSentence(explanation, Math.max(4, height >> 2))} minHeight={3} />
     </>
   );
 }

@@ -2,6 +2,8 @@
 import type { Translations } from '#practice/i18n/index.ts';
 import { diffTraceStep, type TraceStep } from '#practice/trace/index.ts';
 import type { PagerPage } from '../../context.ts';
+import { renderCodeLines } from '../../text/code.ts';
+import { hangIndent, wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
 import { truncateToWidth } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
@@ -10,8 +12,10 @@ export function objectPage(step: TraceStep, translations: Translations, theme: T
   const { change, resource, revision, key } = step;
   const { changes, whole } = diffTraceStep(step);
   const about = { ADDED: 'created', MODIFIED: 'changed', DELETED: 'removed' }[change.type];
-  const marked = (line: string): string =>
-    line.startsWith('+') ? theme.success(line) : line.startsWith('-') ? theme.failure(line) : line;
+  const renderChange = (line: string, width: number): string[] =>
+    hangIndent(line.slice(0, 2), wrapText(line.slice(2), width - 2)).map(
+      line.startsWith('+') ? theme.success : theme.failure,
+    );
   return {
     title: translations.format('parts.object.title', {
       kind: resource.singular || resource.resource,
@@ -22,9 +26,9 @@ export function objectPage(step: TraceStep, translations: Translations, theme: T
       theme.quiet(truncateToWidth(key, width)),
       '',
       ...wrapSpans([{ text: translations.format(`parts.object.${about}`), style: theme.strong }], width),
-      ...changes.map((line) => marked(truncateToWidth(line, width))),
+      ...changes.flatMap((line) => renderChange(line, width)),
       ...(changes.length > 0 ? ['', theme.strong(translations.format('parts.object.whole'))] : []),
-      ...whole.map((line) => truncateToWidth(line, width)),
+      ...renderCodeLines(whole, width, theme, 'yaml'),
     ],
   };
 }

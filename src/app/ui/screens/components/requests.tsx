@@ -5,7 +5,8 @@ import { Fragment } from 'react';
 import { describeRequestOutcome, type TracedRequest } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
-import { Paragraph } from '../../frame/text.tsx';
+import { Lines } from '../../frame/text.tsx';
+import { renderMarkdown } from '../../text/markdown.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { Arrow, arrowWidth, DiagramBox, TraceList } from './boxes.tsx';
 
@@ -57,13 +58,14 @@ export function Requests({ requests, index }: { requests: readonly TracedRequest
     const path = ` ${fitToWidth(client, clientWidth)} → ${fitToWidth(asked, askedWidth)}  `;
     return `${path}${fitToWidth(said, Math.max(8, Math.floor((width - 1 - widthOf(path)) * 0.6)))}  ${answer}`;
   };
+  const outcome = selected
+    ? describeRequestOutcome(selected, app.deps.translations)
+    : app.translate('parts.request.none');
   return (
     <>
       {selected && <RequestPath request={selected} />}
       <TraceList items={requests} index={index} format={formatRow} />
-      <Paragraph minHeight={4}>
-        {selected ? describeRequestOutcome(selected, app.deps.translations) : app.translate('parts.request.none')}
-      </Paragraph>
+      <Lines lines={renderMarkdown(outcome, width, app.theme)} minHeight={4} />
     </>
   );
 }

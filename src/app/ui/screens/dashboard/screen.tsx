@@ -4,14 +4,14 @@ import type { ClusterOverview, DashboardHealth } from '#practice/dashboard/index
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, leaveAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
+import { Column } from '../../frame/layout.tsx';
 import { Cell, Row } from '../../frame/row.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
-import { Line, Lines, Rule } from '../../frame/text.tsx';
+import { Excerpt, Line } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
-import { cutAtSentence } from '../../text/wrap.ts';
 import { type DashboardItem, type DashboardTile, indentOf, isUnhealthy, layOutDashboard } from './layout.ts';
 import { useDashboardSelection } from './selection.ts';
 
@@ -132,12 +132,9 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
           </Box>
         ))}
       </Box>
-      <Rule />
-      <Lines
-        lines={cutAtSentence(details, footHeight(size.rows) - 1)}
-        height={footHeight(size.rows) - 1}
-        marginLeft={1}
-      />
+      <Column width={size.columns - 2} marginLeft={1}>
+        <Excerpt lines={details.filter(Boolean)} height={footHeight(size.rows)} />
+      </Column>
     </Screen>
   );
 }

@@ -11,6 +11,7 @@ import { Line, Paragraph } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { describeExamScore, formatReportTitle } from '../../text/report.ts';
 import { formatExamTitle } from '../../text/titles.ts';
+import { alignRight } from '../../text/width.ts';
 import { startExam } from '../exam/actions.ts';
 import { resultsScreen } from '../results/screen.tsx';
 
@@ -28,7 +29,7 @@ function recordRow({ theme, deps: { translations } }: App, item: ExamRecord): Li
   const isPassed = item.score >= item.pass;
   const score = (isPassed ? theme.success : theme.failure)(describeExamScore(item.score, isPassed, translations));
   const title = `${formatLocalTime(item.at)}  ${formatReportTitle(item, translations)}`;
-  return { cells: [title, formatClockDuration(item.time), score], item };
+  return { cells: [title, `${score} ${alignRight(formatClockDuration(item.time), 8)}`], isSpanning: true, item };
 }
 
 function describeItem(app: App, item: Item): string {

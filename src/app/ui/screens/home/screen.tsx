@@ -1,4 +1,5 @@
 // The home screen: today's list, readiness and the main menu. The first start asks about experience instead.
+import { Box } from 'ink';
 import { useState } from 'react';
 import { experienceLevels, type Readiness, type StudyPlan } from '#practice/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
@@ -11,15 +12,7 @@ import { firstStartScreen } from '../settings/screen.tsx';
 import { describeItem, formatItemRow, formatRowLabel } from './itemText.ts';
 import { buildMenu, type HomeMenuItem } from './menu.ts';
 import { isToDo, openPlanItem, readToday } from './today.ts';
-import {
-  FirstQuestion,
-  GapContext,
-  type HomeEntry,
-  type HomeRow,
-  MainMenu,
-  ReadinessSection,
-  TodaySection,
-} from './view.tsx';
+import { FirstQuestion, type HomeEntry, type HomeRow, MainMenu, ReadinessSection, TodaySection } from './view.tsx';
 
 interface HomeContent {
   /** Undefined on the first start, when `choices` are the answers to the question about experience. */
@@ -91,13 +84,16 @@ function Home({ study, choices, initial, menu }: HomeContent & { menu: readonly 
   const note =
     daysLeft === null ? '' : app.translate(daysLeft === 0 ? 'home.examToday' : 'home.examIn', { count: daysLeft });
   const isCompact = app.size.rows < (study ? 36 : 22);
+  // Blank rows are left out if the list needs the room, and those between the sections last.
+  const spare = app.size.rows - choices.length - (isCompact || !study ? 17 : 33);
+  const gap = spare >= 0 ? 1 : 0;
   return (
     <Panel title="cka-lab" note={note} actions={actions} about={['help.home']} hasPrompt>
-      <GapContext value={app.size.rows - choices.length >= (isCompact || !study ? 17 : 33) ? 1 : 0}>
-        {study && <TodaySection plan={study.plan} rows={choices} selected={selected} />}
+      <Box flexDirection="column" marginTop={gap} rowGap={spare >= -2 ? 1 : 0}>
+        {study && <TodaySection plan={study.plan} rows={choices} selected={selected} gap={gap} />}
         {study ? <ReadinessSection {...study} /> : <FirstQuestion rows={choices} selected={selected} />}
         <MainMenu items={menu} selected={selected} isCompact={isCompact} />
-      </GapContext>
+      </Box>
     </Panel>
   );
 }

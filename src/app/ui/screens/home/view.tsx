@@ -1,6 +1,6 @@
 // The sections of the home screen. Shorter windows show less detail.
-import { Box } from 'ink';
-import { createContext, type ReactNode, useContext } from 'react';
+import { Box, type BoxProps } from 'ink';
+import type { ReactNode } from 'react';
 import type { Readiness, StudyPlan } from '#practice/study/index.ts';
 import { actionLabel } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -33,16 +33,9 @@ const minRows = { reason: 16, readiness: 20, domains: 40 };
 
 const indent = 2;
 
-/** The blank rows between the sections. They are left out if the list needs the room. */
-export const GapContext = createContext(0);
-
-function Choice({
-  text,
-  right = '',
-  run,
-  isSelected,
-  width,
-}: RowText & { run(): void; isSelected: boolean; width: number }) {
+function Choice(props: RowText & { run(): void; isSelected: boolean; width: number }) {
+  const { text, right = '', run, isSelected, width } = props;
+  // One string instead of a `Row` of cells, because every node delays the first frame.
   const row = alignLeftRight(`${isSelected ? '>' : ' '} ${text}`, right, width);
   const { theme } = useApp();
   return (
@@ -52,17 +45,17 @@ function Choice({
   );
 }
 
-function Section({ title, note = '', children }: { title: string; note?: string; children: ReactNode }) {
-  const { theme } = useApp();
-  return (
-    <>
-      <Box flexShrink={0} marginTop={useContext(GapContext)}>
-        <Rule left={theme.strong(title)} right={note} />
-      </Box>
-      {children}
-    </>
-  );
-}
+const Section = ({
+  title,
+  note = '',
+  children,
+  ...box
+}: BoxProps & { title: string; note?: string; children: ReactNode }) => (
+  <Box flexDirection="column" flexShrink={0} {...box}>
+    <Rule left={useApp().theme.strong(title)} right={note} />
+    {children}
+  </Box>
+);
 
 /** The only part of the screen that shrinks, and then scrolls. */
 function Choices({ rows, selected }: ChoiceProps) {
@@ -86,19 +79,16 @@ export function FirstQuestion(props: ChoiceProps) {
   const app = useApp();
   return (
     <>
-      <Paragraph marginTop={useContext(GapContext)}>
-        {app.translate('home.intro', { version: app.deps.kubernetes })}
-      </Paragraph>
-      <Section title={app.translate('home.experience.question')}>
+      <Paragraph>{app.translate('home.intro', { version: app.deps.kubernetes })}</Paragraph>
+      <Section title={app.translate('home.experience.question')} flexShrink={1}>
         <Choices {...props} />
       </Section>
     </>
   );
 }
 
-export function TodaySection({ plan: { items }, ...choices }: ChoiceProps & { plan: StudyPlan }) {
+export function TodaySection({ plan: { items }, gap, ...choices }: ChoiceProps & { plan: StudyPlan; gap: number }) {
   const app = useApp();
-  const gap = useContext(GapContext);
   const toDo = items.filter(isToDo);
   const count = toDo.reduce((sum, { minutes }) => sum + minutes, 0);
   const note = app.translate(toDo.length === 0 ? 'home.allDone' : 'home.toGo', {
@@ -107,7 +97,7 @@ export function TodaySection({ plan: { items }, ...choices }: ChoiceProps & { pl
     total: items.length,
   });
   return (
-    <Section title={app.translate('home.today')} note={note}>
+    <Section title={app.translate('home.today')} note={note} flexShrink={1}>
       <Choices {...choices} />
       {app.size.rows >= minRows.reason && (
         <Paragraph indent={indent} minHeight={2} marginTop={gap}>

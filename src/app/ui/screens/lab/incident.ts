@@ -1,8 +1,7 @@
 // Starts a generated incident, and the page on which the user chooses its level.
 import { formatIncidentId, type IncidentOptions } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
-import { wrapText } from '../../text/textStyle.ts';
-import { wrapSpans } from '../../text/wrap.ts';
+import { hangIndent, wrapText } from '../../text/textStyle.ts';
 import { startLab } from './start.ts';
 
 const levels = [1, 2, 3] as const;
@@ -22,10 +21,7 @@ export function chooseIncidentLevel(app: App): void {
       ...wrapText(app.translate('incident.intro'), width),
       '',
       ...levels.flatMap((level) =>
-        wrapSpans(
-          [{ text: `${level}: `, style: app.theme.key }, { text: app.translate(`incident.level${level}`) }],
-          width,
-        ),
+        hangIndent(app.theme.key(`${level}: `), wrapText(app.translate(`incident.level${level}`), width - 3)),
       ),
     ],
     actions: () =>

@@ -5,7 +5,7 @@ import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { SearchField } from '../../frame/searchField.tsx';
-import { Line, Lines } from '../../frame/text.tsx';
+import { Excerpt, Line, Lines } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
@@ -69,6 +69,9 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
       <SearchField prompt={app.translate('docs.search')} query={query} onChange={search} />
       {!selected && <Line marginTop={1}>{app.translate('docs.noMatch', { query: query.trim() })}</Line>}
       <List columns={['left', 'fill']} rows={rows} selected={selected} onSelect={setChosen} />
+      {selected && (
+        <Excerpt lines={wrapText(selected.line ?? firstSentence(selected.page), docsWidth(app, docs))} height={3} />
+      )}
     </DocsFrame>
   );
 }

@@ -25,7 +25,7 @@ function taskRow(app: App, item: TaskReport): ListRow<Item> {
     ? `${formatClockDuration(time)} / ${alignRight(app.translate('home.minutes', { count: minutes }), 6)}`
     : app.translate('report.task.neverOpened');
   const notes = [...(seen ? ['seen'] : []), ...(pages.length > 0 ? ['helped'] : [])];
-  const note = theme.quiet(notes.map((name) => app.translate(`report.marks.${name}`)).join(' '));
+  const note = notes.map((name) => theme.quiet(app.translate(`report.marks.${name}`))).join(' ');
   const score = `${mark} ${app.translate('report.pointsOf', { earned, weight })}`;
   return { cells: [`${String(n).padStart(2)}. ${title}`, note, score, times], item };
 }
