@@ -47,7 +47,7 @@ export function moveSelection<Item>(
 
 type CellLayout = BoxProps & { fills?: boolean };
 
-const spanningLayouts: readonly CellLayout[] = [{ fills: true }, {}];
+const spanningLayouts: readonly CellLayout[] = [{ fills: true }, { marginLeft: 1 }];
 
 function layOutColumns({ rows, columns = ['fill'], header }: ListContent<unknown>, maxWidth: number): CellLayout[] {
   const table = [

@@ -5,7 +5,7 @@ import type { ClusterComponent, ComponentBox } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
-import { renderMarkdown } from '../../text/markdown.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
 import { cutAtSentence } from '../../text/wrap.ts';
 import {
@@ -99,7 +99,7 @@ function ComponentBoxes({ scene: { diagram, chosen } }: { scene: ComponentsScene
 export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; height: number }) {
   const { theme } = useApp();
   const width = useColumnWidth();
-  const explanation = scene.explanation.flatMap((text) => renderMarkdown(text, width, theme));
+  const explanation = scene.explanation.flatMap((text) => wrapText(text, width));
   const actorWidth = Math.min(28, Math.max(0, ...scene.rows.map(({ actor }) => widthOf(actor))));
   const formatStep = ({ number, revision, actor, action, later }: StepRow): string => {
     const numbers = `${String(number).padStart(3)} ${String(Number.isInteger(revision) ? revision : '✗').padStart(6)}`;

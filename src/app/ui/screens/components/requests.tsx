@@ -5,8 +5,7 @@ import { Fragment } from 'react';
 import { describeRequestOutcome, type TracedRequest } from '#practice/trace/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';
-import { Lines } from '../../frame/text.tsx';
-import { renderMarkdown } from '../../text/markdown.ts';
+import { Paragraph } from '../../frame/text.tsx';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { Arrow, arrowWidth, DiagramBox, TraceList } from './boxes.tsx';
 
@@ -65,7 +64,7 @@ export function Requests({ requests, index }: { requests: readonly TracedRequest
     <>
       {selected && <RequestPath request={selected} />}
       <TraceList items={requests} index={index} format={formatRow} />
-      <Lines lines={renderMarkdown(outcome, width, app.theme)} minHeight={4} />
+      <Paragraph minHeight={4}>{outcome}</Paragraph>
     </>
   );
 }

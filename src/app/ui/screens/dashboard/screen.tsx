@@ -105,7 +105,9 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
   const health = overview ? theme.strong(summarizeHealth(overview, app)) : '';
   const selectedLine = lines.findIndex((line) => line.some(({ item }) => item && item === selected));
   const first = firstVisibleRow(lines.length, height, selectedLine);
-  const details = selected ? detailLines(app, selected).flatMap((text) => wrapText(text, size.columns - 2)) : [];
+  const details = selected ? wrapText(detailLines(app, selected).join('\n').trimEnd(), size.columns - 2) : [];
+  // Long details also get the rows that the Nodes leave.
+  const extraRows = Math.max(0, Math.min(height - lines.length, details.length + 1 - footHeight(size.rows)));
   // The first click selects a Node or Pod, and the second one describes it.
   const click = (item: DashboardItem | undefined): void => item && (item === selected ? describe() : select(item));
   return (
@@ -117,7 +119,7 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
       <Line marginLeft={1} marginBottom={1}>
         {error ? theme.failure(app.translate('dashboard.trouble', { trouble: error })) : health}
       </Line>
-      <Box flexDirection="column" height={height}>
+      <Box flexDirection="column" height={height - extraRows}>
         {lines.slice(first, first + height).map((line, y) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a row is identified by its position
           <Box key={y} height={1} flexShrink={0} marginLeft={indentOf(line)}>
@@ -133,7 +135,7 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
         ))}
       </Box>
       <Column width={size.columns - 2} marginLeft={1}>
-        <Excerpt lines={details.filter(Boolean)} height={footHeight(size.rows)} />
+        <Excerpt lines={details} height={footHeight(size.rows) + extraRows} />
       </Column>
     </Screen>
   );
