@@ -54,14 +54,15 @@ home:
   uncalibrated: 실제 시험 결과로 보정되지 않은 추정치
   today: 오늘 할 일
   toGo: '{total}개 중 {done}개 완료, {count}분 남음'
-  continueDay: 오늘 할 일의 다음 항목 또는 하루 요약
+  announceNext: '다음({key}): {item}'
+  nextItem: '{kind} "{title}", {minutes}분'
+  nextSummary: 하루 요약
   summary: 오늘 한 일과 내일 할 일
   summarySoFar: 언제든 멈출 수 있습니다. 요약에서 지금까지 한 일을 볼 수 있습니다.
   summaryReady: 오늘 할 일을 모두 마쳤습니다. Enter를 눌러 달라진 점을 확인하세요.
   allDone: 모두 완료
   minutes: '{count}분'
   incidentLevel: '레벨 {level} 인시던트'
-  drillsDone: 오늘 한 드릴
   notEnoughTime: '시간 부족: 남은 랩을 모두 풀려면 하루 {count}분이 필요합니다.'
   nextMockExam: '다음 모의고사는 {date}입니다.'
   kinds:
@@ -77,6 +78,7 @@ home:
     in-progress: 진행 중
     copied: 풀이 보고 해결
     unsolved: 미해결
+    abandoned: 풀지 않음
   when:
     today: 오늘
     yesterday: 어제
@@ -99,6 +101,8 @@ home:
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
     mock-exam: 한 번에 끝까지 푸세요. 시험 결과가 준비도에 가장 크게 반영됩니다.
     placement: 여러 영역의 짧은 과제로 어디서부터 시작할지 알아봅니다.
+    unfinished-drills: 건너뛴 드릴은 세지 않습니다. 이 항목을 마치는 데 필요한 {needed}개 중 {solved}개를 풀었습니다.
+    abandoned: 시작하자마자 끝낸 시험이므로 준비도에 반영되지 않습니다.
     done: 완료했습니다.
     unsolved: 해결하지 못했습니다. 내일 다시 나옵니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
@@ -162,6 +166,7 @@ progress:
   range: '{weight}점 중 {low}~{high}점'
   noData: 데이터 부족
   untested: 미평가
+  skillLegend: '%: 그 기술의 새 과제에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
   legend: '날짜별 예상 점수   ┄ 합격 점수({pass}점)'
   mockExams: '모의고사: {dates}'
   examDate: '시험: {date}'
@@ -235,6 +240,7 @@ report:
   changes: 이 시험의 변경 사항
   next: 다음에 연습할 것
   first: 첫 번째 시험입니다.
+  scoreLevel: '시작 수준 {score}/100점'
   scorePassed: '{score}/100, 합격'
   scoreNotPassed: '{score}/100, 불합격'
   practice: '{title}(연습)'
@@ -463,8 +469,39 @@ review:
   noCommands: 기록된 명령이 없습니다.
   notRecorded: 이 시도의 기록이 없습니다.
   discard: '"{title}" 랩을 닫고 명령 {number}부터 다시 풀까요?'
-  restored: '표시된 명령까지 실행한, 명령 {number} 이전 상태로 복원했습니다.'
+  earlierCommands: 다음 명령은 이미 실행되었습니다. 출력은 기록되지 않았습니다.
+  restored: '명령 {number} 이전 상태로 복원했습니다.'
   practice: 연습
+
+sentences:
+  finding: '기대값: {expected}. 실제값: {found}.'
+  otherNamespace: '실패한 뒤 {namespace} 네임스페이스에서 성공했습니다.'
+  otherHost: '{first}에서 실패한 뒤 {second}에서 성공했습니다.'
+  unverified: '마지막 변경의 결과를 확인한 명령이 없고, 과제도 완료되지 않았습니다.'
+  recordTruncated: '기록이 크기 제한에 도달해 이후의 명령과 점수가 없습니다.'
+  recordOfOtherVersion: '다른 버전의 cka-lab에서 기록한 시도이므로 다시 채점하거나 다시 풀 수 없습니다.'
+  recordIncomplete: '기록이 완전하지 않아 일부 명령이 빠졌을 수 있습니다.'
+  statesMissing: '이 시도의 일부 상태가 저장되지 않아 해당 점수가 없습니다.'
+  cannotRetry: '시도 {id}은(는) 다른 버전의 cka-lab에서 기록했으므로 다시 풀 수 없습니다.'
+  cannotRetryCommand: '상태가 저장되지 않아 명령 {command}부터 다시 풀 수 없습니다.'
+  noReviewsInExam: '시험 중에는 리뷰를 볼 수 없습니다.'
+  taskOmitted: '{n}번 문제는 제외되었습니다. {lab} 랩을 사용할 수 없고, 대신할 {domains} 영역의 랩도 없습니다.'
+  taskReplaced: '{lab} 랩을 사용할 수 없어 {n}번 문제는 "{title}" 랩으로 대체되었습니다.'
+  examShort: '사용할 수 있는 랩은 시험 시간 {minutes}분 중 {filled}분 분량뿐입니다.'
+  oneLabMatches: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 1개뿐입니다.'
+  fewLabsMatch: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 {labs}개뿐입니다.'
+  fewMinutes: '{minutes}분을 요청했지만 조건에 맞는 랩은 {filled}분 분량뿐입니다.'
+  noGeneratedTasks: '{domains} 영역에는 생성형 과제가 없습니다.'
+  noLabsForExam: '이 시험에 사용할 수 있는 랩이 없습니다.'
+  examInProgress: '이미 진행 중인 시험이 있습니다. 먼저 그 시험을 끝내세요.'
+  notInExam: '시험 중에는 사용할 수 없습니다. 먼저 시험을 끝내세요.'
+  examChanged: '다른 창에서 시험을 일시 중지했거나 끝냈습니다.'
+  examPaused: '시험이 일시 중지되었습니다. 계속하려면 시험을 재개하세요.'
+  timeIsUp: '시간이 끝났습니다. 결과를 보려면 시험을 끝내세요.'
+  taskClusterMissing: '{n}번 문제의 저장된 클러스터를 찾을 수 없습니다.'
+  noMissedDrills: '놓친 드릴이 없습니다.'
+  tutorialBlocked: '진행 중인 랩이나 시험이 있습니다. 끝내거나 중지한 뒤 이 튜토리얼을 여세요.'
+  otherCluster: '다른 클러스터를 사용 중입니다. `cka-lab tutorial {id}` 명령으로 튜토리얼을 계속하세요.'
 
 editor:
   position: '{line}/{count}행, {column}열'
@@ -949,7 +986,7 @@ help:
   grading: 각 문제는 시험이 끝난 시점의 상태로 채점됩니다. 채점이 끝나면 결과가 표시됩니다.
   drills: Enter 키를 누르면 선택한 라운드, 그룹 또는 드릴이 시작됩니다. 드릴 행에는 최고 기록과 목표 시간이 표시됩니다.
   drill: |
-    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. F4 키로도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
+    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `?`를 입력해도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
 
     더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
   prompt:

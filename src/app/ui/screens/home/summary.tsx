@@ -7,7 +7,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight, Panel, panelWidth } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { describeStreak } from '../../text/progress.ts';
-import { renderEstimate, renderWeakestSkill } from '../../text/readiness.ts';
+import { renderEstimate, renderSkillLegend, renderWeakestSkill } from '../../text/readiness.ts';
 import { renderRule } from '../../text/rule.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
@@ -69,7 +69,7 @@ function renderSummary(app: App, { plan, tomorrow, changes, readiness, streak }:
     ...section(
       'skills',
       shownNote,
-      shown.map((change) => renderChange(change, style)),
+      shown.length > 0 ? [...shown.map((change) => renderChange(change, style)), ...renderSkillLegend(style)] : [],
     ),
     ...section('tomorrow', formatTotal(tomorrow.items), renderItems(tomorrow.items)),
     ...section('readiness', '', [...renderEstimate(readiness, style), ...renderWeakestSkill(readiness, style)]),

@@ -11,7 +11,7 @@ import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines, Rule, useTextStyle } from '../../frame/text.tsx';
 import { renderChart } from '../../text/chart.ts';
 import { listReadinessRows, renderExamDates, renderOverview } from '../../text/progress.ts';
-import { renderEstimate, renderWeakestSkill, sortSkills } from '../../text/readiness.ts';
+import { renderEstimate, renderSkillLegend, renderWeakestSkill, sortSkills } from '../../text/readiness.ts';
 import { skillScreen } from './skill.tsx';
 
 const chartHeights = { short: 4, page: 7, tall: 10 };
@@ -61,6 +61,7 @@ function Progress({ overview }: { overview: ProgressOverview }) {
   const list = (
     <>
       <Rule left={app.theme.strong(app.translate('progress.bySkill'))} />
+      <Lines lines={renderSkillLegend(app.textStyle(Math.min(skillsWidth, app.size.columns - 2)))} />
       <List columns={['fill', 'right']} rows={rows} selected={selected} onSelect={setSelected} />
     </>
   );
