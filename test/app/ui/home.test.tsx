@@ -161,7 +161,7 @@ it('names the item that follows an exam, and gives the placement test no verdict
   const enter = vi.spyOn(student.session.tutorial, 'enter').mockImplementation(() => expect.unreachable());
   const { frame, type } = await openHome(student, 80, 24);
   await type('e', '\x1b[F');
-  expect(frame()).toMatch(/placement +\S+ +starting level [\d.]+ of 100/);
+  expect(frame()).toMatch(/placement +starting level [\d.]+ of 100 +\d+:\d+/);
   await type('\r');
   expect(frame()).toContain(`Next (c): Tutorial "${next?.title}", ${next?.minutes} min`);
   await type('c');
