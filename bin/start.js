@@ -1,5 +1,6 @@
 // Runs a built script, and the scripts that it requires, with a V8 code cache, because compiling takes longer than most
 // commands.
+const { isAscii } = require('node:buffer');
 const {
   closeSync,
   existsSync,
@@ -49,6 +50,12 @@ function endUnbuilt() {
   process.exit(1);
 }
 
+/** The build escapes other characters except in regular expressions and tagged templates. ASCII is faster to decode. */
+function readSource(file) {
+  const bytes = readFileSync(file);
+  return bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
+}
+
 function AnyClass() {}
 
 /**
@@ -75,7 +82,7 @@ exports.start = function start(name, use = '') {
     // rebuild could save a stale cache.
     const cache = join(dist, 'compiled', `${path}-${use}${process.version}-${process.arch}-${statSync(file).mtimeMs}`);
     const kept = existsSync(cache) ? readFileSync(cache) : undefined;
-    const script = new Script(readFileSync(file, 'latin1'), { filename: file, cachedData: kept?.subarray(0, -1) });
+    const script = new Script(readSource(file), { filename: file, cachedData: kept?.subarray(0, -1) });
     const commands = kept && !script.cachedDataRejected ? kept.at(-1) : 0;
     // Write the cache on exit, when V8 has compiled every function that the command needed.
     if (commands < enough) {

@@ -1,8 +1,8 @@
 // Tests which chunks of the built programs a command loads.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { node, programs } from './package.ts';
@@ -51,4 +51,19 @@ test('a command loads only the bundles that it needs', () => {
     'run web --image=nginx: verbs: writing',
   ]);
   expect(listLoadedChunks('--help', 'cka-lab')).toEqual([]);
+});
+
+test('a script keeps the characters that the build cannot escape', () => {
+  for (const directory of ['bin', 'dist']) mkdirSync(join(home, directory));
+  const loader = join(home, 'bin', 'start.cjs');
+  copyFileSync(join(dirname(programs.kubectl), 'start.js'), loader);
+  writeFileSync(
+    join(home, 'dist', 'a.cjs'),
+    '(function () { console.log(/^µs$/.test("\\xb5s"), String.raw`¦`.length); })',
+  );
+  const { stdout } = spawnSync(node, ['-e', 'require(process.argv[1]).start("a.cjs")', loader], {
+    encoding: 'utf8',
+    env: { ...process.env, FORCE_COLOR: '0' },
+  });
+  expect(stdout).toBe('true 1\n');
 });

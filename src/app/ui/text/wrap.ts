@@ -102,7 +102,7 @@ export function cutAtSentence(lines: readonly string[], height: number): string[
   for (let end = height; end > Math.max(0, height - maxDroppedLines); end--) {
     const [line = '', next = ''] = lines.slice(end - 1, end + 1).map((text) => stripStyles(text).trimEnd());
     if (line === '') continue;
-    const endsBlock = /^\s*($|• |\d+\. )/.test(next) && !line.endsWith(':');
+    const endsBlock = /^\s*($|\u2022 |\d+\. )/.test(next) && !line.endsWith(':');
     if (endsBlock || /[.!?]$/.test(line)) return lines.slice(0, end);
     // The period of an item's number does not end a sentence.
     const sentences = /^.*[^\d\s]\d*[.!?] /.exec(line)?.[0];

@@ -142,7 +142,7 @@ const truncateLine = ({ call, machine, options }: SystemctlContext, line: string
   options.has('no-pager') &&
   !options.has('full') &&
   line.length > machine.columns &&
-  /^( {13}[├└]─|[A-Z])/.test(line)
+  /^( {13}[\u251c\u2514]\u2500|[A-Z])/.test(line)
     ? `${line.slice(0, machine.columns - 1)}…`
     : line;
 

@@ -15,9 +15,10 @@ function isDateTime(text: string): boolean {
 
 // Regular expressions are created inside functions because V8 takes a millisecond to parse Unicode letter classes, a
 // cost that only callers should pay.
-const isGoDuration = (text: string): boolean => /^[-+]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(text);
+const isGoDuration = (text: string): boolean =>
+  /^[-+]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h))+)$/.test(text);
 const isWordDuration = (text: string): boolean =>
-  /^(\d+\s*(nanoseconds?|nanos?|ns|microseconds?|micros?|us|µs|milliseconds?|millis?|ms|seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|w)\s*)+$/i.test(
+  /^(\d+\s*(nanoseconds?|nanos?|ns|microseconds?|micros?|us|\u00b5s|milliseconds?|millis?|ms|seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|w)\s*)+$/i.test(
     text,
   );
 

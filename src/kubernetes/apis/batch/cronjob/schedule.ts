@@ -102,7 +102,8 @@ function parseField(text: string, bounds: Bounds): CronField {
   };
 }
 
-const durationPattern = /^[+-]?(\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)((\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h))*$/;
+const durationPattern =
+  /^[+-]?(\d+(\.\d*)?|\.\d+)(ns|us|\u00b5s|ms|s|m|h)((\d+(\.\d*)?|\.\d+)(ns|us|\u00b5s|ms|s|m|h))*$/;
 
 function parseInterval(text: string): number {
   if (!text.startsWith('@every ')) throw new ScheduleError(`unrecognized descriptor: ${text}`);

@@ -40,7 +40,7 @@ function toBusyboxMessage(name: string, text: string): string | undefined {
 }
 
 /** Replaces typographic quotes with ASCII quotes, because no image sets a locale. */
-const toAsciiQuotes = (text: string): string => text.replace(/[‘’]/g, "'");
+const toAsciiQuotes = (text: string): string => text.replace(/[\u2018\u2019]/g, "'");
 
 function createRewritingSink(family: 'busybox' | 'debian', name: string, err: OutputSink): OutputSink {
   const push = (text: string): void => {
