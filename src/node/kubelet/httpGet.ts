@@ -16,10 +16,13 @@ const canonicalHeaderName = (name: string): string =>
 const userAgent = (purpose: 'probe' | 'lifecycle', host: HostState): string =>
   `kube-${purpose}/${kubeletVersionOf(host).slice(1).split('.', 2).join('.')}`;
 
+/** Like Go's URL, the kubelet adds a missing slash. */
+export const toRequestPath = (path = '/'): string => (path.startsWith('/') ? path : `/${path}`);
+
 export function buildHttpGetRequest(
   { host, record }: PodSyncContext,
   container: Container,
-  { path = '/', scheme = 'HTTP', port, httpHeaders = [], ...get }: HTTPGetAction,
+  { path, scheme = 'HTTP', port, httpHeaders = [], ...get }: HTTPGetAction,
   purpose: 'probe' | 'lifecycle',
 ): ContainerRequest {
   const given = Object.fromEntries(httpHeaders.map(({ name, value = '' }) => [canonicalHeaderName(name), value]));
@@ -29,5 +32,5 @@ export function buildHttpGetRequest(
     Accept: '*/*',
     ...given,
   };
-  return { method: 'GET', path, headers, tls: scheme === 'HTTPS', client: host.facts.address };
+  return { method: 'GET', path: toRequestPath(path), headers, tls: scheme === 'HTTPS', client: host.facts.address };
 }

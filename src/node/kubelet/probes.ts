@@ -7,7 +7,7 @@ import { type ContainerSlot, type ProbeRecord, nodeNameOf } from '#linux/host/in
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient, WebRequest } from '#lib/wire/index.ts';
 import { catchUpPod } from './catchUp.ts';
-import { resolveContainerPort, buildHttpGetRequest } from './httpGet.ts';
+import { resolveContainerPort, buildHttpGetRequest, toRequestPath } from './httpGet.ts';
 import { predictProgram, buildProgramStart } from './programs.ts';
 import { stopContainerRun } from './termination.ts';
 import { allContainers, recordPodEvent, type PodSyncContext, tryApiRequest } from './podSyncContext.ts';
@@ -218,10 +218,10 @@ function runNetworkProbe(
   const listening = (port: number): boolean => Boolean(program?.ports.some((p) => p.port === port && p.since <= now));
   const refused = (ip: string, port: number): string => `dial tcp ${ip}:${port}: connect: connection refused`;
   if (probe.httpGet) {
-    const { path = '/', scheme = 'HTTP', host } = probe.httpGet;
+    const { path, scheme = 'HTTP', host } = probe.httpGet;
     const port = resolveContainerPort(container, probe.httpGet.port);
     const ip = host || (record.sandbox?.ip ?? '');
-    const errorPrefix = `Get "${scheme.toLowerCase()}://${ip}:${port}${path}"`;
+    const errorPrefix = `Get "${scheme.toLowerCase()}://${ip}:${port}${toRequestPath(path)}"`;
     if (!listening(port)) return `${errorPrefix}: ${refused(ip, port)}`;
     const status = httpProbeStatus(
       sync,

@@ -66,3 +66,12 @@ test('an exec probe that connects to a Service follows the state of that Service
   };
   expect([1, 0, 1].map(readyAfterScaling)).toEqual(['true', 'false', 'true']);
 });
+
+test('adds a missing slash to the path', () => {
+  const { type, apply, pass } = createKubectlTerminal();
+  apply(
+    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: nginx, readinessProbe: {httpGet: {path: index.html, port: 80}}}]}}',
+  );
+  pass(15);
+  expect(type('get pod web -o jsonpath={.status.containerStatuses[0].ready}')).toBe('true');
+});
