@@ -22,6 +22,8 @@ interface Lookup {
   /** A CEL expression for the list of expected addresses. Without it, any address passes. */
   addresses?: string;
   resolves?: boolean;
+  /** The required response code, such as NXDOMAIN. It replaces `addresses` and `resolves`. */
+  status?: string;
 }
 
 export interface DnsSpec extends CheckSpec, Pick<ConvergeSpec, 'first'> {
@@ -32,6 +34,13 @@ export interface DnsSpec extends CheckSpec, Pick<ConvergeSpec, 'first'> {
 }
 
 const isAddress = (line: string): boolean => /^\d+(\.\d+){3}$/.test(line);
+
+function checkStatus({ from, name, status }: Lookup, clients: CheckClients): Finding[] {
+  const result = clients.run(from, ['dig', '+search', '+time=2', '+tries=1', name]);
+  if ('cannot' in result) return [result.cannot];
+  const found = /status: (\w+)/.exec(result.stdout)?.[1] ?? 'no DNS server responds';
+  return found === status ? [] : [{ expected: `${status} for ${name} from ${describeClient(from)}`, found }];
+}
 
 function checkLookup(
   { from, name, addresses, resolves = true }: Lookup,
@@ -80,6 +89,11 @@ export const dns: CheckKind<DnsSpec> = {
               'A CEL expression for the list of expected addresses, in any order; by default any address passes',
           },
           resolves: { type: 'boolean', description: 'False if the name must not resolve' },
+          status: {
+            type: 'string',
+            enum: ['NOERROR', 'NXDOMAIN', 'SERVFAIL', 'REFUSED'],
+            description: 'The required response code, instead of addresses or resolves',
+          },
         },
         required: ['from', 'name'],
         additionalProperties: false,
@@ -98,9 +112,10 @@ export const dns: CheckKind<DnsSpec> = {
     if (failure) return [failure];
     const clients = new CheckClients(copy);
     return retryUntilPassing(copy, spec.within ?? defaultWithinSeconds, () =>
-      spec.lookups.flatMap((each) =>
-        checkLookup({ ...each, from: resolveClientHost(each.from, copy) }, spec, copy, clients),
-      ),
+      spec.lookups.flatMap((each) => {
+        const lookup = { ...each, from: resolveClientHost(each.from, copy) };
+        return lookup.status ? checkStatus(lookup, clients) : checkLookup(lookup, spec, copy, clients);
+      }),
     );
   },
 };

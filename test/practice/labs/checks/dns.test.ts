@@ -17,6 +17,12 @@ const others = { web: { resource: 'services', namespace: 'mill', name: 'web' } }
 
 it.each([
   ['a short name in the same namespace', { from: client, name: 'web', addresses: '[web.spec.clusterIP]' }, []],
+  ['the required response code', { from: client, name: 'absent.example', status: 'NXDOMAIN' }, []],
+  [
+    'another response code',
+    { from: client, name: 'web', status: 'NXDOMAIN' },
+    ['NXDOMAIN for web from Pod client in namespace mill | NOERROR'],
+  ],
   ['a short name in another namespace', { from: stranger, name: 'web', resolves: false }, []],
   [
     'a required name does not resolve',

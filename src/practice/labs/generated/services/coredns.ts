@@ -176,8 +176,8 @@ const createOtherNamesCheck = ({ name, namespace, features }: CorednsSpec): Task
     { from, name: `${name}.${namespace}.svc.cluster.local`, addresses: '[service.spec.clusterIP]' },
     { from, name: 'example.com' },
     ...(features.includes('forward') ? [{ from, name: foreignHost, resolves: false }] : []),
-    ...(features.includes('alias') ? [{ from, name: 'other.corp.example', resolves: false }] : []),
-    ...(features.includes('record') ? [{ from, name: `other.${namespace}.example`, resolves: false }] : []),
+    ...(features.includes('alias') ? [{ from, name: 'other.corp.example', status: 'NXDOMAIN' }] : []),
+    ...(features.includes('record') ? [{ from, name: `other.${namespace}.example`, status: 'NXDOMAIN' }] : []),
   ],
 });
 
@@ -227,6 +227,15 @@ const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent[
       'parent-zone',
       'Forwards all of `internal` instead of one zone in it.',
       editCorefile(spec, [...edits, `s/^    ${spec.zone}.internal:53/    internal:53/`], false),
+    ),
+  spec.features.includes('record') &&
+    taskScript(
+      'whole-zone',
+      'Also serves the whole parent zone from a server block that answers no other name in it.',
+      editCorefile(spec, [
+        ...edits,
+        `s/^    \\.:53 {/    ${spec.namespace}.example:53 {\\n        hosts {\\n            192.0.2.${spec.octet} registry.${spec.namespace}.example\\n        }\\n    }\\n&/`,
+      ]),
     ),
   taskScript(
     'other-name',

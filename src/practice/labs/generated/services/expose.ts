@@ -53,6 +53,7 @@ function listObjects(spec: ExposureSpec): Manifest[] {
         template: { metadata: { labels }, spec: { containers } },
       },
     },
+    podManifest(`${name}-cache`, namespace, { containers: [main] }, { ...labels, app: `${name}-cache` }),
     hasLookalike && podManifest(`${name}-debug`, namespace, { containers: [main] }, { ...labels, track: 'debug' }),
   ]);
 }

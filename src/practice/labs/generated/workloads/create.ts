@@ -198,7 +198,7 @@ function requireBasics(spec: CreationSpec): Requirement {
       ? 'A Job runs the image and the command of its Pod template, which needs the `restartPolicy` Never or OnFailure.'
       : kind === 'Pod'
         ? 'Most fields of a Pod are immutable, so complete the manifest before you create it.'
-        : `The \`selector\` of a ${kind} must match the labels of its Pod template.`,
+        : `The Pod template defines the containers, and the \`selector\` of a ${kind} must match its labels.`,
     conditions,
     fields: {
       apiVersion: group ? `${group}/v1` : 'v1',
