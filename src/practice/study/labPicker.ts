@@ -9,7 +9,6 @@ import { drawNewTask, type DueSkill, listDueSkills } from './newTasks.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
-import { isAbandoned } from './scoring.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
 
@@ -107,8 +106,7 @@ export class LabPicker {
     this.dueSkills = listDueSkills(model).filter((due) => !this.stuck.some(({ skill }) => skill === due.skill));
     this.repeats = this.listRepeats();
     this.isAfterExam = sinceExam.length === 0;
-    const isFollowedUp = exam && !isAbandoned(exam) && model.daysSince(exam.at) <= examFollowUpDays;
-    this.lostTasks = (isFollowedUp ? rankLostTasks(model, exam) : []).filter(
+    this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
       ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
   }

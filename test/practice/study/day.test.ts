@@ -104,7 +104,7 @@ describe('an exam that is ended early', () => {
     expect(student.progress.readiness()).toMatchObject(untouched);
     expect(student.progress.streak().days).toBe(0);
     expect(listItems(student)[0]).toMatchObject({ id: exam, minutes: 1, cause: { kind: 'abandoned' } });
-    expect(listItems(student).filter(({ reason }) => reason === 'exam')).toEqual([]);
+    expect(student.progress.next().lab.id).toBe(student.session.exam.report().next[0]?.id);
   });
 
   it('counts with the time spent, and only its opened tasks are results', () => {
