@@ -43,7 +43,7 @@ export function getPods(build) {
   startSomePods(build);
   const results = repeat(9, () => build.measure('kubectl get pods'));
   return [
-    ratioRow('get pods', results, 2),
+    ratioRow('get pods', results, 2.3),
     { label: 'peak memory of get pods', value: median(results.map(({ megabytes }) => megabytes)), unit: 'MB', aim: 80 },
   ];
 }
@@ -55,13 +55,13 @@ export function createDeployment(build) {
     build.run('cka-lab clock advance 1m');
     return result;
   });
-  return [ratioRow('create deployment with 3 replicas', results, 5)];
+  return [ratioRow('create deployment with 3 replicas', results, 4)];
 }
 
 export function scale(build) {
   createWebDeployment(build);
   const { scale, total } = scaleUntilReady(build, 100);
-  return [ratioRow('scale to 100 replicas returns', [scale], 6), ratioRow('all 100 Pods are ready', [total], 35)];
+  return [ratioRow('scale to 100 replicas returns', [scale], 4), ratioRow('all 100 Pods are ready', [total], 45)];
 }
 
 function raiseMaxPods(build) {
@@ -97,16 +97,53 @@ const labIds = [
 ];
 
 export function labs(build) {
-  const [starts, checks] = [[], []];
+  const [starts, checks, resets] = [[], [], []];
   for (const id of labIds) {
     starts.push(build.measure(`cka-lab start ${id}`));
     checks.push(build.measure('cka-lab check', { status: 1 }));
+    resets.push(build.measure('cka-lab reset'));
   }
-  const incidents = [1, 2, 3].map((level) => build.measure(`cka-lab incident --level ${level} --seed 1`));
   return [
-    ratioRow('start a lab, median of 7', starts, 10),
+    ratioRow('start a lab, median of 7', starts, 15),
     ratioRow('check a lab, median of 7', checks, 8),
-    ratioRow('start an incident, median of 3', incidents, 10),
+    ratioRow('reset a lab, median of 7', resets, 6),
+  ];
+}
+
+const familyIds = [
+  'gen-cluster',
+  'gen-network-policy',
+  'gen-routing',
+  'gen-workloads',
+  'gen-rbac',
+  'gen-storage',
+  'gen-packaging',
+];
+
+export function generatedTasks(build) {
+  const starts = familyIds.map((id) => build.measure(`cka-lab start ${id} --seed 1`));
+  return [ratioRow(`start a generated task, median of ${starts.length}`, starts, 15)];
+}
+
+export function solveOpenLab(build) {
+  build.run(['cka-lab', 'ssh', 'base', build.run('cka-lab solution --script').stdout]);
+}
+
+/** `index` is from 0 to 2. */
+export function startRepairedIncident(build, index) {
+  build.run(`cka-lab incident --layer ${['services', 'scheduler', 'dns'][index]} --seed 991`);
+  solveOpenLab(build);
+}
+
+export function incidents(build) {
+  const starts = [1, 2, 3].map((level) => build.measure(`cka-lab incident --level ${level} --seed 1`));
+  const checks = repeat(3, (index) => {
+    startRepairedIncident(build, index);
+    return build.measure('cka-lab check');
+  });
+  return [
+    ratioRow('start an incident, median of 3', starts, 10),
+    ratioRow('check a repaired incident, median of 3', checks, 25),
   ];
 }
 
@@ -114,7 +151,7 @@ export function exam(build) {
   const first = combine(build.measure('cka-lab exam start mock-a --seed 1'), build.measure('cka-lab exam task 1'));
   const openTasks = () => [2, 3, 4].map((task) => build.measure(`cka-lab exam task ${task}`));
   return [
-    ratioRow('start an exam and open its first task', [first], 25),
+    ratioRow('start an exam and open its first task', [first], 20),
     ratioRow('open the next task', openTasks()),
     ratioRow('return to a task', openTasks()),
   ];

@@ -5,8 +5,20 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { app } from './app.mjs';
 import { Build } from './build.mjs';
-import { createDeployment, exam, getPods, growth, labs, resume, scale, startup } from './commands.mjs';
+import {
+  createDeployment,
+  exam,
+  generatedTasks,
+  getPods,
+  growth,
+  incidents,
+  labs,
+  resume,
+  scale,
+  startup,
+} from './commands.mjs';
 import { realKubectl, serve } from './serve.mjs';
+import { nextDrill, nextExamTask, nextItem, review } from './waits.mjs';
 
 /** A scenario of inside.ts, which runs the source code in one process. */
 const inProcess = (name) => (build) => {
@@ -21,10 +33,16 @@ const scenarios = {
   scale,
   growth,
   labs,
+  'generated-tasks': generatedTasks,
+  incidents,
   exam,
   startup,
   resume,
   app,
+  'next-item': nextItem,
+  'next-drill': nextDrill,
+  'next-exam-task': nextExamTask,
+  review,
   'real-kubectl': realKubectl,
   serve,
   'catch-up': inProcess('catch-up'),

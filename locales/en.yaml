@@ -491,7 +491,6 @@ review:
     time: 'Time'
   title: 'Review: {title}'
   attempt: 'attempt {id}'
-  grading: Preparing the review
   progress: 'Grading state {n} of {of}...'
   command: 'Command {number}'
   solution: Reference solution

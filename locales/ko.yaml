@@ -454,7 +454,6 @@ review:
     time: '시간'
   title: '리뷰: {title}'
   attempt: '시도 {id}'
-  grading: 리뷰 준비 중
   progress: '상태 채점 중({n}/{of})...'
   command: '명령 {number}'
   solution: 모범 풀이

@@ -217,6 +217,10 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     ],
     packages: [...files, 'node:child_process', 'node:tty'],
   },
+  'app/background': {
+    imports: [...below('app/shell'), 'practice/session'],
+    packages: [...files, 'node:child_process'],
+  },
   'app/remote': {
     imports: [...below('app/shell'), 'kubernetes/client', 'clients/kubectl', 'practice/session'],
     packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
@@ -232,6 +236,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'app/ui': {
     imports: [
       ...appBase,
+      'app/background',
       'practice/session',
       'practice/scenarios',
       'practice/i18n',

@@ -19,6 +19,7 @@ import { helpPage } from './screens/pager/help.ts';
 import type { PagerPage } from './screens/pager/page.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
+import { UpcomingItems } from './upcoming.ts';
 
 export interface AppOptions {
   deps: AppDeps;
@@ -49,6 +50,7 @@ export class AppController implements App {
   readonly theme: Theme;
   windowSize: TerminalSize;
   readonly exam: ExamClock;
+  readonly upcoming: UpcomingItems;
   isSuspended = false;
   screen: AppScreen;
   page: PagerPage | undefined;
@@ -82,6 +84,7 @@ export class AppController implements App {
     this.windowSize = options.size;
     this.hasMouse = this.deps.readPreferences().mouse;
     this.exam = new ExamClock(this);
+    this.upcoming = new UpcomingItems(this);
     this.screen = screens[options.first ?? 'home'](this);
     this.screen.shown?.();
   }
@@ -135,6 +138,7 @@ export class AppController implements App {
     this.exam.tick();
     this.leaveReplacedCluster();
     this.screen.tick?.();
+    this.upcoming.request();
     if (this.screen.ticks || this.exam.view) this.changed();
   }
 
@@ -156,6 +160,7 @@ export class AppController implements App {
   }
 
   press(key: KeyPress): void {
+    this.upcoming.keyPressed();
     if (this.isTypedAhead(key) || this.leaveReplacedCluster()) return;
     if (key.name !== 'release') this.message = '';
     this.input.press(key);
@@ -236,6 +241,7 @@ export class AppController implements App {
     this.input.menu = undefined;
     if (screen !== this.screen) this.screen.hidden?.();
     this.docs.close();
+    this.upcoming.screenChanged();
     this.screen = screen;
     screen.shown?.();
     this.changed();
@@ -290,6 +296,7 @@ export class AppController implements App {
   close(): void {
     clearTimeout(this.waiting);
     this.render = () => {};
+    this.upcoming.close();
     this.screen.hidden?.();
     this.closeWork();
   }

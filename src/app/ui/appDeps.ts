@@ -6,6 +6,7 @@ import type {
   RunningCommandLine as Running,
   TerminalWindow,
 } from '../shell/index.ts';
+import type { BackgroundRunner } from '../background/runner.ts';
 import type { Dashboard } from '../cluster/dashboard.ts';
 import type { Preferences } from '../store/preferences.ts';
 import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
@@ -75,6 +76,8 @@ export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' |
 
 export interface AppDeps {
   session: Session;
+  /** Does slow work in another process. */
+  background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'stop'>;
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
   /** Returns an observer for the cluster in use. */

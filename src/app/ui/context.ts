@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { DocsPage, ExamTask, ExamView, Session } from '#practice/session/labs/index.ts';
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
@@ -110,6 +111,8 @@ export interface App {
   readonly theme: Theme;
   readonly size: TerminalSize;
   readonly exam: ExamTracker;
+  /** What is prepared in the background (upcoming.ts). */
+  readonly upcoming: { readonly drawnAt: number; select(item: UpcomingItem | undefined): void };
   readonly screen: AppScreen;
   /** The documentation overlay. It opens at `page` if given, and otherwise at the pages for the current task. */
   readonly docs: { open(target?: DocsTarget, page?: DocsPage): void };

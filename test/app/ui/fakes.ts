@@ -270,6 +270,7 @@ export function fakeMachine(): AppDeps & {
   const session = Object.assign(fakeSession(now), { tutorial });
   return {
     session,
+    background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
     observeCluster: lookOn,
     shell,
     clock,

@@ -61,7 +61,8 @@ function start(
     end: async () => {
       if (exit === undefined) child.kill('SIGKILL');
       await until(() => exit !== undefined, 'the end');
-      rmSync(home, { recursive: true, force: true });
+      // The background process of a killed app takes a moment to notice.
+      rmSync(home, { recursive: true, force: true, maxRetries: 5 });
     },
   });
   const seen = (): string => {

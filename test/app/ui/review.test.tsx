@@ -4,7 +4,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
-import { keys, openTestApp, sizes } from './window.tsx';
+import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: offers\n';
 
@@ -68,10 +68,7 @@ function openApp(columns: number, rows: number, language = 'en') {
   const recordDocsVisit = vi.fn();
   Object.assign(session.reviews, {
     ...{ retry, findExamTask, recordDocsVisit, findCurrent: () => 7 },
-    *review() {
-      yield { n: 1, of: 1 };
-      return review;
-    },
+    open: () => ({ read: () => review, nextJob: () => undefined }),
   });
   const openLab = (): void => {
     session.start('web');
@@ -98,6 +95,33 @@ it.each(sizes)('reviews a lab and retries from a command at %dx%d', async (colum
   expect(frame()).toMatch(
     /^ cka-lab: A web server.*Restored the state after the commands shown, before command 7\. +\^G Menu$/s,
   );
+});
+
+it('fills in the points while the user reads, and runs a job itself if it fails in the background', async () => {
+  const { frame, type, openLab, deps } = openApp(80, 24);
+  const ungraded = review.commands.map((command) => ({ ...command, points: null, passed: [], broke: [] }));
+  const stages: AttemptReview[] = [
+    { ...review, points: null, commands: ungraded, slips: [], grading: { n: 1, of: 2 } },
+    { ...review, commands: ungraded, slips: [], grading: { n: 2, of: 2 } },
+    review,
+  ];
+  const run = vi.fn(() => ({}));
+  const staged = { read: () => stages[0], nextJob: () => stages[1] && {}, run, accept: () => stages.shift() };
+  const jobs: { resolve(result: object): void; reject(): void }[] = [];
+  Object.assign(deps.session.reviews, { open: () => staged });
+  deps.background.runReviewJob = () => new Promise((resolve, reject) => jobs.push({ resolve, reject }));
+  openLab();
+  await type(keys.menu, 'u', keys.down);
+  expect(frame()).toMatchSnapshot();
+  jobs[0]?.resolve({});
+  await waitForStableFrame();
+  expect(frame()).toMatch(/^ 50 of 100 points · .*Grading\s+state\s+2\s+of\s+2\.\.\./ms);
+  expect(run).not.toHaveBeenCalled();
+  jobs[1]?.reject();
+  await waitForStableFrame();
+  expect(run).toHaveBeenCalledOnce();
+  expect(frame()).not.toContain('Grading');
+  expect(frame()).toMatch(/> 2 .*k delete svc web -n shop +✗ +50\n/s);
 });
 
 it('has a Korean footer and menu', { tags: 'long' }, async () => {

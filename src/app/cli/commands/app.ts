@@ -1,6 +1,7 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
 import { type Command, Option } from 'commander';
+import { BackgroundRunner } from '../../background/runner.ts';
 import { type LabLease, resetCluster } from '../../cluster/index.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
@@ -68,11 +69,13 @@ export function createAppEnvironment(language?: string): AppDeps {
     return opened;
   };
   closeOrphanedCluster(undefined, () => lease);
-  const session = new Session(createDiskSessionStore(undefined, lease, drillLease));
+  const store = createDiskSessionStore(undefined, lease, drillLease);
+  const session = new Session(store);
   setInterval(() => lease.visit(), keepAliveInterval).unref();
   runInBackground(lease);
   return {
     session,
+    background: new BackgroundRunner(store),
     kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),

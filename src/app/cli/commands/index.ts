@@ -1,5 +1,6 @@
 // The cka-lab subcommands, in the order shown by --help.
 import { app } from './app.ts';
+import { background } from './background.ts';
 import { check } from './check.ts';
 import { clock } from './clock.ts';
 import { cluster } from './cluster.ts';
@@ -89,6 +90,7 @@ export const commands: readonly AddCommand[] = [
   version,
   help,
   inside,
+  background,
   // Must be last: it allows excess arguments, and commands added after it would inherit that setting.
   app,
 ];

@@ -1,5 +1,6 @@
 // The hooks that connect a component to the app and its keyboard. They apply only while the component is visible.
 import { createContext, useContext, useLayoutEffect, useRef } from 'react';
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { App } from '../context.ts';
 import type { InputScope, KeyHandler } from './actions.ts';
 
@@ -30,4 +31,11 @@ export function useKeys(handler: KeyHandler, { isModal = false } = {}): void {
     latest.current = handler;
   });
   useLayoutEffect(() => input.listen((key) => latest.current(key), isModal), [input, isModal]);
+}
+
+/** Has the selected entry of a list prepared in the background, so that it opens at once. */
+export function useUpcoming(item: UpcomingItem | undefined): void {
+  const { upcoming } = useApp();
+  const key = item && JSON.stringify(item);
+  useLayoutEffect(() => upcoming.select(key && JSON.parse(key)), [upcoming, key]);
 }

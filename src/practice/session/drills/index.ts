@@ -104,10 +104,14 @@ export class DrillRunner {
 
   /** `name` is a drill, a group, `mixed`, `missed`, or `tutorial-ID`. */
   start(name: string, seed = this.store.now()): DrillView {
-    return this.startRound(
+    return this.startRound(this.plan(name, seed));
+  }
+
+  plan(name: string, seed: number): DrillRoundPlan {
+    return (
       planTutorialRound(name, this.store.tutorials()) ??
-        planSkillRound(name, this.store) ??
-        planRound(name, this.offers(), seed),
+      planSkillRound(name, this.store) ??
+      planRound(name, this.offers(), seed)
     );
   }
 

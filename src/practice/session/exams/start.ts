@@ -44,6 +44,8 @@ export interface ExamSummary {
 export interface ExamOptions extends ExamSelection {
   seed?: number;
   practice?: boolean;
+  /** The time from which a random or generated exam gets its seed, if none is given. Defaults to now. */
+  drawnAt?: number;
 }
 
 /** Returns the labs that an exam can use: the offered labs, and its own if it reserves them. */
@@ -82,9 +84,9 @@ export function listExams(store: SessionStore): ExamSummary[] {
 }
 
 /** Each attempt gets a different seed, and so different values and substitute labs. */
-function seedFor(store: SessionStore, id: string): number {
+function seedFor(store: SessionStore, id: string, drawnAt: number): number {
   return id === 'random' || id === generatedExamId
-    ? store.now() % 1_000_000
+    ? drawnAt % 1_000_000
     : store.readProgress().exams.filter(({ exam }) => exam === id).length;
 }
 
@@ -104,9 +106,9 @@ function drawTaskVariant(
 export function createRunningExam(
   store: SessionStore,
   id: string,
-  { seed: givenSeed, practice = false, ...choice }: ExamOptions,
+  { seed: givenSeed, practice = false, drawnAt = store.now(), ...choice }: ExamOptions,
 ): RunningExam {
-  const seed = givenSeed ?? seedFor(store, id);
+  const seed = givenSeed ?? seedFor(store, id, drawnAt);
   const plan = planExam(store, id, seed, { preferUnseen: givenSeed === undefined, ...choice });
   const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
   const labs = [...listLabsForExam(store, plan), ...generateLabs(store, plan.tasks)].map((lab) =>

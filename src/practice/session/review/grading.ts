@@ -3,16 +3,34 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
-import { checkStatusOf, type Lab, resolveCheckAliases } from '../../labs/index.ts';
+import { checkStatusOf, givenFilesOf, type Lab, type LabScore, resolveCheckAliases } from '../../labs/index.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { findOpenFault } from '../incidents/hints.ts';
 import { scoreLab } from '../labs/score.ts';
+import { EndlessWait } from '../scripts/driver.ts';
+import { runScript } from '../scripts/userScript.ts';
 import type { SessionStore } from '../sessionStore.ts';
+import { candidateHome } from '../userFiles.ts';
 import { copyClusterState } from '../world.ts';
 import type { AttemptRecord, AttemptStore, StateGrade } from './record.ts';
 import type { GradeSeries } from './slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from './timeline.ts';
 import type { GradingProgress } from './types.ts';
+
+/** With this, another process reads a record exactly as the app did, although the attempt may have continued. */
+export interface AttemptSnapshot {
+  eventCount: number;
+  live: ClusterState | undefined;
+}
+
+/** The checkpoint with this index, or the result of running `script` there. */
+export interface GradingTarget {
+  index: number;
+  script?: string;
+}
+
+const listCheckGrades = ({ results }: LabScore): StateGrade['checks'] =>
+  results.map((result) => ({ id: result.id, holds: checkStatusOf(result) !== 'failed', findings: result.findings }));
 
 export class RecordedAttempt {
   readonly record: AttemptRecord;
@@ -23,11 +41,16 @@ export class RecordedAttempt {
   /** A copy of the cluster in use, if the attempt is in progress. */
   private readonly live: ClusterState | undefined;
   private readonly checksText: string;
+  private readonly checkpointKeys: readonly string[];
+  /** The value is undefined for a state that turned out to be damaged. */
+  private readonly grades: Map<string, StateGrade | undefined>;
 
+  /** With a `snapshot`, no lock is taken. */
   constructor(
     store: SessionStore,
     private readonly attemptStore: AttemptStore,
     readonly id: number,
+    snapshot?: AttemptSnapshot,
   ) {
     // Under the lease, no other terminal can change the cluster between copying it and reading the record.
     const readLive = ({ state }: Cluster): [AttemptRecord, ClusterState?] => {
@@ -35,8 +58,12 @@ export class RecordedAttempt {
       attemptStore.recordFiles(id, state.attempt.place);
       return [attemptStore.read(id), copyClusterState(state)];
     };
-    [this.record, this.live] =
-      store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
+    if (snapshot) {
+      const record = attemptStore.read(id);
+      [this.record, this.live] = [{ ...record, events: record.events.slice(0, snapshot.eventCount) }, snapshot.live];
+    } else
+      [this.record, this.live] =
+        store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
     const recorded = labForTask(this.record.setup.template, this.record.setup);
     // Saved grades are keyed by the checks as they were recorded.
     this.checksText = JSON.stringify(recorded.checks);
@@ -44,6 +71,14 @@ export class RecordedAttempt {
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
     const last = this.live ? 'live' : this.timeline.close?.state;
     this.checkpoints = listCheckpoints(this.timeline, this.record.isTruncated ? undefined : last);
+    this.checkpointKeys = this.checkpoints.map(({ cluster, files }) =>
+      JSON.stringify([cluster, ...Object.entries(files).filter(([name]) => this.isGraded(name))]),
+    );
+    this.grades = new Map(Object.entries(attemptStore.readGrades(id)));
+  }
+
+  get snapshot(): AttemptSnapshot {
+    return { eventCount: this.record.events.length, live: this.live };
   }
 
   get isInProgress(): boolean {
@@ -75,30 +110,70 @@ export class RecordedAttempt {
     );
   }
 
-  private keyOf({ cluster, files }: Checkpoint): string {
-    return JSON.stringify([cluster, ...Object.entries(files).filter(([name]) => this.isGraded(name))]);
+  private keyOf({ index, script }: GradingTarget): string {
+    return `${this.checkpointKeys[index]}${script === undefined ? '' : `\n${script}`}`;
   }
 
-  /** Yields before each state that has to be graded. */
+  /** Returns undefined if the target has not been graded, or cannot be. */
+  gradeOf(target: GradingTarget): StateGrade | undefined {
+    return this.grades.get(this.keyOf(target));
+  }
+
+  /** The grades that are known so far. */
+  get gradeSeries(): GradeSeries {
+    return this.checkpoints.map((_, index) => this.gradeOf({ index }));
+  }
+
+  /** Returns one target for each distinct state that can be graded and has no grade yet. Defaults to all checkpoints. */
+  listUngraded(targets: readonly GradingTarget[] = this.checkpoints.map((_, index) => ({ index }))): GradingTarget[] {
+    if (!this.record.isRestorable) return [];
+    return [...new Map(targets.map((target) => [this.keyOf(target), target]))]
+      .filter(([key, { index }]) => !this.grades.has(key) && this.checkpoints[index]?.cluster !== undefined)
+      .map(([, target]) => target);
+  }
+
+  /** Takes the result of `computeGrade`, which may have run in another process. */
+  setGrade(target: GradingTarget, grade: StateGrade | undefined): void {
+    this.grades.set(this.keyOf(target), grade);
+  }
+
+  /** Slow. The grade is saved with the record, unless it depends on the cluster in use. */
+  computeGrade(target: GradingTarget): StateGrade | undefined {
+    const { index, script } = target;
+    const checkpoint = this.checkpoints[index];
+    const known = this.gradeOf(target);
+    if (known || !checkpoint) return known;
+    const grade = runCancelable(() =>
+      script === undefined ? this.gradeCheckpoint(checkpoint) : this.gradeScript(checkpoint, script),
+    );
+    // Another process may have saved grades in the meantime.
+    if (grade && checkpoint.cluster !== 'live')
+      this.attemptStore.saveGrades(this.id, { ...this.attemptStore.readGrades(this.id), [this.keyOf(target)]: grade });
+    return grade;
+  }
+
+  /** Grades all checkpoints. Yields before each state that has to be graded. */
   *grade(): Generator<GradingProgress, GradeSeries> {
-    const saved = this.attemptStore.readGrades(this.id);
-    const grades = new Map(Object.entries(saved));
-    const byKey = new Map(this.checkpoints.map((checkpoint) => [this.keyOf(checkpoint), checkpoint]));
-    const pending = [...byKey].filter(([key, { cluster }]) => !grades.has(key) && cluster !== undefined);
-    for (const [i, [key, checkpoint]] of this.record.isRestorable ? pending.entries() : []) {
+    const pending = this.listUngraded();
+    for (const [i, target] of pending.entries()) {
       yield { n: i + 1, of: pending.length };
-      const grade = runCancelable(() => this.gradeCheckpoint(checkpoint));
-      if (!grade) continue;
-      grades.set(key, grade);
-      if (checkpoint.cluster !== 'live') this.attemptStore.saveGrades(this.id, Object.assign(saved, { [key]: grade }));
+      this.setGrade(target, this.computeGrade(target));
     }
-    return this.checkpoints.map((checkpoint) => grades.get(this.keyOf(checkpoint)));
+    return this.gradeSeries;
   }
 
-  /** Grades only the state after the last step. */
-  gradeLastState(): StateGrade | undefined {
-    const last = this.checkpoints.at(-1);
-    return last && runCancelable(() => this.gradeCheckpoint(last));
+  private gradeScript(checkpoint: Checkpoint, script: string): StateGrade | undefined {
+    const state = this.loadState(checkpoint);
+    if (!state) return undefined;
+    const cluster = new Cluster(state, false);
+    try {
+      runScript(cluster, script, { shells: [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }] });
+    } catch (error) {
+      if (!(error instanceof EndlessWait)) throw error;
+    }
+    const files = givenFilesOf(this.lab);
+    const score = scoreLab(this.lab, cluster, this.record.setup.before, (path) => files[path]);
+    return { points: score.points, checks: listCheckGrades(score) };
   }
 
   private gradeCheckpoint(checkpoint: Checkpoint): StateGrade | undefined {
@@ -109,12 +184,8 @@ export class RecordedAttempt {
       return undefined;
     const cluster = new Cluster(state, false);
     const readFile = (path: string): string | undefined => getOwn(files, path.replace(/^\.\//, ''));
-    const { points, results } = scoreLab(lab, cluster, this.record.setup.before, readFile);
-    const checks = results.map((result) => ({
-      id: result.id,
-      holds: checkStatusOf(result) !== 'failed',
-      findings: result.findings,
-    }));
+    const score = scoreLab(lab, cluster, this.record.setup.before, readFile);
+    const [{ points }, checks] = [score, listCheckGrades(score)];
     if (!lab.incident) return { points, checks };
     const open = points === 100 ? undefined : findOpenFault(cluster, lab.incident, workHostOf(state).name);
     return { points, checks, openFault: open ? lab.incident.faults.indexOf(open) : -1 };

@@ -2,15 +2,15 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { recordSolution } from '../labs/results.ts';
-import type { Lab } from '../../labs/index.ts';
-import { listAlternatives, noAlternatives } from './alternatives.ts';
+import { findReservingExam, type Lab } from '../../labs/index.ts';
 import { RecordedAttempt } from './grading.ts';
 import type { AttemptHeader, AttemptStore } from './record.ts';
-import { buildReview } from './report.ts';
 import { retryFrom } from './retry.ts';
+import { completeStagedResult, stageAlternatives, type StagedResult, StagedReview } from './staged.ts';
 import type { AttemptReview, GradingProgress, LabAlternatives } from './types.ts';
 
 export { isFailureStatus } from './slips.ts';
+export { type ReviewJob, type ReviewJobResult, runReviewJob, type StagedResult } from './staged.ts';
 export type { AttemptReview, GradingProgress, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
 
 /** `header` is undefined if the record cannot be read. */
@@ -64,32 +64,40 @@ export class AttemptReviews {
    */
   *review(id: number): Generator<GradingProgress, AttemptReview> {
     const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
-    const grades = yield* attempt.grade();
-    const { opened } = this.store.readProgress();
+    yield* attempt.grade();
+    return completeStagedResult(this.stageReview(attempt));
+  }
+
+  /** Like `review`, but grades nothing yet. */
+  open(id: number): StagedResult<AttemptReview> {
+    return this.stageReview(new RecordedAttempt(this.store, this.attemptStore, id));
+  }
+
+  private stageReview(attempt: RecordedAttempt): StagedResult<AttemptReview> {
+    const { store } = this;
+    const { opened } = store.readProgress();
+    const clock = store.readClock();
     const isUnaided = opened?.lab === attempt.lab.id && !opened.helped && !opened.retry;
-    const isSolved = opened?.solvedAt !== undefined || (attempt.isInProgress && grades.at(-1)?.points === 100);
-    const hidesSolution = isUnaided && !isSolved;
-    const clock = this.store.readClock();
     // Work that already earns full points was done without the solution, although it has not been checked yet.
     const isAwaitingCheck = isUnaided && opened.solvedAt === undefined;
-    if (!isAwaitingCheck) this.store.changeProgress((draft) => recordSolution(draft, attempt.lab.id, clock));
-    return {
-      ...buildReview(attempt, grades, this.store.drills(), hidesSolution),
-      ...(hidesSolution
-        ? noAlternatives
-        : listAlternatives(this.store, attempt.lab, { attempt, grade: grades.at(-1) })),
-    };
+    if (!isAwaitingCheck) store.changeProgress((draft) => recordSolution(draft, attempt.lab.id, clock));
+    return new StagedReview(store, attempt, { isAwaitingCheck, isReserved: this.isReserved(attempt.lab) });
+  }
+
+  private isReserved({ id }: Lab): boolean {
+    return findReservingExam(id, this.store.exams(), this.store.readProgress()) !== undefined;
   }
 
   /** Returns the common mistakes and other solutions of the open lab. Call it only after the solution was revealed. */
   alternativesOfOpenLab(lab: Lab): LabAlternatives {
+    return completeStagedResult(this.openAlternatives(lab));
+  }
+
+  /** Like `alternativesOfOpenLab`, but does not compare the mistakes with the attempt yet. */
+  openAlternatives(lab: Lab): StagedResult<LabAlternatives> {
     const id = Object.keys(lab.wrong).length > 0 ? this.findCurrent() : undefined;
     const attempt = id === undefined ? undefined : new RecordedAttempt(this.store, this.attemptStore, id);
-    return listAlternatives(
-      this.store,
-      lab,
-      attempt?.hasChanges ? { attempt, grade: attempt.gradeLastState() } : undefined,
-    );
+    return stageAlternatives(this.store, this.isReserved(lab) ? undefined : lab, attempt);
   }
 
   /** Replaces any open lab with the attempt's state before this command. The result does not count toward progress. */

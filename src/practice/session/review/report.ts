@@ -1,13 +1,19 @@
 // Builds the review of an attempt from its steps and their grades.
-import type { Drill, Lab } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
 import { timeFaults } from './evidence.ts';
 import type { RecordedAttempt } from './grading.ts';
 import type { StateGrade } from './record.ts';
-import { suggestShorterCommands } from './shorter.ts';
 import { findSlips, type GradeSeries } from './slips.ts';
 import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from './time.ts';
 import type { TimelineStep } from './timeline.ts';
-import type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
+import type {
+  AttemptReview,
+  GradingProgress,
+  LabAlternatives,
+  ReviewedCheck,
+  ReviewedCommand,
+  ShorterCommand,
+} from './types.ts';
 
 const findCheck = (grade: StateGrade | undefined, id: string) => grade?.checks.find((check) => check.id === id);
 
@@ -47,27 +53,30 @@ function reviewCheck({ id, title, weight }: Lab['checks'][number], grades: Grade
   return { ...about, outcome: last.holds ? 'passed' : 'broken', command: index + 1 };
 }
 
-function listNotices({ record }: RecordedAttempt, grades: GradeSeries): string[] {
+function listNotices({ record }: RecordedAttempt, hasMissingGrades: boolean): string[] {
   if (record.isTruncated) return ['The record reached its size limit, so later commands and scores are missing.'];
   if (!record.isRestorable)
     return ['Another version of cka-lab recorded this attempt, so it cannot be graded again or retried.'];
   if (record.hasGaps) return ['The record is incomplete, so some commands may be missing.'];
-  return grades.includes(undefined) ? ['Some states of this attempt were not saved, so their scores are missing.'] : [];
+  return hasMissingGrades ? ['Some states of this attempt were not saved, so their scores are missing.'] : [];
 }
 
-/** `hidesSolution` also hides which output was the evidence of a fault. */
+interface ReviewInputs {
+  /** Also hides which output was the evidence of a fault. */
+  hidesSolution: boolean;
+  shorter: readonly ShorterCommand[];
+  /** Set while some states are still to be graded. */
+  grading: GradingProgress | undefined;
+}
+
 export function buildReview(
   attempt: RecordedAttempt,
-  grades: GradeSeries,
-  drills: readonly Drill[],
-  hidesSolution: boolean,
+  { hidesSolution, shorter, grading }: ReviewInputs,
 ): Omit<AttemptReview, keyof LabAlternatives> {
-  const { record, lab, timeline, checkpoints, isInProgress } = attempt;
+  const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
   const clock = createAttemptClock(timeline);
   const wasChecked = events.findLast(({ type }) => type === 'check' || type === 'start')?.type === 'check';
-  const statesAround = (index: number) =>
-    checkpoints.slice(index, index + 2).flatMap((checkpoint) => attempt.loadState(checkpoint) ?? []);
   return {
     ...record.header,
     inProgress: isInProgress,
@@ -80,11 +89,13 @@ export function buildReview(
         ? [{ kind: type, at: clock(at), command: steps.filter((step) => step.at <= at).length }]
         : [],
     ),
-    slips: findSlips(steps, grades, lab.task, !isInProgress || wasChecked),
-    shorter: suggestShorterCommands(steps, drills, statesAround),
+    // A slip or a repair is proven only by the whole series of grades.
+    slips: grading ? [] : findSlips(steps, grades, lab.task, !isInProgress || wasChecked),
+    shorter,
     time: { ...computeTimeBreakdown(timeline, clock, record.header.exam !== undefined), target: lab.minutes * 60_000 },
-    faults: hidesSolution ? [] : timeFaults(lab.incident?.faults ?? [], steps, grades, clock),
+    faults: hidesSolution || grading ? [] : timeFaults(lab.incident?.faults ?? [], steps, grades, clock),
     solution: hidesSolution ? null : lab.solution,
-    notices: listNotices(attempt, grades),
+    notices: listNotices(attempt, !grading && grades.includes(undefined)),
+    ...(grading && { grading }),
   };
 }

@@ -93,6 +93,8 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   solution: string | null;
   /** Explains any missing scores or commands. */
   notices: readonly string[];
+  /** Set while the app is still grading the states. Points, checks, slips and faults are incomplete until then. */
+  grading?: GradingProgress;
 }
 
 export interface GradingProgress {

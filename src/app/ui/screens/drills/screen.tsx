@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
-import { useApp, useKeys } from '../../frame/hooks.ts';
+import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
@@ -54,6 +54,7 @@ function Drills({ offers, lastRound }: DrillsProps) {
   const rows = listRows({ offers, openGroups, query }, drillStyleOf(app, width - 2));
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
+  useUpcoming(selected === undefined ? undefined : { kind: 'round', name: selected, drawnAt: app.upcoming.drawnAt });
   const search = (text: string): void => {
     setQuery(text.trimStart());
     setChosen(undefined);

@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
-import { useApp, useKeys } from '../../frame/hooks.ts';
+import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
@@ -83,6 +83,7 @@ function ExamTasks() {
   const { exam, theme } = app;
   const { tasks, current } = exam.running;
   const [selected, setSelected] = useState(current ?? 1);
+  useUpcoming({ kind: 'examTask', n: selected });
   const typed = useRef({ digits: '', at: 0 });
   // A number selects its task. A digit typed quickly after another extends the number.
   useKeys(({ text }) => {

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { ExamSummary, ExamRecord } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
-import { useApp } from '../../frame/hooks.ts';
+import { useApp, useUpcoming } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { Panel } from '../../frame/screen.tsx';
 import { Line, Paragraph } from '../../frame/text.tsx';
@@ -54,6 +54,8 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
   const app = useApp();
   const [selected, setSelected] = useState<Item>(offers[0] ?? 'draw');
   const [practice, setPractice] = useState(false);
+  const id = selected !== 'draw' && 'id' in selected && selected.id;
+  useUpcoming(id ? { kind: 'exam', id, options: { drawnAt: app.upcoming.drawnAt } } : undefined);
   const open = (): void => {
     if (selected === 'draw') app.navigate('draw');
     else if ('score' in selected) app.show(resultsScreen(app.session.exam.report(records.indexOf(selected) + 1)));

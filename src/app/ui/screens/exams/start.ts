@@ -3,7 +3,9 @@ import type { ExamOptions } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { openTask } from '../exam/open.ts';
 
-export function startExam(app: App, id: string, minutes: number, options: ExamOptions): void {
+export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
+  const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
+  app.upcoming.select({ kind: 'exam', id, options });
   const open = app.session.current();
   const question =
     open && !open.solved

@@ -23,6 +23,7 @@ import { hintNotes, scoreNote } from './notes.ts';
 import { scorePage } from '../pager/score.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
 import { extractScriptCommands, solutionPage } from '../pager/solution.ts';
+import { completeInBackground } from '../review/complete.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { ScenarioScreen } from '../steps/scenario.ts';
 import { showWholeTask, workScreen } from '../work/screen.tsx';
@@ -254,11 +255,12 @@ class LabAssignment implements Assignment {
       this.hasShownSolution = true;
       this.refresh();
       const actions = (): Action[] => [...this.scriptActions(solution.script), ...this.pageActions()];
-      const alternatives = app.session.reviews.alternativesOfOpenLab(this.open.lab);
+      const alternatives = app.session.reviews.openAlternatives(this.open.lab);
       const page = solutionPage(this.open, solution, this.pages, app, (width) =>
-        renderAlternatives(alternatives, width, app.theme, (key) => app.translate(key)),
+        renderAlternatives(alternatives.read(), width, app.theme, (key) => app.translate(key)),
       );
       app.read({ ...page, actions });
+      completeInBackground(app, alternatives);
     };
     const { check, solution: count, isUnseen } = this.costs;
     // The solution costs nothing more if it was shown before, also before a reset or a restart of the app.

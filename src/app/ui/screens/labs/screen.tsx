@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { type Lab, previewLab, printable } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
-import { useApp, useKeys } from '../../frame/hooks.ts';
+import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { Split } from '../../frame/layout.tsx';
 import { selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
@@ -67,6 +67,7 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
     else if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
   });
   const { selected, selectedFamily: family, matches, level } = search;
+  useUpcoming(selected && selected.state !== 'open' ? { kind: 'lab', id: selected.lab.id } : undefined);
   const lab = selected?.state === 'open' ? open : selected && previewLab(selected);
   const preview = family ? { ...family, task: app.translate('labs.aboutGenerated', { level }) } : lab;
   const solved = labs.filter(({ record }) => record?.best === 100).length;

@@ -1,14 +1,13 @@
 // The review screen of a recorded attempt, from which the user can retry any command.
 import { useState } from 'react';
-import type { AttemptReview, GradingProgress, ReviewedCommand } from '#practice/session/review/index.ts';
+import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { Line } from '../../frame/text.tsx';
-import { renderBar } from '../../text/bar.ts';
 import { renderAlternatives } from '../../text/alternatives.ts';
+import { completeInBackground } from './complete.ts';
 import { formatReviewTitle, renderCommandDetails, renderHeadline, renderSolution, renderSummary } from './text.ts';
 import { ReviewPanes } from './view.tsx';
 
@@ -25,11 +24,14 @@ function retryFromCommand(app: App, review: AttemptReview, { number }: ReviewedC
   else app.confirm(app.translate('review.discard', { title: open.lab.title, number }), begin);
 }
 
-function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
+/** `readReview` returns more each time a state has been graded, so the pages call it whenever they are drawn. */
+function Review({ readReview, onBack }: { readReview(): AttemptReview; onBack(): void }) {
   const app = useApp();
-  const { commands, checks, slips } = review;
-  const suspect = checks.find(({ outcome }) => outcome === 'broken')?.command ?? slips[0]?.command;
-  const [selected, setSelected] = useState(commands.find(({ number }) => number === suspect) ?? commands[0]);
+  const review = readReview();
+  const { commands, checks, slips, grading } = review;
+  const broken = grading ? undefined : checks.find(({ outcome }) => outcome === 'broken');
+  const [chosen, setChosen] = useState<number>();
+  const selected = commands[(chosen ?? broken?.command ?? slips[0]?.command ?? 1) - 1];
 
   const retryAction = (command: ReviewedCommand): Action => ({
     name: 'review.retry',
@@ -37,21 +39,24 @@ function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
     priority: 9,
     run: () => retryFromCommand(app, review, command),
   });
-  const showDetails = (command: ReviewedCommand): void =>
+  const showDetails = (command: ReviewedCommand): void => {
+    const readCommand = (): ReviewedCommand => readReview().commands[command.number - 1] ?? command;
+    setChosen(command.number);
     app.read({
       title: app.translate('review.command', { number: command.number }),
-      lines: (width) => ['', ...renderCommandDetails(review, command, app.textStyle(width))],
+      lines: (width) => ['', ...renderCommandDetails(readReview(), readCommand(), app.textStyle(width))],
       actions: () => [retryAction(command)],
     });
+  };
   const showPage = (title: string, render: (width: number) => string[]) => (): void =>
     app.read({ title: app.translate(title), lines: (width) => ['', ...render(width)] });
   const showSummary = showPage('review.summary', (width) => [
-    ...renderHeadline(review, app.textStyle(width)),
-    ...renderSummary(review, app.textStyle(width)),
+    ...renderHeadline(readReview(), app.textStyle(width)),
+    ...renderSummary(readReview(), app.textStyle(width)),
   ]);
   const showSolution = showPage('review.solution', (width) => [
-    ...renderSolution(review, app.textStyle(width)),
-    ...renderAlternatives(review, width, app.theme, (key) => app.translate(key)),
+    ...renderSolution(readReview(), app.textStyle(width)),
+    ...renderAlternatives(readReview(), width, app.theme, (key) => app.translate(key)),
   ]);
 
   const commandActions = (command: ReviewedCommand): Action[] => [
@@ -69,23 +74,12 @@ function Review({ review, onBack }: { review: AttemptReview; onBack(): void }) {
   const note = review.number === undefined ? '' : app.translate('review.attempt', { id: review.number });
   return (
     <Screen title={title} note={note} actions={actions} about={['help.review']} margin={1}>
-      <ReviewPanes review={review} selected={selected} onSelect={setSelected} />
+      <ReviewPanes review={review} selected={selected} onSelect={({ number }) => setChosen(number)} />
     </Screen>
   );
 }
 
-function Grading({ progress, onBack }: { progress: GradingProgress | undefined; onBack(): void }) {
-  const app = useApp();
-  return (
-    <Screen title={app.translate('review.grading')} actions={[backAction(onBack)]} margin={1}>
-      <Line marginTop={1}>
-        {renderBar(progress ? (progress.n - 1) / progress.of : 0, app.size.columns - 2, app.theme)}
-      </Line>
-    </Screen>
-  );
-}
-
-/** Grades the attempt one state at a time, which the user can cancel, and then shows its review. */
+/** Shows the commands at once. Their points follow as the states are graded. */
 function showReview(app: App, id: number | undefined): void {
   if (id === undefined) {
     app.showMessage(app.translate('review.notRecorded'));
@@ -94,25 +88,9 @@ function showReview(app: App, id: number | undefined): void {
   const previous = app.screen;
   // Another window may have replaced the lab's cluster meanwhile, which closes its terminal.
   const back = (): void => (previous.isOfLab && !app.workShell ? app.navigate('labs') : app.show(previous));
-  const steps = app.session.reviews.review(id);
-  let progress: GradingProgress | undefined;
-  const grading: AppScreen = { parent: previous, view: () => <Grading progress={progress} onBack={back} /> };
-  const gradeNextState = (): void => {
-    if (app.screen !== grading) return;
-    try {
-      const { done, value } = steps.next();
-      if (done) app.show({ parent: previous, view: () => <Review review={value} onBack={back} /> });
-      else {
-        progress = value;
-        app.busy(app.translate('review.progress', { ...value }), gradeNextState);
-      }
-    } catch (error) {
-      back();
-      throw error;
-    }
-  };
-  app.show(grading);
-  app.busy('', gradeNextState);
+  const staged = app.session.reviews.open(id);
+  app.show({ parent: previous, view: () => <Review readReview={() => staged.read()} onBack={back} /> });
+  completeInBackground(app, staged);
 }
 
 /** `findAttempt` returns undefined if there is no record. */

@@ -32,7 +32,7 @@ export const formatReviewTitle = ({ title, exam }: AttemptReview, translations: 
   printable(exam ? translations.format('review.examTitle', { exam: exam.title, task: exam.task, title }) : title);
 
 export function renderHeadline(review: AttemptReview, { width, theme, translations }: TextStyle): string[] {
-  const { points, time, commands, slips, requests, retryOf, inProgress, notices } = review;
+  const { points, time, commands, slips, requests, retryOf, inProgress, notices, grading } = review;
   const format = (name: string, params?: MessageParams) => translations.format(`review.headline.${name}`, params);
   const formatIfAny = (name: string, count: number): string[] => (count > 0 ? [format(name, { count })] : []);
   const facts = [
@@ -43,13 +43,15 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
     ...['check', 'hint', 'solution'].flatMap((name) =>
       formatIfAny(name, requests.filter(({ kind }) => kind === name).length),
     ),
-    ...(inProgress && points !== 100 ? [format('inProgress')] : []),
+    ...(inProgress && points !== 100 && !grading ? [format('inProgress')] : []),
     ...(retryOf ? [format('retry', retryOf)] : []),
   ];
   const style = points === 100 ? theme.success : theme.warning;
   const score = points === null ? format('noScore') : translations.format('check.total', { points });
+  const progress = grading ? [translations.format('review.progress', { ...grading })] : [];
+  const [first = '', ...others] = grading && points === null ? [...progress, ...facts] : [score, ...facts, ...progress];
   return [
-    ...wrapSpans([{ text: score, style }, { text: ` · ${facts.join(' · ')}` }], width),
+    ...wrapSpans([{ text: first, style }, { text: ` · ${others.join(' · ')}` }], width),
     ...notices.flatMap((text) => wrapSpans([{ text, style: theme.warning }], width)),
   ];
 }
@@ -198,7 +200,7 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
   const list = (texts: readonly string[]): string[] => texts.flatMap((text) => renderNote('•', text, width));
   const failed = review.commands.filter(({ status }) => isFailureStatus(status));
   const sections = {
-    checks: review.checks.flatMap((check) => renderCheck(check, style)),
+    checks: review.grading ? [] : review.checks.flatMap((check) => renderCheck(check, style)),
     requests: list(
       review.requests.map((request) =>
         format(request.command > 0 ? 'request.after' : 'request.first', {

@@ -1,0 +1,89 @@
+// Runs the app in a pseudo-terminal of 160x45, and measures from a keystroke to its result on the screen.
+import { setTimeout as pause } from 'node:timers/promises';
+import xterm from '@xterm/headless';
+
+export const timeout = 120_000;
+/** The pause between keystrokes of a fast typist, in milliseconds. */
+const typingPause = 60;
+const size = { cols: 160, rows: 45 };
+const [clearLine, clearScreen] = ['\x15', '\x0c'];
+
+export const millisecondRow = (label, value, aim) => ({ label, value, unit: 'ms', aim });
+
+class AppTerminal {
+  emulator = new xterm.Terminal({ ...size, allowProposedApi: true });
+  /** Called with the time at which the output arrived, once the emulator has processed it. */
+  onOutput = () => {};
+  startedAt = performance.now();
+
+  constructor(pty, build, command) {
+    this.child = pty.spawn(process.execPath, build.argumentsFor(command), {
+      ...size,
+      cwd: build.directory,
+      env: { ...build.env, TERM: 'xterm-256color', LC_ALL: 'C.UTF-8' },
+    });
+    this.exited = new Promise((resolve) => this.child.onExit(resolve));
+    this.child.onData((data) => {
+      const at = performance.now();
+      this.emulator.write(data, () => this.onOutput(at));
+    });
+  }
+
+  get screen() {
+    const { active } = this.emulator.buffer;
+    return Array.from({ length: size.rows }, (_, y) => active.getLine(y)?.translateToString(true) ?? '').join('\n');
+  }
+
+  /** Returns the milliseconds from `start` until the screen matches a text, a pattern or a function. */
+  async waitFor(expected, start = performance.now()) {
+    const matches = (screen) =>
+      typeof expected === 'function' ? expected(screen) : (expected.test?.(screen) ?? screen.includes(expected));
+    const at = await new Promise((resolve, reject) => {
+      const timer = setTimeout(() => reject(new Error(`timed out waiting for ${expected}:\n${this.screen}`)), timeout);
+      this.onOutput = (time) => {
+        if (!matches(this.screen)) return;
+        clearTimeout(timer);
+        resolve(time);
+      };
+      this.onOutput(performance.now());
+    });
+    return at - start;
+  }
+
+  /** Sends the input and returns the milliseconds until the screen matches, which it must not do yet. */
+  async send(input, expected) {
+    const start = performance.now();
+    this.child.write(input);
+    const elapsed = await this.waitFor(expected, start);
+    await pause(typingPause);
+    return elapsed;
+  }
+
+  /** Types characters at an empty prompt, erases them, and returns the milliseconds that each took to appear. */
+  async sampleKeystrokes(count) {
+    const times = [];
+    for (let typed = 1; typed <= count; typed++) times.push(await this.send('%', `$ ${'%'.repeat(typed)}`));
+    await this.send(clearLine, (screen) => !screen.includes('$ %'));
+    return times;
+  }
+
+  /** Types a command on an empty screen, and returns the milliseconds from Enter until `text` appears. */
+  async runCommand(line, text) {
+    await this.send(clearScreen, (screen) => !screen.includes(text) && !screen.includes(line));
+    await this.send(line, line);
+    return this.send('\r', text);
+  }
+}
+
+/** Runs `measure` with the app open, and returns its result. */
+export async function withApp(build, command, measure) {
+  const pty = await import('@lydell/node-pty').catch(() => undefined);
+  if (!pty) return [{ label: 'skipped: node-pty does not support this platform' }];
+  const terminal = new AppTerminal(pty.default, build, command);
+  try {
+    return await measure(terminal);
+  } finally {
+    terminal.child.kill('SIGTERM');
+    await terminal.exited;
+  }
+}

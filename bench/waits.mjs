@@ -1,0 +1,128 @@
+// The scenarios for the waits between tasks in the app, from the key to the frame. The app prepares the next item while
+// the user reads, so each key follows a pause.
+import { setTimeout as pause } from 'node:timers/promises';
+import { median } from './build.mjs';
+import { solveOpenLab, startRepairedIncident } from './commands.mjs';
+import { millisecondRow as row, withApp } from './terminal.mjs';
+
+const aim = 150;
+/** Much less than any task takes, in milliseconds. */
+const readingTime = 5000;
+const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07', ctrlD: '\x04' };
+const prompt = ':~$';
+
+const headerOf = (screen) => screen.slice(0, 60);
+
+const summarize = (label, times) => [
+  row(`${label}, median of ${times.length}`, median(times), aim),
+  row('the slowest of these', Math.max(...times), aim),
+];
+
+/** Finishes the open round of drills or lab, and returns the key that opens the next item. */
+async function finishItem(build, terminal) {
+  if (/ drill 1 of /.test(terminal.screen)) {
+    await terminal.send(keys.f4, 'Skip');
+    await terminal.send(keys.ctrlD, 'Enter Continue');
+    return '\r';
+  }
+  solveOpenLab(build);
+  await terminal.send(keys.f2, ': solved');
+  return keys.f7;
+}
+
+export function nextItem(build) {
+  for (const command of ['plan --experience some --minutes 120', 'exam start placement', 'exam finish'])
+    build.run(`cka-lab ${command}`);
+  return withApp(build, 'cka-lab', async (terminal) => {
+    await terminal.waitFor('Sandbox');
+    const times = [];
+    let key = '\r';
+    while (times.length < 6) {
+      await pause(readingTime);
+      const header = headerOf(terminal.screen);
+      const isPage = (screen) => screen.startsWith(' Documentation ');
+      const isOpen = (screen) => headerOf(screen) !== header && (screen.includes(prompt) || isPage(screen));
+      const time = await terminal.send(key, isOpen);
+      if (isPage(terminal.screen)) {
+        await terminal.send('\x1b', 'Sandbox');
+        key = '\r';
+        continue;
+      }
+      times.push(time);
+      key = await finishItem(build, terminal);
+    }
+    const [first, ...next] = times;
+    return [row("the first item of today's list", first, aim), ...summarize('the next item', next)];
+  });
+}
+
+export const nextDrill = (build) =>
+  withApp(build, 'cka-lab', async (terminal) => {
+    await terminal.waitFor('Sandbox');
+    await terminal.send('d', 'Mixed round');
+    await terminal.send(keys.down, /^ *> .*Pods/m);
+    await pause(readingTime);
+    const first = await terminal.send('\r', ' drill 1 of ');
+    const times = [];
+    for (let n = 2; n <= 8; n++) {
+      await terminal.send(keys.f4, 'Skip');
+      await pause(readingTime);
+      times.push(await terminal.send(keys.f4, ` drill ${n} of `));
+    }
+    return [row('the first drill of a round', first, aim), ...summarize('the next drill', times)];
+  });
+
+export const nextExamTask = (build) =>
+  withApp(build, 'cka-lab', async (terminal) => {
+    await terminal.waitFor('Sandbox');
+    await terminal.send('e', 'Generated exam');
+    await pause(readingTime);
+    await terminal.send('\r', 'y Yes');
+    const first = await terminal.send('y', prompt);
+    const [times, keystrokes] = [[], []];
+    for (let n = 2; n <= 8; n++) {
+      // The preparation of a further task starts as soon as a task is open.
+      keystrokes.push(...(await terminal.sampleKeystrokes(15)));
+      await pause(readingTime);
+      times.push(await terminal.send(keys.f7, (screen) => headerOf(screen).includes(`Task ${n} of `)));
+    }
+    return [
+      row('start an exam and open its first task', first, aim),
+      ...summarize('the next exam task', times),
+      row('a keystroke during a preparation', median(keystrokes), 10),
+      row('the slowest of these keystrokes', Math.max(...keystrokes), 100),
+    ];
+  });
+
+async function measureReview(terminal) {
+  await terminal.waitFor(prompt);
+  await terminal.send(keys.f2, ': solved');
+  await pause(readingTime);
+  await terminal.send(keys.menu, 'Review');
+  const start = performance.now();
+  terminal.child.write('u');
+  const open = await terminal.waitFor(/^ Review: /, start);
+  const graded = await terminal.waitFor(
+    (screen) => screen.includes('100 of 100 points') && !screen.includes('Grading'),
+    start,
+  );
+  return [open, graded];
+}
+
+export async function review(build) {
+  const results = [];
+  for (let i = 0; i < 3; i++) {
+    startRepairedIncident(build, i);
+    const skipped = await withApp(build, 'cka-lab open', async (terminal) => {
+      results.push(await measureReview(terminal));
+    });
+    if (skipped) return skipped;
+  }
+  return [
+    ...summarize(
+      'review a repaired incident',
+      results.map(([open]) => open),
+    ),
+    row('until all its points are shown', median(results.map(([, graded]) => graded))),
+  ];
+}

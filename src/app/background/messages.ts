@@ -1,0 +1,36 @@
+// The messages between the app and its background process. All of them are plain JSON.
+import type { RunningExam, UserProgress } from '#practice/session/labs/index.ts';
+import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import { packCluster, unpackCluster } from '../store/pack.ts';
+
+/** Reading the progress or the exam takes a lock, which the app must never wait for, so the app sends both. */
+export interface PreparationMessage {
+  item: UpcomingItem;
+  progress: UserProgress;
+  exam: RunningExam | undefined;
+}
+
+interface ReviewMessage extends Omit<ReviewJob, 'snapshot'> {
+  eventCount: number;
+  /** The packed cluster of an attempt in progress. */
+  live: readonly string[] | undefined;
+}
+
+export type JobMessage = PreparationMessage | ReviewMessage;
+
+/** The reply to each job. It has no result if the job has failed. */
+export interface JobReply {
+  result?: ReviewJobResult;
+}
+
+export const encodeReviewJob = ({ snapshot: { eventCount, live }, ...job }: ReviewJob): ReviewMessage => ({
+  ...job,
+  eventCount,
+  live: live && packCluster(live),
+});
+
+export const decodeReviewJob = ({ eventCount, live, ...job }: ReviewMessage): ReviewJob => ({
+  ...job,
+  snapshot: { eventCount, live: live && unpackCluster(live) },
+});

@@ -1,0 +1,53 @@
+// The app's background process: runs the jobs that runner.ts sends. It takes no lock and writes only caches.
+import { withCancellation } from '#lib/sim/index.ts';
+import { listOfferedLabs, type SessionStore } from '#practice/session/labs/index.ts';
+import { runReviewJob } from '#practice/session/review/index.ts';
+import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
+import { readLabs } from '../content/labs.ts';
+import { createDiskSessionStore } from '../session/diskSessionStore.ts';
+import { monotonicNow } from '../system/sleep.ts';
+import { decodeReviewJob, type JobMessage, type JobReply, type PreparationMessage } from './messages.ts';
+
+/** How often a job checks that the app is alive, in milliseconds. */
+const checkInterval = 20;
+
+const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMessage): SessionStore => ({
+  ...store,
+  readProgress: () => progress,
+  readExam: () => exam,
+  labs: () => listOfferedLabs(readLabs(), store.exams(), progress),
+});
+
+function runJob(store: SessionStore, message: JobMessage): JobReply {
+  if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
+  prepareUpcomingItem(withSentProgress(store, message), message.item);
+  return { result: {} };
+}
+
+/** `app` is the ID of the parent process. */
+export function serveBackgroundJobs(app: number): void {
+  let store: SessionStore | undefined;
+  let nextCheck = 0;
+  // A killed app cannot stop this process, and a job blocks the event that reports the closed channel. On Windows, the
+  // parent's ID stays the same, but the system kills the child.
+  const exitIfOrphaned = (): boolean => {
+    if (monotonicNow() < nextCheck) return false;
+    if (process.ppid !== app) process.exit();
+    nextCheck = monotonicNow() + checkInterval;
+    return false;
+  };
+  const tryJob = (message: JobMessage): JobReply => {
+    try {
+      exitIfOrphaned();
+      const opened = store ?? createDiskSessionStore();
+      store = opened;
+      return withCancellation(exitIfOrphaned, () => runJob(opened, message));
+    } catch {
+      // The app reports the error if the user opens the item.
+      return {};
+    }
+  };
+  // While an editor has the terminal, Ctrl-C reaches this process too.
+  process.on('SIGINT', () => {}).on('disconnect', () => process.exit());
+  process.on('message', (message: JobMessage) => process.send?.(tryJob(message)));
+}

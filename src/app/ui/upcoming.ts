@@ -1,0 +1,63 @@
+// Decides what the user is likely to open next, and has it prepared in the background.
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import type { App } from './context.ts';
+
+/** A selection must stay this long before it is prepared, in milliseconds, so that scrolling prepares nothing. */
+const selectionDelay = 150;
+/** Preparations expire. They are no longer renewed after this many milliseconds without a key press. */
+const maxIdleTime = 30 * 60_000;
+
+export class UpcomingItems {
+  /** The time from which a random exam or a mixed round is drawn, so that the one that was prepared is started. */
+  drawnAt: number;
+  private selected: UpcomingItem | undefined;
+  private timer: NodeJS.Timeout | undefined;
+  private lastKeyAt = performance.now();
+  private isClosed = false;
+
+  constructor(private readonly app: Pick<App, 'deps' | 'exam' | 'session'>) {
+    this.drawnAt = app.deps.now();
+  }
+
+  /** Puts the item first, until the selection or the screen changes. */
+  select(item: UpcomingItem | undefined): void {
+    this.selected = item;
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.request(), selectionDelay).unref();
+  }
+
+  screenChanged(): void {
+    this.drawnAt = this.app.deps.now();
+    this.select(undefined);
+  }
+
+  keyPressed(): void {
+    this.lastKeyAt = performance.now();
+  }
+
+  /** Called once per second, because a check, a drill or another window can change what comes next. */
+  request(): void {
+    if (this.isClosed || performance.now() - this.lastKeyAt > maxIdleTime) return;
+    try {
+      this.app.deps.background.prepare([...(this.selected ? [this.selected] : []), ...this.listFollowing()]);
+    } catch {
+      // This is not a user request, so the next action reports the error.
+    }
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.app.deps.background.stop();
+  }
+
+  private listFollowing(): UpcomingItem[] {
+    const { exam, session } = this.app;
+    // A candidate often skips a task at a glance.
+    if (exam.view) return [1, 2].map((step) => ({ kind: 'examTask', n: (exam.view?.current ?? 0) + step }));
+    const request = session.drills.nextStart();
+    return [
+      ...(request ? [{ kind: 'start', request } as const] : []),
+      ...[0, 1].map((position): UpcomingItem => ({ kind: 'today', position, drawnAt: this.drawnAt })),
+    ];
+  }
+}

@@ -1,0 +1,64 @@
+// The items that the user may open next, and how to prepare their starting states ahead of time.
+import type { UserProgress } from '../labs/index.ts';
+import { isPending, type PlanItem } from '../study/index.ts';
+import { DrillRunner } from './drills/index.ts';
+import { createRunningExam, type ExamOptions } from './exams/start.ts';
+import { generateLab } from './generatedLabs.ts';
+import { ProgressTracker } from './progress.ts';
+import type { SessionStore } from './sessionStore.ts';
+import { prepareStart, type StartRequest, StartRequests } from './starts/index.ts';
+import { loadOrPrepareStart } from './starts/setup.ts';
+
+/** Plain JSON. Resolving an item can be slow, for example computing the plan, so that is part of its preparation. */
+export type UpcomingItem =
+  | { kind: 'start'; request: StartRequest }
+  | { kind: 'lab' | 'tutorial'; id: string }
+  /** The first drill of a round. */
+  | { kind: 'round'; name: string; drawnAt: number }
+  /** The first task of an exam that has not started. */
+  | { kind: 'exam'; id: string; options: ExamOptions }
+  | { kind: 'examTask'; n: number }
+  /** The item at this 0-based position among those of today's list that are still to be started, without pages. */
+  | { kind: 'today'; position: number; drawnAt: number };
+
+/** Changes when the user starts or finishes something, and so whenever an item may resolve differently. */
+export const summarizePlanInputs = ({ opened, attempts, drills, exams, goal, walk }: UserProgress): unknown[] => [
+  [opened?.lab, opened?.attempt, opened?.solvedAt],
+  [attempts.length, drills.length, exams.length],
+  [goal, walk],
+];
+
+function toUpcomingItem({ kind, id }: PlanItem, drawnAt: number): UpcomingItem {
+  if (kind === 'drill') return { kind: 'round', name: id, drawnAt };
+  if (kind === 'exam') return { kind, id, options: { drawnAt } };
+  return { kind: kind === 'tutorial' ? kind : 'lab', id };
+}
+
+function prepareRequest(store: SessionStore, request: StartRequest | undefined): void {
+  // The labs of an exam are saved only when it starts, and reading them takes a lock.
+  const labInUse: SessionStore['labInUse'] = (id) => generateLab(store, id) ?? store.findLab(id);
+  if (request) prepareStart({ ...store, labInUse }, request);
+}
+
+/** Changes only the cache of starting states. Throws what opening the item would throw. */
+export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): void {
+  const requests = new StartRequests(store);
+  if (item.kind === 'start') prepareRequest(store, item.request);
+  else if (item.kind === 'lab') prepareRequest(store, requests.ofLab(item.id));
+  else if (item.kind === 'examTask') prepareRequest(store, requests.ofExamTask(item.n));
+  else if (item.kind === 'round') {
+    const [first] = new DrillRunner(store).plan(item.name, item.drawnAt).ids;
+    if (first !== undefined) prepareRequest(store, requests.ofDrill(first));
+  } else if (item.kind === 'exam') {
+    const exam = createRunningExam(store, item.id, item.options);
+    prepareUpcomingItem({ ...store, readExam: () => exam }, { kind: 'examTask', n: exam.tasks[0]?.n ?? 1 });
+  } else if (item.kind === 'today') {
+    const open = store.readProgress().opened?.lab;
+    const { items } = new ProgressTracker(store).plan();
+    const next = items.filter((one) => isPending(one) && one.kind !== 'page' && one.id !== open)[item.position];
+    if (next) prepareUpcomingItem(store, toUpcomingItem(next, item.drawnAt));
+  } else {
+    const lab = store.tutorials().find(({ id }) => id === item.id);
+    if (lab?.hasOwnCluster) loadOrPrepareStart(store, { lab });
+  }
+}

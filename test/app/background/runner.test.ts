@@ -1,0 +1,95 @@
+// Tests the queue and the life of the background process, with a small program in place of cka-lab.
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { BackgroundRunner } from '#app/background/runner.ts';
+import { processExists } from '#app/store/lockOwner.ts';
+import { createEmptyProgress } from '#practice/session/labs/index.ts';
+import type { ReviewJob } from '#practice/session/review/index.ts';
+import { waitUntil } from '../../until.ts';
+
+/** Logs each job. The job `crash` exits, `fail` fails, and `hold` blocks until the file `release` exists. */
+const program = `
+const { appendFileSync, existsSync, writeFileSync } = require('node:fs');
+writeFileSync(__dirname + '/pid', String(process.pid));
+process.on('message', ({ item, target }) => {
+  const name = item ? item.id : (target.script ?? 'review');
+  appendFileSync(__dirname + '/log', name + ' ');
+  if (name === 'crash') process.exit(1);
+  while (name === 'hold' && !existsSync(__dirname + '/release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  process.send(name === 'fail' ? {} : { result: { shorter: [] } });
+});
+`;
+
+const reviewJob = (script = 'review'): ReviewJob => ({
+  attempt: 1,
+  snapshot: { eventCount: 1, live: undefined },
+  target: { index: 0, script },
+});
+
+function openRunner() {
+  const directory = mkdtempSync(join(tmpdir(), 'background-'));
+  const path = (name: string): string => join(directory, name);
+  writeFileSync(path('program.cjs'), program);
+  const progress = createEmptyProgress();
+  const runner = new BackgroundRunner({ readProgress: () => progress, readExam: () => undefined }, path('program.cjs'));
+  onTestFinished(() => {
+    runner.stop();
+    rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+  });
+  const read = (name: string): string => (existsSync(path(name)) ? readFileSync(path(name), 'utf8').trim() : '');
+  return {
+    runner,
+    progress,
+    read,
+    prepare: (...ids: string[]) => runner.prepare(ids.map((id) => ({ kind: 'lab', id }))),
+    release: () => writeFileSync(path('release'), ''),
+    waitForJob: (name: string) => waitUntil(() => read('log').endsWith(name)),
+  };
+}
+
+it('drops obsolete preparations, and runs a review before the others', async () => {
+  const { runner, prepare, release, waitForJob, read } = openRunner();
+  prepare('hold', 'obsolete');
+  await waitForJob('hold');
+  prepare('first', 'second');
+  const result = runner.runReviewJob(reviewJob());
+  release();
+  expect(await result).toEqual({ shorter: [] });
+  await waitForJob('second');
+  expect(read('log')).toBe('hold review first second');
+});
+
+it('repeats a request only if the progress has changed', async () => {
+  const { runner, prepare, progress, waitForJob, read } = openRunner();
+  prepare('same');
+  await waitForJob('same');
+  prepare('same');
+  await runner.runReviewJob(reviewJob());
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  await runner.runReviewJob(reviewJob());
+  progress.goal = { minutes: 20 };
+  prepare('same');
+  await waitForJob('review same');
+  expect(read('log')).toBe('same review review same');
+});
+
+it('continues after a failure or a crash, until the process has crashed three times', async () => {
+  const { runner, prepare, waitForJob, read } = openRunner();
+  prepare('fail', 'crash', 'next');
+  await waitForJob('next');
+  for (const name of ['fail', 'crash', 'crash', 'review'])
+    await expect(runner.runReviewJob(reviewJob(name))).rejects.toThrow('the background job failed');
+  expect(read('log')).toBe('fail crash next fail crash crash');
+});
+
+it('kills the process in the middle of a job, and starts no other', async () => {
+  const { runner, prepare, waitForJob, read } = openRunner();
+  prepare('hold', 'queued');
+  await waitForJob('hold');
+  runner.stop();
+  prepare('later');
+  await waitUntil(() => !processExists(Number(read('pid'))));
+  expect(read('log')).toBe('hold');
+});

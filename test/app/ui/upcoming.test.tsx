@@ -1,0 +1,58 @@
+// Tests what the app asks its background process to do.
+import { expect, it, vi } from 'vitest';
+import type { AppDeps } from '#app/ui/appDeps.ts';
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import { waitUntil } from '../../until.ts';
+import { keys, openTestApp } from './window.tsx';
+
+function openApp() {
+  let items: readonly UpcomingItem[] = [];
+  const background: AppDeps['background'] = {
+    prepare: (requested) => {
+      items = requested;
+    },
+    runReviewJob: () => Promise.reject(new Error('there is no process')),
+    stop: vi.fn(),
+  };
+  const window = openTestApp(80, 24, { background });
+  const expectRequest = async (expected: readonly object[]): Promise<void> => {
+    await waitUntil(() => JSON.stringify(items) === JSON.stringify(expected), 30_000).catch(() => {});
+    expect(items).toEqual(expected);
+  };
+  return { ...window, background, expectRequest };
+}
+
+const today = [0, 1].map((position) => ({ kind: 'today', position, drawnAt: 0 }));
+
+it("prepares the selected lab before today's items, and forgets it when the list closes", async () => {
+  const { app, type, expectRequest, background } = openApp();
+  await type('l', 'claim');
+  await expectRequest([{ kind: 'lab', id: 'claim' }, ...today]);
+  await type('\r');
+  await expectRequest(today);
+  app.close();
+  expect(background.stop).toHaveBeenCalled();
+});
+
+it('prepares the first task before an exam starts, and then the tasks after the open one', async () => {
+  const { type, expectRequest, deps } = openApp();
+  const start = vi.spyOn(deps.session.exam, 'start');
+  const id = deps.session.exam.offers()[0]?.id;
+  const options = { practice: false, drawnAt: 0 };
+  await type('e', '\r');
+  await expectRequest([{ kind: 'exam', id, options }, ...today]);
+  deps.clock.now = 5000;
+  await type('y');
+  expect(start.mock.calls).toEqual([[id, options]]);
+  await expectRequest([2, 3].map((n) => ({ kind: 'examTask', n })));
+  await type(keys.f7);
+  await expectRequest([3, 4].map((n) => ({ kind: 'examTask', n })));
+});
+
+it('prepares the next drill of a round', async () => {
+  const { type, expectRequest, deps } = openApp();
+  const request = { kind: 'drill', id: 'dr-scale', run: 0 } as const;
+  await type('d', '\r');
+  deps.session.drills.nextStart = () => request;
+  await expectRequest([{ kind: 'start', request }, ...today]);
+});
