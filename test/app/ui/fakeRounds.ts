@@ -283,6 +283,7 @@ export function fakeDrills(): DrillRunner {
   const fake: Partial<DrillRunner> = {
     offers: () => offers,
     start: () => view,
+    nextStart: () => undefined,
     view: () => view,
     startTimer: () => {},
     summary: () => round,

@@ -1,7 +1,7 @@
 // The review screen of a recorded attempt, from which the user can retry any command.
 import { useState } from 'react';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
-import type { App, AppScreen } from '../../context.ts';
+import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
