@@ -56,7 +56,7 @@ function Review({ readReview, onBack }: { readReview(): AttemptReview; onBack():
   ]);
   const showSolution = showPage('review.solution', (width) => [
     ...renderSolution(readReview(), app.textStyle(width)),
-    ...renderAlternatives(readReview(), width, app.theme, (key) => app.translate(key)),
+    ...renderAlternatives(readReview(), app.textStyle(width)),
   ]);
 
   const commandActions = (command: ReviewedCommand): Action[] => [
