@@ -1,6 +1,6 @@
 // Tests the built app in a real pseudo-terminal: its display, handing the terminal to an editor, and exiting.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -378,6 +378,43 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     process.kill(child.pid, 'SIGTERM');
     expect(await exit()).toBe(143);
     expect(isAlternate()).toBe(false);
+  });
+});
+
+describe.skipIf(!pty || process.platform === 'win32')('in the background', () => {
+  /** Returns the state of each process that works for the app, without zombies. */
+  const listWorkers = (pid: number): string[] =>
+    String(spawnSync('ps', ['-A', '-ww', '-o', 'stat=,args=']).stdout)
+      .split('\n')
+      .filter((line) => line.endsWith(` background ${pid}`) && !line.startsWith('Z'));
+
+  it('prepares the selected lab, and grades its review', { tags: 'long' }, async () => {
+    const { child, see, seen, until, home } = start();
+    const cache = join(home, 'lab', 'cache', 'starts');
+    const listEntries = () => (existsSync(cache) ? readdirSync(cache).filter((name) => !name.endsWith('.draft')) : []);
+    await see('Where do you want to begin?');
+    child.write('l');
+    await see('cka-lab: labs');
+    await until(() => listEntries().length > 0, 'a prepared lab');
+    expect(listWorkers(child.pid)).toHaveLength(1);
+    child.write('\r');
+    await see('base:~$');
+    child.write('kubectl create configmap extra\r');
+    await see('configmap/extra created');
+    child.write('\x07u');
+    await see(/^ 0 of 100 points (?!.*Grading).*create configmap extra +0 /ms);
+    expect(seen()).toContain('Review: ');
+  });
+
+  it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {
+    const { child, see, until, exit } = start();
+    await see('Where do you want to begin?');
+    child.write('e');
+    await until(() => listWorkers(child.pid).length > 0, 'the background process');
+    if (how === 'q') child.write('\x07q');
+    else child.kill(how);
+    await exit();
+    await until(() => listWorkers(child.pid).length === 0, 'the end of the background process');
   });
 });
 
