@@ -29,6 +29,7 @@ export function tutorialsScreen(app: App): AppScreen {
       initial={tutorials.find(({ tutorial }) => tutorial.id === suggested)?.tutorial}
       onOpen={({ id }) => openTutorial(app, id)}
       actions={() => [homeAction(app)]}
+      upcoming={({ id }) => ({ kind: 'tutorial', id })}
       describe={(tutorial) => tutorialText(app.deps.translations, tutorial, 'summary')}
     >
       <Paragraph>{app.translate('tutorial.list.intro')}</Paragraph>
