@@ -13,7 +13,7 @@ import { encodeReviewJob, type JobMessage, type JobReply } from './messages.ts';
 /** A process that keeps dying, for example for lack of memory, is not started again after this many times. */
 const maxCrashes = 3;
 /** Some prepared states expire, so the same items are requested again after this many milliseconds. */
-const renewalInterval = 60_000;
+const renewalInterval = 15_000;
 
 interface QueuedJob {
   /** Called when the job starts, so that it gets the current progress. */

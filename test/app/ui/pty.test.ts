@@ -390,7 +390,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
 
   it('prepares the selected lab, and grades its review', { tags: 'long' }, async () => {
     const { child, see, seen, until, home } = start();
-    const cache = join(home, 'lab', 'cache', 'starts');
+    const cache = join(home, 'lab', 'prepared');
     const listEntries = () => (existsSync(cache) ? readdirSync(cache).filter((name) => !name.endsWith('.draft')) : []);
     await see('Where do you want to begin?');
     child.write('l');
