@@ -32,7 +32,7 @@ it('offers the tutorial, the drills, a new task and the labs of a skill', async 
   await type('\r');
   expect(frame()).toMatchSnapshot();
   await type(keys.down, '\r');
-  expect(start).toHaveBeenCalledWith('skill-rbac');
+  expect(start).toHaveBeenCalledWith('skill-rbac', expect.any(Number));
   await type(keys.escape);
   expect(frame()).toBe(before);
 });

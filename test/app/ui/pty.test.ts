@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Terminal as ScreenType } from '@xterm/headless';
 import { node, programs } from '../../shipped/package.ts';
 import { writeScenario } from '../../practice/scenarios/fixture.ts';
@@ -382,28 +382,35 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
 });
 
 describe.skipIf(!pty || process.platform === 'win32')('in the background', () => {
-  /** Returns the state of each process that works for the app, without zombies. */
-  const listWorkers = (pid: number): string[] =>
-    String(spawnSync('ps', ['-A', '-ww', '-o', 'stat=,args=']).stdout)
+  /** Returns the IDs of the processes that work for the app. A zombie has no arguments. */
+  const listWorkers = (pid: number): number[] =>
+    String(spawnSync('ps', ['-A', '-ww', '-o', 'pid=,args=']).stdout)
       .split('\n')
-      .filter((line) => line.endsWith(` background ${pid}`) && !line.startsWith('Z'));
+      .filter((line) => line.endsWith(` background ${pid}`))
+      .map((line) => Number.parseInt(line, 10));
 
   it('prepares the selected lab, and grades its review', { tags: 'long' }, async () => {
-    const { child, see, seen, until, home } = start();
+    const { child, see, until, home } = start();
     const cache = join(home, 'lab', 'prepared');
     const listEntries = () => (existsSync(cache) ? readdirSync(cache).filter((name) => !name.endsWith('.draft')) : []);
     await see('Where do you want to begin?');
     child.write('l');
     await see('cka-lab: labs');
     await until(() => listEntries().length > 0, 'a prepared lab');
-    expect(listWorkers(child.pid)).toHaveLength(1);
+    const [worker, ...others] = listWorkers(child.pid);
+    if (!worker) throw new Error('there is no background process');
+    expect(others).toEqual([]);
+    // Nothing that the user opens may wait for the process.
+    process.kill(worker, 'SIGSTOP');
+    onTestFinished(() => void (listWorkers(child.pid).length > 0 && process.kill(worker, 'SIGKILL')));
     child.write('\r');
     await see('base:~$');
     child.write('kubectl create configmap extra\r');
     await see('configmap/extra created');
     child.write('\x07u');
-    await see(/^ 0 of 100 points (?!.*Grading).*create configmap extra +0 /ms);
-    expect(seen()).toContain('Review: ');
+    await see(/^ Grading state 1 of 2\.\.\..*create configmap extra +\? *$/ms);
+    process.kill(worker, 'SIGCONT');
+    await see(/^ 0 of 100 points (?!.*Grading).*create configmap extra +0 *$/ms);
   });
 
   it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {
