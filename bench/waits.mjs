@@ -9,7 +9,7 @@ const aim = 150;
 /** Much less than any task takes, in milliseconds. */
 const readingTime = 5000;
 const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07', ctrlD: '\x04' };
-const prompt = ':~$';
+const [prompt, solved] = [':~$', '── Solved'];
 
 const headerOf = (screen) => screen.slice(0, 60);
 
@@ -26,7 +26,7 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   solveOpenLab(build);
-  await terminal.send(keys.f2, ': solved');
+  await terminal.send(keys.f2, solved);
   return keys.f7;
 }
 
@@ -96,7 +96,7 @@ export const nextExamTask = (build) =>
 
 async function measureReview(terminal) {
   await terminal.waitFor(prompt);
-  await terminal.send(keys.f2, ': solved');
+  await terminal.send(keys.f2, solved);
   await pause(readingTime);
   await terminal.send(keys.menu, 'Review');
   const start = performance.now();

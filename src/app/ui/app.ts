@@ -18,6 +18,7 @@ import { helpPage } from './screens/pager/help.ts';
 import { DocsOverlay } from './screens/pages/overlay.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
+import { translateSentence } from './text/titles.ts';
 import { UpcomingItems } from './upcoming.ts';
 
 export interface AppOptions {
@@ -304,8 +305,8 @@ export class AppController implements App {
     this.closeWork();
   }
 
-  confirm(text: string, yes: () => void): void {
-    this.input.question = { text, yes };
+  confirm(text: string, yes: () => void, isYesDefault = false): void {
+    this.input.question = { text, yes, isYesDefault };
     this.changed();
   }
 
@@ -334,7 +335,7 @@ export class AppController implements App {
       try {
         this.runAction(action);
       } catch (error) {
-        this.message = errorMessage(error);
+        this.message = translateSentence(this.deps.translations, errorMessage(error));
       }
       this.changed();
     });

@@ -6,12 +6,13 @@ import { extractScriptCommands, renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 import { renderCheckResult } from '../pager/checks.ts';
 import { completeInBackground } from '../review/complete.ts';
 
 /** Renders the titles of related documentation pages. */
 function renderRelatedDocs(pages: readonly DocsPage[], { width, translations }: TextStyle): string[] {
-  const titles = pages.map(({ title }) => title).join('; ');
+  const titles = pages.map((page) => formatPageTitle(translations, page)).join('; ');
   return pages.length === 0 ? [] : ['', ...wrapText(translations.format('check.related', { titles }), width)];
 }
 

@@ -1,4 +1,5 @@
 // The exam results screen: the score, a breakdown by domain, and a list of tasks to review.
+import { useState } from 'react';
 import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction } from '../../frame/actions.ts';
@@ -9,10 +10,17 @@ import { panelWidth } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { plainText } from '../../text/inlineText.ts';
-import { describeSuggestion, formatReportTitle, renderDomainPoints, renderVerdict } from '../../text/report.ts';
+import {
+  describeSuggestion,
+  formatReportTitle,
+  formatSuggestionTitle,
+  renderDomainPoints,
+  renderVerdict,
+} from '../../text/report.ts';
 import { alignRight, fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
-import { continueDayAction } from '../home/today.ts';
+import { announceNextItem } from '../home/itemText.ts';
+import { continueDayAction, findNextItem } from '../home/today.ts';
 import { startLab } from '../lab/start.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { notesPage, statisticsPage, taskPage } from './pages.ts';
@@ -40,7 +48,7 @@ const listRows = (app: App, { tasks, next }: ExamReport): ListRow<Item>[] => [
   ...(next.length > 0 ? [{ cells: [] }, { cells: [app.translate('report.next')] }] : []),
   ...next.map((item) => ({
     cells: [
-      `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(item.title)}`,
+      `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(formatSuggestionTitle(item, app.deps.translations))}`,
       describeSuggestion(item, app.deps.translations),
     ],
     isSpanning: true,
@@ -85,7 +93,6 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
   const { notepad } = report;
   const readNotes = (): void => app.read(notesPage(app, notepad ?? ''));
   return [
-    continueDayAction(app, []),
     ...(item && !isPractice(item) ? [reviewTaskAction(app, report, item)] : []),
     { name: 'results.statistics', letter: 's', priority: 7, run: () => app.read(statisticsPage(app, report)) },
     { name: 'results.nextSteps', letter: 'n', priority: 5, run: onNextSteps },
@@ -98,6 +105,7 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
 
 function Results({ report }: { report: ExamReport }) {
   const app = useApp();
+  const [next] = useState(() => findNextItem(app, { kind: 'exam', id: report.exam }));
   const style = app.textStyle(panelWidth(app.size.columns));
   return (
     <ListScreen
@@ -106,7 +114,11 @@ function Results({ report }: { report: ExamReport }) {
       header={['', '', `  ${app.translate('report.columns.points')}`, app.translate('labs.columns.times')]}
       rows={listRows(app, report)}
       onOpen={(item) => (isPractice(item) ? openForPractice(app, item) : readTask(app, report, item))}
-      actions={(item, select) => listActions(app, report, item, () => select(report.next[0] ?? item))}
+      actions={(item, select) => [
+        continueDayAction(app, next, []),
+        ...listActions(app, report, item, () => select(report.next[0] ?? item)),
+      ]}
+      describe={() => announceNextItem(app, next, 'c')}
     >
       <Lines lines={renderVerdict(report, style)} />
       <Lines lines={renderDomainPoints(report, style)} />

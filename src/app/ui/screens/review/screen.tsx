@@ -7,6 +7,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { renderAlternatives } from '../../text/alternatives.ts';
+import { formatExamTitle } from '../../text/titles.ts';
 import { completeInBackground } from './complete.ts';
 import { formatReviewTitle, renderCommandDetails, renderHeadline, renderSolution, renderSummary } from './text.ts';
 import { ReviewPanes } from './view.tsx';
@@ -16,12 +17,20 @@ function retryFromCommand(app: App, review: AttemptReview, { number }: ReviewedC
   const begin = (): void =>
     app.busy(app.translate('lab.preparing', { title: review.title }), () => {
       app.closeWork();
-      app.session.reviews.retry(review.id, number);
+      app.session.reviews.retry(review.id, number, app.translate('review.earlierCommands'));
       app.work('lab', review.lab);
       app.showMessage(app.translate('review.restored', { number }));
     });
   if (!open || open.solved) begin();
   else app.confirm(app.translate('review.discard', { title: open.lab.title, number }), begin);
+}
+
+/** The record has only the English title of its exam. */
+function withExamTitle({ session, deps }: App, review: AttemptReview): AttemptReview {
+  const { exam } = review;
+  const record = exam && session.exam.reports().find(({ startedAt }) => startedAt === exam.startedAt);
+  if (!record) return review;
+  return { ...review, exam: { ...exam, title: formatExamTitle(deps.translations, { ...exam, id: record.exam }) } };
 }
 
 /** `readReview` returns more each time a state has been graded, so the pages call it whenever they are drawn. */
@@ -32,6 +41,7 @@ function Review({ readReview, onBack }: { readReview(): AttemptReview; onBack():
   const broken = grading ? undefined : checks.find(({ outcome }) => outcome === 'broken');
   const [chosen, setChosen] = useState<number>();
   const selected = commands[(chosen ?? broken?.command ?? slips[0]?.command ?? 1) - 1];
+  const [titled] = useState(() => withExamTitle(app, review));
 
   const retryAction = (command: ReviewedCommand): Action => ({
     name: 'review.retry',
@@ -70,7 +80,7 @@ function Review({ readReview, onBack }: { readReview(): AttemptReview; onBack():
     { name: 'review.solution', letter: 's', keys: ['f4'], priority: 6, run: showSolution },
     backAction(onBack),
   ];
-  const title = app.translate('review.title', { title: formatReviewTitle(review, app.deps.translations) });
+  const title = app.translate('review.title', { title: formatReviewTitle(titled, app.deps.translations) });
   const note = review.number === undefined ? '' : app.translate('review.attempt', { id: review.number });
   return (
     <Screen title={title} note={note} actions={actions} about={['help.review']} margin={1}>
