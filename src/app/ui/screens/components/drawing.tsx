@@ -7,6 +7,7 @@ import { useColumnWidth } from '../../frame/layout.tsx';
 import { Line, Lines } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight, fitToWidth, widthOf } from '../../text/width.ts';
+import { cutAtSentence } from '../../text/wrap.ts';
 import {
   Arrow,
   arrowWidth,
@@ -109,7 +110,7 @@ export function ComponentsDiagram({ scene, height }: { scene: ComponentsScene; h
       <Line>{theme.strong(scene.startedBy)}</Line>
       <ComponentBoxes scene={scene} />
       <TraceList items={scene.rows} index={scene.index} format={formatStep} />
-      <Lines lines={explanation} height={Math.max(3, Math.min(explanation.length, Math.max(4, height >> 2)))} />
+      <Lines lines={cutAtSentence(explanation, Math.max(4, height >> 2))} minHeight={3} />
     </>
   );
 }

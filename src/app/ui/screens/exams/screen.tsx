@@ -12,6 +12,7 @@ import { Line, Paragraph } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { describeExamScore, formatReportTitle } from '../../text/report.ts';
 import { formatExamTitle } from '../../text/titles.ts';
+import { alignRight } from '../../text/width.ts';
 import { startExam } from '../exam/actions.ts';
 import { resultsScreen } from '../results/screen.tsx';
 
@@ -30,7 +31,7 @@ function recordRow({ theme, deps: { translations } }: App, item: ExamRecord): Li
   const color = item.exam === placementTest.id ? theme.accent : isPassed ? theme.success : theme.failure;
   const score = color(describeExamScore(item, isPassed, translations));
   const title = `${formatLocalTime(item.at)}  ${formatReportTitle(item, translations)}`;
-  return { cells: [title, formatClockDuration(item.time), score], item };
+  return { cells: [title, `${score} ${alignRight(formatClockDuration(item.time), 8)}`], isSpanning: true, item };
 }
 
 function describeItem(app: App, item: Item): string {
