@@ -68,6 +68,11 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
       rows={rows}
       onOpen={open}
       actions={() => actions}
+      upcoming={(item) =>
+        item !== 'draw' && 'id' in item
+          ? { kind: 'exam', id: item.id, options: { drawnAt: app.upcoming.drawnAt } }
+          : undefined
+      }
       describe={(item) => describeItem(app, item)}
     >
       <Paragraph>{app.translate('exam.intro')}</Paragraph>
