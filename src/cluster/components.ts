@@ -22,6 +22,7 @@ import {
 } from '#kubernetes/client/index.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import { groupBy } from '#lib/groupBy.ts';
+import { withFields } from '#lib/json.ts';
 import { runningInstalledComponents } from './instances.ts';
 import { allMachines, type ClusterState } from './state.ts';
 import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
@@ -175,7 +176,7 @@ export function createComponentContext(
   instances: NonNullable<ComponentContext['instances']>,
 ): ComponentContext {
   if (typeof program !== 'string' || program === 'machine' || program === 'containers')
-    return { ...context, now: 0, instances };
+    return withFields(context, { now: 0, instances });
   return {
     ...context,
     now: 0,

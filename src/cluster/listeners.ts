@@ -21,7 +21,7 @@ import {
   type HostPod,
   type HostState,
   findHostOfNode,
-  listLoadedPods,
+  hasLoadedPod,
   nodeNameOf,
 } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -140,7 +140,7 @@ export class ClusterListeners {
   /** `filter` may select only Pods that make network calls. */
   private catchUpPods(filter: (pod: HostPod) => boolean): void {
     for (const host of this.state.hosts)
-      if (listLoadedPods(host).some(filter)) catchUpHostPods(host, this.contextOf(host), filter);
+      if (hasLoadedPod(host, filter)) catchUpHostPods(host, this.contextOf(host), filter);
   }
 
   /** Call before reading a path: flushes lazily written container logs and etcd's database file. */

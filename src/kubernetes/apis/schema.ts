@@ -48,7 +48,7 @@ export const referenceTo = (name: string, release: Release): BoundSchema => ({ $
 
 function bindReferences(schema: OpenApiSchema, release: Release): BoundSchema {
   const { $ref, items, additionalProperties, properties } = schema;
-  if ($ref) return withFields<BoundSchema>(schema, { [boundRelease]: release });
+  if ($ref) return withFields(schema, { [boundRelease]: release });
   if (items) return { ...schema, items: bindReferences(items, release) };
   if (additionalProperties) return { ...schema, additionalProperties: bindReferences(additionalProperties, release) };
   if (!properties) return schema;

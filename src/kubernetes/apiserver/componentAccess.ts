@@ -39,8 +39,12 @@ export class ComponentAccess {
   constructor(private readonly server: ApiServerServices) {}
 
   /** Whether a component may perform the action on every object in every namespace. */
-  isAlwaysAllowed(credential: Credential, { verb, group, resource, subresource }: Action): boolean {
-    if (!this.appliesTo(credential)) return false;
+  isAlwaysAllowed(
+    credential: Credential,
+    { verb, group, resource, subresource }: Action,
+    flags = this.server.options.flags(),
+  ): boolean {
+    if (!this.appliesTo(credential, flags)) return false;
     const { decisions } = this.permissionsOf(credential);
     const known = decisions.get(resource) ?? [];
     for (const each of known)
@@ -62,21 +66,19 @@ export class ComponentAccess {
 
   /** Returns a cache of the built-in resource `name`, if the credential may read that resource in every namespace. */
   openCache(credential: Credential, verb: 'get' | 'list', name: string): CachedResource | undefined {
-    const info = builtInApiOf(this.server.release()).findByName(name);
-    if (
-      !info ||
-      !this.isAlwaysAllowed(credential, { verb, group: info.group, resource: info.resource, subresource: '' })
-    )
-      return undefined;
+    const flags = this.server.options.flags();
+    const info = builtInApiOf(flags.release).findByName(name);
+    if (!info) return undefined;
+    const action = { verb, group: info.group, resource: info.resource, subresource: '' };
+    if (!this.isAlwaysAllowed(credential, action, flags)) return undefined;
     if (!this.caches.has(name)) this.caches.set(name, this.createCache(info));
     return this.caches.get(name);
   }
 
   /** Also discards outdated decisions. With an audit log, every request takes the full chain so that it is logged. */
-  private appliesTo(credential: Credential): credential is ComponentCredential {
+  private appliesTo(credential: Credential, flags: ApiServerFlags): credential is ComponentCredential {
     if (credential.kind !== 'component') return false;
-    const { storage, options } = this.server;
-    const flags = options.flags();
+    const { storage } = this.server;
     if (flags.audit) return false;
     const roles = storage.etcd.entriesUnder('/registry/clusterroles/');
     const bindings = storage.etcd.entriesUnder('/registry/clusterrolebindings/');

@@ -102,7 +102,7 @@ export function decodeKind(context: RequestContext, gvk: GroupVersionKind): Json
   const release = context.server.release();
   const typeName = typeOfKind(gvk.group, gvk.version, gvk.kind, release) ?? '';
   const schema = getSchemaByName(typeName, release) ?? { type: 'object' };
-  const object = decodeAs(context, context.request.body, { ...gvk, typeName, schema });
+  const object = decodeAs(context, context.request.body, withFields(gvk, { typeName, schema }));
   applySchemaDefaults(object, schema, typeName);
   return object;
 }

@@ -218,7 +218,7 @@ export function filterExistingFields(
     const oldChild = field === undefined ? undefined : getOwn(oldFields, field);
     const rest = filterExistingFields(part, child, elementSchema(name, schema), oldChild);
     if (rest === part) continue;
-    if (filtered === set) filtered = { ...set };
+    if (filtered === set) filtered = withFields(set);
     if (rest) filtered[name] = rest;
     else delete filtered[name];
   }

@@ -219,7 +219,10 @@ export class ApiServer implements Transport, ApiServerServices {
 
   /** Returns the changes after a revision, for watchers inside the simulation. */
   changesAfter(revision: number): ResourceChange[] {
-    return this.etcd.eventsAfter(revision).flatMap((event) => this.toResourceChange(event) ?? []);
+    return this.etcd
+      .eventsAfter(revision)
+      .map((event) => this.toResourceChange(event))
+      .filter((change) => change !== undefined);
   }
 
   /**

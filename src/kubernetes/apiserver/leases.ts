@@ -1,6 +1,6 @@
 // Heartbeats: running components renew their Leases, and kubelets update the heartbeat times of their Nodes. These are
 // functions of time, so they are computed on read and never written.
-import { deepFreeze, type Json, parseTime } from '#lib/json.ts';
+import { deepFreeze, type Json, memoizeFrozen, parseTime } from '#lib/json.ts';
 import { formatMicroTime, formatTime, type KubeObject } from '../apimachinery/object.ts';
 import type { ResourceDefinition } from '../apis/resources.ts';
 import { lastRenewalTime } from '../client/leaderElection.ts';
@@ -40,15 +40,19 @@ const nodeStatusReportIntervalMs = 300_000;
 /** Only the conditions that the kubelet owns have heartbeats. */
 const isKubeletCondition = ({ type }: Json): boolean => type === 'Ready' || type.endsWith('Pressure');
 
+const findLastHeartbeat = memoizeFrozen(({ status }: KubeObject) => {
+  const conditions: Json[] = status?.conditions ?? [];
+  const times = conditions.filter(isKubeletCondition).map(({ lastHeartbeatTime }) => parseTime(lastHeartbeatTime));
+  return { written: Math.max(...times) };
+});
+
 /** The latest derived version of each stored Node. Returning the same object lets callers cache what they compute. */
 const reportedNodes = new WeakMap<KubeObject, { lastHeartbeatTime: string; node: KubeObject }>();
 
 /** Returns the Node with its heartbeat times set to the kubelet's last report before `now`. */
 function withLatestNodeReport(node: KubeObject, now: number): KubeObject {
   const conditions: Json[] = node.status?.conditions ?? [];
-  const written = Math.max(
-    ...conditions.filter(isKubeletCondition).map(({ lastHeartbeatTime }) => parseTime(lastHeartbeatTime)),
-  );
+  const { written } = findLastHeartbeat(node);
   if (!Number.isFinite(written) || now - written < nodeStatusReportIntervalMs) return node;
   const lastHeartbeatTime = formatTime(
     written + Math.floor((now - written) / nodeStatusReportIntervalMs) * nodeStatusReportIntervalMs,

@@ -1,5 +1,6 @@
 // A log that attributes recent etcd revisions to the requests that wrote them, for observers. The written content is in
 // etcd's history.
+import { withFields } from '#lib/json.ts';
 import type { RejectedRequest, RequestContext, WriteRecord } from './context.ts';
 import type { ApiResponse } from '../client/index.ts';
 import type { AuthenticatedUser } from './users.ts';
@@ -33,8 +34,9 @@ const describeRequest = ({ info, user, now, request }: RequestContext): Omit<Wri
  * because they are recorded first.
  */
 export function recordWrite(writes: WriteRecord[], before: number, context: RequestContext): void {
-  if (!unloggedResources.has(context.info.resource))
-    add(writes, { ...describeRequest(context), revisions: [before + 1, context.server.storage.etcd.revision] });
+  if (unloggedResources.has(context.info.resource)) return;
+  const revisions: WriteRecord['revisions'] = [before + 1, context.server.storage.etcd.revision];
+  add(writes, withFields(describeRequest(context), { revisions }));
 }
 
 /**

@@ -118,7 +118,7 @@ export class ApiClient implements Client {
     // A status update cannot change the spec, so the API server skips a spec that is the stored one.
     const draft =
       subresource === 'status'
-        ? Object.assign(withFields(object), {
+        ? withFields(object, {
             metadata: copyMetadata(object.metadata),
             status: deepCopy(object.status),
           })

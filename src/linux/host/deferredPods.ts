@@ -21,6 +21,11 @@ export function deferPod(pods: HostPods, uid: string, pod: DeferredPod): void {
 export const findDeferredPod = (pods: HostPods, uid: string): DeferredPod | undefined =>
   findDeferredSource(pods, uid) as DeferredPod | undefined;
 
-/** Lists the Pods that are not deferred, which include all that make network calls. */
-export const listLoadedPods = ({ pods }: HostState): HostPod[] =>
-  Object.keys(pods).flatMap((uid) => (findDeferredPod(pods, uid) ? [] : (pods[uid] ?? [])));
+/** Tests the Pods that are not deferred, which include all that make network calls. */
+export function hasLoadedPod({ pods }: HostState, matches: (pod: HostPod) => boolean): boolean {
+  for (const uid in pods) {
+    const pod = findDeferredPod(pods, uid) ? undefined : pods[uid];
+    if (pod && matches(pod)) return true;
+  }
+  return false;
+}

@@ -112,7 +112,7 @@ export {
   listComponentRuns,
   summarizePod,
 } from './runIndex.ts';
-export { deferPod, findDeferredPod, listLoadedPods, type PodPrograms } from './deferredPods.ts';
+export { deferPod, findDeferredPod, hasLoadedPod, type PodPrograms } from './deferredPods.ts';
 export {
   cgroupOf,
   type ProcessDetails,

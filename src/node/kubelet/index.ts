@@ -1,6 +1,6 @@
 // The kubelet of one host as a simulation component: the resources it watches and the keys each event enqueues. The
 // sync code is loaded lazily (see build.mjs).
-import { deepEqual } from '#lib/json.ts';
+import { deepEqual, withFields } from '#lib/json.ts';
 import type { ConfigMap, ContainerStatus, Node, Pod, Secret } from '#kubernetes/apis/types.ts';
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
 import { type Client, type Component, type ObjectChange, watchResource } from '#kubernetes/client/index.ts';
@@ -72,7 +72,7 @@ export function kubelet(host: HostState, network?: PodNetworkFactory, cache?: Cl
     stop: (context) => {
       tryApiRequest(() => recordLastHeartbeats(host, context));
     },
-    reconcile: (key, context) => syncKubeletKey(host, key, { ...context, network, cache }),
+    reconcile: (key, context) => syncKubeletKey(host, key, withFields(context, { network, cache })),
   };
 }
 
