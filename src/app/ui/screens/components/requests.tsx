@@ -57,13 +57,14 @@ export function Requests({ requests, index }: { requests: readonly TracedRequest
     const path = ` ${fitToWidth(client, clientWidth)} → ${fitToWidth(asked, askedWidth)}  `;
     return `${path}${fitToWidth(said, Math.max(8, Math.floor((width - 1 - widthOf(path)) * 0.6)))}  ${answer}`;
   };
+  const outcome = selected
+    ? describeRequestOutcome(selected, app.deps.translations)
+    : app.translate('parts.request.none');
   return (
     <>
       {selected && <RequestPath request={selected} />}
       <TraceList items={requests} index={index} format={formatRow} />
-      <Paragraph minHeight={4}>
-        {selected ? describeRequestOutcome(selected, app.deps.translations) : app.translate('parts.request.none')}
-      </Paragraph>
+      <Paragraph minHeight={4}>{outcome}</Paragraph>
     </>
   );
 }

@@ -8,6 +8,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 import { renderCheckResult } from '../pager/checks.ts';
+import { completeInBackground } from '../review/complete.ts';
 
 /** Renders the titles of related documentation pages. */
 function renderRelatedDocs(pages: readonly DocsPage[], { width, translations }: TextStyle): string[] {
@@ -42,7 +43,8 @@ export function solutionPage(
   pages: readonly DocsPage[],
 ): PagerPage {
   const { theme } = app;
-  const alternatives = app.session.reviews.alternativesOfOpenLab(lab);
+  const alternatives = app.session.reviews.openAlternatives(lab);
+  completeInBackground(app, alternatives);
   return {
     title: app.translate('lab.solutionTitle', { title: lab.title }),
     lines: (width) => [
@@ -50,7 +52,7 @@ export function solutionPage(
       ...renderCodeLines(extractScriptCommands(solution.script), width, theme),
       '',
       ...renderMarkdown(solution.explanation, width, theme),
-      ...renderAlternatives(alternatives, app.textStyle(width)),
+      ...renderAlternatives(alternatives.read(), app.textStyle(width)),
       ...renderRelatedDocs(pages, app.textStyle(width)),
     ],
   };
