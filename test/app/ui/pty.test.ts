@@ -1,10 +1,10 @@
 // Tests the built app in a real pseudo-terminal: its display, handing the terminal to an editor, and exiting.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Terminal as ScreenType } from '@xterm/headless';
 import { node, programs } from '../../shipped/package.ts';
 import { writeScenario } from '../../practice/scenarios/fixture.ts';
@@ -61,7 +61,8 @@ function start(
     end: async () => {
       if (exit === undefined) child.kill('SIGKILL');
       await until(() => exit !== undefined, 'the end');
-      rmSync(home, { recursive: true, force: true });
+      // The background process of a killed app takes a moment to notice.
+      rmSync(home, { recursive: true, force: true, maxRetries: 5 });
     },
   });
   const seen = (): string => {
@@ -377,6 +378,50 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     process.kill(child.pid, 'SIGTERM');
     expect(await exit()).toBe(143);
     expect(isAlternate()).toBe(false);
+  });
+});
+
+describe.skipIf(!pty || process.platform === 'win32')('in the background', () => {
+  /** Returns the IDs of the processes that work for the app. A zombie has no arguments. */
+  const listWorkers = (pid: number): number[] =>
+    String(spawnSync('ps', ['-A', '-ww', '-o', 'pid=,args=']).stdout)
+      .split('\n')
+      .filter((line) => line.endsWith(` background ${pid}`))
+      .map((line) => Number.parseInt(line, 10));
+
+  it('prepares the selected lab, and grades its review', { tags: 'long' }, async () => {
+    const { child, see, until, home } = start();
+    const cache = join(home, 'lab', 'prepared');
+    const listEntries = () => (existsSync(cache) ? readdirSync(cache).filter((name) => !name.endsWith('.draft')) : []);
+    await see('Where do you want to begin?');
+    child.write('l');
+    await see('cka-lab: labs');
+    await until(() => listEntries().length > 0, 'a prepared lab');
+    const [worker, ...others] = listWorkers(child.pid);
+    if (!worker) throw new Error('there is no background process');
+    expect(others).toEqual([]);
+    // Nothing that the user opens may wait for the process.
+    process.kill(worker, 'SIGSTOP');
+    onTestFinished(() => void (listWorkers(child.pid).length > 0 && process.kill(worker, 'SIGKILL')));
+    child.write('\r');
+    await see('base:~$');
+    child.write('kubectl create configmap extra\r');
+    await see('configmap/extra created');
+    child.write('\x07u');
+    await see(/^ Grading state 1 of 2\.\.\..*create configmap extra +\? *$/ms);
+    process.kill(worker, 'SIGCONT');
+    await see(/^ 0 of 100 points (?!.*Grading).*create configmap extra +0 *$/ms);
+  });
+
+  it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {
+    const { child, see, until, exit } = start();
+    await see('Where do you want to begin?');
+    child.write('e');
+    await until(() => listWorkers(child.pid).length > 0, 'the background process');
+    if (how === 'q') child.write('\x07q');
+    else child.kill(how);
+    await exit();
+    await until(() => listWorkers(child.pid).length === 0, 'the end of the background process');
   });
 });
 

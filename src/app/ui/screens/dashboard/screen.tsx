@@ -4,14 +4,14 @@ import type { ClusterOverview, DashboardHealth } from '#practice/dashboard/index
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, leaveAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
+import { Column } from '../../frame/layout.tsx';
 import { Cell, Row } from '../../frame/row.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
-import { Line, Lines, Rule } from '../../frame/text.tsx';
+import { Excerpt, Line } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import type { Theme } from '../../text/theme.ts';
-import { cutAtSentence } from '../../text/wrap.ts';
 import { type DashboardItem, type DashboardTile, indentOf, isUnhealthy, layOutDashboard } from './layout.ts';
 import { useDashboardSelection } from './selection.ts';
 
@@ -105,7 +105,9 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
   const health = overview ? theme.strong(summarizeHealth(overview, app)) : '';
   const selectedLine = lines.findIndex((line) => line.some(({ item }) => item && item === selected));
   const first = firstVisibleRow(lines.length, height, selectedLine);
-  const details = selected ? detailLines(app, selected).flatMap((text) => wrapText(text, size.columns - 2)) : [];
+  const details = selected ? wrapText(detailLines(app, selected).join('\n').trimEnd(), size.columns - 2) : [];
+  // Long details also get the rows that the Nodes leave.
+  const extraRows = Math.max(0, Math.min(height - lines.length, details.length + 1 - footHeight(size.rows)));
   // The first click selects a Node or Pod, and the second one describes it.
   const click = (item: DashboardItem | undefined): void => item && (item === selected ? describe() : select(item));
   return (
@@ -117,7 +119,7 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
       <Line marginLeft={1} marginBottom={1}>
         {error ? theme.failure(app.translate('dashboard.trouble', { trouble: error })) : health}
       </Line>
-      <Box flexDirection="column" height={height}>
+      <Box flexDirection="column" height={height - extraRows}>
         {lines.slice(first, first + height).map((line, y) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a row is identified by its position
           <Box key={y} height={1} flexShrink={0} marginLeft={indentOf(line)}>
@@ -132,12 +134,9 @@ function Dashboard({ dashboard, leave }: { dashboard: ClusterWatch; leave: Actio
           </Box>
         ))}
       </Box>
-      <Rule />
-      <Lines
-        lines={cutAtSentence(details, footHeight(size.rows) - 1)}
-        height={footHeight(size.rows) - 1}
-        marginLeft={1}
-      />
+      <Column width={size.columns - 2} marginLeft={1}>
+        <Excerpt lines={details} height={footHeight(size.rows) + extraRows} />
+      </Column>
     </Screen>
   );
 }

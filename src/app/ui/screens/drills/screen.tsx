@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { type DrillSummary, searchDrills } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
-import { useApp } from '../../frame/hooks.ts';
+import { useApp, useUpcoming } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelWidth } from '../../frame/screen.tsx';
 import { SearchField } from '../../frame/searchField.tsx';
@@ -48,6 +48,7 @@ function Drills({ offers, lastRound }: { offers: readonly DrillSummary[]; lastRo
   const rows = listRows({ offers, openGroups, query }, app.textStyle(width - 2));
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
+  useUpcoming(selected === undefined ? undefined : { kind: 'round', name: selected, drawnAt: app.upcoming.drawnAt });
   const search = (text: string): void => {
     setQuery(text);
     setChosen(undefined);
