@@ -8,7 +8,7 @@ import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { script, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, codeList, paragraph, plainText } from '../text.ts';
+import { code, codeList, paragraph, plainText, presentItems } from '../text.ts';
 import {
   addRepository,
   appVersions,
@@ -78,14 +78,20 @@ function formatValuesFile(values: readonly ChartValue[]): string {
 
 function describeInstall({ release, appVersion, fileValues, flagValues }: InstallSpec) {
   const hasFile = fileValues.length > 0;
-  const effects = joinWithAnd(flagValues.map(({ effect }) => effect));
+  const effects = joinWithAnd(flagValues.filter((each) => each !== withoutCrds).map(({ effect }) => effect));
+  const changes = joinWithAnd(
+    presentItems([
+      effects !== '' && `configure ${effects}`,
+      flagValues.includes(withoutCrds) && 'exclude the CustomResourceDefinitions',
+    ]),
+  );
   return {
     version: appVersion
       ? `the chart version whose app version is ${code(appVersion)}`
       : `chart version ${code(release.version)}`,
     values: hasFile
-      ? `Use the values in ${code(`~/${valuesFile}`)}, and also configure ${effects}.`
-      : `Use the chart's values to configure ${effects}.`,
+      ? `Use the values in ${code(`~/${valuesFile}`)}, and also ${changes}.`
+      : `Use the chart's values to ${changes}.`,
     command: (verb: string, flags: string, changes: Partial<HelmRelease> = {}, withFile = hasFile): string =>
       script(
         addRepository,

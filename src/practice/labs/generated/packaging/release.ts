@@ -188,7 +188,7 @@ export function createReleaseRolloutCheck({ name, namespace, chart, version, val
     conditions: [
       {
         that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && [${counts.join(', ')}].all(n, n == ${replicas}))`,
-        expect: 'all replicas of the required revision available',
+        expect: 'the chart version and the number of replicas of the required revision, all available',
         found: `size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + string(${counts[2]}) + " available")[0]`,
       },
     ],

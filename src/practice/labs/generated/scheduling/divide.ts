@@ -99,7 +99,9 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
       resource: 'deployments.apps',
       namespace,
       name: app,
-      ignore: ['containers', 'initContainers'].map((list) => `spec.template.spec.${list}.*.resources`),
+      ignore: ['containers', 'initContainers'].flatMap((list) =>
+        resources.map((name) => `spec.template.spec.${list}.*.resources.requests.${name}`),
+      ),
       allowRecreate: true,
     }),
   ];
@@ -165,6 +167,12 @@ export const divideGoal = defineGoal<DivisionSpec>({
       solution: script(divide(spec, percent), awaitApp(spec)),
       wrong: [
         taskScript('too-low', 'Uses low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
+        taskScript(
+          'limits',
+          'Also adds limits, which the task does not ask for.',
+          divide(spec, percent),
+          `kubectl set resources deployment ${spec.app} -n ${namespace} --limits=cpu=1,memory=2Gi`,
+        ),
         hasInitContainer
           ? taskScript(
               'init-container',

@@ -24,6 +24,7 @@ import {
   protectNodes,
   recreatedApp,
   startOnOtherNode,
+  nodeSelectorDocs,
 } from './placement.ts';
 
 interface Taint {
@@ -62,7 +63,7 @@ const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['
     {
       id: 'rule',
       title: 'The Pods run, and only the right nodes are eligible',
-      why: 'A toleration allows a Pod on a tainted node, but does not keep it off other nodes.',
+      why: 'Only a node selector or a required node affinity keeps Pods off the other nodes. A toleration does not.',
       weight: 45,
     },
     expectNoOtherNodes([[value === '' ? { key, operator: 'Exists' } : isIn(key, value)]]),
@@ -310,7 +311,7 @@ export const pendingGoal = defineGoal<PendingSpec>({
     const reasons = paragraph(...causes.map((cause) => pendingCauses[cause]));
     return {
       namespace,
-      docs: [taintDocs],
+      docs: [nodeSelectorDocs, taintDocs],
       setup: [namespaceManifest(namespace)],
       files: { 'app.yaml': toYaml(recreatedApp(spec, broken.pod, broken.container)) },
       prepare: [

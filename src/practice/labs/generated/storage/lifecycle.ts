@@ -148,7 +148,7 @@ function describeReclaimTask(spec: ReclaimSpec) {
   return {
     context: [`The ${describeApp(spec)} stores its data on a dynamically provisioned volume.`],
     steps: [
-      'Ensure that this PersistentVolume and its data are kept when its PersistentVolumeClaim (PVC) is deleted.',
+      'Ensure that this PersistentVolume still exists after its PersistentVolumeClaim (PVC) is deleted.',
       sequel !== 'nothing' && 'Delete the Deployment and the PVC.',
       sequel === 'move' &&
         `Create a PVC with the same name in namespace ${code(destination)}, and bind it to that volume.`,

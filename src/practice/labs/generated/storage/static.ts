@@ -72,7 +72,7 @@ function describeStaticTask(spec: StaticSpec) {
   };
   const mode =
     type === 'nfs'
-      ? `only the access mode with which many nodes can mount it ${modeEffects[claim.mode]}`
+      ? `a single access mode that lets many nodes mount it ${modeEffects[claim.mode]}`
       : `the access mode ${code(claim.mode)}`;
   return {
     steps: [
