@@ -17,3 +17,48 @@ export function memoizeByText<Texts extends string[], Result>(
     return result;
   };
 }
+
+type ReadFile = (path: string) => string | undefined;
+
+/** The next file that a computation reads, with what follows for each of its contents, or else the result. */
+type ReadTree<Result> = { path: string; next: Map<string | undefined, ReadTree<Result>> } | { result: Result };
+
+/**
+ * Like `memoizeByText`, for a function that also reads files. Every call makes the same reads in the same order as
+ * without the cache, because a read can have effects.
+ */
+export function memoizeByReads<Texts extends string[], Result>(
+  compute: (read: ReadFile, ...texts: Texts) => Result,
+): (read: ReadFile, ...texts: Texts) => Result {
+  const roots = new Map<string | undefined, ReadTree<Result>>();
+  let size = 0;
+  return (read, ...texts) => {
+    if (size >= maxEntries) {
+      roots.clear();
+      size = 0;
+    }
+    let branches = roots;
+    let key: string | undefined = texts.join('\0');
+    const contents: (string | undefined)[] = [];
+    for (let node = branches.get(key); node; node = branches.get(key)) {
+      if ('result' in node) return node.result;
+      branches = node.next;
+      key = read(node.path);
+      contents.push(key);
+    }
+    size++;
+    const result = compute(
+      (path) => {
+        if (contents.length > 0) return contents.shift();
+        const next = new Map<string | undefined, ReadTree<Result>>();
+        branches.set(key, { path, next });
+        branches = next;
+        key = read(path);
+        return key;
+      },
+      ...texts,
+    );
+    branches.set(key, { result });
+    return result;
+  };
+}

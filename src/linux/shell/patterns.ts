@@ -235,6 +235,8 @@ export function expandPaths(
 
 /** Resolves a path against `cwd` to an absolute path without `.` and `..`. */
 export function resolveShellPath(cwd: string, path: string): string {
+  // Most paths are absolute and have no empty, `.` or `..` segment.
+  if (path.startsWith('/') && !/\/\.{0,2}(\/|$)/.test(path)) return path;
   const out: string[] = [];
   for (const step of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (step === '..') out.pop();

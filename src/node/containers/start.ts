@@ -1,6 +1,6 @@
 // Combines a container's start parameters with the files and programs of its image, and resolves the command to run.
 import { textAfterLast } from '#lib/strings.ts';
-import { getOwn } from '#lib/json.ts';
+import { getOwn, withFields } from '#lib/json.ts';
 import { hasTool, type Image, type ProgramFactory } from './images/image.ts';
 import { getImageFiles } from './images/rootfs.ts';
 import { type ShellCommand, resolveShellPath, runProgram } from '#linux/shell/index.ts';
@@ -33,7 +33,7 @@ export function applyImageToStart(start: ContainerStartContext, image: Image): C
     start.file(path) ?? (files[path] === undefined || hidden(path) ? undefined : files[path]);
   const file = (path: string): string | undefined =>
     path.length > 1 && path.endsWith('/')
-      ? listDirectoryAtStart({ ...start, file: textOf, paths }, path)
+      ? listDirectoryAtStart(withFields(start, { file: textOf, paths }), path)
       : textOf(path);
   const { PATH, HOSTNAME, ...given } = start.env;
   const env = image.env
@@ -44,7 +44,7 @@ export function applyImageToStart(start: ContainerStartContext, image: Image): C
         ...given,
       }
     : start.env;
-  return { ...start, env, ...(directory ? { directory } : {}), file, paths };
+  return withFields(start, { env, file, paths, ...(directory ? { directory } : {}) });
 }
 
 type ImageContents = Omit<Image, 'repositories'>;
@@ -198,13 +198,16 @@ export function resolveLaunch(
     return { startError: `${runcFailurePrefix}container init was OOM-killed (memory limit too low?)` };
   const own = findImageProgram(image, name);
   if (own)
-    return { start: { ...start, argv }, server: (begun) => exitIfDaemonized({ ...own(begun), serves: true }, begun) };
+    return {
+      start: withFields(start, { argv }),
+      server: (begun) => exitIfDaemonized(withFields(own(begun), { serves: true }), begun),
+    };
   // A process that is already running does not depend on its file any more.
   const problem =
     start.past && argv === start.argv
       ? undefined
       : execProblem(image, name, new ContainerFiles(start, () => start.at), start.directory);
-  if (!problem) return { start: { ...start, argv } };
+  if (!problem) return { start: withFields(start, { argv }) };
   if (argv === start.argv) return { startError: `${runcFailurePrefix}${problem}` };
   if (/(permission denied|is a directory)$/.test(problem))
     return {

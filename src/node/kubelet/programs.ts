@@ -1,5 +1,5 @@
 // Connects a container run on this host to the simulated program that produces its logs and responses.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, withFields } from '#lib/json.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import {
@@ -214,12 +214,13 @@ function predictFromStart(
   mode: RequestMode = { isReal: false },
 ): ContainerProgram | StartFailure {
   const start = buildProgramStart(sync, container, run);
-  return startProgram({
-    ...start,
-    predictedAt: sync.now,
-    ...(start.network ? { network: dryRunNetwork(start.network, mode) } : {}),
-    ...(horizon === undefined ? {} : { horizon }),
-  });
+  return startProgram(
+    withFields(start, {
+      predictedAt: sync.now,
+      ...(start.network ? { network: dryRunNetwork(start.network, mode) } : {}),
+      ...(horizon === undefined ? {} : { horizon }),
+    }),
+  );
 }
 
 /**

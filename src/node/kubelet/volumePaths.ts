@@ -1,13 +1,13 @@
 // Maps a path in a container to its backing storage: a Pod volume, a host directory or an API object.
 import { getOwn } from '#lib/json.ts';
-import type { Container, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+import type { Container, PodSpec, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
 /** A volume that is declared read-only overrides the setting of its mounts. */
 export const isReadOnlyMount = (mount: VolumeMount, volume: Volume): boolean =>
   Boolean(mount.readOnly || volume.persistentVolumeClaim?.readOnly || volume.nfs?.readOnly);
 
-export const trimTrailingSlash = (path: string): string => path.replace(/\/$/, '');
+export const trimTrailingSlash = (path: string): string => (path.endsWith('/') ? path.slice(0, -1) : path);
 
 export interface VolumeLocation {
   mount: VolumeMount;
@@ -24,16 +24,29 @@ const subPathOf = ({ env }: { env?: Readonly<Record<string, string>> }, mount: V
 const runOf = ({ record }: PodSyncContext, container: Container): { env?: Readonly<Record<string, string>> } =>
   getOwn(record.containers, container.name)?.run ?? {};
 
+interface MountedVolume {
+  mount: VolumeMount;
+  volume: Volume;
+  /** The mount's subPath. */
+  root: string;
+}
+
+/** Every file access in a container needs its mounts. A container can be shared by specs with different volumes. */
+const mountsByContainer = new WeakMap<Container, { spec: PodSpec; mounts: readonly MountedVolume[] }>();
+
 /** A container's mounts with their volumes. */
-export function mountsIn(
-  sync: PodSyncContext,
-  container: Container,
-): { mount: VolumeMount; volume: Volume; root: string }[] {
-  const volumes: Volume[] = sync.spec.volumes ?? [];
-  return (container.volumeMounts ?? []).flatMap((mount) => {
-    const volume = volumes.find((v) => v.name === mount.name);
+export function mountsIn(sync: PodSyncContext, container: Container): readonly MountedVolume[] {
+  const { spec } = sync;
+  const known = mountsByContainer.get(container);
+  if (known?.spec === spec) return known.mounts;
+  const mounts = (container.volumeMounts ?? []).flatMap((mount) => {
+    const volume = spec.volumes?.find((v) => v.name === mount.name);
     return volume ? [{ mount, volume, root: trimTrailingSlash(subPathOf(runOf(sync, container), mount)) }] : [];
   });
+  // A subPathExpr depends on the environment of the current run.
+  if (Object.isFrozen(spec) && Object.isFrozen(container) && !mounts.some(({ mount }) => mount.subPathExpr))
+    mountsByContainer.set(container, { spec, mounts });
+  return mounts;
 }
 
 export function resolveVolumeLocation(
@@ -41,11 +54,9 @@ export function resolveVolumeLocation(
   container: Container,
   path: string,
 ): VolumeLocation | undefined {
-  const mounts = mountsIn(sync, container).sort((a, b) => b.mount.mountPath.length - a.mount.mountPath.length);
-  const found = mounts.find(
-    ({ mount }) =>
-      path === trimTrailingSlash(mount.mountPath) || path.startsWith(`${trimTrailingSlash(mount.mountPath)}/`),
-  );
+  const [found] = mountsIn(sync, container)
+    .filter(({ mount }) => `${path}/`.startsWith(`${trimTrailingSlash(mount.mountPath)}/`))
+    .sort((a, b) => b.mount.mountPath.length - a.mount.mountPath.length);
   if (!found) return undefined;
   const below = path.slice(trimTrailingSlash(found.mount.mountPath).length).replace(/^\//, '');
   return { mount: found.mount, volume: found.volume, inside: [found.root, below].filter(Boolean).join('/') };

@@ -1,5 +1,6 @@
 // Runs one of an image's native programs as a shell command, which prints on the program's schedule and then exits or
 // keeps running.
+import { withFields } from '#lib/json.ts';
 import { type ShellCommand, describeCrash } from '#linux/shell/index.ts';
 import type { ProgramFactory } from '../images/image.ts';
 import { ReplayLog } from '../replayLog.ts';
@@ -56,7 +57,7 @@ export function startNativeProgram(
   return replayLog.begin(
     file,
     (path) => path.startsWith(dnsPathPrefix) || mayChange(start, path),
-    (read) => runOrCrash(run, { ...start, file: read, portsInUse: taken, ...(renewed ? { renewed } : {}) }),
+    (read) => runOrCrash(run, withFields(start, { file: read, portsInUse: taken, ...(renewed ? { renewed } : {}) })),
   );
 }
 

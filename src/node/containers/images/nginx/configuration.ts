@@ -90,37 +90,38 @@ const parseUpstream = (upstream: NginxDirective): readonly string[] => {
 };
 
 /** Returns the files that an `include` refers to: one file that must exist, or all matches of a glob. */
-function resolveInclude(start: ContainerStartContext, { args, file, line }: NginxDirective): string[] {
+function resolveInclude(read: ContainerStartContext['file'], { args, file, line }: NginxDirective): string[] {
   const [word = ''] = args;
   const path = word.startsWith('/') ? word : `/etc/nginx/${word}`;
   if (!/[*?]/.test(path)) {
-    if (start.file(path) === undefined)
+    if (read(path) === undefined)
       throw new NginxConfigurationError(`open() "${path}" failed (2: No such file or directory)`, { file, line });
     return [path];
   }
   const directory = path.slice(0, path.lastIndexOf('/'));
   const fits = compileGlob(path.slice(directory.length + 1));
-  return (start.file(`${directory}/`) ?? '')
+  return (read(`${directory}/`) ?? '')
     .split('\n')
     .filter((name) => name && fits.test(name))
     .map((name) => `${directory}/${name}`);
 }
 
-/** Reads the main configuration file and its includes. */
+/** Reads the main configuration file and its includes. `port` is that of a server without `listen`. */
 export function readNginxConfiguration(
-  start: ContainerStartContext,
-  path = nginxConfPath,
-  extra = '',
+  read: ContainerStartContext['file'],
+  path: string,
+  extra: string,
+  port: number,
 ): NginxConfiguration {
-  const text = start.file(path);
+  const text = read(path);
   if (text === undefined) throw new NginxConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
   const files = new Set([path]);
   const reading = {
     check: validateDirective,
     include: (directive: NginxDirective, within: string): NginxDirective[] =>
-      resolveInclude(start, directive).flatMap((each) => {
+      resolveInclude(read, directive).flatMap((each) => {
         files.add(each);
-        return parseNginxConfig(start.file(each) ?? '', each, within, reading);
+        return parseNginxConfig(read(each) ?? '', each, within, reading);
       }),
   };
   const given = extra ? parseNginxConfig(extra.endsWith(';') ? extra : `${extra};`, 'command line', '', reading) : [];
@@ -132,9 +133,7 @@ export function readNginxConfiguration(
     files: [...files],
     main,
     http,
-    servers: http
-      .filter(({ name }) => name === 'server')
-      .map(({ block = [] }) => parseServer(block, start.user && start.user.uid !== 0 ? 8000 : 80)),
+    servers: http.filter(({ name }) => name === 'server').map(({ block = [] }) => parseServer(block, port)),
     upstreams: new Map(
       http.filter(({ name }) => name === 'upstream').map((each) => [each.args[0] as string, parseUpstream(each)]),
     ),

@@ -1,4 +1,6 @@
 // The nginx executable: it serves requests, tests its configuration, or signals the running master process.
+import { withFields } from '#lib/json.ts';
+import { memoizeByReads } from '#lib/memoize.ts';
 import { getListenError, hasRootCapability, getWriteError } from '../../requirements.ts';
 import type { ContainerResponse, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
@@ -63,10 +65,16 @@ function parseOptions(words: readonly string[]): NginxOptions {
   };
 }
 
-function loadConfiguration(start: ContainerStartContext, { file, extra }: NginxOptions): NginxConfiguration {
-  const configuration = readNginxConfiguration(start, file, extra);
+/** Cached, because the start of nginx is replayed for every probe and connection. */
+const readValidConfiguration = memoizeByReads((read, file: string, extra: string, defaultPort: string) => {
+  const configuration = readNginxConfiguration(read, file, extra, Number(defaultPort));
   const unknown = findUnknownVariable(configuration);
   if (unknown) throw new NginxConfigurationError(`unknown "${unknown.toLowerCase()}" variable`);
+  return configuration;
+});
+
+function loadConfiguration(start: ContainerStartContext, { file, extra }: NginxOptions): NginxConfiguration {
+  const configuration = readValidConfiguration(start.file, file, extra, start.user?.uid ? '8000' : '80');
   const unresolved = findBackendHosts(configuration).find(({ host }) => resolveAtStartup(start, host) === undefined);
   if (unresolved) {
     const { host, named } = unresolved;
@@ -225,11 +233,10 @@ function startServer(
   const { said: lines, written } = start.argv[0]?.endsWith('entrypoint.sh')
     ? runEntrypointScripts(start, site)
     : { said: [], written: [] };
-  const inside: ContainerStartContext = {
-    ...start,
+  const inside = withFields(start, {
     file: (path) =>
       written.findLast((each) => each.path === path)?.text ?? withWrittenFiles(start.file(path), path, written),
-  };
+  });
   const first = lines.map((text, i) => ({ after: 5 + i, text }));
   const configuration = loadConfigurationOr(inside, options, (problem) => createFailedServer(start, first, [problem]));
   if (isProgram(configuration)) return configuration;
@@ -255,14 +262,13 @@ function startServer(
       method === 'tls' ? selectCertificate(inside, configuration, version, port, path) : { status: 0, body: '' },
   });
   const isDaemon = findDirectiveArgs(configuration.main, 'daemon')?.[0] !== 'off';
-  return {
-    ...program,
+  return withFields(program, {
     shutdownLog: (at) => (logsNotices ? buildShutdownNotices(workers, at) : []),
     reloads: true,
     asksNetwork: findBackendHosts(configuration).length > 0,
     ...(isDaemon ? { isDaemon } : {}),
     ...(written.length > 0 ? { changes: (until) => written.filter(({ at }) => at <= until) } : {}),
-  };
+  });
 }
 
 /** Adds newly written files to a directory listing. */
