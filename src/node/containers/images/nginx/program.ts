@@ -1,6 +1,7 @@
 // The nginx executable: it serves requests, tests its configuration, or signals the running master process.
 import { withFields } from '#lib/json.ts';
 import { memoizeByReads } from '#lib/memoize.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { getListenError, hasRootCapability, getWriteError } from '../../requirements.ts';
 import type { ContainerResponse, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
@@ -234,7 +235,7 @@ function startServer(
     ? runEntrypointScripts(start, site)
     : { said: [], written: [] };
   const inside = withFields(start, {
-    file: (path) =>
+    file: (path: string) =>
       written.findLast((each) => each.path === path)?.text ?? withWrittenFiles(start.file(path), path, written),
   });
   const first = lines.map((text, i) => ({ after: 5 + i, text }));
@@ -263,11 +264,11 @@ function startServer(
   });
   const isDaemon = findDirectiveArgs(configuration.main, 'daemon')?.[0] !== 'off';
   return withFields(program, {
-    shutdownLog: (at) => (logsNotices ? buildShutdownNotices(workers, at) : []),
+    shutdownLog: (at: Instant) => (logsNotices ? buildShutdownNotices(workers, at) : []),
     reloads: true,
     asksNetwork: findBackendHosts(configuration).length > 0,
     ...(isDaemon ? { isDaemon } : {}),
-    ...(written.length > 0 ? { changes: (until) => written.filter(({ at }) => at <= until) } : {}),
+    ...(written.length > 0 ? { changes: (until: Instant) => written.filter(({ at }) => at <= until) } : {}),
   });
 }
 
