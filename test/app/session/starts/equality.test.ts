@@ -1,7 +1,11 @@
 // A starting state from the cache equals the one that a setup produces at the time when it is opened.
 import { describe, expect, it } from 'vitest';
+import { chooseDeployedTime } from '#app/content/deployedClusters.ts';
 import { readDrills, readIncidentCatalog, readLab, readLabs } from '#app/content/labs.ts';
+import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import {
+  declaredReleaseOf,
   drawValues,
   generateIncident,
   generateTask,
@@ -10,6 +14,7 @@ import {
   withValues,
 } from '#practice/labs/index.ts';
 import { labForTask, nameClusterHosts } from '#practice/session/exams/hosts.ts';
+import { deployApplication } from '#practice/session/incidents/application.ts';
 import type { StartInput } from '#practice/session/starts/cache.ts';
 import { createDrillInput, createTaskInput } from '#practice/session/starts/index.ts';
 import { loadOrPrepareStart } from '#practice/session/starts/setup.ts';
@@ -77,6 +82,30 @@ it('a generated task is shifted into the next year', ciTier, () => {
 it('an incident is prepared again once its clock would be behind', ciTier, () => {
   const incident = requireLab(generateIncident(readIncidentCatalog(), { level: 1, seed: 3 }));
   expect(expectEqualAfter(days, inputOf(incident))).toBe(false);
+});
+
+it('an incident on a prebuilt application is used until a new one would start an hour later', ciTier, () => {
+  const lab = requireLab(generateIncident(readIncidentCatalog(), { level: 1, seed: 3 }));
+  const home = new CachingHome();
+  const { store } = home;
+  const built = deployApplication(
+    store.createCluster(lab.profile, declaredReleaseOf(lab)),
+    lab.incident?.manifest ?? '',
+  );
+  store.loadDeployedCluster = () => {
+    home.setups += 1;
+    return unpackCluster(timeShiftSavedCluster(packCluster(built), built, chooseDeployedTime(built.sim.now)));
+  };
+  home.setups = 0;
+  passTime(built.sim.now - Date.now() + 5 * hour);
+  loadOrPrepareStart(store, inputOf(lab));
+  passTime(59 * minute);
+  const later = describeStart(loadOrPrepareStart(store, inputOf(lab)));
+  expect(home.setups).toBe(1);
+  expect(later).toEqual(describeStart(loadOrPrepareStart({ ...store, starts: undefined }, inputOf(lab))));
+  passTime(minute);
+  loadOrPrepareStart(store, inputOf(lab));
+  expect(home.setups).toBe(3);
 });
 
 it.each([
