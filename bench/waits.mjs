@@ -26,7 +26,9 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   solveOpenLab(build);
-  await terminal.send(keys.f2, solved);
+  // The app asks first, because another process made the changes.
+  await terminal.send(keys.f2, 'n No');
+  await terminal.send('y', solved);
   return keys.f7;
 }
 
@@ -77,7 +79,7 @@ export const nextExamTask = (build) =>
     await terminal.waitFor('Sandbox');
     await terminal.send('e', 'Generated exam');
     await pause(readingTime);
-    await terminal.send('\r', 'y Yes');
+    await terminal.send('\r', 'n No');
     const first = await terminal.send('y', prompt);
     const [times, keystrokes] = [[], []];
     for (let n = 2; n <= 8; n++) {

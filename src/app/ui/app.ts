@@ -138,7 +138,7 @@ export class AppController implements App {
     this.exam.tick();
     this.leaveReplacedCluster();
     this.screen.tick?.();
-    this.upcoming.request();
+    this.upcoming.tick();
     if (this.screen.ticks || this.exam.view) this.changed();
   }
 

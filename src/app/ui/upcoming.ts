@@ -1,11 +1,14 @@
 // Decides what the user is likely to open next, and has it prepared in the background.
-import type { UpcomingItem } from '#practice/session/upcoming.ts';
+import { loadHostCode, type UpcomingItem } from '#practice/session/upcoming.ts';
 import type { App } from './context.ts';
+import { renderMarkdown } from './text/markdown.ts';
 
 /** A selection must stay this long before it is prepared, in milliseconds, so that scrolling prepares nothing. */
 const selectionDelay = 150;
 /** Preparations expire. They are no longer renewed after this many milliseconds without a key press. */
 const maxIdleTime = 30 * 60_000;
+/** After this many milliseconds without a key press, the user is reading rather than typing. */
+const minReadingPause = 500;
 
 export class UpcomingItems {
   /** The time from which a random exam or a mixed round is drawn, so that the one that was prepared is started. */
@@ -14,8 +17,10 @@ export class UpcomingItems {
   private timer: NodeJS.Timeout | undefined;
   private lastKeyAt = performance.now();
   private isClosed = false;
+  /** Code that the first task needs. Loading it blocks the app, so it is split into steps of a few frames. */
+  private readonly loadingSteps = [loadHostCode, () => renderMarkdown('1. **a** `b`', 80, this.app.theme)];
 
-  constructor(private readonly app: Pick<App, 'deps' | 'exam' | 'session'>) {
+  constructor(private readonly app: Pick<App, 'deps' | 'exam' | 'session' | 'theme'>) {
     this.drawnAt = app.deps.now();
   }
 
@@ -36,7 +41,12 @@ export class UpcomingItems {
   }
 
   /** Called once per second, because a check, a drill or another window can change what comes next. */
-  request(): void {
+  tick(): void {
+    if (performance.now() - this.lastKeyAt > minReadingPause) this.loadingSteps.shift()?.();
+    this.request();
+  }
+
+  private request(): void {
     if (this.isClosed || performance.now() - this.lastKeyAt > maxIdleTime) return;
     try {
       this.app.deps.background.prepare([...(this.selected ? [this.selected] : []), ...this.listFollowing()]);

@@ -1,4 +1,5 @@
 // The items that the user may open next, and how to prepare their starting states ahead of time.
+import { linkTarget } from '#linux/host/files.ts';
 import type { UserProgress } from '../labs/index.ts';
 import { isPending, type PlanItem } from '../study/index.ts';
 import { DrillRunner } from './drills/index.ts';
@@ -62,3 +63,6 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): vo
     if (lab?.hasOwnCluster) loadOrPrepareStart(store, { lab });
   }
 }
+
+/** Loads the code of hosts, which the first terminal needs. The build defers it until one of its functions is called. */
+export const loadHostCode = (): void => void linkTarget('/', '/');
