@@ -74,8 +74,10 @@ export const nextDrill = (build) =>
     return [row('the first drill of a round', first, aim), ...summarize('the next drill', times)];
   });
 
-export const nextExamTask = (build) =>
-  withApp(build, 'cka-lab', async (terminal) => {
+export function nextExamTask(build) {
+  // The first use of a lab home also creates the sandbox.
+  build.run('kubectl get nodes');
+  return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
     await terminal.send('e', 'Generated exam');
     await pause(readingTime);
@@ -95,6 +97,7 @@ export const nextExamTask = (build) =>
       row('the slowest of these keystrokes', Math.max(...keystrokes), 100),
     ];
   });
+}
 
 async function measureReview(terminal) {
   await terminal.waitFor(prompt);
