@@ -26,7 +26,9 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   solveOpenLab(build);
-  await terminal.send(keys.f2, solved);
+  // The app asks first, because another process made the changes.
+  await terminal.send(keys.f2, 'n No');
+  await terminal.send('y', solved);
   return keys.f7;
 }
 
@@ -72,12 +74,14 @@ export const nextDrill = (build) =>
     return [row('the first drill of a round', first, aim), ...summarize('the next drill', times)];
   });
 
-export const nextExamTask = (build) =>
-  withApp(build, 'cka-lab', async (terminal) => {
+export function nextExamTask(build) {
+  // The first use of a lab home also creates the sandbox.
+  build.run('kubectl get nodes');
+  return withApp(build, 'cka-lab', async (terminal) => {
     await terminal.waitFor('Sandbox');
     await terminal.send('e', 'Generated exam');
     await pause(readingTime);
-    await terminal.send('\r', 'y Yes');
+    await terminal.send('\r', 'n No');
     const first = await terminal.send('y', prompt);
     const [times, keystrokes] = [[], []];
     for (let n = 2; n <= 8; n++) {
@@ -93,6 +97,7 @@ export const nextExamTask = (build) =>
       row('the slowest of these keystrokes', Math.max(...keystrokes), 100),
     ];
   });
+}
 
 async function measureReview(terminal) {
   await terminal.waitFor(prompt);
