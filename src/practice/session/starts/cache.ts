@@ -27,7 +27,7 @@ export interface PreparedLabCluster {
  * - `sleep`: it came from `loadDeployedCluster`, and sleeps until the current time as a new one does.
  * - `none`: it must be prepared again.
  */
-export type StartAging = 'shift' | 'sleep' | 'none';
+type StartAging = 'shift' | 'sleep' | 'none';
 
 export interface PreparedStart extends PreparedLabCluster {
   origin: ClusterOrigin;
