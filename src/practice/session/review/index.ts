@@ -11,7 +11,7 @@ import type { AttemptReview, GradingProgress, LabAlternatives } from './types.ts
 
 export { isFailureStatus } from './slips.ts';
 export { type ReviewJob, type ReviewJobResult, runReviewJob, type StagedResult } from './staged.ts';
-export type { AttemptReview, GradingProgress, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
+export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
 
 /** `header` is undefined if the record cannot be read. */
 export interface AttemptListing {
