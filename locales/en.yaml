@@ -35,8 +35,7 @@ home:
   paused: 'paused with {time} left'
   over: time is up
   next:
-    one: '"{title}", {count} minute'
-    other: '"{title}", {count} minutes'
+    other: '"{title}", target {count} min'
   labs: hands-on, graded tasks, and new generated ones
   exam: timed mock exams in the format of the real exam
   drills: short, timed tasks that build speed
@@ -74,6 +73,7 @@ home:
   summaryReady: You have finished today's list. Press Enter to see what changed.
   allDone: all done
   minutes: '{count} min'
+  target: 'The plan gives you more than the target time of {count} min.'
   incidentLevel: 'Level {level} incident'
   notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
   nextMockExam: 'Your next mock exam is on {date}.'
@@ -90,7 +90,7 @@ home:
     in-progress: in progress
     copied: with the solution
     unsolved: not solved
-    abandoned: not attempted
+    abandoned: not counted
   when:
     today: today
     yesterday: yesterday
@@ -136,6 +136,7 @@ summary:
   largest: 'the largest {count} of {total}'
   tomorrow: Tomorrow
   readiness: Readiness
+  noWeakest: 'Weakest skill: not known until you have done a lab that is new to you.'
   empty:
     done: Nothing yet.
     skills: None today. Skills are tested in labs, incidents, and exams.
@@ -155,7 +156,7 @@ settings:
       about: Type the date of your exam, or leave it empty. Mock exams are scheduled before it. Today is {today}.
     minutes:
       label: Minutes per day
-      about: Type how long you want to practice each day. Only a mock exam can take longer.
+      about: Type how long you want to practice each day. An exam, or the first tutorial or lab of a day, can take longer.
     language:
       label: Language
       about: The language of the app. Tasks stay in English, as in the exam.
@@ -180,7 +181,7 @@ progress:
   weakest: 'Weakest skill: {skill} ({strength}%).'
   weakestSoFar: 'Weakest skill: {skill} ({strength}%). Untested skills: {untested}.'
   range: '{low} to {high} of {weight}'
-  noData: not enough data
+  noData: no estimate
   untested: untested
   skillLegend: '%: your expected score in a new task on the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
@@ -331,9 +332,9 @@ lab:
     one: 'Show the solution? It costs {count} point.'
     other: 'Show the solution? It costs {count} points.'
   costs:
-    free: 'Check: free until you change something.'
-    submission: 'Your first check is your submission.'
-    resubmission: 'Submitted: more points count a tenth.'
+    free: 'F2 is free now, but submits after a change.'
+    submission: 'F2 submits your work. Later fixes earn 10%.'
+    resubmission: 'Submitted. Fixes earn 10% of their points.'
     hint:
       one: 'Hint: -{count} point.'
       other: 'Hint: -{count} points.'
@@ -352,12 +353,9 @@ lab:
     under: '{time} under the target time'
     over: '{time} over the target time'
     returns: 'It returns tomorrow.'
-    counts:
-      one: 'It counts as {count} point toward your readiness.'
-      other: 'It counts as {count} points toward your readiness.'
-    submitted:
-      one: 'Your submission counts as {count} point toward your readiness.'
-      other: 'Your submission counts as {count} points toward your readiness.'
+    fixes: 'The exam has no check, so fixes after the first check earn only 10% of their points.'
+    counts: 'It counts as {count} of 100 toward your readiness.'
+    submitted: 'Your submission counts as {count} of 100 toward your readiness.'
     repeat: 'As a repeat, it barely affects your readiness.'
   commands:
     usage: 'Usage: cka-lab COMMAND'
@@ -653,7 +651,7 @@ actions:
     skip:
       label: 'Skip {seconds} seconds'
     exit:
-      label: Exit tutorial
+      label: Sandbox
       help: Exit the tutorial and open the sandbox
     restart:
       label: New cluster

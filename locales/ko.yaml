@@ -27,7 +27,7 @@ home:
   paused: '일시 중지됨({time} 남음)'
   over: 시간 종료
   next:
-    other: '"{title}", {count}분'
+    other: '"{title}", 목표 {count}분'
   labs: 채점되는 실습 과제와 매번 새로 생성되는 과제
   exam: 실제 시험 형식의 시간제한 모의고사
   drills: 속도를 높이는 짧은 시간제한 과제
@@ -62,6 +62,7 @@ home:
   summaryReady: 오늘 할 일을 모두 마쳤습니다. Enter를 눌러 달라진 점을 확인하세요.
   allDone: 모두 완료
   minutes: '{count}분'
+  target: '목표 시간({count}분)보다 넉넉하게 계획했습니다.'
   incidentLevel: '레벨 {level} 인시던트'
   notEnoughTime: '시간 부족: 남은 랩을 모두 풀려면 하루 {count}분이 필요합니다.'
   nextMockExam: '다음 모의고사는 {date}입니다.'
@@ -78,7 +79,7 @@ home:
     in-progress: 진행 중
     copied: 풀이 보고 해결
     unsolved: 미해결
-    abandoned: 풀지 않음
+    abandoned: 반영 안 됨
   when:
     today: 오늘
     yesterday: 어제
@@ -122,6 +123,7 @@ summary:
   largest: '{total}개 중 변화가 큰 {count}개'
   tomorrow: 내일 할 일
   readiness: 시험 준비도
+  noWeakest: '가장 약한 기술: 처음 보는 랩을 풀어야 알 수 있습니다.'
   empty:
     done: 아직 없습니다.
     skills: 오늘은 없습니다. 기술은 랩, 인시던트, 시험에서 평가됩니다.
@@ -140,7 +142,7 @@ settings:
       about: 시험 날짜를 입력하거나 비워 두세요. 시험 전에 모의고사가 배정됩니다. 오늘은 {today}입니다.
     minutes:
       label: 하루 학습 시간(분)
-      about: 하루에 연습할 시간을 입력하세요. 모의고사가 있는 날만 더 오래 걸릴 수 있습니다.
+      about: 하루에 연습할 시간을 입력하세요. 시험이나 그날의 첫 튜토리얼 또는 랩은 더 오래 걸릴 수 있습니다.
     language:
       label: 언어
       about: 앱의 언어입니다. 과제는 실제 시험처럼 영어로 표시됩니다.
@@ -277,9 +279,9 @@ lab:
   paySolution:
     other: '풀이를 볼까요? {count}점이 차감됩니다.'
   costs:
-    free: '채점: 변경 전에는 감점 없음.'
-    submission: '첫 채점이 제출로 기록됩니다.'
-    resubmission: '제출함: 추가 점수는 10%만 반영.'
+    free: 'F2: 지금은 감점 없음, 변경한 뒤에는 제출.'
+    submission: 'F2를 누르면 제출. 이후 수정은 10%만 반영.'
+    resubmission: '제출 완료. 수정으로 얻는 점수는 10%만 반영.'
     hint:
       other: '힌트: -{count}점.'
     solution:
@@ -297,10 +299,9 @@ lab:
     under: '목표 시간보다 {time} 빠름'
     over: '목표 시간보다 {time} 느림'
     returns: '내일 다시 나옵니다.'
-    counts:
-      other: '준비도에 {count}점으로 반영됩니다.'
-    submitted:
-      other: '제출 결과는 준비도에 {count}점으로 반영됩니다.'
+    fixes: '실제 시험에서는 중간에 채점할 수 없으므로, 첫 채점 뒤에 얻은 점수는 10%만 반영됩니다.'
+    counts: '준비도에는 100점 중 {count}점으로 반영됩니다.'
+    submitted: '제출 결과는 준비도에 100점 중 {count}점으로 반영됩니다.'
     repeat: '복습이므로 준비도에는 거의 영향이 없습니다.'
   commands:
     usage: '사용법: cka-lab COMMAND'
@@ -610,7 +611,7 @@ actions:
     skip:
       label: '{seconds}초 건너뛰기'
     exit:
-      label: 나가기
+      label: 샌드박스
       help: 튜토리얼을 나가고 샌드박스 열기
     restart:
       label: 새 클러스터

@@ -52,7 +52,7 @@ steps:
     explanation: >-
       kubectl sent your request to the API server, which only stored your Deployment. Other components did the rest:
       controllers created 2 Pods (a Pod is one running replica), the scheduler chose a node for each, and the kubelet on
-      that node started it. Open the Components view to see what each one did.
+      that node started it. Open the Components view (F9) to see what each one did.
     diagram: |
       kubectl ──> API server <──┬── controllers
                                 ├── scheduler
@@ -192,7 +192,8 @@ steps:
         conditions:
           - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status != "True")', expect: lost}
     explanation: >-
-      node02 is NotReady because it sent no heartbeat for 40 seconds (newer Kubernetes versions wait 50). The control plane cannot
+      node02 is NotReady because it sent no heartbeat for 40 seconds (this lab keeps the older default, which CKA
+      courses teach; since v1.32 it is 50). The control plane cannot
       determine whether the node has crashed or only lost its network connection, so it does not evict the node's Pods yet.
   - id: forsaken
     title: After 5 minutes

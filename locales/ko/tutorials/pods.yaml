@@ -20,7 +20,7 @@ steps:
   release:
     title: 컨테이너의 파일 읽기
     text: >-
-      `cat 파일`은 파일을 출력합니다. 컨테이너의 `/etc/os-release` 파일을 출력하여 이미지가 어떤 리눅스 배포판을
+      `cat` 명령은 파일의 내용을 출력합니다. 컨테이너의 `/etc/os-release` 파일을 출력하여 이미지가 어떤 리눅스 배포판을
       기반으로 하는지 확인하세요.
     hints: >-
       `kubectl exec homepage --` 뒤에 `cat` 명령을 쓰세요.

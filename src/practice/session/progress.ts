@@ -284,7 +284,8 @@ export class ProgressTracker {
     const isPracticed = (id: string): boolean =>
       model.skills.get(id)?.tasks.some(({ at }) => model.daysSince(at) < daysAgo) ?? false;
     return computeReadiness(model)
-      .skills.map(({ id, title, strength }) => ({
+      .skills.filter(({ tested }) => tested)
+      .map(({ id, title, strength }) => ({
         skill: id,
         title,
         before: earlier.get(id)?.strength ?? 0,

@@ -83,7 +83,8 @@ function listDoneLabs(model: StudyModel): DoneItem[] {
     const { id, title, minutes, domain } = task.lab;
     const { startedAt } = results.find((first) => first.id === id) ?? task;
     const kind = parseIncidentId(id) ? 'incident' : 'lab';
-    const item = { kind, id, title, minutes: model.minutesFor(minutes), domain } as const;
+    const spent = Math.max(1, Math.round(sumOf(results, (one) => (one.id === id ? one.minutes : 0))));
+    const item = { kind, id, title, minutes: model.minutesFor(minutes), spent, domain } as const;
     return toDoneItem(item, startedAt, classifyResult(model, task));
   });
 }

@@ -8,6 +8,7 @@ import type { StudyModel } from './model.ts';
 import { drawNewTask, type DueSkill, listDueSkills } from './newTasks.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
+import { passMark } from './requirements.ts';
 import { isFailure } from './results.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
@@ -119,6 +120,23 @@ export class LabPicker {
     return this.pickWithin(minutesLeft) ?? this.pickWithin(Number.POSITIVE_INFINITY) ?? this.pickAhead();
   }
 
+  /**
+   * The next task that the last exam's report recommends, or else a new task on the weakest skill whose last unseen task
+   * was below the pass mark. Without either, it is the usual choice.
+   */
+  pickForWeakSkill(minutesLeft: number): LabRecommendation | undefined {
+    const { model } = this;
+    const [lost] = this.lostTasks;
+    if (lost) return this.describeLostTask(lost);
+    const isWeak = ({ id }: SkillStanding): boolean =>
+      (model.unseen.findLast(({ skills }) => skills[0] === id)?.examScore ?? 1) * 100 < passMark;
+    for (const skill of this.skillsByStrength.filter(isWeak)) {
+      const lab = this.drawTask(skill) ?? findUnseenLab(model, skill.id, this.labs);
+      if (lab) return { lab, reason: 'test', ...this.explainSkill(skill) };
+    }
+    return this.pick(minutesLeft);
+  }
+
   take(lab: LabOutline): void {
     this.picked.push(lab);
     if (isDrawn(lab)) this.drawn.clear();
@@ -190,7 +208,8 @@ export class LabPicker {
     const allowed = untried.filter(isAllowed);
     const easier = this.pickEasierLab(allowed);
     if (easier) return easier;
-    const lost = this.lostTasks.find(({ task, lab }) => task.opened && isAllowed(lab));
+    const isAfterPlacement = model.pastExams.at(-1)?.exam === placementTest.id;
+    const lost = this.lostTasks.find(({ task, lab }) => (task.opened || isAfterPlacement) && isAllowed(lab));
     if (lost) return this.describeLostTask(lost);
     const isOnPath = untried.some(({ id }) => this.core.has(id));
     const taught = allowed.filter(({ id }) => this.taught.has(id));
@@ -279,11 +298,16 @@ export class LabPicker {
     return this.model.pastExams.some(({ exam, score, pass }) => exam === placementTest.id && score >= pass);
   }
 
+  /** The weakest skill comes first. */
+  private get skillsByStrength(): SkillStanding[] {
+    const { model } = this;
+    return [...model.skills.values()].sort((a, b) => model.strengthOf(a.id) - model.strengthOf(b.id));
+  }
+
   /** When nothing is new or due: a new task for the weakest skill, or else the lab that is due next. */
   private pickAhead(): LabRecommendation | undefined {
     const { model } = this;
-    const skills = [...model.skills.values()].sort((a, b) => model.strengthOf(a.id) - model.strengthOf(b.id));
-    for (const skill of skills) {
+    for (const skill of this.skillsByStrength) {
       const lab = this.isPlanned(skill) ? undefined : this.drawTask(skill);
       if (lab) return { lab, reason: 'test', ...this.explainSkill(skill) };
     }
@@ -300,7 +324,7 @@ export class LabPicker {
 
   private explainSkill(skill: SkillStanding): PlanExplanation {
     const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
-    if (skill.tasks.length === 0) return explain({ kind: 'untested-skill', ...about });
+    if (!this.model.isTested(skill.id)) return explain({ kind: 'untested-skill', ...about });
     return explain({ kind: 'weak-skill', ...about, strength: Math.round(this.model.strengthOf(skill.id) * 100) });
   }
 

@@ -29,9 +29,13 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
   const lastExam = model.pastExams.findLast(({ part }) => !part);
   const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
   const weekly = tasks >= tasksBeforeWeeklyExams ? [nextSaturday(earliest)] : [];
-  // A user with few results would learn little from an early mock exam.
+  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults, ...model.pastExams];
+  const firstDay = model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
+  // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
+  // practice, so that an announced exam stays as it comes closer.
   const leads = mockExamLeadDays.filter(
-    (lead, i) => i === mockExamLeadDays.length - 1 || tasks >= requiredTasks.total || (examDay ?? 0) - lead > today + 2,
+    (lead, i) =>
+      i === mockExamLeadDays.length - 1 || tasks >= requiredTasks.total || (examDay ?? 0) - lead > firstDay + 2,
   );
   const days = examDay === undefined ? weekly : leads.map((lead) => examDay - lead);
   return days.filter((day) => day >= earliest);

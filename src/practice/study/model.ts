@@ -116,6 +116,12 @@ export class StudyModel {
     return isNewTask(task, this.history.met) && (!labs[task.id] || opened?.lab === task.id);
   }
 
+  /** Solving a task whose solution the user could have seen does not test a skill. */
+  isTested(skill: string): boolean {
+    const hasFailed = this.skills.get(skill)?.tasks.some(isFailure) ?? false;
+    return hasFailed || this.unseen.some(({ skills }) => skills.includes(skill));
+  }
+
   /** The share of the points that an unseen task on this skill would earn today, from 0 to 1. */
   strengthOf(skill: string): number {
     return this.strengths.get(skill) ?? 0;

@@ -1,5 +1,5 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
-import { parseIncidentId, type StudyGoal, type Tutorial } from '../labs/index.ts';
+import { parseIncidentId, type StudyGoal, type Tutorial, tutorialStateOf } from '../labs/index.ts';
 import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
@@ -40,6 +40,15 @@ export interface StudyPlan {
   next: LabRecommendation | undefined;
 }
 
+const isTask = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
+
+/** A user whose exam is soon starts every day with a lab. Others do so after losing points in the placement test. */
+function startsWithLab(model: StudyModel): boolean {
+  const exam = model.pastExams.at(-1);
+  const isAfterPlacement = exam?.exam === placementTest.id && exam.score < 100 && model.wasDoneToday(exam);
+  return isAfterPlacement || model.progress.goal?.experience === 'exam-soon';
+}
+
 class DayList {
   /** The results first, and then the planned items. */
   readonly items: PlanItem[];
@@ -78,6 +87,15 @@ class DayList {
     this.items.push({ kind: 'exam', ...placementTest, reason: 'diagnose', ...explain({ kind: 'placement' }) });
   }
 
+  /** Adds a lab on a weak skill, even if it is longer than the time that is left. Returns it if it is newly chosen. */
+  addFirstLab(kept: readonly PlanItem[] | undefined): LabRecommendation | undefined {
+    const choice = kept ? undefined : this.picker.pickForWeakSkill(this.minutesLeft);
+    const item = choice ? this.planTask(choice) : kept?.find((one) => isPending(one) && isTask(one));
+    if (item && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
+    if (choice) this.picker.take(choice.lab);
+    return choice;
+  }
+
   addSmallerSteps(): void {
     const stuck = this.picker.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
     if (stuck) this.items.push(...planSmallerSteps(this.model, stuck));
@@ -93,7 +111,10 @@ class DayList {
     for (const tutorial of tutorials.filter(isOnList)) {
       const used = this.minutesOf('tutorial');
       const fits = tutorial.minutes <= this.minutesLeft || this.items.length === 0;
-      if (!fits || (used > 0 && (!isBeginner || used + tutorial.minutes > (this.minutes * 2) / 3))) break;
+      const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
+      // Other work does not take the place of a planned tutorial that the user has started.
+      const isStarted = kept !== undefined && tutorialStateOf(model.progress, tutorial.id) === 'started';
+      if (!isStarted && !(fits && isInShare)) break;
       this.items.push(planTutorial(tutorial));
       course.push(tutorial);
     }
@@ -114,14 +135,15 @@ class DayList {
         ? planTutorialDrills(model, this.course)
         : planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft));
     const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
-    if (!round || round.minutes > this.minutesLeft) return;
+    if (!round || (round.minutes > this.minutesLeft && round.cause.kind !== 'unfinished-drills')) return;
     this.items.push(round);
     if (round.reason === 'due') this.picker.addRepetition(round.minutes);
   }
 
   private planTask({ lab: { id, title, domain, minutes }, ...explanation }: LabRecommendation): PlanItem {
     const kind = parseIncidentId(id) ? 'incident' : 'lab';
-    return { kind, id, title, minutes: this.model.minutesFor(minutes), ...explanation, domain };
+    const planned = this.model.minutesFor(minutes);
+    return { kind, id, title, minutes: planned, ...(planned > minutes && { target: minutes }), ...explanation, domain };
   }
 
   /**
@@ -134,7 +156,7 @@ class DayList {
     const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
     const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
     if (easier?.reason === 'smaller' && this.minutesLeft > 0) this.items.push(this.planTask(easier));
-    for (const item of earlier.filter((one) => isPending(one) && (one.kind === 'lab' || one.kind === 'incident'))) {
+    for (const item of earlier.filter((one) => isPending(one) && isTask(one))) {
       const fits = sumOf([...this.items, item], plannedMinutes) <= total;
       if (fits && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
     }
@@ -178,13 +200,15 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   const earlierRound = earlier.find((item) => item.kind === 'drill' && isPending(item));
   const list = new DayList(model, minutes, earlierRound);
   const mockExam = mockExams.find(({ date }) => date === today);
+  // The tutorials, the drills and the tasks are chosen again only after an exam.
+  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
+  let first: LabRecommendation | undefined;
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacementTest(model)) list.addPlacementTest();
+  else if (startsWithLab(model)) first = list.addFirstLab(kept);
   list.addSmallerSteps();
-  // The tutorials and the tasks are chosen again only after an exam.
-  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
   list.addTutorials(tutorials, kept);
-  list.addDrillRound();
+  if (!kept || earlierRound) list.addDrillRound();
   const next = kept ? list.keepTasks(kept) : list.addTasks();
   return {
     today,
@@ -195,7 +219,7 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
     items: mergeDoneItems(list.done, list.items.filter(isPending), earlier),
     mockExams,
     time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
-    next,
+    next: first ?? next,
   };
 }
 

@@ -27,6 +27,10 @@ export interface PlanItem extends PlanExplanation {
   id: string;
   title: string;
   minutes: number;
+  /** The target time of a task that is planned with more minutes than that. */
+  target?: number;
+  /** The minutes that a finished task took. */
+  spent?: number;
   /** `done` and `failed` are today's results. The others are still to do. */
   reason: LabRecommendation['reason'] | 'learn' | 'speed' | 'diagnose' | 'rehearse' | 'done' | 'failed';
   domain?: ExamDomain;
@@ -35,11 +39,13 @@ export interface PlanItem extends PlanExplanation {
 export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' && reason !== 'failed';
 
 /**
- * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with experience
- * needs those with a skill that they have tried but never solved. Otherwise, those with mostly unsolved skills remain.
+ * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with some
+ * experience needs those with a skill that they have tried but never solved, and one whose exam is soon needs none.
+ * Otherwise, those with mostly unsolved skills remain.
  */
 export function listNeededTutorials(model: StudyModel): Tutorial[] {
   const experience = model.progress.goal?.experience;
+  if (experience === 'exam-soon') return [];
   const isUnsolved = (id: string): boolean => (model.skills.get(id)?.tasks ?? []).every(isFailure);
   const isFailed = (id: string): boolean => Boolean(model.skills.get(id)?.tasks.length) && isUnsolved(id);
   return model.sources.tutorials().filter(({ id, skills }) => {

@@ -145,13 +145,13 @@ function estimateReadiness(model: StudyModel): Readiness {
         points: Math.round(gainOf(skill) * 10) / 10,
         lab: findLabForSkill(model, skill.id)?.id ?? null,
       })),
-    untested: skills.filter((skill) => skill.tasks.length === 0).map(({ id }) => id),
-    skills: skills.map(({ id, title, domain, strength, tasks: own }) => ({
+    untested: skills.filter(({ id }) => !model.isTested(id)).map(({ id }) => id),
+    skills: skills.map(({ id, title, domain, strength }) => ({
       id,
       title,
       domain,
       strength: Math.round(strength * 100),
-      tested: own.length > 0,
+      tested: model.isTested(id),
     })),
   };
 }

@@ -156,16 +156,34 @@ it('names the item that follows an exam, and gives the placement test no verdict
   student.progress.setGoal({ experience: 'some', minutes: 90 });
   student.takeExam('placement', Object.fromEntries(student.store.labs().map(({ id }) => [id, 10])));
   const next = student.progress.plan().items.find(isPending);
-  expect(next?.kind).toBe('tutorial');
-  vi.spyOn(student.session.tutorial, 'isPossible', 'get').mockReturnValue(true);
-  const enter = vi.spyOn(student.session.tutorial, 'enter').mockImplementation(() => expect.unreachable());
+  expect(next).toMatchObject({ kind: 'lab', id: student.session.exam.report().next[0]?.id });
+  const start = vi.spyOn(student.session, 'start').mockImplementation(() => expect.unreachable());
   const { frame, type } = await openHome(student, 80, 24);
   await type('e', '\x1b[F');
   expect(frame()).toMatch(/placement +starting level [\d.]+ of 100 +\d+:\d+/);
   await type('\r');
-  expect(frame()).toContain(`Next (c): Tutorial "${next?.title}", ${next?.minutes} min`);
+  expect(frame()).toContain(`Next (c): Lab "${next?.title}", ${next?.minutes} min`);
   await type('c');
-  expect(enter.mock.calls).toEqual([[next?.id]]);
+  expect(start.mock.calls).toEqual([[next?.id]]);
+});
+
+it('tells a beginner why a lab is planned with more time, and that the weakest skill is not known yet', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'new', minutes: 90 });
+  const { items } = student.progress.plan();
+  const position = items.findIndex(({ kind }) => kind === 'lab');
+  const { app, frame, type } = await openHome(student, 80, 24);
+  await type(keys.down.repeat(position));
+  expect(frame().replace(/\s+/g, ' ')).toContain(
+    `more than the target time of ${(items[position]?.minutes ?? 0) / 2} min.`,
+  );
+  app.navigate('summary');
+  await type('\x1b[F');
+  expect(frame()).toContain('Weakest skill: not known until you have done a lab that is new to you.');
+  student.attempt(items[position]?.id ?? '', { time: 17_000 });
+  app.navigate('home');
+  await waitForStableFrame();
+  expect(frame()).toMatch(/✓ {2}Lab .* 1 min/);
 });
 
 it('starts an exam with Enter, unless that would discard a lab', async () => {
@@ -190,7 +208,7 @@ it('shows pages, drills, families and the notes of an exam in Korean, and finds 
   student.store.changeProgress(({ exams }) => void Object.assign(exams[0] ?? {}, { notes }));
   const { frame, type } = await openHome(student, 80, 24, 'ko');
   await type('o', '스태틱');
-  expect(frame()).toContain('> 스태틱 파드');
+  expect(frame()).toMatch(/> 스태틱 파드 +kubelet이 파일에서 직접 실행합니다\./);
   await type(keys.escape, 'd', '들여');
   expect(frame()).toContain('들여쓰기 수정');
   await type(keys.escape, keys.escape, 'l', '어드미션');

@@ -166,6 +166,15 @@ it('has a Korean title for every skill, exam, family, page and fault, and every 
   expect(names.filter((name) => !korean.has(name))).toEqual([]);
 });
 
+it('has a Korean summary for every page, and a Korean tip for every drill', () => {
+  const korean = loadTranslations('ko');
+  const names = [
+    ...readPages().map(({ id }) => `content.pageSummaries.${id}`),
+    ...readDrills().flatMap(({ id, tip }) => (tip ? [`content.tips.${id}`] : [])),
+  ];
+  expect(names.filter((name) => !korean.has(name))).toEqual([]);
+});
+
 /** The sentences in these files of src/practice appear in reviews and reports, unless they are errors. */
 const sentenceSources =
   /^(session\/review\/(slips|report)|session\/exams\/(start|plan|generated)|labs\/exams\/fill)\.ts$/;

@@ -5,6 +5,7 @@ import { formatProgress } from '#app/cli/text/progressText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderChart } from '#app/ui/text/chart.ts';
 import { Student } from '../../practice/study/student.ts';
+import { fakeMachine } from './fakes.ts';
 import { createBusyStudent, openHome } from './study.ts';
 import { keys } from './window.tsx';
 
@@ -34,6 +35,20 @@ it('offers the tutorial, the drills, a new task and the labs of a skill', async 
   expect(start).toHaveBeenCalledWith('skill-rbac', expect.any(Number));
   await type(keys.escape);
   expect(frame()).toBe(before);
+});
+
+it.each([
+  [false, 'open'],
+  [true, 'solved'],
+])('shows the open lab with solved=%s as %s', async (solved, state) => {
+  const student = new Student();
+  student.attempt('ca-rbac-subresources', { points: 40 });
+  const labs = student.session.labs().filter(({ lab }) => lab.id === 'ca-rbac-subresources');
+  const { frame, type } = await openHome(student, 80, 24);
+  vi.spyOn(student.session, 'labs').mockReturnValue(labs.map((one) => ({ ...one, state: 'open' })));
+  vi.spyOn(student.session, 'current').mockReturnValue({ ...fakeMachine().session.start('web'), solved });
+  await type('p', '\r');
+  expect(/ Lab .* (\w+) +\d+ min/.exec(frame())?.[1]).toBe(state);
 });
 
 it('prints the same progress as a command', () => {

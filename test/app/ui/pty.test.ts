@@ -181,13 +181,12 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Finish the exam?');
     await first.press('y', 'cka-lab: results for Placement test');
-    await first.press('\x1b', 'cka-lab: exams');
-    await first.press('\x1b', /~ {2}Exam +Placement test +not attempted +1 min.*Menu/s);
+    await first.press('\x1b', /~ {2}Exam +Placement test +not counted +1 min.*Menu/s);
     first.child.write('\r');
     while ((await first.playItem()) !== 'summary');
     await first.see(/Streak: 1 day .*── Tomorrow.*── Readiness/s);
     expect(first.listItems('Done today').length).toBeGreaterThan(1);
-    expect(first.listItems('Done today')[0]).toMatch(/^Exam: Placement test/);
+    expect(first.listItems('Done today')[0]).toMatch(/^Lab: /);
     expect(first.seen()).toMatch(/── Skills that moved.*\n {3}\S.* untested → +\d+%/);
     const promised = first.listItems('Tomorrow');
     expect(promised).not.toEqual([]);

@@ -19,10 +19,10 @@ async function openLab(columns: number, rows: number, costs = unseen, id = 'web'
 
 it('states the costs before a key is pressed, and updates them after the first change', async () => {
   const { type, session, lastRows } = await openLab(80, 24, { ...unseen, check: 'free' });
-  expect(lastRows(2)[0]).toBe(' Check: free until you change something. Hint: -20 points. Solution: -100.');
+  expect(lastRows(2)[0]).toBe(' F2 is free now, but submits after a change. Hint: -20 points. Solution: -100.');
   session.costs = () => unseen;
   await type('k run web\r');
-  expect(lastRows(2)[0]).toBe(' Your first check is your submission. Hint: -20 points. Solution: -100.');
+  expect(lastRows(2)[0]).toBe(' F2 submits your work. Later fixes earn 10%. Hint: -20 points. Solution: -100.');
 });
 
 it('asks before a check that the screen still offers as free', async () => {
@@ -47,7 +47,27 @@ it('asks for the solution only once, and says how the solve counted', async () =
   session.outcome = () => outcome;
   session.check = () => ({ points: 100, passed: true, results: [] });
   await type(keys.f2);
-  expect(frame()).toContain(' Solved with the solution. It returns tomorrow. It counts as 0 points toward\n');
+  expect(frame()).toContain(' Solved with the solution. It returns tomorrow. It counts as 0 of 100 toward\n');
+});
+
+it('says why a solve after a failed check counts so little', async () => {
+  const { type, frame, session } = await openLab(80, 24);
+  session.outcome = () => ({
+    ...{ isSolved: true, help: { hints: 0, solution: false }, isResubmission: true },
+    ...{ counted: 8, isUnseen: true, returnsTomorrow: false },
+  });
+  session.check = () => ({ points: 100, passed: true, results: [] });
+  await type(keys.f2);
+  expect(frame().replace(/\s+/g, ' ')).toContain(
+    'fixes after the first check earn only 10% of their points. It counts as 8 of 100 toward your readiness.',
+  );
+});
+
+it('starts the task pane at a paragraph when a result takes some of its rows', async () => {
+  const { type, frame, session } = await openLab(80, 24);
+  session.opened().lab.task = `**Context**\n\n${'The cluster has a long history. '.repeat(40)}\n\n**Task**\n\nFix it.`;
+  await type(keys.f2);
+  expect(frame().split('\n')[1]).toBe(' Task');
 });
 
 it('leaves eight rows to the terminal at 80x24, and lists all failed checks', async () => {

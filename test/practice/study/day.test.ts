@@ -1,6 +1,6 @@
 // Tests how today's list changes during a day, and what counts as practice.
 import { describe, expect, it } from 'vitest';
-import type { StudyGoal } from '#practice/labs/index.ts';
+import { positionAt, saveTutorialPosition, type StudyGoal } from '#practice/labs/index.ts';
 import { isPending, type PlanItem } from '#practice/study/index.ts';
 import { minute, Student } from './student.ts';
 
@@ -68,6 +68,42 @@ it.each(['new', 'some'] as const)("tomorrow's list is as announced at every hour
   }
 });
 
+it('an extra lab neither takes the place of a started tutorial nor adds drills', () => {
+  const student = studentWith({ experience: 'new', minutes: 10 }).study(1);
+  const before = listItems(student);
+  expect(before.map(({ kind }) => kind)).toEqual(['tutorial']);
+  const tutorial = student.session.tutorial.find(before[0]?.id);
+  student.store.changeProgress((draft) => saveTutorialPosition(draft, tutorial, positionAt(1)));
+  student.attempt(student.progress.next().lab.id);
+  expect(listItems(student).filter(isPending)).toEqual(before);
+});
+
+it('a user whose exam is soon starts each day with a lab, first with those that the placement test recommends', () => {
+  const student = studentWith({ experience: 'exam-soon', minutes: 20 });
+  student.takeExam('placement', Object.fromEntries(student.store.labs().map(({ id }) => [id, 0])));
+  const recommended = student.session.exam.report().next.flatMap(({ kind, id }) => (kind === 'lab' ? [id] : []));
+  const { days } = student.study(8);
+  expect(days.map(([first]) => first?.kind)).toEqual(Array(8).fill('lab'));
+  expect(days.flat().filter(({ kind }) => kind === 'tutorial')).toEqual([]);
+  expect(days[0]?.[0]?.id).toBe(recommended[0]);
+  const lost = days.flat().filter(({ reason }) => reason === 'exam');
+  expect(lost.map(({ id }) => id)).toEqual(expect.arrayContaining(recommended));
+  expect(days.map(([first]) => first?.cause.kind)).toContain('weak-skill');
+});
+
+it('an announced mock exam stays as it comes closer', () => {
+  const student = studentWith({ experience: 'exam-soon', examDate: '2026-03-22', minutes: 20 });
+  const announced = student.progress.plan().mockExams.map(({ date }) => date);
+  expect(announced).toEqual(['2026-03-05', '2026-03-12', '2026-03-19']);
+  for (let day = 0; day < 3; day++)
+    expect(
+      student
+        .study(1)
+        .progress.plan()
+        .mockExams.map(({ date }) => date),
+    ).toEqual(announced);
+});
+
 it('a planned page stays done after a restart, and is not planned again the next day', () => {
   const student = studentWith({ experience: 'some' });
   const listPages = () => listItems(student).flatMap(({ kind, id, reason }) => (kind === 'page' ? [[id, reason]] : []));
@@ -105,6 +141,13 @@ describe('an exam that is ended early', () => {
     expect(student.progress.streak().days).toBe(0);
     expect(listItems(student)[0]).toMatchObject({ id: exam, minutes: 1, cause: { kind: 'abandoned' } });
     expect(student.progress.next().lab.id).toBe(student.session.exam.report().next[0]?.id);
+  });
+
+  it('leaves a skill untested if the user then solves a task whose solution the report showed', () => {
+    const student = endEarly(studentWith({ experience: 'some' }), 'placement', 0, 1);
+    student.attempt(student.progress.next().lab.id, { firstPoints: 0 });
+    expect(student.progress.readiness().skills.filter(({ tested }) => tested)).toEqual([]);
+    expect(student.progress.skillChanges()).toEqual([]);
   });
 
   it('counts with the time spent, and only its opened tasks are results', () => {

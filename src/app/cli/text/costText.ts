@@ -11,7 +11,7 @@ export function describeCosts({ check, available, hint, solution, isUnseen }: La
   const submission = {
     free: 'Once you change something, your first check counts as your submission.',
     submission: 'Your first check counts as your submission.',
-    resubmission: 'Your first check was your submission, and further points count a tenth.',
+    resubmission: 'Your first check was your submission, and fixes earn 10% of their points.',
   }[check];
   const costs =
     hint > 0 ? `A hint costs ${hint} points, and the solution ${solution}.` : `The solution costs ${solution} points.`;

@@ -49,12 +49,14 @@ function renderDiffLine(line: string, theme: Theme): string {
 }
 
 /** The solution and the tip. The tip precedes a diff, which can be too long for the screen. */
-export function renderSolution({ solution = [], tip }: DrillResult, { width, theme }: TextStyle): string[] {
+export function renderSolution({ drill, solution = [], tip }: DrillResult, style: TextStyle): string[] {
+  const { width, theme, translations } = style;
   const commands = solution.flatMap((line) => [
     ...renderCommand(line, width, theme),
     ...(line.diff ?? []).map((row) => renderDiffLine(row, theme)),
   ]);
-  const advice = tip === undefined ? [] : renderMarkdown(tip, width - 2, theme).map((row) => `  ${row}`);
+  const text = tip && translateContent(translations, `content.tips.${drill}`, tip);
+  const advice = text === undefined ? [] : renderMarkdown(text, width - 2, theme).map((row) => `  ${row}`);
   return solution.some(({ diff }) => diff) ? [...advice, ...commands] : [...commands, ...advice];
 }
 
@@ -67,7 +69,7 @@ function describeSuccess(result: DrillResult, { theme, translations }: TextStyle
   });
   return [
     {
-      text: `✓ ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time) })}`,
+      text: `✓ ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
       style: inPar ? theme.success : theme.warning,
     },
     { text: ` ${translations.format('drill.target', { seconds: par })}` },

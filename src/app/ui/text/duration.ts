@@ -1,5 +1,6 @@
 // Formats durations in clock style.
 import { padTwoDigits } from '#lib/formats/calendar.ts';
+import type { Translations } from '#practice/i18n/index.ts';
 
 /** For example, `4:05` or `1:02:03`. */
 export function formatClockDuration(milliseconds: number): string {
@@ -11,5 +12,8 @@ export function formatClockDuration(milliseconds: number): string {
 }
 
 /** For example, `7.4 s` or `1:02`. */
-export const formatShortDuration = (milliseconds: number): string =>
-  milliseconds < 60_000 ? `${(Math.floor(milliseconds / 100) / 10).toFixed(1)} s` : formatClockDuration(milliseconds);
+export function formatShortDuration(milliseconds: number, translations?: Translations): string {
+  if (milliseconds >= 60_000) return formatClockDuration(milliseconds);
+  const seconds = (Math.floor(milliseconds / 100) / 10).toFixed(1);
+  return translations?.format('drill.seconds', { seconds }) ?? `${seconds} s`;
+}

@@ -31,7 +31,7 @@ function renderResultRow(result: DrillResult, { width, theme, translations }: Te
   const { done, time, par, keys, fewestKeys } = result;
   const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
   const columns = formatColumns(
-    done ? formatShortDuration(time) : translations.format('drill.columns.skipped'),
+    done ? formatShortDuration(time, translations) : translations.format('drill.columns.skipped'),
     translations.format('drill.seconds', { seconds: par }),
     fewestKeys === undefined ? '' : `${keys}/${fewestKeys}`,
   );

@@ -25,7 +25,7 @@ function statusOf({ missed, isDue, runs }: DrillSummary, { theme, translations }
 
 function drillRow(offer: DrillSummary, style: TextStyle): DrillListRow {
   const { width, theme, translations } = style;
-  const best = offer.best === undefined ? '-' : formatShortDuration(offer.best);
+  const best = offer.best === undefined ? '-' : formatShortDuration(offer.best, translations);
   const target = translations.format('drill.seconds', { seconds: String(offer.par).padStart(3) });
   const goal = width >= 100 ? theme.quiet(plainText(offer.goal)) : '';
   return { cells: [`  ${offer.title}`, goal, statusOf(offer, style), `${best} / ${target}`], item: offer.id };

@@ -77,6 +77,6 @@ export function formatItemRow(app: App, item: PlanItem): RowText {
   return {
     text:
       formatRowLabel(app, results[kind] ?? '·', app.translate(`home.kinds.${item.kind}`)) + formatItemTitle(app, item),
-    right: ` ${state}${app.translate('home.minutes', { count: String(item.minutes).padStart(3) })}`,
+    right: ` ${state}${app.translate('home.minutes', { count: String(item.spent ?? item.minutes).padStart(3) })}`,
   };
 }

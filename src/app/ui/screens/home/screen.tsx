@@ -38,7 +38,7 @@ function readStudy(app: App, plan: StudyPlan, resume: HomeMenuItem | undefined):
   const rows = items.map(
     (item): HomeRow => ({
       ...formatItemRow(app, item),
-      about: describeItem(app, item),
+      about: describeItem(app, item) + (item.target ? ` ${app.translate('home.target', { count: item.target })}` : ''),
       run: () => openPlanItem(app, item),
     }),
   );

@@ -64,15 +64,20 @@ function renderSummary(app: App, { plan, tomorrow, changes, readiness, streak }:
     shown.length < changes.length
       ? app.translate('summary.largest', { count: shown.length, total: changes.length })
       : '';
+  const done = plan.items.filter((item) => !isToDo(item) && item.cause.kind !== 'abandoned');
+  const weakest = renderWeakestSkill(readiness, style);
   return [
-    ...section('done', describeStreak(streak, style), renderItems(plan.items.filter((item) => !isToDo(item)))),
+    ...section('done', describeStreak(streak, style), renderItems(done)),
     ...section(
       'skills',
       shownNote,
       shown.length > 0 ? [...shown.map((change) => renderChange(change, style)), ...renderSkillLegend(style)] : [],
     ),
     ...section('tomorrow', formatTotal(tomorrow.items), renderItems(tomorrow.items)),
-    ...section('readiness', '', [...renderEstimate(readiness, style), ...renderWeakestSkill(readiness, style)]),
+    ...section('readiness', '', [
+      ...renderEstimate(readiness, style),
+      ...(weakest.length > 0 ? weakest : wrapText(app.translate('summary.noWeakest'), style.width)),
+    ]),
   ];
 }
 

@@ -32,10 +32,11 @@ export function describeOutcome(app: App, { withheld, passed }: LabCheck, open: 
   const outcome = app.session.outcome();
   // A lab stays solved if the user breaks it afterward.
   if (!outcome || outcome.isSolved !== passed) return '';
-  const { isSolved, isUnseen, counted: count, returnsTomorrow } = outcome;
+  const { isSolved, isUnseen, isResubmission, help, counted: count, returnsTomorrow } = outcome;
   const weight = isSolved ? 'lab.outcome.counts' : 'lab.outcome.submitted';
   return [
     ...(isSolved ? [describeSolve(app, outcome, open)] : []),
+    ...(isSolved && isUnseen && isResubmission && !help.solution ? [app.translate('lab.outcome.fixes')] : []),
     ...(isSolved && returnsTomorrow ? [app.translate('lab.outcome.returns')] : []),
     app.translate(isUnseen ? weight : 'lab.outcome.repeat', { count }),
   ].join(' ');

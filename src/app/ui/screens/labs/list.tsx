@@ -12,8 +12,10 @@ import { formatDomainTitle } from '../../text/titles.ts';
 import { alignRight } from '../../text/width.ts';
 import type { LabSearch } from './search.ts';
 
-function formatState(app: App, { state, record }: LabSummary): string {
+/** A lab remains open after it is solved, but is shown as solved. */
+export function formatLabState(app: App, { state: saved, record }: LabSummary): string {
   const { theme } = app;
+  const state = saved === 'open' && app.session.current()?.solved ? 'solved' : saved;
   const text = app.translate(`labs.states.${state}`);
   if (state === 'solved') return theme.success(text);
   if (state === 'due' || state === 'open') return theme.warning(text);
@@ -29,7 +31,7 @@ const listLabRows = (app: App, { matches, filter }: LabSearch): ListRow<string>[
     const cells = [
       lab.title,
       app.translate(`labs.levels.${difficultyNameOf(lab)}`),
-      formatState(app, summary),
+      formatLabState(app, summary),
       record && record.checks > 0 ? `${record.best}` : '-',
       `${fastest} /${alignRight(app.translate('home.minutes', { count: lab.minutes }), 7)}`,
     ];

@@ -1,5 +1,6 @@
 // The documentation: a list of pages that is searched as the user types, or one page.
 import { useMemo, useState } from 'react';
+import type { Translations } from '#practice/i18n/index.ts';
 import { type DocsPage, firstSentence, type FoundPage, pageGroups } from '#practice/session/labs/index.ts';
 import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -10,7 +11,10 @@ import { wrapText } from '../../text/textStyle.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PageReader } from './pageReader.tsx';
-import { formatPageTitle } from '../../text/titles.ts';
+import { formatPageTitle, translateContent } from '../../text/titles.ts';
+
+const describePage = (translations: Translations, { page, line }: FoundPage): string =>
+  line ?? translateContent(translations, `content.pageSummaries.${page.id}`, firstSentence(page));
 
 /** One row per page: its title, followed by the matching line or the first sentence. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {
@@ -19,7 +23,7 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   const { pages } = app.session;
   return useMemo(() => {
     const titleOf = (page: DocsPage): string => formatPageTitle(translations, page);
-    const toRow = (item: FoundPage) => ({ cells: [titleOf(item.page), item.line ?? firstSentence(item.page)], item });
+    const toRow = (item: FoundPage) => ({ cells: [titleOf(item.page), describePage(translations, item)], item });
     const found = pages.search(query);
     // The search knows only the English text.
     const matchesTranslation = (page: DocsPage): boolean =>
@@ -77,7 +81,7 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
       {!selected && <Line marginTop={1}>{app.translate('docs.noMatch', { query: query.trim() })}</Line>}
       <List columns={['left', 'fill']} rows={rows} selected={selected} onSelect={setChosen} />
       {selected && (
-        <Excerpt lines={wrapText(selected.line ?? firstSentence(selected.page), docsWidth(app, docs))} height={3} />
+        <Excerpt lines={wrapText(describePage(app.deps.translations, selected), docsWidth(app, docs))} height={3} />
       )}
     </DocsFrame>
   );

@@ -8,6 +8,7 @@ import type { SkillReadiness } from '../../text/readiness.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab } from '../lab/start.ts';
+import { formatLabState } from '../labs/list.tsx';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
@@ -34,8 +35,8 @@ function listOffers(app: App, skill: string): OfferRow[] {
   const task = session.progress.newTaskFor(skill);
   if (task) offer('newTask', app.translate('progress.skill.newTask'), '', task.minutes, () => openLab(app, task));
   const labs = session.labs().filter(({ lab }) => lab.skills?.includes(skill));
-  for (const { lab, state } of labs.toSorted((a, b) => a.lab.difficulty - b.lab.difficulty))
-    offer('lab', lab.title, app.translate(`labs.states.${state}`), lab.minutes, () => openLab(app, lab));
+  for (const one of labs.toSorted((a, b) => a.lab.difficulty - b.lab.difficulty))
+    offer('lab', one.lab.title, formatLabState(app, one), one.lab.minutes, () => openLab(app, one.lab));
   return rows;
 }
 

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ExamReport, PracticeSuggestion, TaskReport } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
-import { type Action, backAction, docsAction } from '../../frame/actions.ts';
+import { type Action, backAction, docsAction, homeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { ListScreen } from '../../frame/listScreen.tsx';
@@ -17,6 +17,7 @@ import {
   renderDomainPoints,
   renderVerdict,
 } from '../../text/report.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 import { alignRight, fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
 import { announceNextItem } from '../home/itemText.ts';
@@ -42,13 +43,19 @@ type Item = TaskReport | PracticeSuggestion;
 
 const isPractice = (item: Item | undefined): item is PracticeSuggestion => item !== undefined && 'kind' in item;
 
+/** The goal of a drill is too long for a row, so the drill is named as in the list of drills. */
+function nameSuggestion({ session, deps: { translations } }: App, item: PracticeSuggestion): string {
+  const drill = item.kind === 'drill' ? session.drills.offers().find(({ id }) => id === item.id) : undefined;
+  return drill ? formatDrillTitle(translations, drill) : plainText(formatSuggestionTitle(item, translations));
+}
+
 /** The task rows, followed by recommendations for further practice. */
 const listRows = (app: App, { tasks, next }: ExamReport): ListRow<Item>[] => [
   ...tasks.map((task) => taskRow(app, task)),
   ...(next.length > 0 ? [{ cells: [] }, { cells: [app.translate('report.next')] }] : []),
   ...next.map((item) => ({
     cells: [
-      `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${plainText(formatSuggestionTitle(item, app.deps.translations))}`,
+      `${fitToWidth(app.translate(`home.kinds.${item.kind}`), 6)}  ${nameSuggestion(app, item)}`,
       describeSuggestion(item, app.deps.translations),
     ],
     isSpanning: true,
@@ -99,24 +106,25 @@ function listActions(app: App, report: ExamReport, item: Item | undefined, onNex
     { name: 'results.save', letter: 'w', priority: 4, run: saveReport },
     { name: 'results.retry', letter: 'r', priority: 6, run: () => item && openForPractice(app, item) },
     ...(notepad ? [{ name: 'exam.notes', letter: 'e', priority: 3, run: readNotes }] : []),
-    backAction(() => app.navigate('exams')),
   ];
 }
 
-function Results({ report }: { report: ExamReport }) {
+function Results({ report, isFromList }: { report: ExamReport; isFromList: boolean }) {
   const app = useApp();
   const [next] = useState(() => findNextItem(app, { kind: 'exam', id: report.exam }));
+  const [rows] = useState(() => listRows(app, report));
   const style = app.textStyle(panelWidth(app.size.columns));
   return (
     <ListScreen
       title={app.translate('exam.title.results', { title: formatReportTitle(report, style.translations) })}
       columns={['fill', 'right', 'left', 'right']}
       header={['', '', `  ${app.translate('report.columns.points')}`, app.translate('labs.columns.times')]}
-      rows={listRows(app, report)}
+      rows={rows}
       onOpen={(item) => (isPractice(item) ? openForPractice(app, item) : readTask(app, report, item))}
       actions={(item, select) => [
         continueDayAction(app, next, []),
         ...listActions(app, report, item, () => select(report.next[0] ?? item)),
+        isFromList ? backAction(() => app.navigate('exams')) : homeAction(app),
       ]}
       describe={() => announceNextItem(app, next, 'c')}
     >
@@ -126,4 +134,6 @@ function Results({ report }: { report: ExamReport }) {
   );
 }
 
-export const resultsScreen = (report: ExamReport): AppScreen => ({ view: () => <Results report={report} /> });
+export const resultsScreen = (report: ExamReport, isFromList = false): AppScreen => ({
+  view: () => <Results report={report} isFromList={isFromList} />,
+});

@@ -206,7 +206,9 @@ export class WorkScreenState implements DocsTarget {
     const named = this.isNameWanted ? lines.findIndex((line, index) => line !== plain[index]) : -1;
     const scrolled = this.findScrollPosition(named, this.wanted?.find(lines) ?? -1, height);
     const start = scrolled ?? (isCrowded ? findRequirements(plain, height) : 0);
-    const first = Math.max(0, Math.min(lines.length - height, start));
+    let first = Math.max(0, Math.min(lines.length - height, start));
+    // Spare rows show the context from the start of a paragraph.
+    while (scrolled === undefined && first > 0 && first < start && lines[first - 1] !== '') first++;
     const whole = lines.slice(first, first + height);
     const cut = scrolled ? whole : cutAtSentence(lines.slice(first), height);
     const hidesName = whole.some((line, index) => line !== plain[first + index] && line !== cut[index]);
