@@ -1,4 +1,5 @@
 // The goal `crictl`: report what the container runtime of a node knows about a container.
+import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest, podManifest } from '../manifests.ts';
@@ -92,7 +93,7 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
         conditions: [
           {
             that: accepts[fact === 'pid' || fact === 'log' ? fact : 'id'],
-            expect: `only ${subject} in ${path}`,
+            expect: `${fact === 'log' ? 'exactly' : 'only'} ${subject} in ${path}`,
             found,
           },
         ],
@@ -111,6 +112,22 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
     ],
     hint: note,
     explanation: note,
+  };
+}
+
+function protectContainers({ namespace, pod }: CrictlSpec): TaskCheck {
+  const idsOf = (variable: string): string =>
+    `${variable}.status.containerStatuses.map(c, [c.?containerID.orValue(""), has(c.state.running)])`;
+  return {
+    id: 'containers',
+    kind: 'unchanged',
+    title: 'The containers keep running',
+    why: 'A restarted container has another ID, another PID and a new log.',
+    weight: 3,
+    resource: 'pods',
+    namespace,
+    name: pod,
+    condition: { that: `${idsOf('object')} == ${idsOf('old')}`, expect: `the original containers of the Pod ${pod}` },
   };
 }
 
@@ -133,7 +150,15 @@ function buildCrictlTask(spec: CrictlSpec): TaskContent {
       hints: [`Run \`crictl\` with \`sudo\` on ${code(node)}. It sees only the containers of that node.`],
       setup: [namespaceManifest(namespace), podManifest(pod, namespace, { nodeName: node, containers })],
       prepare: [onHost(node, `mkdir -m 777 ${directory}`), 'sleep 20'],
-      checks: [createReadOnlyCheck([namespace])],
+      checks: [createReadOnlyCheck([namespace]), protectContainers(spec)],
+      violations: [
+        taskScript(
+          'restarted',
+          'Also stops the other container, which the kubelet then replaces.',
+          onHost(node, `sudo crictl stop -t 0 $(sudo crictl ps -q --name ${sidecar})`),
+          'sleep 20',
+        ),
+      ],
     },
   );
 }

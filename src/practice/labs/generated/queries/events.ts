@@ -1,5 +1,6 @@
 // The goal `events`: use the Events of Pods that cannot start.
 import type { PodSpec } from '#kubernetes/apis/types.ts';
+import type { CheckCondition } from '../../checks/condition.ts';
 import { expectThat } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
@@ -118,19 +119,27 @@ function askForVolume(spec: EventsSpec): Subtask {
 /** The Pod that the check creates, so that a saved result fails. */
 const laterPod = 'late-arrival';
 
+/** In the default columns, a row ends with the object and the message. */
+const expectListed = (filter: string): CheckCondition =>
+  expectThat(
+    String.raw`events.filter(e, ${filter}).all(e, value.exists(l, l.contains(e.reason) && l.endsWith("/" + e.involvedObject.name + " " + e.message.findAll("\\S+").join(" "))))`,
+    'a row with the default columns for each of the current Events',
+    'an Event is missing, or has other columns',
+  );
+
 function askForScript(spec: EventsSpec): Subtask {
   const { namespace, scriptFilter } = spec;
   const isByType = scriptFilter === 'type';
   const pod = isByType ? laterPod : findPod(spec, 'FailedMount');
   const all = `kubectl get events -n ${namespace}`;
   const command = `${all} --field-selector ${isByType ? 'type=Warning' : `involvedObject.name=${pod}`}`;
-  const events = isByType ? 'the Events of type `Warning`' : `the Events of the Pod ${code(pod)}`;
+  const events = isByType ? 'Events of type `Warning`' : `Events of the Pod ${code(pod)}`;
   const save = (text: string): string => heredoc('cat > events.sh', text);
   const marker = isByType ? 'Warning' : pod;
   return {
     id: 'script',
     steps: [
-      `Write a \`kubectl\` command to \`~/events.sh\` that lists only ${events} in this namespace, with the default columns. The script will be run later with \`bash\`.`,
+      `Write a \`kubectl\` command to \`~/events.sh\` that lists all ${events} in this namespace and no others, with the default columns. The script will be run later with \`bash\`.`,
     ],
     checks: [
       {
@@ -141,12 +150,9 @@ function askForScript(spec: EventsSpec): Subtask {
         weight: 30,
         path: 'events.sh',
         first: ['kubectl apply -f later.yaml', 'sleep 10'],
+        with: { events: { resource: 'events', namespace } },
         conditions: [
-          expectThat(
-            `value.exists(l, l.contains("${pod}") && l.contains("${isByType ? 'FailedScheduling' : 'FailedMount'}"))`,
-            'the current Events, with their objects and reasons',
-            'at least one is missing',
-          ),
+          expectListed(isByType ? 'e.type == "Warning"' : `e.involvedObject.name == "${pod}"`),
           {
             that: `value.all(l, l.contains("LAST SEEN") || l.contains("${marker}") && !l.contains("elsewhere"))`,
             expect: `only ${plainText(events)} in namespace ${namespace}`,
@@ -170,6 +176,12 @@ function askForScript(spec: EventsSpec): Subtask {
         'Also lists the Events of other namespaces.',
         save(command.replace(`-n ${namespace}`, '-A')),
       ),
+      taskScript(
+        'incomplete',
+        'Omits some of the requested Events.',
+        save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
+      ),
+      taskScript('wide', 'Adds columns.', save(`${command} -o wide`)),
       taskScript('output', 'Saves the output instead of the command.', `${command} > events.sh`),
     ],
     hint: 'Events support the field selectors `type`, `reason` and `involvedObject.name`.',

@@ -193,9 +193,7 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
   const lines = filter.apply((source === 'selector' ? [1, 2] : [1]).flatMap((stream) => listLines(spec, stream)));
   const isCount = spec.filter === 'count';
   const order =
-    source === 'selector'
-      ? 'Keep the lines unchanged. Their order does not matter.'
-      : 'Keep the lines unchanged and in their original order.';
+    source === 'selector' ? 'Write whole lines, in any order.' : 'Write whole lines, in their original order.';
   const subtask = askForFile({
     ...(isCount
       ? {

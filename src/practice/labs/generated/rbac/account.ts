@@ -70,7 +70,8 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
     'p.spec.serviceAccountName',
   );
   const path = 's.serviceAccountToken.path';
-  const file = `(m.?subPath.orValue("") == ${path} ? m.mountPath : m.mountPath + "/" + ${path}).replace("//", "/")`;
+  // With `subPath`, the mount has only that file or directory of the volume.
+  const file = `[("/" + m.?subPath.orValue("") + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
   const projects = `v.?projected.?sources.orValue([]).exists(s, s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token")`;
   const conditions = presentItems([
     token === 'default' || token === 'restored'
@@ -113,8 +114,9 @@ const tokenNotes: Record<AccountSpec['token'], string> = {
 
 const listAccountSteps = (spec: AccountSpec) => [
   `Create a ServiceAccount named ${code(spec.subject.name)} in that namespace, and run the Pods of the Deployment with it.`,
+  spec.accesses.length > 0 && `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`,
   spec.accesses.length > 0
-    ? `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only. Ensure that its API token is mounted in the Pods.`
+    ? 'Ensure that its API token is mounted in the Pods.'
     : 'Ensure that no API token is mounted automatically in these Pods.',
   spec.token === 'projected' &&
     `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
