@@ -3,7 +3,7 @@ import type { CheckCondition } from '../../checks/condition.ts';
 import type { TaskCheck } from '../checks.ts';
 import { awaitApp, createRolloutCheck, describeApp, expectOfPods } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
-import { defineGoal } from '../family.ts';
+import { defineGoal, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code } from '../text.ts';
@@ -107,6 +107,19 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
   ];
 }
 
+const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[] => [
+  taskScript('too-low', 'Uses low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
+  taskScript(
+    'limits',
+    'Also adds limits, which the task does not ask for.',
+    divide(spec, percent),
+    `kubectl set resources deployment ${spec.app} -n ${spec.namespace} --limits=cpu=1,memory=2Gi`,
+  ),
+  spec.hasInitContainer
+    ? taskScript('init-container', 'Leaves the high requests of the init container.', divide(spec, percent, false))
+    : taskScript('no-reserve', 'Divides the whole node, and leaves no reserve.', divide(spec, 99)),
+];
+
 export const divideGoal = defineGoal<DivisionSpec>({
   id: 'divide-node',
   levels: [2, 3],
@@ -165,22 +178,7 @@ export const divideGoal = defineGoal<DivisionSpec>({
       ],
       checks: createDivisionChecks(spec),
       solution: script(divide(spec, percent), awaitApp(spec)),
-      wrong: [
-        taskScript('too-low', 'Uses low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
-        taskScript(
-          'limits',
-          'Also adds limits, which the task does not ask for.',
-          divide(spec, percent),
-          `kubectl set resources deployment ${spec.app} -n ${namespace} --limits=cpu=1,memory=2Gi`,
-        ),
-        hasInitContainer
-          ? taskScript(
-              'init-container',
-              'Leaves the high requests of the init container.',
-              divide(spec, percent, false),
-            )
-          : taskScript('no-reserve', 'Divides the whole node, and leaves no reserve.', divide(spec, 99)),
-      ],
+      wrong: listDivisionMistakes(spec, percent),
       explanation: [
         'The scheduler compares requests with the allocatable resources of the node, regardless of actual usage. System Pods have requests too, so subtract those first.',
         hasInitContainer && initNote,
