@@ -116,7 +116,7 @@ function compareObject(
   world: LabCluster,
 ): Finding[] {
   const { hashes, pending = [] } = record;
-  const expected = `${describeTarget(record)} is unchanged`;
+  const expected = `${describeTarget(record)} is ${selection.ignore?.length ? 'otherwise ' : ''}unchanged`;
   if (!hashes) return [];
   if (!object || object.metadata.deletionTimestamp)
     return selection.allowDelete ? [] : [{ expected, found: 'it was deleted', slip: 'changed' }];

@@ -360,7 +360,7 @@ export const quotaFitGoal = defineGoal<QuotaFitSpec>({
       task: {
         context: [`The ${describeApp(spec)} has no Pods because of a ResourceQuota.`],
         steps: [
-          `For each resource that the quota covers, divide the ${neighbor ? 'unused' : 'whole'} amount equally among the ${replicas} replicas. Set the share of one replica on the container.`,
+          `For each request or limit that the quota covers, divide the ${neighbor ? 'unused' : 'whole'} amount equally among the ${replicas} replicas, and give the container one share.`,
           ensureAvailable(spec),
         ],
         constraints: [`Do not modify the ResourceQuota${neighbor ? ` or the Deployment ${code(neighbor)}` : ''}.`],

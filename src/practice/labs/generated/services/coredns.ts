@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, presentItems } from '../text.ts';
 import { drawServer, type Server, serverPod, serviceTarget } from './server.ts';
 
 type Feature = 'forward' | 'record' | 'alias' | 'domain';
@@ -176,8 +176,13 @@ const createOtherNamesCheck = ({ name, namespace, features }: CorednsSpec): Task
     { from, name: `${name}.${namespace}.svc.cluster.local`, addresses: '[service.spec.clusterIP]' },
     { from, name: 'example.com' },
     ...(features.includes('forward') ? [{ from, name: foreignHost, resolves: false }] : []),
-    ...(features.includes('alias') ? [{ from, name: 'other.corp.example', status: 'NXDOMAIN' }] : []),
-    ...(features.includes('record') ? [{ from, name: `other.${namespace}.example`, status: 'NXDOMAIN' }] : []),
+    // A name next to the required one, and a name below it.
+    ...presentItems([
+      features.includes('alias') && 'other.corp.example',
+      features.includes('alias') && `www.${name}.corp.example`,
+      features.includes('record') && `other.${namespace}.example`,
+      features.includes('record') && `www.registry.${namespace}.example`,
+    ]).map((host) => ({ from, name: host, status: 'NXDOMAIN' })),
   ],
 });
 

@@ -263,8 +263,9 @@ function createExpansionChecks({
     within: 0,
   };
   const setting = {
-    that: `storageClass.?allowVolumeExpansion.orValue(false) == false`,
+    that: 'storageClass != null && !storageClass.?allowVolumeExpansion.orValue(false)',
     expect: 'a class that no longer allows expansion',
+    found: 'storageClass == null ? "the class was deleted" : "it allows expansion"',
   };
   return presentItems<TaskCheck>([
     request,

@@ -40,7 +40,7 @@ function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
     ],
     steps: ['Create the PVC again, and bind it to that volume. Request its full capacity.', describeMountStep(spec)],
     constraints: [
-      'Do not create or delete any PersistentVolume, or change its storage settings.',
+      'Do not create or delete any PersistentVolume, or change its source, capacity, access modes, class or reclaim policy.',
       rival !== undefined && 'Do not modify the other PersistentVolume.',
     ],
   };

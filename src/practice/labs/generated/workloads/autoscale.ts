@@ -113,6 +113,7 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
   const policy = (type: string): Fields => fieldsAt(`${path}.policies`, [{ type, value: 2, periodSeconds: 60 }]);
   const policies = `object.${path}.policies`;
   const isRequired = 'p.type == "Pods" && [p.value, p.periodSeconds] in [[2, 60], [1, 30]]';
+  const isNotStricter = 'p.type != "Pods" || p.periodSeconds <= 30 * p.value';
   const isWithinLimit = 'p.type == "Pods" && p.value <= 2 && p.periodSeconds >= 30 * p.value';
   return requireFields(targetOf(spec), {
     id: 'policy',
@@ -122,7 +123,7 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
     why: 'A policy limits the change per period. Of several policies, the most permissive applies unless `selectPolicy` is Min.',
     conditions: [
       {
-        that: `${policies}.exists(p, ${isRequired}) && (object.${path}.selectPolicy == "Min" || ${policies}.all(p, ${isWithinLimit}))`,
+        that: `${policies}.exists(p, ${isRequired}) && ${policies}.all(p, object.${path}.selectPolicy == "Min" ? ${isNotStricter} : ${isWithinLimit})`,
         expect: 'a limit of 2 Pods per 60 s',
         found: `${policies}.map(p, string(p.value) + " " + p.type + " per " + string(p.periodSeconds) + " s").join(", ") + " (selectPolicy: " + object.${path}.selectPolicy + ")"`,
       },

@@ -262,7 +262,7 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
       task: {
         context: [`The current version of the ${describeApp(spec)} returns incorrect results.`],
         steps: [`Roll the Deployment back to ${wanted}, and ensure that the rollout completes.`],
-        constraints: ['Do not recreate or scale the Deployment, or make other changes to its Pod template.'],
+        constraints: ['Do not recreate or scale the Deployment, or change any other settings of its Pods.'],
       },
       hints: [
         `${code(`kubectl rollout history ${subject}`)} lists the revisions, and \`--revision=N\` shows the Pod template of one.`,
