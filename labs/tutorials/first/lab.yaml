@@ -52,7 +52,7 @@ steps:
     explanation: >-
       kubectl sent your request to the API server, which only stored your Deployment. Other components did the rest:
       controllers created 2 Pods (a Pod is one running replica), the scheduler chose a node for each, and the kubelet on
-      that node started it. Open the Components view (F9) to see what each one did.
+      that node started it. Open the Components view to see what each one did.
     diagram: |
       kubectl ──> API server <──┬── controllers
                                 ├── scheduler

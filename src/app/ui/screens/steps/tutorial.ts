@@ -138,12 +138,12 @@ class TutorialScreen extends StepsScreen<OpenTutorial> {
       { name: nextName, letter: 'n', keys: ['f7'], priority: done ? 9 : undefined, run: next },
       ...this.stepActions(),
       { name: 'tutorial.previous', letter: 'p', keys: ['f5'], priority: viewed > 1 ? 7 : undefined, run: previous },
-      { name: 'tutorial.exit', letter: 'x', priority: 6, run: exit },
+      { name: 'tutorial.exit', letter: 'x', priority: 4, run: exit },
       { name: 'home', letter: 'b', keys: ['f6'], priority: 5, run: leaveFor('home') },
       { name: 'tutorial.list', letter: 'l', priority: 4, run: leaveFor('tutorials') },
       { name: 'tutorial.restart', letter: 'r', priority: isAtAnEnd ? 1 : undefined, run: restart },
       { name: 'dashboard', letter: 'd', priority: 4, run: () => app.load('dashboard') },
-      componentsAction(app, 4),
+      componentsAction(app, 6),
     ];
   }
 
