@@ -1,4 +1,5 @@
 // The `file` check: parses a file that the user wrote and evaluates its meaning rather than its exact text.
+import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -32,12 +33,17 @@ function parseYamlIfValid(text: string): Json {
   }
 }
 
+/** kubectl prints a kind with its group, unless that is the core group. */
+const isKindPrefix = (text: string): boolean =>
+  text.includes('.') ||
+  builtInResources.some(({ resource, singular, shortNames }) => [resource, singular, ...shortNames].includes(text));
+
 const parseNames = (text: string): Json =>
   normalizeLines(text)
     .filter((line, i) => i > 0 || !/^[A-Z][A-Z-]*$/.test(line))
     .flatMap((line) => line.split(/[ ,]+/))
     .filter((name) => name !== '')
-    .map((name) => name.replace(/^[a-z0-9.]+\//, ''));
+    .map((name) => name.replace(/^([a-z0-9.]+)\//, (prefix, kind: string) => (isKindPrefix(kind) ? '' : prefix)));
 
 const findCrowdedLine = (text: string): string | undefined => normalizeLines(text).find((line) => /[ ,]./.test(line));
 

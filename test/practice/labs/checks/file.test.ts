@@ -20,6 +20,7 @@ it.each([
   ['lines', ' a   b\n\nc\n', '["a b", "c"]', []],
   ['lines', 'c\na b\n', '["a b", "c"]', ['it | c, a b']],
   ['names', 'NAME\npod/a\ndeployment.apps/b, c d\n', '["a", "b", "c", "d"]', []],
+  ['names', 'deploy/a mill/b\n', '["a", "b"]', ['it | a, mill/b']],
   ['names', 'a\nNAME\n', '["a"]', ['it | a, NAME']],
   ['word', ' 250m\n', '"250m"', []],
   ['word', '250 m\n', '"250m"', ['a single value in file ~/answer.txt | 2 words']],

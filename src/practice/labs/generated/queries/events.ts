@@ -149,7 +149,7 @@ function askForScript(spec: EventsSpec): Subtask {
         why: 'A script must query the cluster each time, because Events are added and expire continuously.',
         weight: 30,
         path: 'events.sh',
-        first: ['kubectl apply -f later.yaml', 'sleep 10'],
+        first: ['kubectl apply -f later.yaml', 'sleep 20'],
         with: { events: { resource: 'events', namespace } },
         conditions: [
           expectListed(isByType ? 'e.type == "Warning"' : `e.involvedObject.name == "${pod}"`),
@@ -181,6 +181,9 @@ function askForScript(spec: EventsSpec): Subtask {
         'Omits some of the requested Events.',
         save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
       ),
+      isByType &&
+        taskScript('grep', 'Selects the Events by a word instead of their type.', save(`${all} | grep Failed`)),
+      isByType && taskScript('pods', 'Lists only the Warnings about Pods.', save(`${command},involvedObject.kind=Pod`)),
       taskScript('wide', 'Adds columns.', save(`${command} -o wide`)),
       taskScript('output', 'Saves the output instead of the command.', `${command} > events.sh`),
     ],
@@ -200,6 +203,15 @@ function buildEventsTask(spec: EventsSpec): TaskContent {
     podManifest(laterPod, namespace, createFailingSpec('FailedScheduling', [])),
     podManifest(`${laterPod}-ok`, namespace, { containers: [idleContainer('app')] }),
     podManifest(findPod(spec, 'FailedMount'), 'kube-public', lost),
+    // Not every Warning has a reason that starts with Failed, or is about a Pod.
+    podManifest(`${laterPod}-exit`, namespace, { containers: [{ ...idleContainer('app'), command: ['false'] }] }),
+    coreManifest('PersistentVolumeClaim', laterPod, namespace, {
+      spec: {
+        storageClassName: 'missing',
+        accessModes: ['ReadWriteOnce'],
+        resources: { requests: { storage: '1Gi' } },
+      },
+    }),
   ];
   return composeTask(
     spec.questions.map((question) => ask[question](spec)),

@@ -121,7 +121,7 @@ function createNarrowingChecks({ namespace, subject, accesses, source }: Narrowi
     {
       ...common,
       id: 'exact',
-      title: 'It has exactly the required permissions',
+      title: `${subject.name} has exactly the required permissions`,
       why: 'Every extra verb, resource or namespace is access that can be abused.',
       weight: 40,
       mayHave: [],
@@ -226,7 +226,7 @@ const createRevocationChecks = ({ namespace, subject, accesses, revoked, paths }
       paths.some(({ path }) => path === 'cluster-binding') && {
         id: 'other-namespaces',
         kind: 'authz',
-        title: `It cannot read ${revoked.noun} in other namespaces`,
+        title: `${subject.name} cannot read ${revoked.noun} in other namespaces`,
         why: 'A ClusterRoleBinding grants its role in every namespace.',
         weight: 20,
         kept: false,
@@ -297,7 +297,9 @@ export const revokeGoal = defineGoal<RevocationSpec>({
         steps: [
           `Ensure that this ${nameSubject(subject).replace(/ .*/, '')} has no access to ${revoked.noun} in any namespace.`,
         ],
-        constraints: ['Do not change its other permissions, or the permissions of any other subject.'],
+        constraints: [
+          `Do not change the other permissions of ${code(subject.name)}, or the permissions of any other subject.`,
+        ],
       },
       hints: [findBindings, `More than one binding can grant the same permission. ${hintCanI(subject, namespace)}`],
       checks: createRevocationChecks(spec),

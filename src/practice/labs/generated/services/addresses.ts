@@ -37,7 +37,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       condition: { that: 'value == server.status.podIP', expect: `the IP address of Pod ${name}` },
     },
     response: {
-      step: `From the Pod ${code(client.name)}, request the path \`/clientip\` directly from the Pod ${code(name)}. Write the response`,
+      step: `The Pod ${code(name)} serves the path \`/clientip\`. Request it from inside the Pod ${code(client.name)}. Write the response`,
       why: 'Pods connect to each other without NAT, so the server sees the IP address of the client Pod.',
       command: `kubectl exec ${client.name} -n ${client.namespace} -- wget -qO- ${url}`,
       wrong: [

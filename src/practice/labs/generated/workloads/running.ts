@@ -29,7 +29,7 @@ function expectRunning(kind: WorkloadKind, replicas: number): CheckCondition {
   return expectPods(
     ['updatedNumberScheduled', 'numberAvailable'],
     'object.status.desiredNumberScheduled',
-    'an updated and available Pod on each worker node',
+    'an updated and available Pod on each node that it must run on',
   );
 }
 
