@@ -127,14 +127,35 @@ const expectListed = (filter: string): CheckCondition =>
     'an Event is missing, or has other columns',
   );
 
+const save = (text: string): string => heredoc('cat > events.sh', text);
+
+function listScriptMistakes(namespace: string, command: string, isByType: boolean): Subtask['wrong'] {
+  const all = `kubectl get events -n ${namespace}`;
+  return [
+    taskScript('unfiltered', 'Lists all Events of the namespace.', save(all)),
+    taskScript(
+      'everywhere',
+      'Also lists the Events of other namespaces.',
+      save(command.replace(`-n ${namespace}`, '-A')),
+    ),
+    taskScript(
+      'incomplete',
+      'Omits some of the requested Events.',
+      save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
+    ),
+    isByType && taskScript('grep', 'Selects the Events by a word instead of their type.', save(`${all} | grep Failed`)),
+    isByType && taskScript('pods', 'Lists only the Warnings about Pods.', save(`${command},involvedObject.kind=Pod`)),
+    taskScript('wide', 'Adds columns.', save(`${command} -o wide`)),
+    taskScript('output', 'Saves the output instead of the command.', `${command} > events.sh`),
+  ];
+}
+
 function askForScript(spec: EventsSpec): Subtask {
   const { namespace, scriptFilter } = spec;
   const isByType = scriptFilter === 'type';
   const pod = isByType ? laterPod : findPod(spec, 'FailedMount');
-  const all = `kubectl get events -n ${namespace}`;
-  const command = `${all} --field-selector ${isByType ? 'type=Warning' : `involvedObject.name=${pod}`}`;
+  const command = `kubectl get events -n ${namespace} --field-selector ${isByType ? 'type=Warning' : `involvedObject.name=${pod}`}`;
   const events = isByType ? 'Events of type `Warning`' : `Events of the Pod ${code(pod)}`;
-  const save = (text: string): string => heredoc('cat > events.sh', text);
   const marker = isByType ? 'Warning' : pod;
   return {
     id: 'script',
@@ -169,24 +190,7 @@ function askForScript(spec: EventsSpec): Subtask {
         save(`kubectl events -n ${namespace} ${isByType ? '--types=Warning' : `--for pod/${pod}`}`),
       ),
     ],
-    wrong: [
-      taskScript('unfiltered', 'Lists all Events of the namespace.', save(all)),
-      taskScript(
-        'everywhere',
-        'Also lists the Events of other namespaces.',
-        save(command.replace(`-n ${namespace}`, '-A')),
-      ),
-      taskScript(
-        'incomplete',
-        'Omits some of the requested Events.',
-        save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
-      ),
-      isByType &&
-        taskScript('grep', 'Selects the Events by a word instead of their type.', save(`${all} | grep Failed`)),
-      isByType && taskScript('pods', 'Lists only the Warnings about Pods.', save(`${command},involvedObject.kind=Pod`)),
-      taskScript('wide', 'Adds columns.', save(`${command} -o wide`)),
-      taskScript('output', 'Saves the output instead of the command.', `${command} > events.sh`),
-    ],
+    wrong: listScriptMistakes(namespace, command, isByType),
     hint: 'Events support the field selectors `type`, `reason` and `involvedObject.name`.',
     explanation: `${code(command)} lets the API server filter the Events. Aliases such as \`k\` do not exist in a script.`,
   };
