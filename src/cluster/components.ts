@@ -36,7 +36,7 @@ import { createHostComponent } from './hostLifecycle.ts';
 import { isServing } from './profiles/etcdConnection.ts';
 import { type ControlPlaneProgram, isRunning } from './profiles/index.ts';
 import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
-import { scheduler } from '#kubernetes/scheduler/index.ts';
+import { createScheduler } from '#kubernetes/scheduler/index.ts';
 import { programReleaseOf } from './serverFlags.ts';
 import { createPostStartHook } from './postStartHook.ts';
 
@@ -156,7 +156,7 @@ export function createClusterComponents(
   add(localPathProvisioner, 'local-path-provisioner', 'local-path-provisioner');
   for (const component of installableComponents) add(component, 'containers', component.name);
   const credential = leaderCredentialOf('kube-scheduler', hosts);
-  add({ ...scheduler, credential }, 'kube-scheduler', 'kube-scheduler', credential);
+  add({ ...createScheduler(), credential }, 'kube-scheduler', 'kube-scheduler', credential);
   add(createLeaderElector({ ...deps, hosts }), 'machine', 'leader-election');
   for (const host of allMachines(state)) add(createHostComponent(host), 'machine', 'machine');
   for (const host of hosts) {

@@ -41,8 +41,9 @@ function computeNextRetry(pod: Pod, { recorder, now }: ComponentContext): Instan
   return (reportedAt ?? now) + (isControllerOwned(pod) ? ownedRetryIntervalMs : retryIntervalMs);
 }
 
-/** Creates a scheduler for the Pods whose schedulerName is `name`. */
-function createScheduler(name: string): Component {
+/** Each cluster needs its own scheduler, because it caches failures. */
+export function createScheduler(): Component {
+  const name = 'default-scheduler';
   const failureCache = new SchedulingFailureCache();
   return {
     name,
@@ -51,8 +52,6 @@ function createScheduler(name: string): Component {
     reconcile: (key, context) => schedule(name, key, failureCache, context),
   };
 }
-
-export const scheduler: Component = createScheduler('default-scheduler');
 
 function schedule(
   scheduler: string,

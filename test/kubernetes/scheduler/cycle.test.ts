@@ -213,3 +213,14 @@ test('a ReadWriteOncePod claim that is in use blocks every node', () => {
     '2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
   );
 });
+
+test('a failure in one cluster does not keep the same Pod from being scheduled in another', () => {
+  const [blocked, other] = [createKubectlTerminal(), createKubectlTerminal()];
+  blocked.type('taint nodes --all blocked:NoSchedule');
+  for (const { type, pass } of [blocked, other]) {
+    type('create deployment web --image=nginx');
+    pass(15);
+  }
+  const phases = [blocked, other].map(({ type }) => type('get pods -o jsonpath={.items[*].status.phase}'));
+  expect(phases).toEqual(['Pending', 'Running']);
+});

@@ -124,13 +124,9 @@ it.each([
   expect(expectEqualAfter(hour, inputOf(lab))).toBe(false);
 });
 
-/** Even two new setups of this lab differ in their history, depending on when they start. */
-const varyingLab = 'ts-pending-maintenance-leftovers';
-
 describe('after days', () => {
   for (const [i, lab] of readLabs().entries())
-    if (lab.id !== varyingLab)
-      it(lab.id, fullTier(lab.id), () => void expectEqualAfter(days, i % 4 === 0 ? taskInputOf(lab) : inputOf(lab)));
+    it(lab.id, fullTier(lab.id), () => void expectEqualAfter(days, i % 4 === 0 ? taskInputOf(lab) : inputOf(lab)));
   for (const { id } of listTaskFamilies())
     it(id, fullTier(id), () => void expectEqualAfter(days, inputOf(generateTask({ family: id, level: 3, seed: 3 }))));
   for (const drill of readDrills().filter((_, i) => i % 4 === 1))
