@@ -65,7 +65,7 @@ export function hashFields(
   const content = userContentOf(object, [...ignore, ...pending]);
   const valuesAt = (path: string): Json[] => {
     const values: Json[] = [];
-    visitPath(content, path, (parent, key) => values.push(parent[key]));
+    visitPath(path === 'metadata.generation' ? object : content, path, (parent, key) => values.push(parent[key]));
     return values;
   };
   const entries: [string, Json][] =

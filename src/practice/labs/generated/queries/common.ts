@@ -21,6 +21,8 @@ export const createReadOnlyCheck = (namespaces: readonly string[], ...resources:
     ...namespaces.flatMap((namespace) => [
       { namespace, except: ['pods/*'] },
       { resource: 'namespaces', name: namespace },
+      // A restart would otherwise count only after it has replaced a Pod.
+      { resource: 'deployments.apps', namespace, fields: ['metadata.generation'] },
       ...['pods', 'replicasets.apps'].map((resource) => ({ resource, namespace, includeOwned: true })),
     ]),
     ...['nodes', ...resources].map((resource) => ({ resource })),

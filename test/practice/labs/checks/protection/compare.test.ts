@@ -73,6 +73,11 @@ it.each([
     [`${web} | spec.replicas was modified`],
   ],
   [{ ignore: ['spec.template.spec.containers.*.image'] }, [setImage], []],
+  [
+    { fields: ['metadata.generation'] },
+    ['rollout restart deployment web'],
+    [`${web} | metadata.generation was modified`],
+  ],
   [{}, ['autoscale deployment web --min=2 --max=3', 'scale deployment web --replicas=2'], []],
 ])('%j after %j', (selection, commands, findings) => expect(check(selection, after(...commands))).toEqual(findings));
 
