@@ -15,6 +15,7 @@ export interface FileSpec extends CheckSpec {
   path: string;
   host?: string;
   as: keyof typeof parsers;
+  allowHeader?: boolean;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
 }
@@ -33,6 +34,8 @@ function parseYamlIfValid(text: string): Json {
   }
 }
 
+const isHeader = (line: string): boolean => /^[A-Z][A-Z-]*$/.test(line);
+
 /** kubectl prints a kind with its group, unless that is the core group. */
 const isKindPrefix = (text: string): boolean =>
   text.includes('.') ||
@@ -40,7 +43,7 @@ const isKindPrefix = (text: string): boolean =>
 
 const parseNames = (text: string): Json =>
   normalizeLines(text)
-    .filter((line, i) => i > 0 || !/^[A-Z][A-Z-]*$/.test(line))
+    .filter((line, i) => i > 0 || !isHeader(line))
     .flatMap((line) => line.split(/[ ,]+/))
     .filter((name) => name !== '')
     .map((name) => name.replace(/^([a-z0-9.]+)\//, (prefix, kind: string) => (isKindPrefix(kind) ? '' : prefix)));
@@ -130,6 +133,7 @@ export const file: CheckKind<FileSpec> = {
       description: 'The host that has the file; defaults to the home or working directory',
     },
     as: { type: 'string', enum: Object.keys(parsers), description: 'How the content is parsed' },
+    allowHeader: { type: 'boolean', description: 'False to refuse a header line, which names and column ignore' },
     with: withField,
     conditions: conditionsField,
   },
@@ -141,10 +145,13 @@ export const file: CheckKind<FileSpec> = {
       : [],
   variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
-  run({ path, host, as, conditions, with: others }, { world, readFile }) {
+  run({ path, host, as, allowHeader = true, conditions, with: others }, { world, readFile }) {
     const text = readFile(path, host);
     if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));
+    const [firstLine = ''] = normalizeLines(text);
+    if (!allowHeader && isHeader(firstLine))
+      return [{ expected: `only names in ${expected}`, found: `the line "${firstLine}"` }];
     const value = parsers[as](text);
     if (value === undefined && as === 'column')
       return [{ expected: `one name per line in ${expected}`, found: `the line "${findCrowdedLine(text)}"` }];

@@ -61,6 +61,7 @@ export function askForFile(question: FileQuestion): Subtask {
         weight: 30,
         path: file,
         as,
+        ...((as === 'names' || as === 'column') && { allowHeader: false }),
         ...(question.with && { with: question.with }),
         conditions: listAnswerConditions(question),
       },

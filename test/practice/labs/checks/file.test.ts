@@ -48,3 +48,10 @@ it.each([
 ])('reports the missing file %s', (path, found) => {
   expect(check(undefined, { path })).toEqual([`file ~/${path} | ${found}`]);
 });
+
+it('refuses a header if the task asks only for names', () => {
+  expect(check('NAME\na\n', { as: 'column', allowHeader: false })).toEqual([
+    'only names in file ~/answer.txt | the line "NAME"',
+  ]);
+  expect(check('pod/a\n', { as: 'column', allowHeader: false })).toEqual([]);
+});

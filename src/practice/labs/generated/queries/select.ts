@@ -118,7 +118,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
     ...(isCount
       ? {
           file: 'count.txt',
-          step: `${find} Write only their number to \`~/count.txt\`.`,
+          step: `${find} Write only the number of these Pods to \`~/count.txt\`.`,
           subject: 'the number of matching Pods',
           as: 'word',
           answer: String(names.length),
