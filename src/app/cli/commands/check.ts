@@ -35,7 +35,7 @@ function printScore(session: Session, score: LabCheck, { json }: CheckOptions): 
   const outcome = session.outcome();
   const note = score.withheld
     ? `${freeCheckNote} ${describeCosts(session.costs())}`.trimEnd()
-    : outcome && describeOutcome(outcome);
+    : outcome && describeOutcome(outcome, score.passed);
   writeOut(formatLabScore(score, open, style) + (note ? `${formatUserMessage(note, style.width)}\n` : ''));
   if (!score.passed && !score.withheld) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }

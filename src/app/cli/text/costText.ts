@@ -24,10 +24,10 @@ function describeSolve({ help, isResubmission }: TaskOutcome): string {
   return isResubmission ? 'Solved after a failed check.' : 'Solved without help.';
 }
 
-export function describeOutcome(outcome: TaskOutcome): string {
+export function describeOutcome(outcome: TaskOutcome, passesNow = outcome.isSolved): string {
   const { isSolved, isUnseen, counted, returnsTomorrow } = outcome;
   return [
-    ...(isSolved ? [describeSolve(outcome)] : []),
+    ...(isSolved ? [passesNow ? describeSolve(outcome) : 'You solved this task earlier.'] : []),
     ...(isSolved && returnsTomorrow ? ['It returns tomorrow.'] : []),
     isUnseen
       ? `${isSolved ? 'It' : 'Your submission'} counts as ${formatCount(counted, 'point')} toward your readiness.`

@@ -15,7 +15,7 @@ export interface FileSpec extends CheckSpec {
   path: string;
   host?: string;
   as: keyof typeof parsers;
-  allowHeader?: boolean;
+  nameKind?: string;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
 }
@@ -49,6 +49,9 @@ const parseNames = (text: string): Json =>
     .map((name) => name.replace(/^([a-z0-9.]+)\//, (prefix, kind: string) => (isKindPrefix(kind) ? '' : prefix)));
 
 const findCrowdedLine = (text: string): string | undefined => normalizeLines(text).find((line) => /[ ,]./.test(line));
+
+const findLineWithExtras = (text: string, kind: string): string | undefined =>
+  normalizeLines(text).find((line) => isHeader(line) || (line.includes('/') && !line.startsWith(`${kind}/`)));
 
 /** The parsers for file contents. Each returns undefined if the contents are not in its format. */
 const parsers = {
@@ -133,7 +136,10 @@ export const file: CheckKind<FileSpec> = {
       description: 'The host that has the file; defaults to the home or working directory',
     },
     as: { type: 'string', enum: Object.keys(parsers), description: 'How the content is parsed' },
-    allowHeader: { type: 'boolean', description: 'False to refuse a header line, which names and column ignore' },
+    nameKind: {
+      type: 'string',
+      description: 'Refuses a header, and any prefix of a name other than this kind, such as pod. It may be empty.',
+    },
     with: withField,
     conditions: conditionsField,
   },
@@ -145,13 +151,12 @@ export const file: CheckKind<FileSpec> = {
       : [],
   variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
-  run({ path, host, as, allowHeader = true, conditions, with: others }, { world, readFile }) {
+  run({ path, host, as, nameKind, conditions, with: others }, { world, readFile }) {
     const text = readFile(path, host);
     if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));
-    const [firstLine = ''] = normalizeLines(text);
-    if (!allowHeader && isHeader(firstLine))
-      return [{ expected: `only names in ${expected}`, found: `the line "${firstLine}"` }];
+    const extra = nameKind === undefined ? undefined : findLineWithExtras(text, nameKind);
+    if (extra !== undefined) return [{ expected: `only names in ${expected}`, found: `the line "${extra}"` }];
     const value = parsers[as](text);
     if (value === undefined && as === 'column')
       return [{ expected: `one name per line in ${expected}`, found: `the line "${findCrowdedLine(text)}"` }];

@@ -15,6 +15,8 @@ export interface FileQuestion extends Pick<Subtask, 'run' | 'also' | 'wrong' | '
   subject: string;
   why: string;
   as: FileSpec['as'];
+  /** The prefix that `-o name` gives these names, which is accepted too. */
+  nameKind?: string;
   with?: FileSpec['with'];
   /** The exact content, or conditions. Names may be in any order, but lines may not. */
   answer: string | { names: readonly string[] } | { lines: readonly string[] } | CheckCondition[];
@@ -61,7 +63,7 @@ export function askForFile(question: FileQuestion): Subtask {
         weight: 30,
         path: file,
         as,
-        ...((as === 'names' || as === 'column') && { allowHeader: false }),
+        ...((as === 'names' || as === 'column') && { nameKind: question.nameKind ?? '' }),
         ...(question.with && { with: question.with }),
         conditions: listAnswerConditions(question),
       },

@@ -49,9 +49,10 @@ it.each([
   expect(check(undefined, { path })).toEqual([`file ~/${path} | ${found}`]);
 });
 
-it('refuses a header if the task asks only for names', () => {
-  expect(check('NAME\na\n', { as: 'column', allowHeader: false })).toEqual([
-    'only names in file ~/answer.txt | the line "NAME"',
-  ]);
-  expect(check('pod/a\n', { as: 'column', allowHeader: false })).toEqual([]);
+it.each([
+  ['pod/a\nb\n', []],
+  ['NAME\na\n', ['only names in file ~/answer.txt | the line "NAME"']],
+  ['service/a\n', ['only names in file ~/answer.txt | the line "service/a"']],
+])('with the kind of the names: %j', (text, findings) => {
+  expect(check(text, { as: 'column', nameKind: 'pod' })).toEqual(findings);
 });

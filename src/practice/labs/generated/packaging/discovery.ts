@@ -39,6 +39,7 @@ function describeCrdsQuestion(group: string, kinds: readonly CustomKind[]): Disc
     step: `Write the names of the CRDs in the API group ${code(group)} to \`~/crds.txt\`, one per line.`,
     subject: 'the CRDs of the group',
     as: 'column',
+    nameKind: 'customresourcedefinition.apiextensions.k8s.io',
     answer: { names: kinds.map(({ plural }) => `${plural}.${group}`) },
     run: `kubectl get crds -o jsonpath='{range .items[?(@.spec.group=="${group}")]}{.metadata.name}{"\\n"}{end}'`,
     also: [

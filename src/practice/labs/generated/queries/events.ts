@@ -10,7 +10,7 @@ import { clientNames, namespaceNames, neutralNames } from '../names.ts';
 import { heredoc, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, plainText } from '../text.ts';
-import { createReadOnlyCheck, quickReference, readOnlyConstraint } from './common.ts';
+import { createReadOnlyCheck, quickReference } from './common.ts';
 
 const reasons = ['FailedScheduling', 'FailedMount', 'Failed'] as const;
 
@@ -53,6 +53,7 @@ const askForPods = (spec: EventsSpec): Subtask =>
     subject: 'the Pods that have such an Event',
     why: 'Pods are Pending for different reasons, and only their Events tell the causes apart.',
     as: 'column',
+    nameKind: 'pod',
     answer: { names: spec.failing.filter(({ reason }) => reason === spec.reason).map(({ name }) => name) },
     run: queryEvents(spec, `reason=${spec.reason}`, '.involvedObject.name'),
     wrong: [
@@ -105,6 +106,7 @@ function askForVolume(spec: EventsSpec): Subtask {
     subject: 'the name of the missing object',
     why: 'The kubelet does not start any container until it has mounted all volumes of the Pod.',
     as: 'names',
+    nameKind: 'secret',
     answer: { names: spec.secrets.slice(1) },
     run: `${messages} | grep 'not found' | cut -d '"' -f 4`,
     wrong: [
@@ -223,7 +225,7 @@ function buildEventsTask(spec: EventsSpec): TaskContent {
       profile: 'solo',
       namespace,
       context: [`Several Pods in namespace ${code(namespace)} do not start.`],
-      constraints: [readOnlyConstraint],
+      constraints: ['Do not modify or delete the Pods or the resources that they depend on.'],
       docs: [
         quickReference,
         kubernetesDocs('Field Selectors', 'concepts/overview/working-with-objects/field-selectors', 'field selectors'),

@@ -128,6 +128,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
           step: `${find} Write only their names to \`~/pods.txt\`, one per line.`,
           subject: 'the names of the matching Pods',
           as: 'column',
+          nameKind: 'pod',
           answer: { names },
         }),
     why: 'A query that is too wide or too narrow makes the next command act on the wrong Pods.',

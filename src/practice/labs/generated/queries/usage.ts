@@ -119,6 +119,7 @@ function askForExtreme(spec: UsageSpec, metric: Metric): Subtask {
     subject: `the name of the ${noun} that uses the ${extreme}`,
     why: 'Requests and limits are only settings. The actual usage comes from the Metrics API.',
     as: 'names',
+    nameKind: scope === 'nodes' ? 'node' : 'pod',
     answer: { names: [answer] },
     run: query(metric, isLowest),
     wrong: [

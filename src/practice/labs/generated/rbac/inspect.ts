@@ -204,6 +204,7 @@ const createAuditChecks = (answer: readonly string[]): TaskContent['checks'] => 
     weight: 90,
     path: 'accounts.txt',
     as: 'column',
+    nameKind: 'serviceaccount',
     conditions: [
       {
         that: `size(value) == ${answer.length} && ${JSON.stringify(answer)}.all(name, name in value)`,
