@@ -144,7 +144,9 @@ export const protectNodes = (
 ): TaskCheck =>
   protectObjects(
     `Nothing else is changed on the nodes${others.length > 0 ? ' or in the protected workloads' : ''}`,
-    `The labels, taints and schedulability of a node affect every workload in the cluster.${others.length > 0 ? ' An unrelated change to a workload can break it.' : ''}`,
+    others.length > 0
+      ? 'A change to a node affects every workload on it, and an unrelated change to a workload can break it.'
+      : 'The labels, taints and schedulability of a node affect every workload in the cluster.',
     15,
     { resource: 'nodes', except: [target] },
     { resource: 'nodes', name: target, ignore: presentItems(changed) },
