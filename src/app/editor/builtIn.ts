@@ -26,12 +26,7 @@ function saveFile(
   try {
     lease.resume();
     if (lease.clusterId !== clusterId) throw new Error('the cluster was replaced in another window');
-    recordEditorSave(
-      lease,
-      machine.hostname,
-      () => [path],
-      () => machine.files.write(path, text),
-    );
+    recordEditorSave(lease, machine.hostname, [path], () => machine.files.write(path, text));
     lease.suspend();
     return [];
   } catch (error) {

@@ -51,6 +51,12 @@ interface MirrorState {
  */
 export type EditorStatus = 'open' | 'paused' | 'abandoned';
 
+/** The new text of each changed file by host path, and undefined for each new directory. */
+type MirrorChanges = Map<string, string | undefined>;
+
+const listChangedFiles = (changes: MirrorChanges): string[] =>
+  [...changes].flatMap(([path, text]) => (text === undefined ? [] : [path]));
+
 /** Several processes can use one mirror. They call `refresh` and `sync` only while they hold the cluster's lock. */
 export class FileMirror {
   private state!: Omit<MirrorState, 'names'>;
@@ -118,12 +124,27 @@ export class FileMirror {
 
   /**
    * Copies the editor's changes to the host, and returns a message for each file that the host rejected.
-   * The changes count as synced only after `save` has returned.
+   * The changes count as synced only after `save` has returned. `track` wraps the writes, and gets their paths from the
+   * same scan, because the editor can write at any moment.
    */
-  sync(files: ShellFileSystem, status: EditorStatus, save: () => void): string[] {
+  sync(
+    files: ShellFileSystem,
+    status: EditorStatus,
+    save: () => void,
+    track = (_paths: readonly string[], write: () => string[]): string[] => write(),
+  ): string[] {
     this.loadState();
-    const { baselines } = this.state;
     const changes = this.findChanges();
+    return track(listChangedFiles(changes), () => this.applyChanges(changes, files, status, save));
+  }
+
+  private applyChanges(
+    changes: MirrorChanges,
+    files: ShellFileSystem,
+    status: EditorStatus,
+    save: () => void,
+  ): string[] {
+    const { baselines } = this.state;
     const deleted = status === 'paused' ? Object.keys(baselines).filter((path) => !existsSync(this.path(path))) : [];
     if (changes.size + deleted.length === 0) return [];
     const messages: string[] = [];
@@ -154,7 +175,7 @@ export class FileMirror {
   /** The host paths of the files whose edits have not been synced. */
   unsyncedFiles(): string[] {
     this.loadState();
-    return [...this.findChanges()].flatMap(([path, text]) => (text === undefined ? [] : [path]));
+    return listChangedFiles(this.findChanges());
   }
 
   /** Changes whenever a file in the mirror is written. It is much cheaper than comparing contents. */
@@ -181,9 +202,8 @@ export class FileMirror {
       });
   }
 
-  /** The new text of each changed file by host path, and undefined for each new directory. */
-  private findChanges(): Map<string, string | undefined> {
-    const changes = new Map<string, string | undefined>();
+  private findChanges(): MirrorChanges {
+    const changes: MirrorChanges = new Map();
     for (const [mirrorPath, stats] of this.list()) {
       const path = this.names.toHost(mirrorPath);
       const baseline = this.state.baselines[path];

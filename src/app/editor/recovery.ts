@@ -32,12 +32,7 @@ export function syncMirror(
     notifyKubelets();
     lease.saveChanges();
   };
-  return recordEditorSave(
-    lease,
-    host.name,
-    () => mirror.unsyncedFiles(),
-    () => mirror.sync(files, status, save),
-  );
+  return mirror.sync(files, status, save, (paths, write) => recordEditorSave(lease, host.name, paths, write));
 }
 
 /** Calls `visit` for each mirror of the lab home. A mirror that is damaged or disappears must not stop the caller. */

@@ -165,10 +165,10 @@ export const recordClientWrites = (lease: RecordedLease, transport: Transport): 
 export function recordEditorSave<Result>(
   lease: RecordedLease,
   host: string,
-  paths: () => readonly string[],
+  paths: readonly string[],
   write: () => Result,
 ): Result {
-  const line = lease.cluster.state.attempt && ignoreErrors(() => paths().join(' '));
+  const line = paths.join(' ');
   const recorder = line ? recordStep(lease, () => ({ kind: 'save', line, host })) : undefined;
   return recorder ? recorder.track(write) : write();
 }
