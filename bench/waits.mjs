@@ -26,9 +26,9 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   solveOpenLab(build);
-  // The app asks first, because another process made the changes.
-  await terminal.send(keys.f2, 'n No');
-  await terminal.send('y', solved);
+  // If the check is a submission, the app asks first, because another process made the changes.
+  await terminal.send(keys.f2, (screen) => screen.includes('n No') || screen.includes(solved));
+  if (!terminal.screen.includes(solved)) await terminal.send('y', solved);
   return keys.f7;
 }
 
