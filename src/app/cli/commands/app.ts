@@ -73,6 +73,7 @@ export function createAppEnvironment(language?: string): AppDeps {
   const session = new Session(store);
   setInterval(() => lease.visit(), keepAliveInterval).unref();
   runInBackground(lease);
+  let openDrillShell: ReturnType<typeof createDrillShellOpener> | undefined;
   return {
     session,
     background: new BackgroundRunner(store),
@@ -95,7 +96,11 @@ export function createAppEnvironment(language?: string): AppDeps {
       savePreferences({ language: chosen });
       translations = loadTranslations(chosen);
     },
-    openDrillShell: createDrillShellOpener(drillLease),
+    openDrillShell: () => {
+      // Creating the opener loads the code of the terminals, which the first frame does not need.
+      openDrillShell ??= createDrillShellOpener(drillLease);
+      return openDrillShell();
+    },
     now: () => steadyTime(readClock()),
     async saveReport(report) {
       const { reportMarkdown } = await import('../text/reportText.ts');
