@@ -51,6 +51,15 @@ function createTabsOpener(lease: LabLease, session: Session): AppDeps['openTabs'
 /** Enough for an everyday change. The rest of a larger one runs in the background, so that the app stays responsive. */
 const reconcilesPerWrite = 100;
 
+/** Creating the opener loads the code of the terminals, which the first frame does not need. */
+const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
+  let open: ReturnType<typeof createDrillShellOpener> | undefined;
+  return () => {
+    open ??= createDrillShellOpener(lease);
+    return open();
+  };
+};
+
 /**
  * Builds the app's interface to the user's computer. The session and the terminals share leases, so each cluster is
  * loaded only once.
@@ -73,7 +82,6 @@ export function createAppEnvironment(language?: string): AppDeps {
   const session = new Session(store);
   setInterval(() => lease.visit(), keepAliveInterval).unref();
   runInBackground(lease);
-  let openDrillShell: ReturnType<typeof createDrillShellOpener> | undefined;
   return {
     session,
     background: new BackgroundRunner(store),
@@ -96,11 +104,7 @@ export function createAppEnvironment(language?: string): AppDeps {
       savePreferences({ language: chosen });
       translations = loadTranslations(chosen);
     },
-    openDrillShell: () => {
-      // Creating the opener loads the code of the terminals, which the first frame does not need.
-      openDrillShell ??= createDrillShellOpener(drillLease);
-      return openDrillShell();
-    },
+    openDrillShell: createLazyDrillShellOpener(drillLease),
     now: () => steadyTime(readClock()),
     async saveReport(report) {
       const { reportMarkdown } = await import('../text/reportText.ts');
