@@ -1,15 +1,42 @@
 // The record of one attempt at a lab.
 import type { Instant } from '#lib/sim/index.ts';
 import type { PlaceholderValues } from './lab.ts';
+import type { SavedOutline } from './outline.ts';
 
 export interface TaskHelp {
   hints: number;
   solution: boolean;
 }
 
-/** One attempt at a lab that was checked or got help. Times are wall-clock times, not simulated ones. */
-export interface LabAttempt {
+/** What a result was worth in the releases before tests existed, if its task was new to the user. It never changes. */
+export interface LegacyEvidence {
+  /** The share of the points that counted, from 0 to 1, after the deductions of those releases. */
+  score: number;
+  /** The result's fields at the time of the update, since practice can continue the attempt. */
+  at: Instant;
+  points: number;
+  time: number;
+}
+
+/** The fields that attempts and exam tasks share. */
+export interface SavedResult {
+  /** Use it instead of what the ID draws today. Missing only in old results of bundled labs and of unknown IDs. */
+  outline?: SavedOutline;
+  /** Set if an earlier release saved the result, and would have counted it as the first encounter with its task. */
+  legacy?: LegacyEvidence;
+  /** The user has disputed the result. It is not evidence, and does not prove a skill. */
+  withdrawn?: true;
+  /** When the result was last withdrawn or restored. In a merge, the later decision applies. */
+  disputedAt?: Instant;
+}
+
+/** One attempt at a lab that was checked or got help, or one test. Times are wall-clock times, not simulated ones. */
+export interface LabAttempt extends SavedResult {
   lab: string;
+  /** Missing for practice. A test is graded once, without help. Practice that continues it is a separate attempt. */
+  mode?: 'test';
+  /** `time` counts neither for the pace nor as a best time: the test was resumed, or a saved time is implausible. */
+  untimed?: true;
   /** Set for a generated task. */
   shape?: string;
   startedAt: Instant;

@@ -81,7 +81,8 @@ export {
   ensureLabRecord,
 } from './progress.ts';
 export { repairDurations } from './durations.ts';
-export type { LabAttempt, TaskHelp } from './attempt.ts';
+export type { LabAttempt, SavedResult, TaskHelp } from './attempt.ts';
+export type { SavedOutline } from './outline.ts';
 export { findRecentHelp, helpDuration, helpOf, isUnaided } from './help.ts';
 export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';

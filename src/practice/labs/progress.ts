@@ -7,6 +7,7 @@ import type { ExamRecord } from './exams/record.ts';
 import { helpOf, isUnaided, mergeRecentHelp, type RecentHelp } from './help.ts';
 import { mergeMistakes } from './mistakes.ts';
 import { domains, type PlaceholderValues } from './lab.ts';
+import type { SavedOutline } from './outline.ts';
 import type { LabSnapshot } from './snapshot.ts';
 import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './steps/position.ts';
 import { validateAgainstSchema } from './validate.ts';
@@ -23,6 +24,12 @@ export interface LabRecord extends RecentHelp {
   solutionSeen: boolean;
   /** The shortest time to 100 points without help, in milliseconds. */
   fastest?: number;
+  /** Set for an incident or a generated task, which the user has met even if it has no result. */
+  outline?: SavedOutline;
+  /** When the lab was last opened. Older versions did not save it. */
+  lastOpenedAt?: Instant;
+  /** The best result of the first releases, which saved no attempts. `seen` means that it may not be the first one. */
+  undated?: { points: number; time: number; seen?: true };
 }
 
 /** One run of a drill in which the user tried a command or gave up. */
@@ -72,6 +79,8 @@ export interface RealCluster {
 /** The open lab. Times are wall-clock times, not the cluster's simulated time. */
 export interface Opened {
   lab: string;
+  /** Set until the test is graded. The lab then continues as practice. */
+  mode?: 'test';
   /** When the lab was opened. Missing in saves from older versions. */
   startedAt?: Instant;
   /** The values of the lab's placeholders in this attempt. */

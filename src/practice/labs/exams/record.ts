@@ -1,10 +1,11 @@
 // The saved record of a finished exam: the score and the time for each task.
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { SavedResult } from '../attempt.ts';
 import type { ExamDomain, PlaceholderValues } from '../lab.ts';
 import type { CheckResult } from '../score.ts';
 
-export interface TaskRecord {
+export interface TaskRecord extends SavedResult {
   n: number;
   lab: string;
   /** Set for a generated task. */
@@ -23,6 +24,8 @@ export interface TaskRecord {
   /** The milliseconds spent on this task. */
   time: number;
   opened: boolean;
+  /** The user changed the task's cluster or files. Older versions did not record it. */
+  changed?: true;
   flagged: boolean;
   answered: boolean;
   /** The user had opened the lab before. Older versions did not record it, so use `ExamReport` to find out. */

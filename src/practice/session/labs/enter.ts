@@ -36,6 +36,15 @@ export function refuseInExam(store: SessionStore): void {
     );
 }
 
+/** Call before anything that would help with the open task. `command` is the name of the subcommand, such as `hint`. */
+export function refuseHelp(store: SessionStore, command: string): void {
+  refuseInExam(store);
+  if (store.readProgress().opened?.mode === 'test')
+    throw new SessionError(
+      `A test is in progress, so \`cka-lab ${command}\` is not available. Run \`cka-lab submit\` to have the test graded. The task then continues as practice.`,
+    );
+}
+
 function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
   const values = kept ?? drawNextAttemptValues(store, template);
   const lab = withValues(template, values);

@@ -24,7 +24,7 @@ import type { LabSummary } from './filter.ts';
 import { describeMissingLab, requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { enterLab, refuseInExam } from './enter.ts';
+import { enterLab, refuseHelp, refuseInExam } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import { revealHint, revealSolution } from './help.ts';
@@ -293,6 +293,7 @@ export class Session {
 
   /** Reveals the next hint, or repeats the last one if all have been shown. An incident has no fixed total. */
   hint(): { text: string; number: number; of?: number } {
+    refuseHelp(this.store, 'hint');
     return revealHint(this.store, this.opened());
   }
 
@@ -349,7 +350,6 @@ export class Session {
     return (progress.opened ?? progress.tutorialCluster ?? progress).terminal as TerminalState | undefined;
   }
 
-  /** Saves the terminal state for the next session. */
   saveTerminal(state: TerminalState): void {
     this.updateTerminal(() => state);
   }
