@@ -133,6 +133,8 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'practice/i18n',
     ],
   },
+  // The explainers of `why` call the functions that decide, in every layer. They never read a lab.
+  'practice/why': { imports: ['linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice/i18n'] },
   'practice/session': {
     imports: [
       'kubernetes/addons',
@@ -145,6 +147,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'cluster',
       'practice/labs',
       'practice/study',
+      'practice/why',
       'practice/session/review',
     ],
   },

@@ -15,14 +15,16 @@ const translationsDirectory = (): string => join(packageDirectory(), 'locales');
 
 /**
  * Loads the messages of every language from `LANGUAGE.yaml`, its text for skills, exams and advice from
- * `LANGUAGE/content.yaml`, and its tutorials from `LANGUAGE/tutorials/ID.yaml`.
+ * `LANGUAGE/content.yaml`, its tutorials from `LANGUAGE/tutorials/ID.yaml`, and the sentences of `why` from
+ * `LANGUAGE/why/TOPIC.yaml`.
  */
 export function loadLanguages(): readonly (readonly [name: string, sentences: MessageCatalog])[] {
   const languages = new Map<string, MessageCatalog>();
   for (const [path, text] of readSources(translationsDirectory(), '.yaml')) {
-    const [, name, content, tutorial] = /^([^/]+?)(?:\/(content)|\/tutorials\/([^/]+))?\.yaml$/.exec(path) ?? [];
+    const [, name, section, tutorial] =
+      /^([^/]+?)(?:\/(content|why\/[^/]+)|\/tutorials\/([^/]+))?\.yaml$/.exec(path) ?? [];
     if (name === undefined) throw new Error(`locales/${path}: expected LANGUAGE.yaml or LANGUAGE/tutorials/ID.yaml`);
-    const messages = parseMessageCatalog(text, tutorial ? `tutorialText.${tutorial}` : content);
+    const messages = parseMessageCatalog(text, tutorial ? `tutorialText.${tutorial}` : section?.replace('/', '.'));
     languages.set(name, { ...languages.get(name), ...messages });
   }
   return [...languages];

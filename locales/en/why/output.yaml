@@ -1,0 +1,2 @@
+# The output of cka-lab why, around the chain.
+or: or

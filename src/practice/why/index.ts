@@ -1,0 +1,36 @@
+// Follows questions from a symptom to its cause. An explainer never restates a rule: it calls the function that decides.
+import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { explainers } from './explainers.ts';
+import type { Answer, Chain, Question, QuestionKind, Step, WhyContext } from './types.ts';
+
+const maxQuestions = 20;
+
+/** Identifies a question by the objects that it names. */
+const keyOf = (question: Question): string =>
+  JSON.stringify(question, (name, value) => (name === 'flows' ? undefined : (value?.metadata?.uid ?? value)));
+
+function answer<Kind extends QuestionKind>(question: Question<Kind>, context: WhyContext): Answer {
+  try {
+    return explainers[question.about]?.(question, context) ?? { steps: [] };
+  } catch (error) {
+    if (!(error instanceof ConnectionRefusedError)) throw error;
+    return { steps: [], next: { about: 'apiServer', host: 'base' } };
+  }
+}
+
+/** The chain ends at a cause, at an explainer that has no further question, or when a question repeats. */
+export function followChain(first: Question, context: WhyContext): Chain {
+  const steps: Step[] = [];
+  const asked = new Set<string>();
+  for (let question: Question | undefined = first; question && asked.size < maxQuestions; ) {
+    if (asked.has(keyOf(question))) break;
+    asked.add(keyOf(question));
+    const { steps: found, cause, next, state }: Answer = answer(question, context);
+    steps.push(...found);
+    if (cause) return { steps, cause, state: 'failing' };
+    // A healthy subject further down the chain does not explain the symptom.
+    if (state === 'starting' || (state && question === first)) return { steps, cause: undefined, state };
+    question = next;
+  }
+  return { steps, cause: undefined, state: 'failing' };
+}

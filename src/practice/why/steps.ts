@@ -1,0 +1,40 @@
+// Builds the sentences, steps and locations of a chain.
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Location, Sentence, Step } from './types.ts';
+
+export const sentence = (key: string, params: Sentence['params'] = {}): Sentence => ({ key, params });
+
+/** A step whose command runs on `host`. A string as `evidence` must occur literally in the output. */
+export const step = (text: Sentence, command: string, evidence: RegExp | string, host = 'base'): Step => ({
+  text,
+  host,
+  command,
+  evidence: typeof evidence === 'string' ? new RegExp(evidence.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')) : evidence,
+});
+
+/** Quotes an argument of a printed command if the shell would interpret it. */
+export const quoteArgument = (text: string): string =>
+  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+
+const shortNames: Readonly<Record<string, string>> = {
+  PersistentVolumeClaim: 'pvc',
+  PersistentVolume: 'pv',
+  HorizontalPodAutoscaler: 'hpa',
+};
+
+/** The name of a kind on kubectl's command line. */
+export const resourceArgument = (kind: string): string => shortNames[kind] ?? kind.toLowerCase();
+
+/** ` -n NAMESPACE`, or nothing for a cluster-scoped object. The user's context may have any default namespace. */
+export const namespaceFlag = (namespace: string | undefined): string => (namespace ? ` -n ${namespace}` : '');
+
+/** Returns a command such as `kubectl describe pod web -n shop`. */
+export const kubectlCommand = (verb: string, { kind, metadata }: KubeObject, flags = ''): string =>
+  `kubectl ${verb} ${resourceArgument(kind)} ${quoteArgument(metadata.name)}${namespaceFlag(metadata.namespace)}${flags && ` ${flags}`}`;
+
+export const locate = ({ kind, metadata: { name, namespace } }: KubeObject, field?: string): Location => ({
+  kind,
+  name,
+  namespace,
+  field,
+});

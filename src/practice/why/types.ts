@@ -1,0 +1,123 @@
+// The types that all explainers share: questions, the links of a chain, causes, and the cluster that they examine.
+import type { Cluster } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
+import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
+import type { ApiRequest, ApiResponse, Client } from '#kubernetes/client/index.ts';
+import type { NetworkFlow } from '#lib/wire/flow.ts';
+
+/** A message of `locales/LANGUAGE/why/TOPIC.yaml`. Its key is `TOPIC.NAME`. */
+export interface Sentence {
+  key: string;
+  params: Readonly<Record<string, string | number | Sentence>>;
+}
+
+/** One link of a chain. */
+export interface Step {
+  text: Sentence;
+  /** The host on which the user runs the command. `base` is the host that has the user's kubeconfig. */
+  host: string;
+  command: string;
+  /** What the command prints, on standard output or standard error. Only the tests read it. */
+  evidence: RegExp;
+}
+
+/** Something that the user edits. `field` is a field path, a flag or a setting. */
+export type Location =
+  | { kind: string; name: string; namespace?: string | undefined; field?: string | undefined }
+  /** `path` is a file, a directory or a systemd unit. */
+  | { host: string; path: string; field?: string | undefined }
+  /** Anything else, such as an argument of the user's command. */
+  | { text: Sentence };
+
+export interface Cause {
+  /** At most two sentences. */
+  text: Sentence;
+  /** Alternatives: if two objects disagree, either one may be wrong. */
+  where: readonly Location[];
+}
+
+/** What a command line did on a copy of the cluster. */
+export interface CommandTrace {
+  host: string;
+  command: string;
+  /** Undefined if the command never exits. */
+  status: number | undefined;
+  /** Standard output and standard error. */
+  output: string;
+  /** The connections that were opened while it ran, oldest first, including DNS queries and those of other Pods. */
+  flows: readonly NetworkFlow[];
+  /** The requests of its API clients, oldest first. */
+  requests: readonly { request: ApiRequest; response: ApiResponse }[];
+}
+
+/** The subject of each kind of question. */
+interface Subjects {
+  /** Why does this command fail? */
+  command: { trace: CommandTrace };
+  /** Why does this Deployment, ReplicaSet, StatefulSet, DaemonSet, Job or CronJob lack ready Pods? */
+  workload: { object: KubeObject };
+  /** Why does this HorizontalPodAutoscaler not scale? */
+  autoscaler: { object: KubeObject };
+  /** Why is this Pod not ready? */
+  pod: { pod: Pod };
+  /** Why is this Pod not scheduled? */
+  scheduling: { pod: Pod };
+  /** Why is this PersistentVolumeClaim not bound? `pod` is a Pod that waits for it. */
+  claim: { claim: PersistentVolumeClaim; pod?: Pod };
+  /** Why is this request forbidden? */
+  access: { attributes: AuthorizationAttributes };
+  /** Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. */
+  connection: { flow: NetworkFlow; flows: readonly NetworkFlow[] };
+  /** Why does this name not resolve for the client with this IP address? */
+  lookup: { name: string; client: string; flows: readonly NetworkFlow[] };
+  /** Why does this Service have no working endpoint? */
+  service: { service: Service };
+  /** Why does this Ingress, Gateway or route not serve requests? */
+  route: { object: KubeObject };
+  /** Why is this node not ready, or unable to start the sandbox of `pod` or to serve its logs? */
+  node: { name: string; pod?: Pod };
+  /** Why is this static Pod not running? */
+  mirrorPod: { pod: Pod };
+  /** Why does this component not act? */
+  component: { name: 'kube-scheduler' | 'kube-controller-manager' };
+  /** Why can kubectl on this host not reach the API server or authenticate? `trace` is the command that failed. */
+  apiServer: { host: string; trace?: CommandTrace };
+}
+
+export type QuestionKind = keyof Subjects;
+export type Question<Kind extends QuestionKind = QuestionKind> = { [K in Kind]: { about: K } & Subjects[K] }[Kind];
+
+/** An explainer's result. With only steps, the cause is not certain. */
+export interface Answer {
+  steps: readonly Step[];
+  cause?: Cause | undefined;
+  next?: Question | undefined;
+  /** The subject has no failure, or will recover without a change. */
+  state?: 'healthy' | 'starting';
+}
+
+export interface WhyContext {
+  /** A copy of the cluster. Explainers only read it. */
+  readonly cluster: Cluster;
+  /** An administrator's client. It throws `ConnectionRefusedError` while `cluster.transport` is undefined. */
+  readonly client: Client;
+  /** Runs a command line on a further copy, as the user would. It is slow, so prefer the function that decides. */
+  run(host: string, command: string): CommandTrace;
+}
+
+export type Explainer<Kind extends QuestionKind> = (question: Question<Kind>, context: WhyContext) => Answer;
+
+/** Something that is unhealthy, for a `why` without arguments. */
+export interface Symptom {
+  /** The arguments of `why` that select it, such as `deployment/web -n shop`. */
+  subject: string;
+  question: Question;
+}
+
+/** The chain from a symptom to its cause. */
+export interface Chain {
+  steps: readonly Step[];
+  cause: Cause | undefined;
+  state: 'failing' | 'healthy' | 'starting';
+}
