@@ -6,6 +6,8 @@ export interface TrafficLog {
   /** When an observer last read the log. */
   seenAt: Instant;
   talks: NetworkFlow[];
+  /** Connections are not trimmed, and more of them are kept. Only for a cluster that is never saved. */
+  isComplete?: true;
 }
 
 interface State {
@@ -14,6 +16,7 @@ interface State {
 }
 
 const maxConnections = 100;
+const maxCompleteConnections = 2_000;
 /** Recording stops after this many milliseconds without an observer. */
 const observerTimeoutMs = 600_000;
 /** Longer bodies are dropped. DNS responses fit within this limit, and other bodies are not needed in full. */
@@ -34,9 +37,9 @@ const trimConnection = (flow: NetworkFlow): NetworkFlow => ({
 });
 
 /** Called by an observer: starts recording traffic or keeps the recording alive. */
-export function observeTraffic(state: State): void {
+export function observeTraffic(state: State, options: Pick<TrafficLog, 'isComplete'> = {}): void {
   const { now } = state.sim;
-  if (!state.overheard) state.overheard = { seenAt: now, talks: [] };
+  if (!state.overheard) state.overheard = { seenAt: now, talks: [], ...options };
   else if (now - state.overheard.seenAt > observerTimeoutMs / 2) state.overheard.seenAt = now;
 }
 
@@ -47,10 +50,10 @@ export function recordTraffic(state: State, flow: NetworkFlow): void {
     delete state.overheard;
     return;
   }
-  const { talks } = overheard;
+  const { talks, isComplete } = overheard;
   // The previous connection's exchanges are complete by now, so it can be trimmed.
   const last = talks.pop();
-  if (last) talks.push(trimConnection(last));
+  if (last) talks.push(isComplete ? last : trimConnection(last));
   talks.push(flow);
-  if (talks.length > maxConnections) talks.shift();
+  if (talks.length > (isComplete ? maxCompleteConnections : maxConnections)) talks.shift();
 }

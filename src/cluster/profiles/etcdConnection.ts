@@ -83,7 +83,8 @@ interface EtcdLookup {
   error?: EtcdConnectionError;
 }
 
-function findEtcd(server: RunningProgram, hosts: readonly HostState[]): EtcdLookup {
+/** Also works for the command line of an API server that has exited. */
+export function findEtcd(server: RunningProgram, hosts: readonly HostState[]): EtcdLookup {
   const flags = getProgramCommandLine<'kube-apiserver'>(server);
   const declared = flags.list('etcd-servers');
   const endpoints = declared.map((url) => resolveEndpoint(url, server.host));

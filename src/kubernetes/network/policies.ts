@@ -12,7 +12,7 @@ export interface ConnectionPeer {
 }
 
 export interface NetworkPolicyContext {
-  view: NetworkObjectCache;
+  view: Pick<NetworkObjectCache, 'policies' | 'labelsOfNamespace'>;
   /** Whether an agent on the node enforces NetworkPolicies. */
   enforces(node: string): boolean;
 }
@@ -22,7 +22,12 @@ type Direction = 'Ingress' | 'Egress';
 const typesOf = ({ spec }: KubeObject): Direction[] =>
   spec.policyTypes ?? ['Ingress', ...(spec.egress ? (['Egress'] as const) : [])];
 
-function matchesPeer(view: NetworkObjectCache, peer: Json, { ip, pod }: ConnectionPeer, namespace: string): boolean {
+function matchesPeer(
+  view: NetworkPolicyContext['view'],
+  peer: Json,
+  { ip, pod }: ConnectionPeer,
+  namespace: string,
+): boolean {
   if (peer.ipBlock)
     return inNetwork(ip, peer.ipBlock.cidr) && !(peer.ipBlock.except ?? []).some((cidr: string) => inNetwork(ip, cidr));
   if (!pod) return false;

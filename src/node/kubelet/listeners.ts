@@ -95,6 +95,13 @@ export function findPodListener(
   return listenerOf(sync, port, at);
 }
 
+/** The ports on which the containers of a Pod are listening. */
+export function listPodPorts(host: HostState, pod: Pod, context: KubeletContext): number[] {
+  const record = host.pods[pod.metadata.uid];
+  const programs = record ? runningPrograms(createPodSyncContext(host, pod, record, context)) : [];
+  return programs.flatMap(({ program }) => program.ports.map(({ port }) => port));
+}
+
 /** The kubelet's API port, for clients without credentials. */
 function kubeletListener(host: HostState): PortListener {
   if (lacksServingCertificate(host)) return {};

@@ -33,7 +33,13 @@ import { logSettingNotices } from './settingNotices.ts';
 import { findFlagValueError } from '#lib/settings/flagValues.ts';
 
 /** Why the kubelet fails to start: its error message, or the path of a missing executable. */
-type StartupError = { message: string } | { noProgram: string };
+type StartupError = { message: string; subject?: StartupSubject | undefined } | { noProgram: string };
+
+/** What a failed check examined. `path` is the file, or the runtime's endpoint. */
+interface StartupSubject {
+  check: 'config' | 'clientCA' | 'kubeconfig' | 'swap' | 'runtime';
+  path: string;
+}
 
 const program = '/usr/bin/kubelet';
 const defaultRuntimeEndpoint = 'unix:///run/containerd/containerd.sock';
@@ -60,7 +66,7 @@ const knownFlags = new Set(
   ),
 );
 
-const failed = (err: string): StartupError => ({ message: err });
+const failed = (message: string, subject?: StartupSubject): StartupError => ({ message, subject });
 
 /** Flags that take a number. */
 const numericFlags = new Set(['healthz-port', 'max-pods', 'pods-per-core', 'port', 'read-only-port', 'v']);
@@ -145,11 +151,12 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
     : `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
   return failed(
     `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint ${JSON.stringify(endpoint)}: ${error}`,
+    { check: 'runtime', path: endpoint },
   );
 }
 
 /** Returns undefined if the kubelet can start. */
-function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
+export function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
   const [path = ''] = argv;
   if (path !== program && programNameAt(host, path) !== 'kubelet') return { noProgram: path };
@@ -160,7 +167,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
   const labelError = validateNodeLabels(flags.get('node-labels'));
   if (labelError) return failed(labelError);
   const read = loadKubeletConfig(host, flags.get('config'));
-  if (!('config' in read)) return read;
+  if (!('config' in read)) return failed(read.message, { check: 'config', path: flags.get('config') ?? '' });
   const gateError =
     findFeatureGateError(release, flags.get('feature-gates')) ??
     findFeatureGateError(release, read.config.featureGates);
@@ -168,7 +175,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
   const { config } = read;
   const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
   const caError = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;
-  if (caError) return failed(`failed to run Kubelet: ${caError}`);
+  if (caError) return failed(`failed to run Kubelet: ${caError}`, { check: 'clientCA', path: ca });
   const [kubeconfig, bootstrap] = [flags.get('kubeconfig'), flags.get('bootstrap-kubeconfig')];
   if (kubeconfig && !isUsable(host, kubeconfig, now)) {
     const error = bootstrap
@@ -177,10 +184,11 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
     if (error)
       return failed(
         `failed to run Kubelet: ${bootstrap ? 'unable to load bootstrap kubeconfig' : 'invalid kubeconfig'}: ${error}`,
+        { check: 'kubeconfig', path: kubeconfig },
       );
   }
   const mistrusted = kubeconfig && validateKubeconfigCa(host, kubeconfig);
-  if (mistrusted) return failed(mistrusted);
+  if (mistrusted) return failed(mistrusted, { check: 'kubeconfig', path: kubeconfig });
   const resourceError = resourceSettingsError(flags, config);
   if (resourceError) return failed(`failed to run Kubelet: ${resourceError}`);
   const swaps = host.kernel?.swaps ?? [];
@@ -191,6 +199,7 @@ function findStartupError(host: HostState, argv: readonly string[], now: Instant
     ];
     return failed(
       `failed to run Kubelet: running with swap on is not supported, please disable swap! or set --fail-swap-on flag to false. /proc/swaps contained: [${table.join(' ')}]`,
+      { check: 'swap', path: swaps.join(', ') },
     );
   }
   return validateRuntimeEndpoint(

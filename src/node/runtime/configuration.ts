@@ -100,7 +100,7 @@ export const formatUnknownServiceError = (api: 'runtime' | 'image' = 'runtime'):
   `rpc error: code = Unimplemented desc = unknown service runtime.v1.${api === 'image' ? 'Image' : 'Runtime'}Service`;
 
 /** Returns the fatal error that containerd logs for an invalid configuration, or undefined if it is valid. */
-function findConfigError(source: string): { error: string; position?: string } | undefined {
+export function findConfigError(source: string): { error: string; position?: string } | undefined {
   try {
     const file = parseToml(source);
     const unnamed = isFirstVersion(file) ? undefined : disabledIn(file).find((name) => !name.includes('.'));

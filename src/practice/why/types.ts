@@ -67,20 +67,30 @@ interface Subjects {
   claim: { claim: PersistentVolumeClaim; pod?: Pod };
   /** Why is this request forbidden? */
   access: { attributes: AuthorizationAttributes };
-  /** Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. */
-  connection: { flow: NetworkFlow; flows: readonly NetworkFlow[] };
+  /** Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. `pod` is the client, which may no longer exist. */
+  connection: { flow: NetworkFlow; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
   /** Why does this name not resolve for the client with this IP address? */
-  lookup: { name: string; client: string; flows: readonly NetworkFlow[] };
+  lookup: { name: string; client: string; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
   /** Why does this Service have no working endpoint? */
   service: { service: Service };
   /** Why does this Ingress, Gateway or route not serve requests? */
   route: { object: KubeObject };
-  /** Why is this node not ready, or unable to start the sandbox of `pod` or to serve its logs? */
+  /** Why is this node not ready, or unable to start `pod`? */
   node: { name: string; pod?: Pod };
   /** Why is this static Pod not running? */
   mirrorPod: { pod: Pod };
-  /** Why does this component not act? */
-  component: { name: 'kube-scheduler' | 'kube-controller-manager' };
+  /** Why does this component, or this controller of kube-controller-manager, not act? */
+  component: { name: 'kube-scheduler' | 'kube-controller-manager'; controller?: string };
+  /** Why does the static Pod with this name in its manifest not work on this host? */
+  staticPod: { host: string; name: string };
+  /** Why does the program in this Pod of an add-on, such as CoreDNS, fail to start or to use the API server? */
+  program: { pod: Pod };
+  /** Why does this agent not work on this node? */
+  agent: { name: 'kube-proxy' | 'flannel'; node: string };
+  /** Why can the API server not get logs from the kubelet of this node, or run commands there? */
+  kubeletApi: { node: string; pod?: Pod | undefined };
+  /** Why is this APIService not available? */
+  apiService: { name: string };
   /** Why can kubectl on this host not reach the API server or authenticate? `trace` is the command that failed. */
   apiServer: { host: string; trace?: CommandTrace };
 }

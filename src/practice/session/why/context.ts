@@ -22,7 +22,7 @@ function traceCommand(cluster: Cluster, host: string, command: string): CommandT
   const trace: CommandTrace = { host, command, status: undefined, output: '', flows: [], requests };
   cluster.catchUp();
   delete state.overheard;
-  observeTraffic(state);
+  observeTraffic(state, { isComplete: true });
   // Components make requests too. Only the user and programs in Pods present a credential.
   const serve = cluster.server.request.bind(cluster.server);
   cluster.server.request = (request) => {
