@@ -1,13 +1,14 @@
 // Evaluates lab conditions in CEL, the language that Kubernetes uses for such rules, with the Kubernetes function
-// libraries.
+// libraries and the predicates of `predicates/`.
 import { Environment } from '@marcbachmann/cel-js';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { registerLibraries } from '#kubernetes/apimachinery/cel/celLibraries.ts';
-import { type Json, memoizeFrozen } from '#lib/json.ts';
+import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { Quantity } from '#kubernetes/apimachinery/quantity.ts';
-import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { MissingSubjectError } from './predicates/containers.ts';
+import { predicateDescriptions, registerPredicates } from './predicates/index.ts';
 
 export { toCel };
 
@@ -31,16 +32,12 @@ interface Node {
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>=', 'in']);
 
-/** The shortest spelling of an image reference: `docker.io/library/nginx:latest` is `nginx`. */
-const shortenImage = (image: string): string =>
-  parseImageReference(image)
-    ?.name.replace(/^docker\.io\/(library\/)?/, '')
-    .replace(/:latest$/, '') ?? image;
-
 const createEnvironment = (unlistedVariablesAreDyn: boolean): Environment =>
-  registerLibraries(
-    new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, unlistedVariablesAreDyn }),
-  ).registerFunction('shortImage(string): string', shortenImage);
+  registerPredicates(
+    registerLibraries(
+      new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, unlistedVariablesAreDyn }),
+    ),
+  );
 
 let environment: Environment | undefined;
 let strictEnvironment: Environment | undefined;
@@ -69,18 +66,31 @@ export function checkCelType(expression: string, variables: readonly string[]): 
   return valid ? { type: String(type) } : { fault: errorMessage(error).replace(/\n.*/s, '') };
 }
 
-/**
- * Evaluates an expression. Returns undefined if evaluation fails, as for a missing field. Parse errors and unknown
- * variables are bugs in the lab and are thrown.
- */
-export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>): unknown {
+/** Parse errors and unknown variables are bugs in the lab and are thrown. */
+function tryEvaluate(
+  expression: string,
+  variables: Readonly<Record<string, unknown>>,
+): { value?: unknown; error?: unknown } {
   try {
-    return parseCel(expression)(variables as never);
+    return { value: parseCel(expression)(variables as never) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
     if (code === 'unknown_variable' || toError(error).name === 'ParseError') throw error;
-    return undefined;
+    return { error };
   }
+}
+
+/** Evaluates an expression. Returns undefined if evaluation fails, as for a missing field. */
+export const evaluateCel = (expression: string, variables: Readonly<Record<string, unknown>>): unknown =>
+  tryEvaluate(expression, variables).value;
+
+/** Formats the value of an expression, or names the subject that a predicate did not find. */
+export function describeCelResult(
+  expression: string,
+  variables: Readonly<Record<string, unknown>>,
+): string | undefined {
+  const { value, error } = tryEvaluate(expression, variables);
+  return error instanceof MissingSubjectError ? error.message : formatCelValue(value);
 }
 
 /** Whether a condition is true. A condition on a missing value is false. */
@@ -101,7 +111,8 @@ function balanceParentheses(part: string): string {
 }
 
 /**
- * The Found text for a failed condition: the left side of a comparison, or the first failed operand of a conjunction.
+ * The Found text for a failed condition: the left side of a comparison, the first failed operand of a conjunction, or
+ * the description of a predicate.
  */
 export function describeFoundValue(
   expression: string,
@@ -114,9 +125,12 @@ export function describeFoundValue(
       const failed = (args as Node[]).find((part) => !isCelTrue(textOf(part), variables));
       return failed && visit(failed);
     }
-    if (!comparisons.has(op)) return evaluateCel(textOf(node), variables) === undefined ? 'not set' : undefined;
-    const [left] = args as [Node, Node];
-    return formatCelValue(evaluateCel(textOf(left), variables));
+    if (comparisons.has(op)) return describeCelResult(textOf((args as [Node, Node])[0]), variables);
+    if (evaluateCel(textOf(node), variables) === undefined) return describeCelResult(textOf(node), variables);
+    if (op !== 'call') return undefined;
+    const [name, operands] = args as [string, Node[]];
+    const description = getOwn(predicateDescriptions, name)?.(operands.map(textOf));
+    return description && describeCelResult(description, variables);
   };
   return visit(parseCel(expression).ast as unknown as Node);
 }

@@ -1,5 +1,5 @@
 // The conditions of a check: CEL expressions, each with the text that describes the expected result.
-import { evaluateCel, describeFoundValue, isCelTrue, formatCelValue, listCelWords } from '../cel.ts';
+import { describeCelResult, describeFoundValue, isCelTrue, listCelWords } from '../cel.ts';
 import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
 
 export interface CheckCondition {
@@ -38,8 +38,7 @@ export const expressionsOf = (conditions: readonly CheckCondition[] = []): strin
 export const conditionNotMet = 'this condition is not met';
 
 const describeFound = ({ that, found }: CheckCondition, variables: Readonly<Record<string, unknown>>): string =>
-  (found === undefined ? describeFoundValue(that, variables) : formatCelValue(evaluateCel(found, variables))) ??
-  conditionNotMet;
+  (found === undefined ? describeFoundValue(that, variables) : describeCelResult(found, variables)) ?? conditionNotMet;
 
 export const evaluateConditions = (
   conditions: readonly CheckCondition[],

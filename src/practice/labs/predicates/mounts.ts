@@ -1,0 +1,70 @@
+// Predicates on the volumes of a Pod or a Pod template, and on where its containers mount them.
+import type { Container, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+import { findPodSpec, listAllContainers, type PodSource } from './containers.ts';
+
+/** The names include the sources of a projected volume. */
+type VolumeSummary = Volume & { claimName: string; configMaps: string[]; secrets: string[] };
+
+type NormalMount = VolumeMount & { subPath: string; readOnly: boolean };
+
+type ResolvedMount = NormalMount & { container: string; volume: VolumeSummary };
+
+function summarizeVolume(volume: Volume): VolumeSummary {
+  const sources = volume.projected?.sources ?? [];
+  return {
+    ...volume,
+    claimName: volume.persistentVolumeClaim?.claimName ?? '',
+    configMaps: [volume, ...sources].flatMap(({ configMap }) => configMap?.name ?? []),
+    secrets: [volume.secret?.secretName ?? [], ...sources.map(({ secret }) => secret?.name ?? [])].flat(),
+  };
+}
+
+export const listVolumes = (source: PodSource): VolumeSummary[] =>
+  (findPodSpec(source).volumes ?? []).map(summarizeVolume);
+
+const cleanPath = (path: string): string =>
+  path
+    .split('/')
+    .filter((part) => part !== '' && part !== '.')
+    .join('/');
+
+/** Paths have one spelling, without `.` or a trailing slash. `subPath` includes `subPathExpr`. */
+export const listVolumeMounts = ({ volumeMounts = [] }: Container): NormalMount[] =>
+  volumeMounts.map((mount) => ({
+    ...mount,
+    mountPath: `/${cleanPath(mount.mountPath)}`,
+    subPath: cleanPath(mount.subPath || mount.subPathExpr || ''),
+    readOnly: mount.readOnly ?? false,
+  }));
+
+/** The mounts of all containers, each with its volume. A mount of a read-only PVC is read-only too. */
+export function listMounts(source: PodSource): ResolvedMount[] {
+  const volumes = listVolumes(source);
+  return listAllContainers(source).flatMap((container) =>
+    listVolumeMounts(container).flatMap((mount) => {
+      const volume = volumes.find(({ name }) => name === mount.name);
+      const readOnly = mount.readOnly || volume?.persistentVolumeClaim?.readOnly === true;
+      return volume ? [{ ...mount, readOnly, container: container.name, volume }] : [];
+    }),
+  );
+}
+
+function describeVolume({ name, claimName, hostPath, emptyDir, configMaps, secrets }: VolumeSummary): string {
+  if (claimName) return `PVC ${claimName}`;
+  if (hostPath) return `the hostPath ${hostPath.path} (type: ${hostPath.type || 'not set'})`;
+  if (emptyDir)
+    return `the emptyDir ${name} (medium: ${emptyDir.medium || 'not set'}, sizeLimit: ${emptyDir.sizeLimit ?? 'not set'})`;
+  const sources = [...configMaps.map((each) => `ConfigMap ${each}`), ...secrets.map((each) => `Secret ${each}`)];
+  return sources.join(' and ') || `the volume ${name}`;
+}
+
+export function describeMount({ volume, subPath, mountPath, readOnly }: ResolvedMount): string {
+  const source = subPath ? `${subPath} of ${describeVolume(volume)}` : describeVolume(volume);
+  return `${source} at ${mountPath}${readOnly ? ' (read-only)' : ''}`;
+}
+
+/** Omits the API token, which the user did not mount. */
+export const describeMounts = (source: PodSource): string[] =>
+  listMounts(source)
+    .filter(({ name }) => !name.startsWith('kube-api-access-'))
+    .map(describeMount);

@@ -1,0 +1,29 @@
+// Predicates that apply to objects of any kind: conditions and owners.
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+
+interface StatusCondition {
+  type: string;
+  status: string;
+  reason?: string;
+}
+
+/** An object, or a part of a status that has its own conditions, such as the parent of a route. */
+interface ConditionHolder {
+  status?: { conditions?: StatusCondition[] };
+  conditions?: StatusCondition[];
+}
+
+export const listConditions = (holder: ConditionHolder): StatusCondition[] =>
+  holder.status?.conditions ?? holder.conditions ?? [];
+
+export const hasCondition = (holder: ConditionHolder, type: string): boolean =>
+  listConditions(holder).some((condition) => condition.type === type && condition.status === 'True');
+
+export function describeCondition(holder: ConditionHolder, type: string): string {
+  const condition = listConditions(holder).find((each) => each.type === type);
+  if (!condition) return `no ${type} condition`;
+  return `${type}=${condition.status}${condition.reason ? ` (${condition.reason})` : ''}`;
+}
+
+export const isOwnedBy = ({ metadata }: KubeObject, kind: string, name?: string): boolean =>
+  (metadata.ownerReferences ?? []).some((owner) => owner.kind === kind && owner.name === (name ?? owner.name));
