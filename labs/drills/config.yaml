@@ -211,8 +211,8 @@ drills:
         namespace: default
         name: __SECRET__
         conditions:
-          - {that: 'object.?data.?user.orValue("") == "__USER_BASE64__"', expect: user=__USER__, found: '"a different value"'}
-          - {that: 'object.?data.?pass.orValue("") == "b3Blbg=="', expect: the original value of pass, found: '"the key is missing or changed"'}
+          - {that: 'object.data.user == "__USER_BASE64__"', expect: user=__USER__, found: '"a different value"'}
+          - {that: 'object.data.pass == "b3Blbg=="', expect: the original value of pass, found: '"the key is missing or changed"'}
     solution:
       - kubectl patch secret __SECRET__ -p '{"stringData":{"user":"__USER__"}}'
     also:

@@ -70,13 +70,13 @@ drills:
         when: ever
         name: __USER__
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Approved")', expect: __USER__ approved, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
+          - {that: 'conditions(object).exists(c, c.type == "Approved")', expect: __USER__ approved, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
       - kind: object
         resource: certificatesigningrequests.certificates.k8s.io
         when: ever
         name: stranger
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Denied")', expect: the other request denied, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
+          - {that: 'conditions(object).exists(c, c.type == "Denied")', expect: the other request denied, found: 'object.status.?conditions.orValue([{"type": "Pending"}]).map(c, c.type)'}
     solution:
       - kubectl certificate approve __USER__
       - kubectl certificate deny stranger
@@ -132,7 +132,7 @@ drills:
         name: __APP__
         conditions:
           - {that: '!("legacy" in object.metadata.?labels.orValue({}))', expect: no label legacy, found: '"legacy=" + object.metadata.labels.legacy'}
-          - {that: 'object.metadata.?annotations.?owner.orValue("none") == "__TEAM__"', expect: the annotation owner=__TEAM__}
+          - {that: 'object.metadata.annotations.owner == "__TEAM__"', expect: the annotation owner=__TEAM__}
       - {kind: unchanged, resource: deployments.apps, namespace: default, name: __APP__, fields: [metadata.uid, spec.template]}
     solution:
       - kubectl label deploy __APP__ legacy-

@@ -21,8 +21,8 @@ drills:
         conditions:
           - {that: 'object.spec.replicas == __COUNT__', expect: __COUNT__ replicas}
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: the image nginx:1.29}
-          - {that: 'object.spec.template.spec.containers[0].?ports.orValue([]).exists(p, p.containerPort == 80)', expect: container port 80, found: 'object.spec.template.spec.containers[0].?ports.orValue([]).map(p, p.containerPort)'}
-          - {that: 'object.status.?availableReplicas.orValue(0) == __COUNT__', expect: __COUNT__ available replicas, found: 'object.status.?availableReplicas.orValue(0)'}
+          - {that: 'containerPorts(object.spec.template.spec.containers[0]).exists(p, p.containerPort == 80)', expect: container port 80, found: 'containerPorts(object.spec.template.spec.containers[0]).map(p, p.containerPort)'}
+          - {that: 'replicas(object).available == __COUNT__', expect: __COUNT__ available replicas, found: 'replicas(object).available'}
     solution:
       - kubectl create deploy __APP__ --image=nginx:1.29 --replicas=__COUNT__ --port=80
     also:
@@ -120,7 +120,7 @@ drills:
         name: __APP__
         conditions:
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29", "busybox:1.36"]', expect: nginx:1.29 for app and busybox:1.36 for log}
-          - {that: 'object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2', expect: 2 updated and available replicas, found: 'string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"'}
+          - {that: 'rolloutComplete(object, 2)', expect: 2 updated and available replicas, found: 'describeRollout(object)'}
       - kind: unchanged
         objects:
           - {resource: deployments.apps, namespace: default, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers.1]}
@@ -148,9 +148,11 @@ drills:
         name: __APP__
         conditions:
           - that: >-
-              ["LEVEL", "TONE"].all(key, object.spec.template.spec.containers.exists(c, c.name == "app" && (c.?env.orValue([]).exists(e, e.name == key && e.?valueFrom.?configMapKeyRef.?name.orValue("") == "__NAME__" && e.valueFrom.configMapKeyRef.key == key) || c.?envFrom.orValue([]).exists(f, f.?configMapRef.?name.orValue("") == "__NAME__" && f.?prefix.orValue("") == ""))))
+              ["LEVEL", "TONE"].all(key, object.spec.template.spec.containers.exists(c, c.name == "app" &&
+              (env(c).exists(e, e.name == key && e.configMap == "__NAME__" && e.key == key) || envFrom(c).exists(f,
+              f.configMap == "__NAME__" && f.prefix == ""))))
             expect: LEVEL and TONE set from ConfigMap __NAME__
-            found: 'object.spec.template.spec.containers.filter(c, c.name == "app")[0].?env.orValue([]).map(e, e.name + (has(e.valueFrom) ? " from a reference" : " as a literal value"))'
+            found: 'env(container(object, "app")).map(e, e.name + (has(e.valueFrom) ? " from a reference" : " as a literal value"))'
     solution:
       - kubectl set env deploy __APP__ --from=cm/__NAME__
     also:
@@ -173,8 +175,8 @@ drills:
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'object.spec.template.spec.containers.exists(c, c.name == "app" && quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("64Mi"))', expect: requests of __CPU__m CPU and 64Mi memory for app, found: 'object.spec.template.spec.containers.filter(c, c.name == "app").map(c, c.?resources.?requests.?cpu.orValue("no") + " CPU and " + c.?resources.?requests.?memory.orValue("no") + " memory")'}
-          - {that: 'object.spec.template.spec.containers.exists(c, c.name == "app" && quantity(c.resources.limits.cpu) == quantity("200m") && quantity(c.resources.limits.memory) == quantity("128Mi"))', expect: limits of 200m CPU and 128Mi memory for app, found: 'object.spec.template.spec.containers.filter(c, c.name == "app").map(c, c.?resources.?limits.?cpu.orValue("no") + " CPU and " + c.?resources.?limits.?memory.orValue("no") + " memory")'}
+          - {that: 'object.spec.template.spec.containers.exists(c, c.name == "app" && quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("64Mi"))', expect: requests of __CPU__m CPU and 64Mi memory for app, found: 'object.spec.template.spec.containers.filter(c, c.name == "app").map(c, describeResources(c))'}
+          - {that: 'object.spec.template.spec.containers.exists(c, c.name == "app" && quantity(c.resources.limits.cpu) == quantity("200m") && quantity(c.resources.limits.memory) == quantity("128Mi"))', expect: limits of 200m CPU and 128Mi memory for app, found: 'object.spec.template.spec.containers.filter(c, c.name == "app").map(c, describeResources(c))'}
           - {that: 'object.spec.template.spec.containers.all(c, c.name == "app" || size(c.?resources.orValue({})) == 0)', expect: no requests or limits for log, found: '"container log has resources set"'}
     solution:
       - kubectl set resources deploy __APP__ -c app --requests=cpu=__CPU__m,memory=64Mi --limits=cpu=200m,memory=128Mi
@@ -219,7 +221,7 @@ drills:
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue("")) == ["WORKERS=__COUNT__"]', expect: only WORKERS=__COUNT__}
+          - {that: 'env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value) == ["WORKERS=__COUNT__"]', expect: only WORKERS=__COUNT__}
     solution:
       - kubectl set env deploy __APP__ WORKERS=__COUNT__ DEBUG-
     also:

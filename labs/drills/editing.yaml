@@ -42,7 +42,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'shortImage(object.spec.containers[0].image) == "nginx:1.29"', expect: 'the image nginx:1.29'}
-          - {that: 'object.spec.containers[0].?ports.orValue([]).map(p, p.containerPort) == [__PORT__]', expect: container port __PORT__}
+          - {that: 'containerPorts(object.spec.containers[0]).map(p, p.containerPort) == [__PORT__]', expect: container port __PORT__}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -99,9 +99,9 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.containers[0].?env.orValue([]).exists(e, e.name == "LEVEL" && e.value == "__LEVEL__")', expect: LEVEL=__LEVEL__ in the container, found: 'object.spec.containers[0].?env.orValue([]).map(e, e.name)'}
-          - {that: 'object.spec.containers[0].?ports.orValue([]).map(p, p.containerPort) == [80]', expect: container port 80}
-          - {that: 'object.spec.containers[0].?resources.?limits.?memory.orValue("none") == "64Mi"', expect: a memory limit of 64Mi}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "LEVEL" && e.value == "__LEVEL__")', expect: LEVEL=__LEVEL__ in the container, found: 'env(object.spec.containers[0]).map(e, e.name)'}
+          - {that: 'containerPorts(object.spec.containers[0]).map(p, p.containerPort) == [80]', expect: container port 80}
+          - {that: 'limit(object.spec.containers[0], "memory") == quantity("64Mi")', expect: a memory limit of 64Mi}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -157,7 +157,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.metadata.?labels.?app.orValue("none") == "__APP__"', expect: the label app=__APP__}
+          - {that: 'object.metadata.labels.app == "__APP__"', expect: the label app=__APP__}
           - {that: 'shortImage(object.spec.containers[0].image) == "nginx:1.29"', expect: 'the image nginx:1.29'}
     solution:
       - vim __POD__.yaml
@@ -213,7 +213,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue("")).sort() == ["DEBUG=true", "PORT=__PORT__", "WORKERS=__COUNT__"]', expect: 'DEBUG=true, PORT=__PORT__ and WORKERS=__COUNT__'}
+          - {that: 'env(object.spec.containers[0]).map(e, e.name + "=" + e.value).sort() == ["DEBUG=true", "PORT=__PORT__", "WORKERS=__COUNT__"]', expect: 'DEBUG=true, PORT=__PORT__ and WORKERS=__COUNT__'}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -262,8 +262,8 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.?volumes.orValue([]).exists(v, v.name == "__NAME__" && has(v.emptyDir))', expect: an emptyDir volume named __NAME__, found: 'object.spec.?volumes.orValue([]).map(v, v.name)'}
-          - {that: 'object.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == "__NAME__" && m.mountPath.matches("^__DIRECTORY__/?$"))', expect: the volume __NAME__ mounted at __DIRECTORY__, found: 'object.spec.containers[0].?volumeMounts.orValue([]).map(m, m.name + " at " + m.mountPath)'}
+          - {that: 'volumes(object).exists(v, v.name == "__NAME__" && has(v.emptyDir))', expect: an emptyDir volume named __NAME__, found: 'volumes(object).map(v, v.name)'}
+          - {that: 'volumeMounts(object.spec.containers[0]).exists(m, m.name == "__NAME__" && m.mountPath == "__DIRECTORY__")', expect: the volume __NAME__ mounted at __DIRECTORY__, found: 'volumeMounts(object.spec.containers[0]).map(m, m.name + " at " + m.mountPath)'}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -313,8 +313,8 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.?volumes.orValue([]).exists(v, v.name == "__NAME__" && v.?configMap.?name.orValue("") == "__APP__")', expect: a volume __NAME__ with the ConfigMap __APP__, found: 'object.spec.?volumes.orValue([]).map(v, v.name + " with " + v.?configMap.?name.orValue("no ConfigMap"))'}
-          - {that: 'object.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == "__NAME__" && m.mountPath.matches("^__DIRECTORY__/?$"))', expect: the volume __NAME__ mounted at __DIRECTORY__, found: 'object.spec.containers[0].?volumeMounts.orValue([]).map(m, m.name + " at " + m.mountPath)'}
+          - {that: 'volumes(object).exists(v, v.name == "__NAME__" && v.?configMap.?name.orValue("") == "__APP__")', expect: a volume __NAME__ with the ConfigMap __APP__, found: 'volumes(object).map(v, v.name + " with " + v.?configMap.?name.orValue("no ConfigMap"))'}
+          - {that: 'volumeMounts(object.spec.containers[0]).exists(m, m.name == "__NAME__" && m.mountPath == "__DIRECTORY__")', expect: the volume __NAME__ mounted at __DIRECTORY__, found: 'volumeMounts(object.spec.containers[0]).map(m, m.name + " at " + m.mountPath)'}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -362,7 +362,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers[0].readinessProbe.httpGet.path == "/" && string(object.spec.containers[0].readinessProbe.httpGet.port) == "80"', expect: an HTTP readiness probe for / on port 80, found: 'object.spec.containers[0].?readinessProbe.?httpGet.orValue("no HTTP readiness probe")'}
-          - {that: 'object.spec.containers[0].?readinessProbe.?periodSeconds.orValue(0) == __SECONDS__', expect: a period of __SECONDS__ seconds}
+          - {that: 'object.spec.containers[0].readinessProbe.periodSeconds == __SECONDS__', expect: a period of __SECONDS__ seconds}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -411,7 +411,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'string(object.spec.containers[0].livenessProbe.tcpSocket.port) == "80"', expect: a TCP liveness probe for port 80, found: 'object.spec.containers[0].?livenessProbe.?tcpSocket.orValue("no TCP liveness probe")'}
-          - {that: 'object.spec.containers[0].?livenessProbe.?initialDelaySeconds.orValue(0) == __SECONDS__', expect: an initial delay of __SECONDS__ seconds}
+          - {that: 'object.spec.containers[0].livenessProbe.initialDelaySeconds == __SECONDS__', expect: an initial delay of __SECONDS__ seconds}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -458,8 +458,8 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'quantity(object.spec.containers[0].resources.requests.cpu) == quantity("__CPU__m")', expect: a CPU request of __CPU__m, found: 'object.spec.containers[0].?resources.?requests.?cpu.orValue("none")'}
-          - {that: 'quantity(object.spec.containers[0].resources.limits.memory) == quantity("__MEMORY__Mi")', expect: a memory limit of __MEMORY__Mi, found: 'object.spec.containers[0].?resources.?limits.?memory.orValue("none")'}
+          - {that: 'quantity(object.spec.containers[0].resources.requests.cpu) == quantity("__CPU__m")', expect: a CPU request of __CPU__m, found: 'describeResources(object.spec.containers[0])'}
+          - {that: 'quantity(object.spec.containers[0].resources.limits.memory) == quantity("__MEMORY__Mi")', expect: a memory limit of __MEMORY__Mi, found: 'describeResources(object.spec.containers[0])'}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -506,7 +506,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.?tolerations.orValue([]).exists(t, t.?key.orValue("") == "team")', expect: a toleration for the key team, found: '"no such toleration"'}
+          - {that: 'tolerations(object).exists(t, t.key == "team")', expect: a toleration for the key team, found: '"no such toleration"'}
           - {that: object.status.phase == "Running", expect: a running Pod}
     solution:
       - vim __POD__.yaml
@@ -602,7 +602,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.?initContainers.orValue([]).exists(c, c.name == "log" && c.?restartPolicy.orValue("") == "Always")', expect: log as a sidecar container, found: '"no init container log that keeps running beside the app"'}
+          - {that: 'sidecars(object).exists(c, c.name == "log")', expect: log as a sidecar container, found: '"no init container log that keeps running beside the app"'}
           - {that: object.status.phase == "Running", expect: a running Pod}
     solution:
       - vim __POD__.yaml
@@ -651,7 +651,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.containers[0].?securityContext.?runAsUser.orValue(object.spec.?securityContext.?runAsUser.orValue(0)) == __UID__', expect: the user ID __UID__}
+          - {that: 'runAsUser(object, object.spec.containers[0]) == __UID__', expect: the user ID __UID__}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml
@@ -698,7 +698,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.containers[0].?env.orValue([]).exists(e, e.name == "TOKEN" && e.?valueFrom.?secretKeyRef.?name.orValue("") == "__APP__" && e.valueFrom.secretKeyRef.key == "token")', expect: TOKEN from the key token of Secret __APP__, found: 'object.spec.containers[0].?env.orValue([])'}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "TOKEN" && e.secret == "__APP__" && e.key == "token")', expect: TOKEN from the key token of Secret __APP__, found: 'env(object.spec.containers[0])'}
     solution:
       - vim __POD__.yaml
       - kubectl apply -f __POD__.yaml

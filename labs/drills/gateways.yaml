@@ -64,7 +64,7 @@ drills:
         conditions:
           - {that: 'object.spec.rules.size() == 1 && object.spec.rules[0].backendRefs.size() == 2', expect: one rule with two backends, found: 'object.spec.rules.map(r, r.backendRefs.map(b, b.name))'}
           - {that: 'object.spec.rules[0].backendRefs.exists(b, b.name == "bread" && b.port == 80 && b.weight > 0 && object.spec.rules[0].backendRefs.exists(c, c.name == "corn" && c.port == 80 && c.weight * __CANARY__ == b.weight * __STABLE__))', expect: __CANARY__% of the weight for bread:80 and __STABLE__% for corn:80, found: 'object.spec.rules[0].backendRefs.map(b, b.name + ":" + string(b.port) + " with weight " + string(b.weight))'}
-          - {that: 'object.status.parents.exists(p, p.conditions.exists(c, c.type == "ResolvedRefs" && c.status == "True"))', expect: backend references that resolve, found: 'object.status.parents.map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, c.reason))'}
+          - {that: 'object.status.parents.exists(p, hasCondition(p, "ResolvedRefs"))', expect: backend references that resolve, found: 'object.status.parents.map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, c.reason))'}
     solution:
       - >-
         kubectl patch httproute __APP__ --type=merge -p
@@ -124,7 +124,7 @@ drills:
         resource: ingressclasses.networking.k8s.io
         name: __CLASS__
         conditions:
-          - {that: 'object.metadata.?annotations["ingressclass.kubernetes.io/is-default-class"].orValue("") == "true"', expect: __CLASS__ marked as the default IngressClass, found: '"ingressclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the annotation is set to " + object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] : "__CLASS__ is not the default"'}
+          - {that: 'object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"', expect: __CLASS__ marked as the default IngressClass, found: '"ingressclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the annotation is set to " + object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] : "__CLASS__ is not the default"'}
     solution:
       - kubectl annotate ingressclass __CLASS__ ingressclass.kubernetes.io/is-default-class=true
     wrong:

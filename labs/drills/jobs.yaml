@@ -17,8 +17,8 @@ drills:
         namespace: default
         name: __JOB__
         conditions:
-          - {that: 'object.status.?succeeded.orValue(0) == 1', expect: a completed Job, found: '"the Job has not completed"'}
-          - {that: 'object.spec.template.spec.containers.exists(c, shortImage(c.image).matches("^busybox(:|$)") && (c.?command.orValue([]) + c.?args.orValue([])).join(" ").endsWith("seq __LAST__"))', expect: seq __LAST__ run in the image busybox, found: 'object.spec.template.spec.containers.map(c, c.image + ": " + (c.?command.orValue([]) + c.?args.orValue([])).join(" "))'}
+          - {that: 'object.status.succeeded == 1', expect: a completed Job, found: '"the Job has not completed"'}
+          - {that: 'object.spec.template.spec.containers.exists(c, shortImage(c.image).matches("^busybox(:|$)") && commandLine(c).join(" ").endsWith("seq __LAST__"))', expect: seq __LAST__ run in the image busybox, found: 'object.spec.template.spec.containers.map(c, c.image + ": " + commandLine(c).join(" "))'}
       - kind: file
         path: /opt/drill/__JOB__.log
         as: lines
@@ -45,7 +45,7 @@ drills:
         conditions:
           - {that: 'object.spec.schedule.matches("^((\\*|0|0-59)/__PAUSE__|" + {10: "0,10,20,30,40,50", 15: "0,15,30,45", 20: "0,20,40"}[__PAUSE__] + ")( [*?]){4}$")', expect: a schedule of every __PAUSE__ minutes, found: object.spec.schedule}
           - {that: 'object.spec.jobTemplate.spec.template.spec.containers.map(c, shortImage(c.image)).exists(i, i.matches("^busybox(:|$)"))', expect: the image busybox, found: 'object.spec.jobTemplate.spec.template.spec.containers.map(c, c.image)'}
-          - {that: '(object.spec.jobTemplate.spec.template.spec.containers[0].?command.orValue([]) + object.spec.jobTemplate.spec.template.spec.containers[0].?args.orValue([])).join(" ").matches("^((/bin/)?sh -c )?(/bin/)?date$")', expect: the command date, found: '(object.spec.jobTemplate.spec.template.spec.containers[0].?command.orValue([]) + object.spec.jobTemplate.spec.template.spec.containers[0].?args.orValue([])).join(" ")'}
+          - {that: 'commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).join(" ").matches("^((/bin/)?sh -c )?(/bin/)?date$")', expect: the command date, found: 'commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).join(" ")'}
     solution:
       - kubectl create cj __JOB__ --image=busybox --schedule="*/__PAUSE__ * * * *" -- date
     wrong:
@@ -64,8 +64,8 @@ drills:
         namespace: default
         name: __JOB__-1
         conditions:
-          - {that: 'object.metadata.?annotations["cronjob.kubernetes.io/instantiate"].orValue("none") == "manual"', expect: a Job created from CronJob __JOB__, found: '"a Job that was not created from a CronJob"'}
-          - {that: 'object.status.?succeeded.orValue(0) == 1', expect: a completed Job, found: '"the Job has not completed"'}
+          - {that: 'object.metadata.annotations["cronjob.kubernetes.io/instantiate"] == "manual"', expect: a Job created from CronJob __JOB__, found: '"a Job that was not created from a CronJob"'}
+          - {that: 'object.status.succeeded == 1', expect: a completed Job, found: '"the Job has not completed"'}
     solution:
       - kubectl create job __JOB__-1 --from=cj/__JOB__
     wrong:

@@ -25,7 +25,7 @@ drills:
         conditions:
           - {that: 'quantity(object.spec.capacity.storage) == quantity("__SIZE__Gi")', expect: a capacity of __SIZE__Gi, found: 'object.spec.capacity.storage'}
           - {that: 'object.spec.accessModes == ["ReadWriteOnce"]', expect: the access mode ReadWriteOnce}
-          - {that: 'object.spec.?storageClassName.orValue("none") == "__CLASS__"', expect: StorageClass __CLASS__}
+          - {that: 'object.spec.storageClassName == "__CLASS__"', expect: StorageClass __CLASS__}
           - {that: 'object.spec.?hostPath.?path.orValue("none").matches("^/mnt/__NAME__/?$")', expect: the host path /mnt/__NAME__, found: 'object.spec.?hostPath.?path.orValue("none")'}
     solution:
       - vim pv.yaml
@@ -74,7 +74,7 @@ drills:
         conditions:
           - {that: 'quantity(object.spec.resources.requests.storage) == quantity("__SIZE__Gi")', expect: a request of __SIZE__Gi, found: 'object.spec.resources.requests.storage'}
           - {that: 'object.spec.accessModes == ["ReadWriteMany"]', expect: the access mode ReadWriteMany}
-          - {that: 'object.spec.?storageClassName.orValue("none") == "__CLASS__"', expect: StorageClass __CLASS__}
+          - {that: 'object.spec.storageClassName == "__CLASS__"', expect: StorageClass __CLASS__}
           - {that: 'object.status.phase == "Bound"', expect: a Bound PVC}
     solution:
       - vim pvc.yaml
@@ -132,7 +132,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.matches("^/srv/__NAME__/?$") && object.spec.volumes.exists(v, v.name == m.name && v.?persistentVolumeClaim.?claimName.orValue("") == "__NAME__"))', expect: PVC __NAME__ mounted at /srv/__NAME__, found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.name.startsWith("kube-api-access")).map(m, object.spec.volumes.filter(v, v.name == m.name)[0].?persistentVolumeClaim.?claimName.orValue("a volume without a PVC") + " at " + m.mountPath)'}
+          - {that: 'volumeMounts(object.spec.containers[0]).exists(m, m.mountPath == "/srv/__NAME__" && volumes(object).exists(v, v.name == m.name && v.claimName == "__NAME__"))', expect: PVC __NAME__ mounted at /srv/__NAME__, found: 'describeMounts(object)'}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - vim mount.yaml
@@ -198,7 +198,7 @@ drills:
         namespace: __SPACE__
         name: deny
         conditions:
-          - {that: 'size(object.spec.?podSelector.?matchLabels.orValue({})) + size(object.spec.?podSelector.?matchExpressions.orValue([])) == 0', expect: a policy for all Pods, found: '"a selector for some Pods"'}
+          - {that: 'size(requirements(object.spec.?podSelector.orValue({}))) == 0', expect: a policy for all Pods, found: '"a selector for some Pods"'}
           - {that: 'object.spec.policyTypes == ["Ingress"]', expect: a policy for incoming traffic only}
           - {that: 'size(object.spec.?ingress.orValue([])) == 0', expect: no rule that allows traffic, found: '"an ingress rule"'}
     solution:
@@ -322,16 +322,16 @@ drills:
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'object.spec.?parentRefs.orValue([]).map(p, p.?namespace.orValue("default") + "/" + p.name) == ["default/main"]', expect: the parent Gateway default/main}
+          - {that: 'parentRefs(object).map(p, p.namespace + "/" + p.name) == ["default/main"]', expect: the parent Gateway default/main}
           - {that: 'object.spec.?hostnames.orValue([]) == ["__SITE__"]', expect: the hostname __SITE__}
           - {that: 'object.spec.rules.map(r, r.matches.map(m, m.path.type + " " + m.path.value)) in [[["PathPrefix /__APP__"]], [["PathPrefix /__APP__/"]]]', expect: one rule for the path prefix /__APP__, found: 'object.spec.rules.map(r, r.matches.map(m, m.path.type + " " + m.path.value))'}
-          - {that: 'object.spec.rules.map(r, r.?backendRefs.orValue([]).map(b, b.name + ":" + string(b.port))) == [["__APP__:80"]]', expect: 'the backend __APP__:80'}
+          - {that: 'routeRules(object).map(r, r.backendRefs.map(b, b.name + ":" + string(b.port))) == [["__APP__:80"]]', expect: 'the backend __APP__:80'}
       - kind: converge
         resource: httproutes.gateway.networking.k8s.io
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'object.?status.?parents.orValue([]).exists(p, p.conditions.all(c, c.status == "True"))', expect: a route that the Gateway accepts, found: 'object.?status.?parents.orValue([]).map(p, p.conditions.filter(c, c.status != "True").map(c, c.reason))'}
+          - {that: 'parentStatuses(object).exists(p, p.conditions.all(c, c.status == "True"))', expect: a route that the Gateway accepts, found: 'parentStatuses(object).map(p, p.conditions.filter(c, c.status != "True").map(c, c.reason))'}
     solution:
       - vim route.yaml
       - kubectl apply -f route.yaml
@@ -372,7 +372,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([]).map(t, t.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))) == [["disk In __DISK__"]]', expect: a required node affinity for disk=__DISK__}
+          - {that: 'nodeSelectorTerms(object).map(t, describeRequirements(t)) == [["disk In __DISK__"]]', expect: a required node affinity for disk=__DISK__}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - vim affinity.yaml
@@ -415,9 +415,9 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.metadata.?labels.?app.orValue("none") == "__APP__"', expect: the label app=__APP__}
-          - {that: 'object.spec.?topologySpreadConstraints.orValue([]).map(c, c.topologyKey + ", skew " + string(c.maxSkew) + ", " + c.whenUnsatisfiable) == ["zone, skew 1, DoNotSchedule"]', expect: one required constraint for zone with a skew of 1}
-          - {that: 'object.spec.?topologySpreadConstraints.orValue([]).exists(c, c.?labelSelector.?matchLabels.orValue({}) == {"app": "__APP__"} || c.?labelSelector.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values == ["__APP__"]))', expect: a constraint that counts the Pods with app=__APP__, found: 'object.spec.?topologySpreadConstraints.orValue([]).map(c, c.?labelSelector.?matchLabels.orValue({}))'}
+          - {that: 'object.metadata.labels.app == "__APP__"', expect: the label app=__APP__}
+          - {that: 'spreadConstraints(object).map(c, c.topologyKey + ", skew " + string(c.maxSkew) + ", " + c.whenUnsatisfiable) == ["zone, skew 1, DoNotSchedule"]', expect: one required constraint for zone with a skew of 1}
+          - {that: 'spreadConstraints(object).exists(c, has(c.labelSelector) && describeRequirements(c.labelSelector) == ["app In __APP__"])', expect: a constraint that counts the Pods with app=__APP__, found: 'spreadConstraints(object).map(c, c.?labelSelector.?matchLabels.orValue({}))'}
     solution:
       - vim spread.yaml
       - kubectl apply -f spread.yaml
@@ -456,8 +456,8 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.spec.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue("") == "Always").map(c, c.name + " with " + shortImage(c.image)) == ["__NAME__ with busybox:1.36"]', expect: 'the sidecar container __NAME__ with busybox:1.36'}
-          - {that: 'object.spec.?initContainers.orValue([]).exists(c, (c.?command.orValue([]) + c.?args.orValue([])).join(" ").matches("^((/bin/)?sh -c )?sleep 1d$"))', expect: the command sleep 1d, found: 'object.spec.?initContainers.orValue([]).map(c, (c.?command.orValue([]) + c.?args.orValue([])).join(" "))'}
+          - {that: 'sidecars(object).map(c, c.name + " with " + shortImage(c.image)) == ["__NAME__ with busybox:1.36"]', expect: 'the sidecar container __NAME__ with busybox:1.36'}
+          - {that: 'initContainers(object).exists(c, commandLine(c).join(" ").matches("^((/bin/)?sh -c )?sleep 1d$"))', expect: the command sleep 1d, found: 'initContainers(object).map(c, commandLine(c).join(" "))'}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - vim sidecar.yaml
@@ -495,7 +495,7 @@ drills:
         name: __APP__
         conditions:
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.status.?numberReady.orValue(0) == 3', expect: 3 ready Pods}
+          - {that: 'replicas(object).ready == 3', expect: 3 ready Pods}
       - {kind: unchanged, resource: nodes, name: controlplane, fields: [spec.taints]}
     solution:
       - vim daemonset.yaml
@@ -578,7 +578,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
-          - {that: 'object.spec.containers[0].?env.orValue([]).exists(e, e.name == "__VARIABLE__" && e.?valueFrom.?fieldRef.?fieldPath.orValue("") == "__PATH__")', expect: __VARIABLE__ set from the field with the __WHAT__, found: 'object.spec.containers[0].?env.orValue([]).map(e, e.name + " from " + e.?valueFrom.?fieldRef.?fieldPath.orValue("no field"))'}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.field == "__PATH__")', expect: __VARIABLE__ set from the field with the __WHAT__, found: 'env(object.spec.containers[0]).map(e, e.name + " from " + e.?valueFrom.?fieldRef.?fieldPath.orValue("no field"))'}
     solution:
       - vim downward.yaml
       - kubectl apply -f downward.yaml

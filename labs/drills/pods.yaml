@@ -24,7 +24,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: one container with the image nginx:1.29}
-          - {that: 'object.metadata.?labels.?tier.orValue("") == "__TIER__"', expect: the label tier=__TIER__, found: 'object.metadata.?labels.orValue({})'}
+          - {that: 'object.metadata.labels.tier == "__TIER__"', expect: the label tier=__TIER__, found: 'object.metadata.?labels.orValue({})'}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - kubectl run __POD__ -n __SPACE__ --image=nginx:1.29 -l tier=__TIER__
@@ -47,7 +47,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'object.spec.containers.exists(c, shortImage(c.image).matches("^busybox(:|$)"))', expect: the image busybox, found: 'object.spec.containers.map(c, c.image)'}
-          - {that: 'object.spec.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])) in [["sh", "-c", "while true; do date; sleep __PAUSE__; done"], ["/bin/sh", "-c", "while true; do date; sleep __PAUSE__; done"]])', expect: the command sh -c "while true; do date; sleep __PAUSE__; done", found: 'object.spec.containers.map(c, (c.?command.orValue([]) + c.?args.orValue([])).join(" "))'}
+          - {that: 'object.spec.containers.exists(c, commandLine(c) in [["sh", "-c", "while true; do date; sleep __PAUSE__; done"], ["/bin/sh", "-c", "while true; do date; sleep __PAUSE__; done"]])', expect: the command sh -c "while true; do date; sleep __PAUSE__; done", found: 'object.spec.containers.map(c, commandLine(c).join(" "))'}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - kubectl run __POD__ --image=busybox -- sh -c "while true; do date; sleep __PAUSE__; done"
@@ -70,9 +70,9 @@ drills:
         name: __POD__
         conditions:
           - {that: 'shortImage(object.spec.containers[0].image).matches("^httpd(:|$)")', expect: the image httpd, found: 'object.spec.containers[0].image'}
-          - {that: 'object.spec.containers[0].?ports.orValue([]).exists(p, p.containerPort == __PORT__)', expect: container port __PORT__, found: 'object.spec.containers[0].?ports.orValue([]).map(p, p.containerPort)'}
-          - {that: 'object.spec.containers[0].?env.orValue([]).exists(e, e.name == "MODE" && e.value == "__MODE__")', expect: MODE=__MODE__, found: 'object.spec.containers[0].?env.orValue([]).map(e, e.name + " set to " + e.?value.orValue("a reference"))'}
-          - {that: 'object.spec.containers[0].?env.orValue([]).exists(e, e.name == "ZONE" && e.value == "a")', expect: ZONE=a, found: 'object.spec.containers[0].?env.orValue([]).map(e, e.name + " set to " + e.?value.orValue("a reference"))'}
+          - {that: 'containerPorts(object.spec.containers[0]).exists(p, p.containerPort == __PORT__)', expect: container port __PORT__, found: 'containerPorts(object.spec.containers[0]).map(p, p.containerPort)'}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "MODE" && e.value == "__MODE__")', expect: MODE=__MODE__, found: 'env(object.spec.containers[0]).map(e, e.name + " set to " + (has(e.valueFrom) ? "a reference" : e.value))'}
+          - {that: 'env(object.spec.containers[0]).exists(e, e.name == "ZONE" && e.value == "a")', expect: ZONE=a, found: 'env(object.spec.containers[0]).map(e, e.name + " set to " + (has(e.valueFrom) ? "a reference" : e.value))'}
     solution:
       - kubectl run __POD__ --image=httpd --port=__PORT__ --env=MODE=__MODE__ --env=ZONE=a
     wrong:
@@ -91,7 +91,7 @@ drills:
         with:
           pod: {resource: pods, namespace: default, name: __POD__}
         conditions:
-          - that: 'objects.exists(s, s.?endpoints.orValue([]).exists(e, pod.status.podIP in e.addresses && e.conditions.ready) && s.ports.exists(p, p.port == 80))'
+          - that: objects.exists(s, endpoints(s).exists(e, pod.status.podIP in e.addresses && e.ready) && s.ports.exists(p, p.port == 80))
             expect: Pod __POD__ as a ready endpoint of Service __POD__ on port 80
             found: 'pod == null ? "no Pod __POD__" : size(objects) == 0 ? "no endpoints for Service __POD__" : "Pod __POD__ is not a ready endpoint on that port"'
           - {that: 'pod.spec.containers.map(c, shortImage(c.image)).exists(i, i.matches("^nginx(:|$)"))', expect: the image nginx in Pod __POD__, found: 'pod == null ? "no Pod __POD__" : pod.spec.containers.map(c, c.image).join(", ")'}
@@ -217,7 +217,7 @@ drills:
         name: __POD__
         conditions:
           - {that: 'shortImage(object.spec.containers[0].image) == "nginx:1.29"', expect: the image nginx:1.29}
-          - {that: 'object.spec.?nodeSelector.?disk.orValue("") == "ssd"', expect: the node selector disk=ssd}
+          - {that: 'object.spec.nodeSelector.disk == "ssd"', expect: the node selector disk=ssd}
           - {that: 'object.status.phase == "Running"', expect: a running Pod}
     solution:
       - vim __POD__.yaml

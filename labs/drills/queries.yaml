@@ -181,7 +181,7 @@ drills:
         with:
           pods: {resource: pods}
         conditions:
-          - {that: 'value.sort() == pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__").map(p, p.metadata.name).sort()', expect: the names of all Pods on __NODE__, found: 'pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__").map(p, p.metadata.name).filter(n, !(n in value)).map(n, "Pod " + n + " is missing") + value.filter(n, !(n in pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__").map(p, p.metadata.name))).map(n, n + " does not belong") + value.filter(n, size(value.filter(m, m == n)) > 1).map(n, n + " is repeated")'}
+          - {that: 'value.sort() == pods.filter(p, nodeName(p) == "__NODE__").map(p, p.metadata.name).sort()', expect: the names of all Pods on __NODE__, found: 'pods.filter(p, nodeName(p) == "__NODE__").map(p, p.metadata.name).filter(n, !(n in value)).map(n, "Pod " + n + " is missing") + value.filter(n, !(n in pods.filter(p, nodeName(p) == "__NODE__").map(p, p.metadata.name))).map(n, n + " does not belong") + value.filter(n, size(value.filter(m, m == n)) > 1).map(n, n + " is repeated")'}
     solution:
       - kubectl get po -A --field-selector spec.nodeName=__NODE__ -o name > /opt/drill/on-node.txt
     wrong:

@@ -32,8 +32,8 @@ drills:
         name: __APP__
         conditions:
           - {that: 'object.metadata.annotations["deployment.kubernetes.io/revision"] != "1"', expect: a new revision, found: '"the Deployment is still at revision 1"'}
-          - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.27"] && size(object.spec.template.spec.containers[0].?env.orValue([])) == 0 && object.spec.replicas == 3', expect: 3 replicas of nginx:1.27 with no environment variables, found: 'string(object.spec.replicas) + " replicas of " + object.spec.template.spec.containers.map(c, c.image + (has(c.env) ? " with " + c.env.map(e, e.name).join(", ") : "")).join(" and ")'}
-          - {that: 'object.status.?updatedReplicas.orValue(0) == 3 && object.status.?availableReplicas.orValue(0) == 3', expect: 3 updated and available replicas, found: 'string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"'}
+          - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.27"] && size(env(object.spec.template.spec.containers[0])) == 0 && object.spec.replicas == 3', expect: 3 replicas of nginx:1.27 with no environment variables, found: 'string(object.spec.replicas) + " replicas of " + object.spec.template.spec.containers.map(c, c.image + (has(c.env) ? " with " + c.env.map(e, e.name).join(", ") : "")).join(" and ")'}
+          - {that: 'rolloutComplete(object, 3)', expect: 3 updated and available replicas, found: 'describeRollout(object)'}
       - kind: unchanged
         objects:
           - {resource: deployments.apps, namespace: default, name: __APP__, fields: [spec.template.spec.containers]}
@@ -67,7 +67,7 @@ drills:
         name: __APP__
         conditions:
           - {that: 'shortImage(object.spec.template.spec.containers[0].image) == "__IMAGE__"', expect: the image of revision __REVISION__}
-          - {that: 'size(object.spec.template.spec.containers[0].?env.orValue([])) == 0', expect: 'no environment variables, as in revision __REVISION__', found: 'object.spec.template.spec.containers[0].env.map(e, e.name)'}
+          - {that: 'size(env(object.spec.template.spec.containers[0])) == 0', expect: 'no environment variables, as in revision __REVISION__', found: 'object.spec.template.spec.containers[0].env.map(e, e.name)'}
           - {that: 'has(object.metadata.annotations) && object.metadata.annotations["deployment.kubernetes.io/revision"] != "5"', expect: a new revision from the rollback, found: '"the Deployment is still at revision 5"'}
     solution:
       - kubectl rollout undo deploy __APP__ --to-revision=__REVISION__

@@ -23,7 +23,7 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: 'object.metadata.labels.?disk.orValue("none") == "__DISK__"', expect: the label disk=__DISK__, found: 'has(object.metadata.labels.disk) ? "disk=" + object.metadata.labels.disk : "no label disk"'}
+          - {that: 'object.metadata.labels.disk == "__DISK__"', expect: the label disk=__DISK__, found: 'has(object.metadata.labels.disk) ? "disk=" + object.metadata.labels.disk : "no label disk"'}
     solution:
       - kubectl label no __NODE__ disk=__DISK__ --overwrite
     wrong:
@@ -40,8 +40,8 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: 'object.spec.?taints.orValue([]).exists(t, t.key == "__KEY__" && t.?value.orValue("") == "night" && t.effect == "NoSchedule")', expect: the taint __KEY__=night:NoSchedule, found: 'object.spec.?taints.orValue([]).map(t, t.key + "=" + t.?value.orValue("") + ":" + t.effect)'}
-          - {that: 'object.spec.?taints.orValue([]).all(t, t.effect != "NoExecute")', expect: no taint that evicts Pods, found: '"a NoExecute taint"'}
+          - {that: 'taints(object).exists(t, t.key == "__KEY__" && t.value == "night" && t.effect == "NoSchedule")', expect: the taint __KEY__=night:NoSchedule, found: 'describeTaints(object)'}
+          - {that: 'taints(object).all(t, t.effect != "NoExecute")', expect: no taint that evicts Pods, found: '"a NoExecute taint"'}
     solution:
       - kubectl taint no __NODE__ __KEY__=night:NoSchedule
     wrong:
@@ -60,7 +60,7 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: 'object.spec.?taints.orValue([]).map(t, t.key) == ["line"]', expect: only the taint with the key line, found: 'object.spec.?taints.orValue([]).map(t, t.key)'}
+          - {that: 'taints(object).map(t, t.key) == ["line"]', expect: only the taint with the key line, found: 'taints(object).map(t, t.key)'}
     solution:
       - kubectl taint no __NODE__ __KEY__-
     also:
@@ -94,7 +94,7 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: 'object.spec.?unschedulable.orValue(false)', expect: a cordoned node, found: '"__NODE__ is schedulable"'}
+          - {that: 'isCordoned(object)', expect: a cordoned node, found: '"__NODE__ is schedulable"'}
       - kind: absent
         resource: pods
         goal: true
@@ -118,7 +118,7 @@ drills:
         resource: nodes
         name: __NODE__
         conditions:
-          - {that: '!object.spec.?unschedulable.orValue(false)', expect: a schedulable node, found: '"__NODE__ is cordoned"'}
+          - {that: '!isCordoned(object)', expect: a schedulable node, found: '"__NODE__ is cordoned"'}
     solution:
       - kubectl uncordon __NODE__
     wrong:
@@ -145,7 +145,7 @@ drills:
         namespace: default
         name: __POD__
         conditions:
-          - {that: 'object.spec.?nodeName.orValue("none") == "__NODE__"', expect: Pod __POD__ on __NODE__, found: 'object.spec.?nodeName.orValue("the Pod is not scheduled")'}
+          - {that: 'object.spec.nodeName == "__NODE__"', expect: Pod __POD__ on __NODE__, found: 'object.spec.?nodeName.orValue("the Pod is not scheduled")'}
           - {that: 'shortImage(object.spec.containers[0].image) == "nginx:1.29" && object.status.phase == "Running"', expect: a running Pod with the image nginx:1.29, found: 'object.status.phase + " with the image " + object.spec.containers[0].image'}
     solution:
       - vim __POD__.yaml
@@ -219,8 +219,8 @@ drills:
         namespace: default
         name: __NAME__
         conditions:
-          - {that: 'object.spec.?minAvailable.orValue(0) == __MINIMUM__', expect: a minimum of __MINIMUM__ available Pods, found: 'has(object.spec.minAvailable) ? "minAvailable: " + string(object.spec.minAvailable) : "minAvailable is not set"'}
-          - {that: 'object.spec.selector.?matchLabels.orValue({}) == {"app": "__APP__"} || object.spec.selector.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values == ["__APP__"])', expect: the selector app=__APP__, found: 'object.spec.?selector.?matchLabels.orValue({})'}
+          - {that: 'object.spec.minAvailable == __MINIMUM__', expect: a minimum of __MINIMUM__ available Pods, found: 'has(object.spec.minAvailable) ? "minAvailable: " + string(object.spec.minAvailable) : "minAvailable is not set"'}
+          - {that: 'describeRequirements(object.spec.selector) == ["app In __APP__"]', expect: the selector app=__APP__, found: 'object.spec.?selector.?matchLabels.orValue({})'}
     solution:
       - kubectl create pdb __NAME__ --selector=app=__APP__ --min-available=__MINIMUM__
     wrong:
@@ -239,7 +239,7 @@ drills:
         namespace: default
         name: __APP__
         conditions:
-          - {that: 'object.spec.template.spec.?nodeSelector.?disk.orValue("none") == "__DISK__"', expect: the node selector disk=__DISK__}
+          - {that: 'object.spec.template.spec.nodeSelector.disk == "__DISK__"', expect: the node selector disk=__DISK__}
     solution:
       - kubectl patch deploy __APP__ -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}'
     wrong:

@@ -141,9 +141,9 @@ drills:
         namespace: default
         name: __SERVICE__
         conditions:
-          - {that: 'object.spec.?ingressClassName.orValue("") == "edge"', expect: IngressClass edge}
+          - {that: 'object.spec.ingressClassName == "edge"', expect: IngressClass edge}
           - {that: 'object.spec.rules.exists(r, r.?host.orValue("") == "__SITE__")', expect: a rule for the host __SITE__, found: 'object.spec.?rules.orValue([]).map(r, r.?host.orValue("any host"))'}
-          - {that: 'object.spec.rules.exists(r, r.?host.orValue("") == "__SITE__" && r.http.paths.exists(p, p.path.matches("^/__APP__/?$") && p.pathType == "Prefix" && p.backend.service.name == "__APP__" && p.backend.service.port.?number.orValue(0) == 80))', expect: /__APP__ (Prefix) routed to __APP__:80, found: 'object.spec.?rules.orValue([]).filter(r, r.?host.orValue("") == "__SITE__").map(r, r.http.paths.map(p, p.path + " (" + p.pathType + ") routed to " + p.backend.service.name + ":" + string(p.backend.service.port.?number.orValue(p.backend.service.port.?name.orValue("")))))'}
+          - {that: 'ingressPaths(object).exists(p, p.host == "__SITE__" && p.path.matches("^/__APP__/?$") && p.pathType == "Prefix" && p.backend == "__APP__:80")', expect: /__APP__ (Prefix) routed to __APP__:80, found: 'describeIngressRules(object)'}
     solution:
       - kubectl create ing __SERVICE__ --class=edge --rule="__SITE__/__APP__*=__APP__:80"
     wrong:
@@ -220,8 +220,8 @@ drills:
         namespace: default
         name: __SERVICE__
         conditions:
-          - {that: 'object.spec.rules.exists(r, r.?host.orValue("") == "__SITE__" && r.http.paths.exists(p, p.path == "/" && p.pathType == "Prefix" && p.backend.service.name == "__APP__" && p.backend.service.port.?number.orValue(0) == 80))', expect: '__SITE__/ (Prefix) routed to __APP__:80', found: 'object.spec.?rules.orValue([]).map(r, r.http.paths.map(p, r.?host.orValue("") + p.path + " (" + p.pathType + ") routed to " + p.backend.service.name))'}
-          - {that: 'object.spec.?tls.orValue([]).exists(t, t.?secretName.orValue("") == "cert" && "__SITE__" in t.hosts)', expect: TLS for __SITE__ with the Secret cert, found: 'object.spec.?tls.orValue([])'}
+          - {that: 'ingressPaths(object).exists(p, p.host == "__SITE__" && p.path == "/" && p.pathType == "Prefix" && p.backend == "__APP__:80")', expect: '__SITE__/ (Prefix) routed to __APP__:80', found: 'describeIngressRules(object)'}
+          - {that: 'ingressTls(object).exists(t, t.secretName == "cert" && "__SITE__" in t.hosts)', expect: TLS for __SITE__ with the Secret cert, found: 'object.spec.?tls.orValue([])'}
     solution:
       - kubectl create ing __SERVICE__ --rule="__SITE__/*=__APP__:80,tls=cert"
     wrong:

@@ -78,8 +78,8 @@ drills:
         path: __POD__.yaml
         as: yaml
         conditions:
-          - {that: 'value.spec.containers[0].?ports.orValue([]).map(p, p.?name.orValue("") + "=" + string(p.containerPort)).sort() == ["admin=__PORT__", "http=80"]', expect: the ports admin=__PORT__ and http=80}
-          - {that: 'value.spec.containers[0].?ports.orValue([]).all(p, type(p.containerPort) != string)', expect: port numbers without quotes, found: '"a quoted port number"'}
+          - {that: 'containerPorts(value.spec.containers[0]).map(p, p.?name.orValue("") + "=" + string(p.containerPort)).sort() == ["admin=__PORT__", "http=80"]', expect: the ports admin=__PORT__ and http=80}
+          - {that: 'containerPorts(value.spec.containers[0]).all(p, type(p.containerPort) != string)', expect: port numbers without quotes, found: '"a quoted port number"'}
     solution:
       - vim __POD__.yaml
     edited:
@@ -228,7 +228,7 @@ drills:
         path: __POD__.yaml
         as: yaml
         conditions:
-          - {that: 'value.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue("")) == ["OWNER=__APP__"]', expect: OWNER=__APP__ in the container}
+          - {that: 'env(value.spec.containers[0]).map(e, e.name + "=" + e.value) == ["OWNER=__APP__"]', expect: OWNER=__APP__ in the container}
           - {that: 'value.?spec.?containers.orValue([]).map(c, c.name + " with " + c.image) == ["app with nginx:1.29"]', expect: 'the container app with nginx:1.29'}
     solution:
       - vim __POD__.yaml

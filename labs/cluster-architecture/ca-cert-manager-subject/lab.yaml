@@ -64,7 +64,7 @@ checks:
     namespace: __SPACE__
     name: __NAME__
     conditions:
-      - that: object.?spec.?secretName.orValue("") == "__NAME__-tls"
+      - that: object.spec.secretName == "__NAME__-tls"
         expect: the Secret name __NAME__-tls
         found: object.?spec.?secretName.orValue("no Secret name")
       - that: object.spec.issuerRef.name == "internal" && object.spec.issuerRef.?kind.orValue("Issuer") == "Issuer"
@@ -89,9 +89,9 @@ checks:
     with:
       secret: {resource: secrets, namespace: __SPACE__, name: __NAME__-tls}
     conditions:
-      - that: object.?status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: the condition Ready=True
-        found: object.?status.?conditions.orValue([]).map(c, c.type + "=" + c.status)
+        found: conditions(object).map(c, c.type + "=" + c.status)
       - that: secret == null || !secret.metadata.?managedFields.orValue([]).exists(f, f.manager.startsWith("kubectl") && "f:type" in f.fieldsV1)
         expect: a Secret that cert-manager created
         found: '"the Secret was created with kubectl"'

@@ -57,12 +57,12 @@ checks:
     with:
       dns: {resource: deployments.apps, namespace: kube-system, name: coredns}
     conditions:
-      - that: objects.all(o, o.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
+      - that: objects.all(o, hasCondition(o, "Ready"))
         expect: 2 Ready nodes
-        found: objects.filter(o, !o.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(o, o.metadata.name + " is NotReady")
-      - that: dns.status.?availableReplicas.orValue(0) == 2
+        found: objects.filter(o, !hasCondition(o, "Ready")).map(o, o.metadata.name + " is NotReady")
+      - that: replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
-        found: dns.status.?availableReplicas.orValue(0)
+        found: replicas(dns).available
   - id: addresses
     kind: converge
     title: Pod IP addresses are in the cluster's Pod CIDR

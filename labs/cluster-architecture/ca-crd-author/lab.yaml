@@ -66,9 +66,9 @@ checks:
       - that: object.spec.versions.exists(v, v.name == "v1" && has(v.subresources) && has(v.subresources.status))
         expect: the status subresource enabled for v1
         found: '"no status subresource"'
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Established" && c.status == "True")
+      - that: hasCondition(object, "Established")
         expect: the condition Established=True
-        found: object.status.?conditions.orValue([]).map(c, c.type + "=" + c.status)
+        found: conditions(object).map(c, c.type + "=" + c.status)
   - id: column
     kind: object
     title: kubectl get shows a COLOR column
@@ -153,10 +153,10 @@ checks:
     namespace: __SPACE__
     name: __NAME__
     conditions:
-      - that: object.?spec.?color.orValue("") == "__COLOR__"
+      - that: object.spec.color == "__COLOR__"
         expect: color __COLOR__
         found: object.?spec.?color.orValue("no color")
-      - that: object.?spec.?range.orValue(0) == 12
+      - that: object.spec.range == 12
         expect: range 12
         found: object.?spec.?range.orValue("no range")
 explanation: |

@@ -51,7 +51,7 @@ checks:
       - that: '"cri-dockerd" in host.packages'
         expect: the package cri-dockerd installed
         found: '"cri-dockerd is not installed"'
-      - that: host.units[?"cri-docker"].?active.orValue("") == "active"
+      - that: host.units["cri-docker"].active == "active"
         expect: cri-docker.service active
         found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
       - that: host.units[?"cri-docker"].?enabled.orValue(false)
@@ -64,7 +64,7 @@ checks:
     weight: 30
     host: __NODE__
     conditions:
-      - that: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("") == "1"
+      - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
         expect: net.bridge.bridge-nf-call-iptables = 1
         found: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("the parameter does not exist")
       - that: host.parameters["net.ipv4.ip_forward"] == "1"
@@ -81,10 +81,10 @@ checks:
     weight: 30
     host: __NODE__
     conditions:
-      - that: host.units[?"cri-docker"].?active.orValue("") == "active"
+      - that: host.units["cri-docker"].active == "active"
         expect: cri-docker.service active
         found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
-      - that: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("") == "1" && host.parameters["net.ipv4.ip_forward"] == "1" && host.parameters["net.ipv6.conf.all.forwarding"] == "1"
+      - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1" && host.parameters["net.ipv4.ip_forward"] == "1" && host.parameters["net.ipv6.conf.all.forwarding"] == "1"
         expect: the bridge and forwarding parameters set to 1
         found: '["net.bridge.bridge-nf-call-iptables", "net.ipv4.ip_forward", "net.ipv6.conf.all.forwarding"].filter(p, host.parameters[?p].orValue("") != "1").map(p, p in host.parameters ? p + " = " + host.parameters[p] : p + " does not exist")'
       - that: host.parameters["net.netfilter.nf_conntrack_max"] == "__CONNTRACK__"

@@ -67,9 +67,9 @@ checks:
       - that: object.?parameters.orValue({}) == {"kind":"__KIND__"}
         expect: 'the single parameter kind: __KIND__'
         found: object.?parameters.orValue({})
-      - that: object.?reclaimPolicy.orValue("Delete") == "Retain"
+      - that: object.reclaimPolicy == "Retain"
         expect: reclaim policy Retain
-        found: object.?reclaimPolicy.orValue("Delete")
+        found: object.reclaimPolicy
   - id: volume
     kind: converge
     title: A retained volume is provisioned and the Pod is running
@@ -85,12 +85,12 @@ checks:
       - that: volumes.exists(v, v.spec.?claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound" && v.metadata.?annotations[?"pv.kubernetes.io/provisioned-by"].orValue("") == "vault.csi.example.com")
         expect: a PersistentVolume provisioned by the driver and bound to the PVC coins
         found: 'volumes.exists(v, v.spec.?claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound") ? "the bound PersistentVolume was not provisioned by the driver" : "the PVC is not bound"'
-      - that: object.spec.template.spec.?volumes.orValue([]).exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "coins")
+      - that: volumes(object).exists(v, v.claimName == "coins")
         expect: the Deployment counter using the PVC coins
         found: '"its Pod template does not reference the PVC"'
-      - that: object.status.?readyReplicas.orValue(0) == 1
+      - that: replicas(object).ready == 1
         expect: 1 ready replica of counter
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
       - that: volumes.filter(v, v.spec.?claimRef.?name.orValue("") == "coins").all(v, v.spec.persistentVolumeReclaimPolicy == "Retain")
         expect: a PersistentVolume that is retained when the PVC coins is deleted
         found: '"its reclaim policy is Delete"'

@@ -64,12 +64,12 @@ checks:
       - that: '"client auth" in object.spec.usages'
         expect: the usage "client auth"
         found: object.spec.usages
-      - that: object.spec.?expirationSeconds.orValue(0) == __DAYS__ * 86400
+      - that: object.spec.expirationSeconds == __DAYS__ * 86400
         expect: an expirationSeconds value equal to __DAYS__ days
         found: 'has(object.spec.expirationSeconds) ? string(object.spec.expirationSeconds) + " seconds" : "expirationSeconds is not set"'
-      - that: object.?status.?conditions.orValue([]).exists(c, c.type == "Approved") && object.?status.?certificate.orValue("") != ""
+      - that: conditions(object).exists(c, c.type == "Approved") && object.?status.?certificate.orValue("") != ""
         expect: an approved request with an issued certificate
-        found: 'object.?status.?conditions.orValue([]).size() == 0 ? "the request is Pending" : object.status.conditions.map(c, c.type).join(", ") + ", but no certificate was issued"'
+        found: 'conditions(object).size() == 0 ? "the request is Pending" : object.status.conditions.map(c, c.type).join(", ") + ", but no certificate was issued"'
   - id: kubeconfig
     kind: file
     title: The kubeconfig is complete
@@ -81,7 +81,7 @@ checks:
       csr: {resource: certificatesigningrequests.certificates.k8s.io, name: __REQUEST__, when: ever}
       info: {resource: configmaps, namespace: kube-public, name: cluster-info}
     conditions:
-      - that: value.?contexts.orValue([]).exists(c, c.name == "ines" && c.context.?user.orValue("") == "ines") && value[?"current-context"].orValue("") == "ines"
+      - that: value.?contexts.orValue([]).exists(c, c.name == "ines" && c.context.?user.orValue("") == "ines") && value["current-context"] == "ines"
         expect: the current context ines, with the user ines
         found: 'value[?"current-context"].orValue("") == "ines" ? "no context ines with the user ines" : value[?"current-context"].orValue("") == "" ? "no current context" : "the current context is " + value["current-context"]'
       - that: >-

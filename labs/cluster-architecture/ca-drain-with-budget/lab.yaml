@@ -46,13 +46,14 @@ checks:
       pods: {resource: pods}
       other: {resource: deployments.apps, namespace: __SPACE__, name: pigeonhole}
     conditions:
-      - that: object.spec.?unschedulable.orValue(false)
+      - that: isCordoned(object)
         expect: __NODE__ unschedulable
         found: '"__NODE__ is schedulable"'
-      - that: pods.all(p, p.spec.?nodeName.orValue("") != "__NODE__" || p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet" || o.kind == "Node"))
+      - that: pods.all(p, nodeName(p) != "__NODE__" || ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))
         expect: only DaemonSet Pods on __NODE__
         found: >-
-          pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet" || o.kind == "Node")).map(p, p.metadata.name)
+          pods.filter(p, nodeName(p) == "__NODE__" && !(ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))).map(p,
+          p.metadata.name)
       - that: other != null && other.spec.replicas >= 2
         expect: the Pods of the Deployment pigeonhole moved to other nodes
         found: 'other == null ? "the Deployment was deleted" : "the Deployment was scaled down"'
@@ -65,9 +66,9 @@ checks:
     namespace: __SPACE__
     name: __APP__
     always:
-      - that: object.status.?readyReplicas.orValue(0) >= 2
+      - that: replicas(object).ready >= 2
         expect: at least 2 ready replicas
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
   - id: budget-kept
     kind: history
     title: The PodDisruptionBudget was never changed

@@ -67,9 +67,9 @@ checks:
       etcd: {resource: pods, namespace: kube-system, name: etcd-__NODE__}
     within: 120
     conditions:
-      - that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True") && !object.spec.?unschedulable.orValue(false)'
+      - that: hasCondition(object, "Ready") && !isCordoned(object)
         expect: __NODE__ Ready and not cordoned
-        found: '(object.status.conditions.exists(c, c.type == "Ready" && c.status == "True") ? "Ready" : "NotReady") + (object.spec.?unschedulable.orValue(false) ? ",SchedulingDisabled" : "")'
+        found: '(hasCondition(object, "Ready") ? "Ready" : "NotReady") + (isCordoned(object) ? ",SchedulingDisabled" : "")'
       - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels && [server, etcd].all(p, p.status.containerStatuses[0].ready)'
         expect: a control plane node with kube-apiserver and etcd ready
         found: '"node-role.kubernetes.io/control-plane" in object.metadata.labels ? "kube-apiserver or etcd is not ready on __NODE__" : "__NODE__ is a worker node"'

@@ -57,9 +57,9 @@ checks:
       - that: charter.data.founded == "1871" && charter.metadata.creationTimestamp < room.metadata.creationTimestamp
         expect: the original ConfigMap charter from the snapshot
         found: 'charter == null ? "the ConfigMap does not exist" : "the ConfigMap was recreated or modified"'
-      - that: object.status.?availableReplicas.orValue(0) == 2
+      - that: replicas(object).available == 2
         expect: 2 available replicas of shelves
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
   - id: directory
     kind: host
     title: etcd uses the new directory and the original is kept
@@ -98,7 +98,7 @@ checks:
     with:
       charter: {resource: configmaps, namespace: archive, name: charter}
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1 && charter.data.founded == "1871"
+      - that: replicas(object).available == 1 && charter.data.founded == "1871"
         expect: a new Deployment becoming available in the restored namespace
         found: 'charter == null ? "the namespace archive was not restored" : "a new Deployment does not become available"'
 explanation: |

@@ -63,11 +63,11 @@ checks:
     conditions:
       - that: object.status.numberReady == 2
         expect: 2 ready Flannel Pods
-      - that: dns.status.?availableReplicas.orValue(0) == 2
+      - that: replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
       - that: >-
-          daemonsets.filter(d, d.spec.template.spec.?volumes.orValue([]).exists(v, v.?hostPath.?path.orValue("").startsWith("/etc/cni/net.d")))
-          .map(d, d.metadata.name) == ["kube-flannel-ds"]
+          daemonsets.filter(d, volumes(d).exists(v, v.?hostPath.?path.orValue("").startsWith("/etc/cni/net.d"))) .map(d,
+          d.metadata.name) == ["kube-flannel-ds"]
         expect: kube-flannel-ds as the only DaemonSet that installs a CNI configuration
   - id: persists
     kind: reboot

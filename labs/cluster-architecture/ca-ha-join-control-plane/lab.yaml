@@ -50,13 +50,13 @@ checks:
     name: __NODE__
     within: 120
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
       - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels'
         expect: a control plane node
         found: '"a worker node"'
-      - that: 'object.spec.?taints.orValue([]).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")'
+      - that: taints(object).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")
         expect: the taint node-role.kubernetes.io/control-plane:NoSchedule
         found: '"the node does not have that taint"'
   - id: members
@@ -97,7 +97,7 @@ checks:
     name: node01
     within: 30
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node01 staying Ready while one control plane node is down
         found: '"node01 becomes NotReady"'
 explanation: |

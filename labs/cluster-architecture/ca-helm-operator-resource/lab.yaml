@@ -84,7 +84,7 @@ checks:
     name: payroll
     within: 90
     conditions:
-      - that: object.?status.?phase.orValue("") == "Ready"
+      - that: object.status.phase == "Ready"
         expect: the phase Ready
         found: object.?status.?phase.orValue("the operator has not reported a status")
 explanation: |

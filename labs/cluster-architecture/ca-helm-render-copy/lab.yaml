@@ -65,13 +65,13 @@ checks:
     with:
       service: {resource: services, namespace: __TARGET__, name: annex-postcard}
     conditions:
-      - that: object.spec.replicas == 1 && object.status.?availableReplicas.orValue(0) == 1
+      - that: object.spec.replicas == 1 && replicas(object).available == 1
         expect: 1 available replica
       - that: object.metadata.labels["helm.sh/chart"] == "postcard-__VERSION__"
         expect: the chart version of lobby
       - that: >-
-          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && c.resources.?requests.?cpu.orValue("") == "40m") &&
-          service != null && service.spec.ports[0].port == 8080
+          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && request(c,
+          "cpu") == quantity("40m")) && service != null && service.spec.ports[0].port == 8080
         expect: a Deployment and a Service with the current values of lobby
         found: 'service == null ? "no Service annex-postcard" : "some values differ"'
   - id: no-release

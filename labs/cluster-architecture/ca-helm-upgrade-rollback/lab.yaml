@@ -100,9 +100,9 @@ checks:
     name: postcard
     within: 60
     conditions:
-      - that: object.spec.replicas == __REPLICAS__ && object.status.?availableReplicas.orValue(0) == __REPLICAS__ && object.status.?updatedReplicas.orValue(0) == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ up-to-date, available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " up-to-date, " + string(object.status.?availableReplicas.orValue(0)) + " available"
+        found: describeRollout(object)
 explanation: |
   Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values.
   `helm rollback postcard 2` creates revision 4 from the contents of revision 2.

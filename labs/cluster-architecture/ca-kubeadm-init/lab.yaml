@@ -60,13 +60,13 @@ checks:
       dns: {resource: deployments.apps, namespace: kube-system, name: coredns}
       flannel: {resource: daemonsets.apps, namespace: kube-flannel, name: kube-flannel-ds}
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
-      - that: dns != null && dns.status.?availableReplicas.orValue(0) == 2
+      - that: dns != null && replicas(dns).available == 2
         expect: 2 available CoreDNS replicas
-        found: 'dns == null ? "CoreDNS is not installed" : string(dns.status.?availableReplicas.orValue(0))'
-      - that: flannel != null && flannel.status.?numberReady.orValue(0) > 0
+        found: 'dns == null ? "CoreDNS is not installed" : string(replicas(dns).available)'
+      - that: flannel != null && replicas(flannel).ready > 0
         expect: a ready Flannel Pod
         found: 'flannel == null ? "Flannel is not installed" : "no Flannel Pod is ready"'
   - id: networks

@@ -52,7 +52,7 @@ checks:
     with:
       first: {resource: nodes, name: controlplane}
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
       - that: object.status.nodeInfo.kubeletVersion == first.status.nodeInfo.kubeletVersion
@@ -65,7 +65,7 @@ checks:
     resource: nodes
     name: __NODE__
     conditions:
-      - that: object.metadata.labels[?"role"].orValue("") == "__ROLE__"
+      - that: object.metadata.labels["role"] == "__ROLE__"
         expect: role=__ROLE__
         found: '"role" in object.metadata.labels ? "role=" + object.metadata.labels["role"] : "no role label"'
   - id: authority

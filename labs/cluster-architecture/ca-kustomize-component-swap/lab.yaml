@@ -59,7 +59,7 @@ checks:
       - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__"
         expect: the Deployment __APP__ as the scale target
         found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name
-      - that: object.spec.?minReplicas.orValue(1) == 2
+      - that: object.spec.minReplicas == 2
         expect: minReplicas 2
       - that: object.spec.maxReplicas == __MOST__
         expect: maxReplicas __MOST__
@@ -75,9 +75,9 @@ checks:
     namespace: __APP__-prod
     name: __APP__
     conditions:
-      - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__" && object.spec.?minReplicas.orValue(1) == 2
+      - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__" && object.spec.minReplicas == 2
         expect: the Deployment __APP__ as the scale target, with minReplicas 2
-        found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name + ", with minReplicas " + string(object.spec.?minReplicas.orValue(1))
+        found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name + ", with minReplicas " + string(object.spec.minReplicas)
       - that: object.spec.maxReplicas == __PRODMOST__
         expect: maxReplicas __PRODMOST__
       - that: object.spec.?metrics.orValue([]).map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu __PERCENT__"]
@@ -97,7 +97,7 @@ checks:
       - that: configs.all(c, c.metadata.name != "__APP__-scaler")
         expect: no ConfigMap __APP__-scaler
         found: '"the ConfigMap still exists"'
-      - that: object.status.?availableReplicas.orValue(0) > 0
+      - that: replicas(object).available > 0
         expect: a Deployment with available replicas
   - id: prod-clean
     kind: object
@@ -170,9 +170,9 @@ checks:
     name: __APP__
     within: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) >= 2
+      - that: replicas(object).available >= 2
         expect: at least 2 available replicas
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
 explanation: |
   `kubectl apply -k` creates and updates the objects in the current manifests. It does not track what the manifests used
   to contain, so you must delete removed objects yourself, or use `--prune` with a label that only this application has.

@@ -64,13 +64,13 @@ checks:
         expect: __REPLICAS__ replicas
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__TAG__"]
         expect: the image nginx:__TAG__
-      - that: quantity(object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("0")).compareTo(quantity("__LIMIT__")) == 0
+      - that: limit(object.spec.template.spec.containers[0], "memory").compareTo(quantity("__LIMIT__")) == 0
         expect: a memory limit of __LIMIT__
-        found: object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("none")
-      - that: object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("") == "16Mi"
+        found: describeResources(object.spec.template.spec.containers[0])
+      - that: request(object.spec.template.spec.containers[0], "memory") == quantity("16Mi")
         expect: the base's memory request of 16Mi
-        found: object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("no memory request")
-      - that: object.metadata.?labels.?tier.orValue("") == "prod" && object.spec.template.metadata.labels.?tier.orValue("") == "prod"
+        found: describeResources(object.spec.template.spec.containers[0])
+      - that: object.metadata.labels.tier == "prod" && object.spec.template.metadata.labels.tier == "prod"
         expect: the label tier=prod on the Deployment and its Pods
         found: 'object.metadata.?labels.?tier.orValue("") == "prod" ? "the Pod template does not have the label" : "the Deployment does not have the label"'
   - id: others
@@ -85,7 +85,7 @@ checks:
       configs: {resource: configmaps, namespace: __SPACE__, selector: tier=prod}
       deployment: {resource: deployments.apps, namespace: __SPACE__, name: __PREFIX__press}
     conditions:
-      - that: object.metadata.?labels.?tier.orValue("") == "prod"
+      - that: object.metadata.labels.tier == "prod"
         expect: the label tier=prod on the Service
         found: '"the Service does not have the label"'
       - that: >-
@@ -105,12 +105,12 @@ checks:
       slices: {resource: endpointslices.discovery.k8s.io, namespace: __SPACE__, selector: kubernetes.io/service-name=__PREFIX__press}
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == __REPLICAS__ && object.status.?updatedReplicas.orValue(0) == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ up-to-date, available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " up-to-date, " + string(object.status.?availableReplicas.orValue(0)) + " available"
-      - that: slices.map(s, size(s.?endpoints.orValue([]).filter(e, e.conditions.ready))).sum() == __REPLICAS__
+        found: describeRollout(object)
+      - that: size(endpoints(slices).filter(e, e.ready)) == __REPLICAS__
         expect: __REPLICAS__ ready endpoints for the Service
-        found: slices.map(s, size(s.?endpoints.orValue([]).filter(e, e.conditions.ready))).sum()
+        found: size(endpoints(slices).filter(e, e.ready))
   - id: overlay
     kind: file
     title: The overlay produces the required resources from the base
@@ -141,8 +141,8 @@ checks:
           quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi")))
         expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
         found: >-
-          built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, "limit " +
-          string(c.?resources.?limits.?memory.orValue("not set")) + ", request " + string(c.?resources.?requests.?memory.orValue("not set")))).flatten()
+          built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c,
+          describeResources(c))).flatten()
   - id: base-kept
     kind: unchanged
     title: base/deployment.yaml is unchanged

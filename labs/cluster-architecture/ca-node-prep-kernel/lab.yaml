@@ -61,7 +61,7 @@ checks:
     weight: 20
     host: __NODE__
     conditions:
-      - that: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("") == "1"
+      - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
         expect: net.bridge.bridge-nf-call-iptables = 1
         found: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("the parameter does not exist")
   - id: later
@@ -73,7 +73,7 @@ checks:
     conditions:
       - that: host.parameters["net.ipv4.ip_forward"] == "1"
         expect: net.ipv4.ip_forward = 1
-      - that: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("") == "1"
+      - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1"
         expect: net.bridge.bridge-nf-call-iptables = 1
         found: host.parameters[?"net.bridge.bridge-nf-call-iptables"].orValue("the parameter does not exist")
       - that: host.swaps == []

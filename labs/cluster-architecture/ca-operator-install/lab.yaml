@@ -46,10 +46,10 @@ checks:
     name: demo
     within: 120
     conditions:
-      - that: object.spec.members == 3 && object.spec.?seal.orValue("") == "__SEAL__"
+      - that: object.spec.members == 3 && object.spec.seal == "__SEAL__"
         expect: 'members: 3 and seal: __SEAL__'
         found: '"members: " + string(object.?spec.?members.orValue("not set")) + " and seal: " + object.?spec.?seal.orValue("not set")'
-      - that: object.?status.?ready.orValue("") == "3/3"
+      - that: object.status.ready == "3/3"
         expect: 3/3 members ready
         found: object.?status.?ready.orValue("the operator has not reported a status")
   - id: owned
@@ -62,12 +62,12 @@ checks:
     name: demo
     within: 120
     conditions:
-      - that: object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "Vaultlet" && o.name == "demo")
+      - that: ownedBy(object, "Vaultlet", "demo")
         expect: a StatefulSet owned by the Vaultlet demo
         found: '"the StatefulSet has no owner reference to the Vaultlet"'
-      - that: object.status.?readyReplicas.orValue(0) == 3
+      - that: replicas(object).ready == 3
         expect: 3 ready replicas
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
   - id: rights
     kind: authz
     title: The operator has only the permissions it needs

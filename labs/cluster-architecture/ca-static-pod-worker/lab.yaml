@@ -63,12 +63,12 @@ checks:
     conditions:
       - that: object.spec.containers.map(c, shortImage(c.image)) == ["__IMAGE__"]
         expect: one container with the image __IMAGE__
-      - that: object.spec.containers[0].?ports.orValue([]).exists(p, p.containerPort == 80)
+      - that: containerPorts(object.spec.containers[0]).exists(p, p.containerPort == 80)
         expect: container port 80
-        found: object.spec.containers[0].?ports.orValue([]).map(p, p.containerPort)
-      - that: 'quantity(object.spec.containers[0].resources.?requests[?"cpu"].orValue("0")) == quantity("50m")'
+        found: containerPorts(object.spec.containers[0]).map(p, p.containerPort)
+      - that: request(object.spec.containers[0], "cpu") == quantity("50m")
         expect: a CPU request of 50m
-        found: 'object.spec.containers[0].resources.?requests[?"cpu"].orValue("none")'
+        found: describeResources(object.spec.containers[0])
   - id: service
     kind: object
     title: The Service is a NodePort Service on port 80
@@ -94,9 +94,9 @@ checks:
     within: 60
     hold: 70
     conditions:
-      - that: 'objects.exists(s, s.?endpoints.orValue([]).exists(e, e.targetRef.name == "beacon-__NODE__" && e.conditions.ready) && s.ports.exists(p, p.port == 80))'
+      - that: objects.exists(s, endpoints(s).exists(e, e.pod == "beacon-__NODE__" && e.ready) && s.ports.exists(p, p.port == 80))
         expect: port 80 of beacon-__NODE__ as a ready endpoint
-        found: 'objects.exists(s, s.?endpoints.orValue([]).size() > 0) ? objects.map(s, s.?endpoints.orValue([]).map(e, e.?targetRef.?name.orValue(e.addresses[0]) + " on port " + s.ports.map(p, string(p.port)).join(", "))).flatten().join("; ") : "the Service has no endpoints"'
+        found: 'objects.exists(s, endpoints(s).size() > 0) ? objects.map(s, endpoints(s).map(e, (e.pod == "" ? e.address : e.pod) + " on port " + s.ports.map(p, string(p.port)).join(", "))).flatten().join("; ") : "the Service has no endpoints"'
 explanation: |
   The kubelet watches one directory on its node and runs every Pod manifest in it, whether or not the API server is
   reachable. `staticPodPath` in the kubelet configuration sets the directory. `/etc/kubernetes/manifests` is only the

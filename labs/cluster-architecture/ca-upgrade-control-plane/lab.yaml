@@ -62,9 +62,9 @@ checks:
       - that: objects.exists(o, o.metadata.labels.component == "etcd" && o.spec.containers[0].image.endsWith(":__K8S_ETCD__"))
         expect: etcd __K8S_ETCD__, the version that kubeadm v__PATCH__ installs
         found: objects.filter(o, o.metadata.labels.component == "etcd").map(o, o.spec.containers[0].image)
-      - that: objects.all(o, o.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
+      - that: objects.all(o, hasCondition(o, "Ready"))
         expect: all control plane Pods ready
-        found: objects.filter(o, !o.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(o, o.metadata.name + " is not ready")
+        found: objects.filter(o, !hasCondition(o, "Ready")).map(o, o.metadata.name + " is not ready")
   - id: cluster
     kind: object
     title: The cluster configuration and add-ons are upgraded
@@ -97,7 +97,7 @@ checks:
     conditions:
       - that: object.status.nodeInfo.kubeletVersion == "v__PATCH__"
         expect: kubelet v__PATCH__
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
   - id: packages
@@ -163,9 +163,9 @@ checks:
     namespace: mill
     name: grinder
     always:
-      - that: object.status.?readyReplicas.orValue(0) >= 2
+      - that: replicas(object).ready >= 2
         expect: at least 2 ready replicas
-        found: object.status.?readyReplicas.orValue(0)
+        found: replicas(object).ready
 explanation: |
   The order matters: upgrade kubeadm, use it to upgrade the control plane, and then upgrade the kubelet. A kubelet can
   be up to three minor versions older than the API server, but never newer. This is why the worker nodes can wait.

@@ -56,7 +56,7 @@ checks:
     conditions:
       - that: object.status.nodeInfo.kubeletVersion == "v__K8S_VERSION__"
         expect: kubelet v__K8S_VERSION__
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
   - id: configuration
@@ -95,9 +95,9 @@ checks:
     with:
       node: {resource: nodes, name: __NODE__}
     ever:
-      - that: node.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__" && !objects.exists(o, o.spec.?nodeName.orValue("") == "__NODE__")
+      - that: node.status.nodeInfo.kubeletVersion == "v__K8S_PREVIOUS_VERSION__" && !objects.exists(o, nodeName(o) == "__NODE__")
         expect: no blade Pods on __NODE__ before the kubelet upgrade
-        found: string(objects.filter(o, o.spec.?nodeName.orValue("") == "__NODE__").size()) + " on the node, which runs " + node.status.nodeInfo.kubeletVersion
+        found: string(objects.filter(o, nodeName(o) == "__NODE__").size()) + " on the node, which runs " + node.status.nodeInfo.kubeletVersion
   - id: workload
     kind: unchanged
     title: The Deployment is unchanged

@@ -71,12 +71,12 @@ checks:
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
     conditions:
-      - that: size(objects) == 1 && size(pods) == 4 && objects[0].?endpoints.orValue([]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
+      - that: size(objects) == 1 && size(pods) == 4 && endpoints(objects[0]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
         expect: 4 endpoints, one for each Pod labeled app=__APP__
-        found: string(objects.map(s, size(s.?endpoints.orValue([]))).sum()) + " endpoints for " + string(size(pods)) + " Pods"
-      - that: pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).size() == 3
+        found: string(size(endpoints(objects))) + " endpoints for " + string(size(pods)) + " Pods"
+      - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start
-        found: pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).size()
+        found: pods.filter(p, hasCondition(p, "Ready")).size()
   - id: report
     kind: file
     title: endpoints.txt lists the ready endpoints
@@ -87,7 +87,7 @@ checks:
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
     conditions:
-      - that: value.filter(l, !l.matches("^[A-Z-]+$")).sort() == pods.filter(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(p, p.status.podIP).sort()
+      - that: value.filter(l, !l.matches("^[A-Z-]+$")).sort() == pods.filter(p, hasCondition(p, "Ready")).map(p, p.status.podIP).sort()
         expect: the IP addresses of the ready endpoints, one per line
         found: value
 explanation: |

@@ -55,15 +55,15 @@ checks:
     with:
       route: {resource: httproutes.gateway.networking.k8s.io, namespace: bistro, name: bistro}
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Programmed" && c.status == "True")
+      - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
       - that: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum() == 1
         expect: 1 attached route
         found: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum()
-      - that: route != null && route.spec.?parentRefs.orValue([]).exists(p, p.name == "bistro-gw")
+      - that: route != null && parentRefs(route).exists(p, p.name == "bistro-gw")
         expect: HTTPRoute bistro with the parent bistro-gw
-        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + "]"'
+        found: 'route == null ? "no HTTPRoute named bistro in namespace bistro" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
   - id: answers
     kind: probe
     title: Each path is routed to the correct Service

@@ -54,12 +54,12 @@ checks:
     name: supply
     within: 30
     conditions:
-      - that: object.status.?parents.orValue([]).exists(p, p.conditions.exists(c, c.type == "Accepted" && c.status == "True"))
+      - that: parentStatuses(object).exists(p, hasCondition(p, "Accepted"))
         expect: the condition Accepted=True
-        found: object.status.?parents.orValue([]).map(p, p.conditions.filter(c, c.type == "Accepted").map(c, "Accepted=" + c.status + " (" + c.reason + ")")).flatten()
-      - that: object.status.?parents.orValue([]).exists(p, p.conditions.exists(c, c.type == "ResolvedRefs" && c.status == "True"))
+        found: parentStatuses(object).map(p, p.conditions.filter(c, c.type == "Accepted").map(c, "Accepted=" + c.status + " (" + c.reason + ")")).flatten()
+      - that: parentStatuses(object).exists(p, hasCondition(p, "ResolvedRefs"))
         expect: the condition ResolvedRefs=True
-        found: object.status.?parents.orValue([]).map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, "ResolvedRefs=" + c.status + " (" + c.reason + ")")).flatten()
+        found: parentStatuses(object).map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, "ResolvedRefs=" + c.status + " (" + c.reason + ")")).flatten()
   - id: answers
     kind: probe
     title: Requests for ward.lab reach the Service stock
@@ -103,7 +103,7 @@ checks:
         found: 'size(objects) == 0 ? "no such permission in namespace store" : objects.map(g, "from " + g.spec.from.map(f, f.kind + " in " + f.namespace).join(", ") + " to " + g.spec.to.map(t, t.kind + " " + t.?name.orValue("(any name)")).join(", ")).join("; ")'
       - that: route.spec.hostnames == ["ward.lab"] && route.spec.parentRefs.map(p, p.name) == ["town-gw"] && route.spec.rules.map(r, r.backendRefs.map(b, b.namespace + "/" + b.name)) == [["store/stock"]]
         expect: HTTPRoute supply unchanged, from ward.lab on town-gw to store/stock
-        found: 'route == null ? "the HTTPRoute was deleted" : "from " + route.spec.?hostnames.orValue(["any hostname"]).join(", ") + " on " + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + " to " + route.spec.rules.map(r, r.?backendRefs.orValue([]).map(b, b.?namespace.orValue("ward") + "/" + b.name)).flatten().join(", ")'
+        found: 'route == null ? "the HTTPRoute was deleted" : "from " + route.spec.?hostnames.orValue(["any hostname"]).join(", ") + " on " + parentRefs(route).map(p, p.name).join(", ") + " to " + routeRules(route).map(r, r.backendRefs.map(b, b.?namespace.orValue("ward") + "/" + b.name)).flatten().join(", ")'
       - that: >-
           route != null && route.spec.parentRefs.all(p, !has(p.sectionName) && !has(p.port)) && route.spec.rules.all(r,
           r.all(key, key in ["backendRefs", "matches"]) && r.matches == [{"path": {"type": "PathPrefix", "value": "/"}}] &&

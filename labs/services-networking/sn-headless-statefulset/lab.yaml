@@ -50,7 +50,7 @@ checks:
     namespace: __NS__
     name: __SET__
     conditions:
-      - that: object.spec.?clusterIP.orValue("") == "None"
+      - that: object.spec.clusterIP == "None"
         expect: a headless Service
         found: 'has(object.spec.clusterIP) ? "a Service with the cluster IP " + object.spec.clusterIP : "a Service of type " + object.spec.type'
       - that: object.spec.ports.exists(p, p.port == 8080)

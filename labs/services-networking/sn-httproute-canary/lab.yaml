@@ -84,11 +84,11 @@ checks:
       # Weights are relative, so 9:1 equals 90:10. Earlier releases drew share and rest independently, so in a saved
       # attempt they may not add up to 100. Accept both the ratio in the task and the ratio that those releases required.
       - that: >-
-          objects.exists(r, r.spec.rules.exists(u, u.?backendRefs.orValue([]).exists(one, one.name == "till-v1" &&
+          objects.exists(r, routeRules(r).exists(u, u.backendRefs.exists(one, one.name == "till-v1" &&
           u.backendRefs.exists(two, two.name == "till-v2" && two.weight > 0 &&
           one.weight * __SHARE__ in [two.weight * (100 - __SHARE__), two.weight * __REST__]))))
         expect: a rule that sends __SHARE__% to till-v2 and the rest to till-v1
-        found: objects.map(r, r.spec.rules.map(u, u.?backendRefs.orValue([]).map(b, b.name + " with weight " + string(b.weight)))).flatten()
+        found: objects.map(r, routeRules(r).map(u, u.backendRefs.map(b, b.name + " with weight " + string(b.weight)))).flatten()
       - that: one.spec.replicas == 2 && two.spec.replicas == 1
         expect: 2 replicas of till-v1 and 1 replica of till-v2
         found: '(one == null ? "0" : string(one.spec.replicas)) + " and " + (two == null ? "0" : string(two.spec.replicas))'

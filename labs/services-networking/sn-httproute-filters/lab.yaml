@@ -80,8 +80,7 @@ checks:
         expect: no redirect for https://museum.lab/hours
         found: '"status " + secure.stdout'
       - that: >-
-          route != null && route.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
-          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+          route != null && routeRules(route).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
         expect: a redirect for requests with any method, headers and query parameters
         found: '"no rule that matches all of them"'
   - id: route
@@ -93,12 +92,10 @@ checks:
     namespace: museum
     name: catalog
     conditions:
-      - that: object.spec.?parentRefs.orValue([]).exists(p, p.name == "museum-gw")
+      - that: parentRefs(object).exists(p, p.name == "museum-gw")
         expect: the parent museum-gw
-        found: object.spec.?parentRefs.orValue([]).map(p, p.name)
-      - that: >-
-          object.spec.?rules.orValue([]).exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
-          !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0))
+        found: parentRefs(object).map(p, p.name)
+      - that: routeRules(object).exists(r, size(r.matches) == 0 || r.matches.exists(m, matchesOnlyPath(m)))
         expect: a rule for requests with any method, headers and query parameters
         found: '"no rule that matches all of them"'
   - id: rewrite

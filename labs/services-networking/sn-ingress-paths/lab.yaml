@@ -48,11 +48,10 @@ checks:
     name: __NAME__
     conditions:
       - that: >-
-          object.spec.?rules.orValue([]).exists(r, r.?host.orValue("") == "__HOST__" && r.http.paths.exists(p,
-          p.path.matches("^/tea/?$") && p.pathType == "Prefix" && p.backend.?service.?name.orValue("") == "tea" &&
-          (p.backend.service.port.?number.orValue(0) == __TEA__ || p.backend.service.port.?name.orValue("") == "pot")))
+          ingressPaths(object).exists(p, p.host == "__HOST__" && p.path.matches("^/tea/?$") && p.pathType == "Prefix" &&
+          p.backend in ["tea:__TEA__", "tea:pot"])
         expect: __HOST__/tea (Prefix) to tea:__TEA__
-        found: object.spec.?rules.orValue([]).map(r, r.?http.?paths.orValue([]).map(p, r.?host.orValue("*") + p.?path.orValue("") + " (" + p.pathType + ") to " + p.backend.?service.?name.orValue("a resource") + ":" + p.backend.?service.?port.?name.orValue(string(p.backend.?service.?port.?number.orValue(0))))).flatten()
+        found: describeIngressRules(object)
   - id: coffee
     kind: object
     title: /coffee is routed to the Service coffee
@@ -63,11 +62,10 @@ checks:
     name: __NAME__
     conditions:
       - that: >-
-          object.spec.?rules.orValue([]).exists(r, r.?host.orValue("") == "__HOST__" && r.http.paths.exists(p,
-          p.path.matches("^/coffee/?$") && p.pathType == "Prefix" && p.backend.?service.?name.orValue("") == "coffee" &&
-          (p.backend.service.port.?number.orValue(0) == __COFFEE__ || p.backend.service.port.?name.orValue("") == "cup")))
+          ingressPaths(object).exists(p, p.host == "__HOST__" && p.path.matches("^/coffee/?$") &&
+          p.pathType == "Prefix" && p.backend in ["coffee:__COFFEE__", "coffee:cup"])
         expect: __HOST__/coffee (Prefix) to coffee:__COFFEE__
-        found: object.spec.?rules.orValue([]).map(r, r.?http.?paths.orValue([]).map(p, r.?host.orValue("*") + p.?path.orValue("") + " (" + p.pathType + ") to " + p.backend.?service.?name.orValue("a resource") + ":" + p.backend.?service.?port.?name.orValue(string(p.backend.?service.?port.?number.orValue(0))))).flatten()
+        found: describeIngressRules(object)
   - id: class
     kind: object
     title: The Ingress has the correct class and host
@@ -77,7 +75,7 @@ checks:
     namespace: __NS__
     name: __NAME__
     conditions:
-      - that: object.spec.?ingressClassName.orValue("") == "__CLASS__"
+      - that: object.spec.ingressClassName == "__CLASS__"
         expect: ingressClassName __CLASS__
         found: object.spec.?ingressClassName.orValue("no ingressClassName")
       - that: size(object.spec.?rules.orValue([])) > 0 && object.spec.?rules.orValue([]).all(r, r.?host.orValue("") == "__HOST__")

@@ -75,7 +75,7 @@ checks:
         found: the request fails
     within: 5
     conditions:
-      - that: object.spec.?tls.orValue([]).exists(t, t.?secretName.orValue("") == "__SECRET__" && "__HOST__" in t.?hosts.orValue([]))
+      - that: ingressTls(object).exists(t, t.secretName == "__SECRET__" && "__HOST__" in t.hosts)
         expect: a TLS entry with Secret __SECRET__ for __HOST__
         found: 'object.spec.?tls.orValue([]).map(t, (has(t.secretName) ? "Secret " + t.secretName : "no Secret") + " for " + (t.?hosts.orValue([]).size() == 0 ? "no host" : t.hosts.join(", ")))'
       - that: 'classes.exists(c, c.metadata.name == "edge")'
@@ -90,7 +90,7 @@ checks:
     namespace: __NS__
     name: reader
     conditions:
-      - that: object.metadata.?annotations["edge.example/force-https"].orValue("") == "true"
+      - that: object.metadata.annotations["edge.example/force-https"] == "true"
         expect: the annotation edge.example/force-https=true
         found: '"edge.example/force-https" in object.metadata.?annotations.orValue({}) ? "the value " + object.metadata.annotations["edge.example/force-https"] : "no such annotation"'
   - id: rules

@@ -62,22 +62,22 @@ checks:
       - that: object.spec.listeners.map(l, [l.protocol, string(l.port), l.?hostname.orValue("every name")]) == [["HTTPS", "443", "__HOST__"]]
         expect: a single listener, HTTPS on port 443 for __HOST__
         found: object.spec.listeners.map(l, l.protocol + " on port " + string(l.port) + " for " + l.?hostname.orValue("any hostname"))
-      - that: object.status.conditions.exists(c, c.type == "Programmed" && c.status == "True")
+      - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
-      - that: route != null && route.spec.?parentRefs.orValue([]).exists(p, p.name == "parcel-gw")
+      - that: route != null && parentRefs(route).exists(p, p.name == "parcel-gw")
         expect: HTTPRoute parcel-route with the parent parcel-gw
-        found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + route.spec.?parentRefs.orValue([]).map(p, p.name).join(", ") + "]"'
+        found: 'route == null ? "no HTTPRoute named parcel-route in namespace post" : "parentRefs [" + parentRefs(route).map(p, p.name).join(", ") + "]"'
       - that: >-
-          route != null && ["letters", "parcels"].all(name, route.spec.?rules.orValue([]).exists(r, r.?matches.orValue([]).exists(m,
-          m.?path.?value.orValue("/").contains(name) && !has(m.method) && size(m.?headers.orValue([])) == 0 && size(m.?queryParams.orValue([])) == 0)))
+          route != null && ["letters", "parcels"].all(name, routeRules(route).exists(r, r.matches.exists(m,
+          m.path.value.contains(name) && matchesOnlyPath(m))))
         expect: rules for /letters and /parcels that match any method, headers and query parameters
         found: '"a rule that is missing or matches fewer requests"'
       - that: >-
-          route != null && route.spec.?rules.orValue([]).all(r, size(r.?backendRefs.orValue([])) == 0 || r.?matches.orValue([]).all(m,
-          m.?path.?type.orValue("") == "RegularExpression" || m.?path.?value.orValue("/").matches("^/(letters|parcels)(/|$)")))
+          route != null && routeRules(route).all(r, size(r.backendRefs) == 0 || r.matches.all(m,
+          m.path.type == "RegularExpression" || m.path.value.matches("^/(letters|parcels)(/|$)")))
         expect: only the paths of the Ingress
-        found: 'route == null ? [] : route.spec.?rules.orValue([]).map(r, r.?matches.orValue([]).map(m, m.?path.?value.orValue("/"))).flatten()'
+        found: 'route == null ? [] : routeRules(route).map(r, r.matches.map(m, m.path.value)).flatten()'
   - id: answers
     kind: probe
     title: The Gateway serves the same paths and certificate

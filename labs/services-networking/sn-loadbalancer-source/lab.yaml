@@ -50,7 +50,7 @@ checks:
       - that: object.spec.ports.map(p, p.port) == [80]
         expect: a single port, 80
         found: object.spec.ports.map(p, p.port)
-      - that: object.spec.?externalTrafficPolicy.orValue("none") == "Local"
+      - that: object.spec.externalTrafficPolicy == "Local"
         expect: an external traffic policy that preserves the client IP address
         found: '"externalTrafficPolicy: " + object.spec.?externalTrafficPolicy.orValue("not set")'
   - id: client

@@ -85,7 +85,7 @@ checks:
       - that: object.spec.sessionAffinity == "ClientIP"
         expect: session affinity by client IP address
         found: '"sessionAffinity: " + object.spec.sessionAffinity'
-      - that: object.spec.?sessionAffinityConfig.?clientIP.?timeoutSeconds.orValue(0) == __MINUTES__ * 60
+      - that: object.spec.sessionAffinityConfig.clientIP.timeoutSeconds == __MINUTES__ * 60
         expect: a timeout of __MINUTES__ minutes
         found: 'has(object.spec.sessionAffinityConfig) ? string(object.spec.sessionAffinityConfig.clientIP.timeoutSeconds) + " seconds" : "no timeout"'
 explanation: |

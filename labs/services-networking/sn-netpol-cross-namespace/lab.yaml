@@ -96,7 +96,7 @@ checks:
     resource: namespaces
     name: __DESK__
     conditions:
-      - that: object.metadata.?labels.?team.orValue("") == "desk"
+      - that: object.metadata.labels.team == "desk"
         expect: the label team=desk
         found: 'object.metadata.?labels.?team.hasValue() ? "team=" + object.metadata.labels.team : "no team label"'
   - id: policy

@@ -132,9 +132,9 @@ checks:
       - that: names != null && "Egress" in names.spec.policyTypes
         expect: __NAMES__ with the policy type Egress
         found: 'names == null ? "no NetworkPolicy named __NAMES__" : "policy types [" + names.spec.policyTypes.join(", ") + "]"'
-      - that: names == null || [object, names].all(p, size(p.spec.podSelector.?matchLabels.orValue({})) == 0 && size(p.spec.podSelector.?matchExpressions.orValue([])) == 0)
+      - that: names == null || [object, names].all(p, size(requirements(p.spec.podSelector)) == 0)
         expect: both policies selecting all Pods
-        found: '[object, names].filter(p, size(p.spec.podSelector.?matchLabels.orValue({})) > 0 || size(p.spec.podSelector.?matchExpressions.orValue([])) > 0).map(p, p.metadata.name + " selects Pods by label")'
+        found: '[object, names].filter(p, size(requirements(p.spec.podSelector)) > 0).map(p, p.metadata.name + " selects Pods by label")'
 explanation: |
   Once any policy selects a Pod for a direction, only traffic that some policy allows can pass in that direction.
   `__SEAL__` therefore needs no rules, and `__NAMES__` adds the one exception.

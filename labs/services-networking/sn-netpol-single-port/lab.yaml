@@ -106,7 +106,7 @@ checks:
     conditions:
       - that: object.spec.podSelector.?matchLabels.?job.orValue("") == "shelf" || object.spec.podSelector.?matchExpressions.orValue([]).exists(e, e.key == "job" && "shelf" in e.?values.orValue([]))
         expect: a podSelector for job=shelf
-        found: '"the podSelector {" + (object.spec.podSelector.?matchLabels.orValue({}).map(k, k + "=" + object.spec.podSelector.matchLabels[k]) + object.spec.podSelector.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))).join(", ") + "}"'
+        found: '"the podSelector {" + describeRequirements(object.spec.podSelector).join(", ") + "}"'
 explanation: |
   `spec.podSelector` selects the Pods to protect, and `from` selects the clients that may connect. If you swap them, the
   policy protects the client and leaves the server open.

@@ -52,9 +52,9 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.spec.containers[0].?ports.orValue([]).exists(p, p.containerPort == __PORT__ && p.?name.orValue("") == "__NAME__")
+      - that: containerPorts(object.spec.template.spec.containers[0]).exists(p, p.containerPort == __PORT__ && p.?name.orValue("") == "__NAME__")
         expect: container port __PORT__ named __NAME__
-        found: 'object.spec.template.spec.containers[0].?ports.orValue([]).map(p, string(p.containerPort) + (has(p.name) ? " named " + p.name : " without a name"))'
+        found: 'containerPorts(object.spec.template.spec.containers[0]).map(p, string(p.containerPort) + (has(p.name) ? " named " + p.name : " without a name"))'
   - id: service
     kind: object
     title: The Service has the required type and ports
@@ -70,7 +70,7 @@ checks:
         expect: a single port, 80
       - that: object.spec.ports[0].targetPort == "__NAME__"
         expect: target port __NAME__
-      - that: object.spec.ports[0].?nodePort.orValue(0) == __NODE__
+      - that: object.spec.ports[0].nodePort == __NODE__
         expect: node port __NODE__
         found: 'object.spec.ports[0].?nodePort.hasValue() ? string(object.spec.ports[0].nodePort) : "no node port"'
   - id: answers

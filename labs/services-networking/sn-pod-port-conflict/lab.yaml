@@ -57,9 +57,9 @@ checks:
       - that: object.spec.containers.map(c, c.name).sort() == ["captain", "__SECOND__"].sort()
         expect: the containers captain and __SECOND__
         found: object.spec.containers.map(c, c.name)
-      - that: object.status.?containerStatuses.orValue([]).filter(s, s.ready).size() == 2
+      - that: containerStatuses(object).filter(s, s.ready).size() == 2
         expect: 2 ready containers
-        found: 'string(object.status.?containerStatuses.orValue([]).filter(s, s.ready).size())'
+        found: string(containerStatuses(object).filter(s, s.ready).size())
   - id: answers
     kind: probe
     title: The Service reaches both web servers

@@ -69,18 +69,19 @@ checks:
       service: {resource: services, namespace: __NS__, name: __NAME__}
     conditions:
       # kube-proxy only uses the first address of each endpoint.
-      - that: objects.map(s, s.?endpoints.orValue([]).map(e, e.addresses[0])).flatten().distinct().sort() == ["__A__", "__B__"].sort()
+      - that: endpoints(objects).map(e, e.address).distinct().sort() == ["__A__", "__B__"].sort()
         expect: two separate endpoints, __A__ and __B__
-        found: 'objects.map(s, s.?endpoints.orValue([]).map(e, e.addresses.join(" and ") + (size(e.addresses) > 1 ? " in one endpoint" : ""))).flatten()'
-      - that: objects.all(s, s.?endpoints.orValue([]).all(e, e.?conditions.?ready.orValue(true)))
+        found: 'objects.map(s, endpoints(s).map(e, e.addresses.join(" and ") + (size(e.addresses) > 1 ? " in one endpoint" : ""))).flatten()'
+      - that: objects.all(s, endpoints(s).all(e, e.ready))
         expect: all endpoints ready
-        found: objects.map(s, s.?endpoints.orValue([]).filter(e, !e.?conditions.?ready.orValue(true)).map(e, e.addresses[0] + " is not ready")).flatten()
+        found: objects.map(s, endpoints(s).filter(e, !e.ready).map(e, e.addresses[0] + " is not ready")).flatten()
       - that: >-
-          size(objects) > 0 && objects.filter(s, size(s.?endpoints.orValue([])) > 0).all(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.?protocol.orValue("TCP")) == ["443/TCP"])
+          size(objects) > 0 && objects.filter(s, size(endpoints(s)) > 0).all(s, s.?ports.orValue([]).map(p,
+          string(p.port) + "/" + p.?protocol.orValue("TCP")) == ["443/TCP"])
         expect: endpoint port 443/TCP
         found: objects.map(s, s.?ports.orValue([]).map(p, string(p.port) + "/" + p.?protocol.orValue("TCP"))).flatten()
       - that: >-
-          service != null && objects.filter(s, size(s.?endpoints.orValue([])) > 0).all(s, s.ports.all(p,
+          service != null && objects.filter(s, size(endpoints(s)) > 0).all(s, s.ports.all(p,
           p.?name.orValue("") == service.spec.ports[0].?name.orValue("")))
         expect: the same port name in the Service and its endpoints
         found: 'service == null ? "no Service named __NAME__" : service.spec.?ports[?0].?name.orValue("an unnamed port") + " in the Service, " + objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("") == "" ? "an unnamed port" : p.name)).flatten().join(", ") + " in the endpoints"'

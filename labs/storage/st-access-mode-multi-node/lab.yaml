@@ -51,7 +51,7 @@ checks:
     namespace: __SPACE__
     name: __CLAIM__
     conditions:
-      - that: object.spec.?storageClassName.orValue("") == "__CLASS__"
+      - that: object.spec.storageClassName == "__CLASS__"
         expect: StorageClass __CLASS__
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: '"ReadWriteMany" in object.spec.accessModes'
@@ -60,7 +60,7 @@ checks:
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.resources.requests.storage
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
   - id: spread
     kind: converge
@@ -74,18 +74,17 @@ checks:
       pods: {resource: pods, namespace: __SPACE__, selector: app=__APP__}
     within: 90
     conditions:
-      - that: object.spec.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: object.spec.replicas == 2 && replicas(object).available == 2 && object.status.replicas == 2
         expect: 2 available replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " in total"
-      - that: size(pods) == 2 && size(pods.map(p, p.spec.?nodeName.orValue("")).distinct()) == 2
+        found: describeRollout(object)
+      - that: size(pods) == 2 && size(pods.map(p, nodeName(p)).distinct()) == 2
         expect: 2 Pods on different nodes
         found: 'pods.map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
       - that: >-
-          object.spec.template.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
-          !v.persistentVolumeClaim.?readOnly.orValue(false) &&
-          object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^/hymns/?$") && !m.?readOnly.orValue(false)))
+          mounts(object).exists(m, m.container == object.spec.template.spec.containers[0].name &&
+          m.volume.claimName == "__CLAIM__" && m.mountPath == "/hymns" && !m.readOnly)
         expect: PVC __CLAIM__ mounted read-write at /hymns
-        found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? (v.persistentVolumeClaim.?readOnly.orValue(false) ? "read-only PVC " : "PVC ") + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: describeMounts(object)
   - id: apart
     kind: unchanged
     allowRecreate: true

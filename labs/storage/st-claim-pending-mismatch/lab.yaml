@@ -50,7 +50,7 @@ checks:
     conditions:
       - that: object.status.phase == "Bound"
         expect: status Bound
-      - that: object.spec.?volumeName.orValue("") == "shelf-c"
+      - that: object.spec.volumeName == "shelf-c"
         expect: the smallest PersistentVolume that meets the requirements
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) >= 0
@@ -71,9 +71,9 @@ checks:
     conditions:
       - that: object.status.phase == "Running"
         expect: status Running
-      - that: object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__")
+      - that: volumes(object).exists(v, v.claimName == "__CLAIM__")
         expect: a volume that uses PVC __CLAIM__
-        found: object.spec.?volumes.orValue([]).filter(v, has(v.persistentVolumeClaim)).map(v, "PVC " + v.persistentVolumeClaim.claimName)
+        found: volumes(object).filter(v, has(v.persistentVolumeClaim)).map(v, "PVC " + v.persistentVolumeClaim.claimName)
   - id: shelf-b-kept
     kind: unchanged
     title: PersistentVolume shelf-b is unchanged

@@ -48,9 +48,9 @@ checks:
     conditions:
       - that: object.provisioner == "rancher.io/local-path"
         expect: the provisioner rancher.io/local-path
-      - that: object.?volumeBindingMode.orValue("Immediate") == "WaitForFirstConsumer"
+      - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
-        found: '"volumeBindingMode: " + object.?volumeBindingMode.orValue("Immediate")'
+        found: '"volumeBindingMode: " + object.volumeBindingMode'
       - that: >-
           ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the annotation that marks the default StorageClass, set to "true"
@@ -79,7 +79,7 @@ checks:
         expect: a new PVC can be created in namespace __SPACE__
         found: the API server rejects the PVC
     conditions:
-      - that: object.spec.?storageClassName.orValue("") == "__CLASS__"
+      - that: object.spec.storageClassName == "__CLASS__"
         expect: StorageClass __CLASS__ on a new PVC
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
   - id: old-class

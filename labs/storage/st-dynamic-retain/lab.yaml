@@ -56,14 +56,14 @@ checks:
     conditions:
       - that: object.provisioner == "rancher.io/local-path"
         expect: the provisioner rancher.io/local-path
-      - that: object.?reclaimPolicy.orValue("Delete") == "Retain"
+      - that: object.reclaimPolicy == "Retain"
         expect: the reclaim policy Retain
       - that: object.?allowVolumeExpansion.orValue(false)
         expect: volume expansion allowed
         found: '"volume expansion is not allowed"'
-      - that: object.?volumeBindingMode.orValue("Immediate") == "WaitForFirstConsumer"
+      - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
-        found: '"volumeBindingMode: " + object.?volumeBindingMode.orValue("Immediate")'
+        found: '"volumeBindingMode: " + object.volumeBindingMode'
   - id: claim
     kind: converge
     title: PVC __CLAIM__ is bound to a retained volume of this class
@@ -75,7 +75,7 @@ checks:
     with:
       volumes: {resource: persistentvolumes}
     conditions:
-      - that: object.spec.?storageClassName.orValue("") == "__CLASS__"
+      - that: object.spec.storageClassName == "__CLASS__"
         expect: StorageClass __CLASS__
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: object.spec.accessModes == ["ReadWriteOnce"]
@@ -83,7 +83,7 @@ checks:
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.resources.requests.storage
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
       - that: volumes.exists(v, v.metadata.name == object.spec.?volumeName.orValue("") && v.spec.persistentVolumeReclaimPolicy == "Retain")
         expect: a PersistentVolume with the reclaim policy Retain
@@ -98,14 +98,15 @@ checks:
     name: diary
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1 && object.status.?updatedReplicas.orValue(0) == 1 && object.status.replicas == 1
+      - that: rolloutComplete(object, 1)
         expect: 1 replica that is available and up to date
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
       - that: >-
-          object.spec.template.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
-          object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^__MOUNT__/?$")))
+          volumes(object).exists(v, v.claimName == "__CLAIM__" &&
+          object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name &&
+          m.mountPath.matches("^__MOUNT__/?$")))
         expect: PVC __CLAIM__ mounted at __MOUNT__
-        found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: describeMounts(object)
   - id: survives
     kind: converge
     title: Data persists when the Pod is replaced
@@ -125,9 +126,9 @@ checks:
         expect: a file in __MOUNT__ still exists after the Pod is replaced
         found: the file is lost, or the new Pod does not start
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1
+      - that: replicas(object).available == 1
         expect: 1 available replica after the Pod is replaced
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
 explanation: |
   The `reclaimPolicy` of a StorageClass is copied to each PersistentVolume when it is provisioned, so it must be correct
   before the PVC is bound. After that, you can only patch the PersistentVolume itself. The default policy is `Delete`.

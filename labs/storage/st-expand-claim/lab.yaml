@@ -53,7 +53,7 @@ checks:
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.resources.requests.storage
-      - that: object.spec.?storageClassName.orValue("") == "__CLASS__"
+      - that: object.spec.storageClassName == "__CLASS__"
         expect: StorageClass __CLASS__
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
   - id: class
@@ -102,14 +102,13 @@ checks:
         expect: a running vintner Pod with its original data in /bottles
         found: no Pod is running, or /bottles/list.txt is missing or changed
     conditions:
-      - that: object.status.?phase.orValue("") == "Bound" && quantity(object.spec.resources.requests.storage).compareTo(quantity("1Gi")) > 0
+      - that: object.status.phase == "Bound" && quantity(object.spec.resources.requests.storage).compareTo(quantity("1Gi")) > 0
         expect: a Bound PVC that requests more than 1Gi
         found: '"a " + object.status.phase + " PVC that requests " + object.spec.resources.requests.storage'
       - that: >-
-          vintner != null && vintner.status.?availableReplicas.orValue(0) == 1 &&
-          vintner.spec.template.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__")
+          vintner != null && replicas(vintner).available == 1 && volumes(vintner).exists(v, v.claimName == "__CLAIM__")
         expect: 1 available replica of vintner that uses PVC __CLAIM__
-        found: 'vintner == null ? "no Deployment named vintner" : string(vintner.status.?availableReplicas.orValue(0)) + " available, using the PVCs [" + vintner.spec.template.spec.?volumes.orValue([]).filter(v, has(v.persistentVolumeClaim)).map(v, v.persistentVolumeClaim.claimName).join(", ") + "]"'
+        found: 'vintner == null ? "no Deployment named vintner" : string(replicas(vintner).available) + " available, using the PVCs [" + volumes(vintner).filter(v, has(v.persistentVolumeClaim)).map(v, v.persistentVolumeClaim.claimName).join(", ") + "]"'
 explanation: |
   A PVC can only be expanded while its StorageClass has `allowVolumeExpansion: true`, and a volume can never shrink. You
   can change this field at any time, and it also applies to existing PVCs. In contrast, `provisioner`, `parameters` and

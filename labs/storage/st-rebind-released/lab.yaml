@@ -57,9 +57,9 @@ checks:
     namespace: __SPACE__
     name: __CLAIM__
     conditions:
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
-      - that: object.spec.?volumeName.orValue("") == "__DISK__"
+      - that: object.spec.volumeName == "__DISK__"
         expect: PersistentVolume __DISK__
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("400Mi")) == 0
@@ -75,14 +75,15 @@ checks:
     name: ledger
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1
+      - that: replicas(object).available == 1
         expect: 1 available replica
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
-          object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath.matches("^/var/ledger/?$")))
+          volumes(object).exists(v, v.claimName == "__CLAIM__" &&
+          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          m.mountPath == "/var/ledger"))
         expect: PVC __CLAIM__ mounted at /var/ledger
-        found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.template.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: describeMounts(object)
   - id: records
     kind: converge
     title: The database can read the existing records
@@ -97,7 +98,7 @@ checks:
         expect: a running ledger Pod that can read the original /var/ledger/records.csv
         found: no Pod is running, or the file is missing or changed
     conditions:
-      - that: object.spec.?volumeName.orValue("") == "__DISK__"
+      - that: object.spec.volumeName == "__DISK__"
         expect: the records on PersistentVolume __DISK__
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
   - id: volume-kept

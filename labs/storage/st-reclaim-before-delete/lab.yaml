@@ -55,7 +55,7 @@ checks:
     with:
       volumes: {resource: persistentvolumes}
     conditions:
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
       - that: volumes.exists(v, v.metadata.name == object.spec.?volumeName.orValue("") && v.spec.?hostPath.?path.orValue("").endsWith(["/" + v.metadata.name, "__OLD__", "annals"].join("_")))
         expect: the PersistentVolume that was provisioned for PVC annals
@@ -80,7 +80,7 @@ checks:
         expect: a Pod that mounts PVC archive can read the original first.txt
         found: the PVC cannot be mounted, or the file is missing or changed
     conditions:
-      - that: object.status.?phase.orValue("") == "Running"
+      - that: object.status.phase == "Running"
         expect: a Running Pod that mounts PVC archive
   - id: policy
     kind: object

@@ -53,7 +53,7 @@ checks:
     with:
       marked: {resource: persistentvolumes, selector: tier=__TIER__}
     conditions:
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
       - that: marked.exists(v, v.metadata.name == object.spec.?volumeName.orValue(""))
         expect: the PersistentVolume labeled tier=__TIER__
@@ -91,16 +91,16 @@ checks:
     name: keeper
     within: 60
     conditions:
-      - that: object.status.?phase.orValue("") == "Running"
+      - that: object.status.phase == "Running"
         expect: status Running
       - that: shortImage(object.spec.containers[0].image) == "nginx:1.29"
         expect: the image nginx:1.29
         found: object.spec.containers[0].image
       - that: >-
-          object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
-          object.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^/treasure/?$")))
+          volumes(object).exists(v, v.claimName == "__CLAIM__" && object.spec.containers[0].volumeMounts.exists(m,
+          m.name == v.name && m.mountPath.matches("^/treasure/?$")))
         expect: PVC __CLAIM__ mounted at /treasure
-        found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: describeMounts(object)
   - id: volumes-kept
     kind: unchanged
     title: The PersistentVolumes are unchanged

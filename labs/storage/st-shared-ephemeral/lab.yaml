@@ -64,10 +64,11 @@ checks:
         expect: a size limit of __LIMIT__
         found: object.spec.volumes.filter(v, has(v.emptyDir)).map(v, v.emptyDir.?sizeLimit.orValue("no limit"))
       - that: >-
-          object.spec.volumes.exists(v, has(v.emptyDir) && v.emptyDir.?medium.orValue("") == "Memory" && has(v.emptyDir.sizeLimit) && ["mash", "tap"].all(n,
-          object.spec.containers.exists(c, c.name == n && c.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath.matches("^__SCRATCH__/?$")))))
+          object.spec.volumes.exists(v, has(v.emptyDir) && v.emptyDir.?medium.orValue("") == "Memory" &&
+          has(v.emptyDir.sizeLimit) && ["mash", "tap"].all(n, object.spec.containers.exists(c, c.name == n &&
+          volumeMounts(c).exists(m, m.name == v.name && m.mountPath == "__SCRATCH__"))))
         expect: the same size-limited, memory-backed volume at __SCRATCH__ in both containers
-        found: object.spec.containers.map(c, c.?volumeMounts.orValue([]).filter(m, m.mountPath.matches("^__SCRATCH__/?$")).map(m, "volume " + m.name)[?0].orValue("no volume") + " in " + c.name)
+        found: object.spec.containers.map(c, volumeMounts(c).filter(m, m.mountPath.matches("^__SCRATCH__/?$")).map(m, "volume " + m.name)[?0].orValue("no volume") + " in " + c.name)
   - id: projected
     kind: object
     title: The projected volume is mounted in tap only
@@ -78,13 +79,15 @@ checks:
     name: brewer
     conditions:
       - that: >-
-          object.spec.volumes.exists(v, has(v.projected) && size(v.projected.sources) == 3 && object.spec.containers.exists(c, c.name == "tap" &&
-          c.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath.matches("^/etc/brew/?$"))))
+          object.spec.volumes.exists(v, has(v.projected) && size(v.projected.sources) == 3 &&
+          object.spec.containers.exists(c, c.name == "tap" && volumeMounts(c).exists(m, m.name == v.name &&
+          m.mountPath == "/etc/brew")))
         expect: a projected volume with 3 sources at /etc/brew in tap
-        found: 'object.spec.containers.filter(c, c.name == "tap").map(c, c.?volumeMounts.orValue([])).flatten().filter(m, m.mountPath.startsWith("/etc/brew")).map(m, object.spec.volumes.filter(v, v.name == m.name).map(v, has(v.projected) ? "a projected volume with " + string(size(v.projected.sources)) + " sources" : "the non-projected volume " + v.name).join("") + " at " + m.mountPath)'
+        found: 'object.spec.containers.filter(c, c.name == "tap").map(c, volumeMounts(c)).flatten().filter(m, m.mountPath.startsWith("/etc/brew")).map(m, object.spec.volumes.filter(v, v.name == m.name).map(v, has(v.projected) ? "a projected volume with " + string(size(v.projected.sources)) + " sources" : "the non-projected volume " + v.name).join("") + " at " + m.mountPath)'
       - that: >-
-          !object.spec.containers.exists(c, c.name == "mash" && c.?volumeMounts.orValue([]).exists(m, m.mountPath.startsWith("/etc/brew") ||
-          object.spec.volumes.exists(v, v.name == m.name && has(v.projected) && v.projected.sources.exists(s, has(s.configMap) && s.configMap.name == "brew"))))
+          !object.spec.containers.exists(c, c.name == "mash" && volumeMounts(c).exists(m,
+          m.mountPath.startsWith("/etc/brew") || object.spec.volumes.exists(v, v.name == m.name && has(v.projected) &&
+          v.projected.sources.exists(s, has(s.configMap) && s.configMap.name == "brew"))))
         expect: no mount of the projected volume or at /etc/brew in mash
         found: object.spec.containers.filter(c, c.name == "mash").map(c, c.volumeMounts).flatten().filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, "volume " + m.name + " at " + m.mountPath)
   - id: shared
@@ -108,7 +111,7 @@ checks:
           object.spec.containers.exists(c, c.name == "tap" && c.command == ["sh", "-c", "sleep 1d"] && !has(c.args)) &&
           object.spec.containers.exists(c, c.name == "mash" && size(c.command) == 3 && c.command[2].startsWith("mkdir -p __SCRATCH__; echo") && !has(c.args))
         expect: the original commands from pod.yaml
-        found: object.spec.containers.map(c, c.name + " runs " + (c.?command.orValue([]) + c.?args.orValue([])).join(" ")).join("; ")
+        found: object.spec.containers.map(c, c.name + " runs " + commandLine(c).join(" ")).join("; ")
   - id: files
     kind: converge
     title: /etc/brew contains exactly the three files

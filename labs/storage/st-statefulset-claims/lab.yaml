@@ -57,7 +57,7 @@ checks:
     conditions:
       - that: object.spec.?volumeClaimTemplates.orValue([]).map(c, c.metadata.name) == ["data"]
         expect: a single volume claim template, data
-      - that: object.spec.volumeClaimTemplates[0].spec.?storageClassName.orValue("") == "__CLASS__" && object.spec.volumeClaimTemplates[0].spec.accessModes == ["ReadWriteOnce"]
+      - that: object.spec.volumeClaimTemplates[0].spec.storageClassName == "__CLASS__" && object.spec.volumeClaimTemplates[0].spec.accessModes == ["ReadWriteOnce"]
         expect: StorageClass __CLASS__ with access mode ReadWriteOnce
         found: object.spec.?volumeClaimTemplates.orValue([]).map(c, c.spec.?storageClassName.orValue("the default StorageClass") + " with access mode " + c.spec.accessModes.join(", "))
       - that: quantity(object.spec.volumeClaimTemplates[0].spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
@@ -65,8 +65,8 @@ checks:
         found: object.spec.?volumeClaimTemplates.orValue([]).map(c, c.spec.resources.requests.storage)
       - that: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == "data" && m.mountPath.matches("^__MOUNT__/?$"))
         expect: volume data mounted at __MOUNT__
-        found: object.spec.template.spec.containers[0].?volumeMounts.orValue([]).map(m, "volume " + m.name + " at " + m.mountPath)
-      - that: object.spec.serviceName == "abacus" && shortImage(object.spec.template.spec.containers[0].image) == "nginx:1.29" && object.spec.template.metadata.labels.?app.orValue("") == "abacus"
+        found: volumeMounts(object.spec.template.spec.containers[0]).map(m, "volume " + m.name + " at " + m.mountPath)
+      - that: object.spec.serviceName == "abacus" && shortImage(object.spec.template.spec.containers[0].image) == "nginx:1.29" && object.spec.template.metadata.labels.app == "abacus"
         expect: Service name abacus, image nginx:1.29 and label app=abacus
         found: '"Service name " + object.spec.?serviceName.orValue("(none)") + ", image " + object.spec.template.spec.containers[0].image + " and label app=" + object.spec.template.metadata.labels.?app.orValue("(none)")'
       - that: size(object.spec.template.metadata.labels) == 1
@@ -84,9 +84,9 @@ checks:
       claims: {resource: persistentvolumeclaims, namespace: __SPACE__}
     within: 90
     conditions:
-      - that: object.spec.replicas == 1 && object.status.?readyReplicas.orValue(0) == 1
+      - that: object.spec.replicas == 1 && replicas(object).ready == 1
         expect: 1 replica, which is ready
-        found: string(object.spec.replicas) + " desired, " + string(object.status.?readyReplicas.orValue(0)) + " ready"
+        found: string(object.spec.replicas) + " desired, " + string(replicas(object).ready) + " ready"
       - that: claims.exists(c, c.metadata.name == "data-abacus-0" && c.status.phase == "Bound")
         expect: PVC data-abacus-0 with status Bound
         found: claims.map(c, c.metadata.name + " (" + c.?status.?phase.orValue("Pending") + ")")

@@ -65,7 +65,7 @@ checks:
     namespace: __NS__
     name: gazetteer
     conditions:
-      - that: object.status.?readyReplicas.orValue(0) == 2
+      - that: replicas(object).ready == 2
         expect: 2 ready replicas
   - id: manifest
     kind: unchanged

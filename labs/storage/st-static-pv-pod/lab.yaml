@@ -60,7 +60,7 @@ checks:
         found: object.spec.capacity.storage
       - that: object.spec.accessModes == ["ReadWriteOnce"]
         expect: the access mode ReadWriteOnce
-      - that: object.spec.?storageClassName.orValue("") == "manual"
+      - that: object.spec.storageClassName == "manual"
         expect: StorageClass manual
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: object.spec.?hostPath.?path.orValue("").matches("^/srv/__VOLUME__/?$")
@@ -75,9 +75,9 @@ checks:
     namespace: __SPACE__
     name: __CLAIM__
     conditions:
-      - that: object.status.?phase.orValue("") == "Bound"
+      - that: object.status.phase == "Bound"
         expect: status Bound
-      - that: object.spec.?volumeName.orValue("") == "__VOLUME__"
+      - that: object.spec.volumeName == "__VOLUME__"
         expect: PersistentVolume __VOLUME__
         found: 'object.spec.?volumeName.orValue("") == "" ? "no PersistentVolume" : "PersistentVolume " + object.spec.volumeName'
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
@@ -95,21 +95,21 @@ checks:
       - sleep 620
     within: 60
     conditions:
-      - that: object.status.?phase.orValue("") == "Running" && object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: object.status.phase == "Running" && hasCondition(object, "Ready")
         expect: a Pod that is Running and ready
-        found: object.status.?phase.orValue("Pending") + " and not ready"
+        found: object.status.phase + " and not ready"
       - that: >-
-          object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__" &&
-          !v.persistentVolumeClaim.?readOnly.orValue(false) &&
-          object.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath.matches("^__MOUNT__/?$") && !m.?readOnly.orValue(false)))
+          mounts(object).exists(m, m.container == object.spec.containers[0].name && m.volume.claimName == "__CLAIM__" &&
+          m.mountPath == "__MOUNT__" && !m.readOnly)
         expect: PVC __CLAIM__ mounted read-write at __MOUNT__
-        found: 'object.spec.containers[0].?volumeMounts.orValue([]).filter(m, !m.mountPath.startsWith("/var/run/secrets")).map(m, object.spec.?volumes.orValue([]).filter(v, v.name == m.name).map(v, has(v.persistentVolumeClaim) ? (v.persistentVolumeClaim.?readOnly.orValue(false) ? "read-only PVC " : "PVC ") + v.persistentVolumeClaim.claimName : "non-PVC volume " + v.name).join("") + " at " + m.mountPath + (m.?readOnly.orValue(false) ? " (read-only)" : ""))'
+        found: describeMounts(object)
       - that: shortImage(object.spec.containers[0].image) == "busybox:1.37"
         expect: the image busybox:1.37
         found: object.spec.containers[0].image
       # An exit code of 128 or more means that the container was stopped from outside.
       - that: >-
-          !object.status.?containerStatuses.orValue([]).exists(c, c.?lastState.?terminated.hasValue() && c.lastState.terminated.exitCode < 128 &&
+          !containerStatuses(object).exists(c, c.?lastState.?terminated.hasValue() &&
+          c.lastState.terminated.exitCode < 128 &&
           timestamp(c.lastState.terminated.finishedAt) - timestamp(c.lastState.terminated.startedAt) <= duration("10m"))
         expect: a container that keeps running
         found: '"its command exits within ten minutes, and the container is restarted"'
@@ -136,14 +136,15 @@ checks:
         expect: a container that writes the word __WORD__ to __MOUNT__/first.txt on startup
         found: a new container does not write the file
     conditions:
-      - that: object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "__CLAIM__")
+      - that: volumes(object).exists(v, v.claimName == "__CLAIM__")
         expect: a volume that uses PVC __CLAIM__
-        found: object.spec.?volumes.orValue([]).filter(v, has(v.persistentVolumeClaim)).map(v, "PVC " + v.persistentVolumeClaim.claimName)
+        found: volumes(object).filter(v, has(v.persistentVolumeClaim)).map(v, "PVC " + v.persistentVolumeClaim.claimName)
       - that: >-
-          (object.spec.containers[0].?command.orValue([]) + object.spec.containers[0].?args.orValue([]) + object.spec.containers[0].?lifecycle.?postStart.?exec.?command.orValue([]) +
-          object.spec.containers[0].?env.orValue([]).map(e, e.?value.orValue(""))).exists(w, w.contains("__WORD__"))
+          (commandLine(object.spec.containers[0]) +
+          object.spec.containers[0].?lifecycle.?postStart.?exec.?command.orValue([]) +
+          env(object.spec.containers[0]).map(e, e.value)).exists(w, w.contains("__WORD__"))
         expect: a container that writes the word __WORD__ on startup
-        found: '"the command [" + (object.spec.containers[0].?command.orValue([]) + object.spec.containers[0].?args.orValue([])).join(" ") + "]"'
+        found: '"the command [" + commandLine(object.spec.containers[0]).join(" ") + "]"'
 explanation: |
   With static provisioning, `storageClassName` only has to match between the PVC and the PersistentVolume. No
   StorageClass object is required. A PVC that omits the field gets the default StorageClass and a dynamically

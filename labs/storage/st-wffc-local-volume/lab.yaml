@@ -60,9 +60,9 @@ checks:
       - that: object.provisioner == "kubernetes.io/no-provisioner"
         expect: a StorageClass without dynamic provisioning
         found: '"the provisioner " + object.provisioner'
-      - that: object.?volumeBindingMode.orValue("Immediate") == "WaitForFirstConsumer"
+      - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
-        found: '"volumeBindingMode: " + object.?volumeBindingMode.orValue("Immediate")'
+        found: '"volumeBindingMode: " + object.volumeBindingMode'
   - id: volume
     kind: object
     title: PersistentVolume __VOLUME__ is a local volume on __NODE__
@@ -75,14 +75,14 @@ checks:
         expect: a local volume with the path /mnt/fast
         found: 'has(object.spec.local) ? "the path " + object.spec.local.path : has(object.spec.hostPath) ? "a hostPath volume" : "a volume that is not of type local"'
       - that: >-
-          size(object.spec.?nodeAffinity.?required.?nodeSelectorTerms.orValue([])) > 0 && object.spec.nodeAffinity.required.nodeSelectorTerms.all(t,
-          t.?matchExpressions.orValue([]).exists(e, e.key == "kubernetes.io/hostname" && e.operator == "In" && e.values == ["__NODE__"]))
+          size(nodeSelectorTerms(object)) > 0 && nodeSelectorTerms(object).all(t, requiresLabel(t,
+          "kubernetes.io/hostname", "__NODE__"))
         expect: node affinity for the hostname __NODE__ only
-        found: object.spec.?nodeAffinity.?required.?nodeSelectorTerms.orValue([]).map(t, t.?matchExpressions.orValue([])).flatten().map(e, e.key + " " + e.operator + " [" + e.?values.orValue([]).join(", ") + "]")
+        found: nodeSelectorTerms(object).map(t, describeRequirements(t))
       - that: quantity(object.spec.capacity.storage).compareTo(quantity("2Gi")) == 0 && object.spec.accessModes == ["ReadWriteOnce"]
         expect: a capacity of 2Gi with access mode ReadWriteOnce
         found: object.spec.capacity.storage + " with access mode " + object.spec.accessModes.join(", ")
-      - that: object.spec.?storageClassName.orValue("") == "local-fast"
+      - that: object.spec.storageClassName == "local-fast"
         expect: StorageClass local-fast
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
       - that: object.spec.persistentVolumeReclaimPolicy == "Retain"
@@ -103,18 +103,18 @@ checks:
         expect: a running Pod quarry-db with the disk of __NODE__ mounted at /data
         found: the Pod is not running, or /data is not that disk
     conditions:
-      - that: object.status.?phase.orValue("") == "Running" && object.spec.?nodeName.orValue("") == "__NODE__"
+      - that: object.status.phase == "Running" && nodeName(object) == "__NODE__"
         expect: a Running Pod on __NODE__
-        found: object.status.?phase.orValue("Pending") + " on " + object.spec.?nodeName.orValue("no node")
+        found: object.status.phase + " on " + object.spec.?nodeName.orValue("no node")
       - that: '!has(object.spec.nodeSelector) && !has(object.spec.affinity) && !object.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith("kubectl") && "f:nodeName" in m.?fieldsV1[?"f:spec"].orValue({}))'
         expect: a Pod without nodeName, nodeSelector or affinity
         found: '"a Pod that sets " + (has(object.spec.nodeSelector) ? "nodeSelector" : has(object.spec.affinity) ? "affinity" : "nodeName")'
       - that: >-
           object.spec.containers[0].image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$") &&
-          (object.spec.containers[0].?command.orValue([]) + object.spec.containers[0].?args.orValue([])).join(" ").matches("^(/bin/)?(sh -c )?sleep (1d|24h|86400)$")
+          commandLine(object.spec.containers[0]).join(" ").matches("^(/bin/)?(sh -c )?sleep (1d|24h|86400)$")
         expect: the image busybox:1.37 with the command [sleep 1d]
-        found: object.spec.containers[0].image + " with the command [" + (object.spec.containers[0].?command.orValue([]) + object.spec.containers[0].?args.orValue([])).join(" ") + "]"
-      - that: claim != null && claim.status.phase == "Bound" && claim.spec.?volumeName.orValue("") == "__VOLUME__"
+        found: object.spec.containers[0].image + " with the command [" + commandLine(object.spec.containers[0]).join(" ") + "]"
+      - that: claim != null && claim.status.phase == "Bound" && claim.spec.volumeName == "__VOLUME__"
         expect: PVC __CLAIM__ bound to __VOLUME__
         found: 'claim == null ? "no PVC named __CLAIM__" : claim.status.phase == "Bound" ? "bound to " + claim.spec.volumeName : "status " + claim.status.phase'
   - id: claim-kept

@@ -52,7 +52,7 @@ checks:
     within: 120
     hold: 30
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node controlplane is Ready
         found: '"the node is not Ready"'
   - id: audited

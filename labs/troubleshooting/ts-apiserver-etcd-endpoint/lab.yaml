@@ -81,9 +81,9 @@ checks:
     name: lab-probe
     within: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2
+      - that: replicas(object).available == 2
         expect: 2 available replicas of a new test Deployment
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
 explanation: |
   kube-apiserver loads its etcd certificates first and exits if a file is missing. Only then does it connect to etcd,
   and it exits again if the connection times out. The two errors therefore appear one after the other, so read the log

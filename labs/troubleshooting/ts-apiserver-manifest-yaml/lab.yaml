@@ -47,7 +47,7 @@ checks:
     within: 120
     hold: 30
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node controlplane is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: timeout
@@ -62,7 +62,7 @@ checks:
       - that: '"kube-apiserver" in host.processes && duration(host.processes["kube-apiserver"].flags[?"request-timeout"].orValue("1m0s")) == duration("__TIMEOUT__")'
         expect: kube-apiserver running with a request timeout of __TIMEOUT__
         found: '"kube-apiserver" in host.processes ? "a request timeout of " + host.processes["kube-apiserver"].flags[?"request-timeout"].orValue("1m0s (the default)") : "kube-apiserver is not running"'
-      - that: 'host.processes["kube-apiserver"].flags[?"enable-admission-plugins"].orValue("") == "NodeRestriction" && host.processes["kube-apiserver"].flags[?"authorization-mode"].orValue("") == "Node,RBAC" && host.processes["kube-apiserver"].flags[?"secure-port"].orValue("") == "6443"'
+      - that: host.processes["kube-apiserver"].flags["enable-admission-plugins"] == "NodeRestriction" && host.processes["kube-apiserver"].flags["authorization-mode"] == "Node,RBAC" && host.processes["kube-apiserver"].flags["secure-port"] == "6443"
         expect: kube-apiserver running with its original admission plugins, authorization modes and port
         found: '"kube-apiserver" in host.processes ? ["enable-admission-plugins", "authorization-mode", "secure-port"].map(f, "--" + f + "=" + host.processes["kube-apiserver"].flags[?f].orValue("(not set)")).join(" ") : "kube-apiserver is not running"'
       - that: >-

@@ -46,7 +46,7 @@ checks:
     within: 120
     hold: 600
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: the kube-apiserver Pod stays Ready for ten minutes
         found: '"the Pod is not Ready all the time"'
   - id: probes

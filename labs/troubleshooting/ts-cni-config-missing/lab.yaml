@@ -53,12 +53,12 @@ checks:
     with:
       plugins: {resource: pods, namespace: kube-flannel, selector: app=flannel}
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
-      - that: plugins.exists(p, p.spec.?nodeName.orValue("") == "__NODE__" && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
+      - that: plugins.exists(p, nodeName(p) == "__NODE__" && hasCondition(p, "Ready"))
         expect: a ready flannel Pod on __NODE__
-        found: 'plugins.exists(p, p.spec.?nodeName.orValue("") == "__NODE__") ? "the flannel Pod on __NODE__ is not ready" : "no flannel Pod on __NODE__"'
+        found: 'plugins.exists(p, nodeName(p) == "__NODE__") ? "the flannel Pod on __NODE__ is not ready" : "no flannel Pod on __NODE__"'
   - id: across
     kind: probe
     title: Pods on different nodes can reach each other

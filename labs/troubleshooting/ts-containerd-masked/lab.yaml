@@ -47,7 +47,7 @@ checks:
     name: __NODE__
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: runtime
@@ -72,7 +72,7 @@ checks:
     resource: nodes
     name: __NODE__
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: pods
@@ -85,9 +85,9 @@ checks:
     name: __APP__
     within: 120
     conditions:
-      - that: object.status.desiredNumberScheduled == 2 && object.status.?numberReady.orValue(0) == 2
+      - that: object.status.desiredNumberScheduled == 2 && replicas(object).ready == 2
         expect: 2 ready Pods
-        found: string(object.status.?numberReady.orValue(0)) + " ready"
+        found: string(replicas(object).ready) + " ready"
 explanation: |
   The kubelet connects to the container runtime at startup and exits if the socket does not respond
   (`validate CRI v1 runtime API for endpoint ...`). systemd restarts it every 10 seconds, so it recovers as soon as

@@ -65,9 +65,9 @@ checks:
     name: trial
     within: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1
+      - that: replicas(object).available == 1
         expect: 1 available replica of a new test Deployment
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
   - id: running
     kind: host
     title: The components use the renewed certificates

@@ -45,9 +45,9 @@ checks:
     name: coredns
     within: 60
     conditions:
-      - that: object.spec.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
   - id: names
     kind: dns
     title: Pods resolve Service names and internet names

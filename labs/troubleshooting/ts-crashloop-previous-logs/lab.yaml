@@ -51,9 +51,9 @@ checks:
     within: 120
     hold: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
       - that: object.spec.replicas == 2
         expect: 'replicas: 2'
         found: '"replicas: " + string(object.spec.replicas)'
@@ -74,11 +74,11 @@ checks:
     conditions:
       # The reference can be direct or go through another variable.
       - that: >-
-          object.spec.template.spec.containers[0].?env.orValue([]).filter(e, e.name == "__ENV__").map(e,
-          object.spec.template.spec.containers[0].env.exists(f, f.?valueFrom.?configMapKeyRef.?name.orValue("") == "timetable" && f.valueFrom.configMapKeyRef.key == "__KEY__" &&
-          (e == f || e.?value.orValue("") == "$(" + f.name + ")"))) == [true]
+          env(object.spec.template.spec.containers[0]).filter(e, e.name == "__ENV__").map(e,
+          env(object.spec.template.spec.containers[0]).exists(f, f.configMap == "timetable" && f.key == "__KEY__" &&
+          (e == f || e.value == "$(" + f.name + ")"))) == [true]
         expect: the missing environment variable, set from the matching key of ConfigMap timetable
-        found: 'object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name + (!has(e.valueFrom) ? " with a literal value" : has(e.valueFrom.configMapKeyRef) ? " from key " + e.valueFrom.configMapKeyRef.key + " of " + e.valueFrom.configMapKeyRef.name : " not from a ConfigMap"))'
+        found: 'env(object.spec.template.spec.containers[0]).map(e, e.name + (!has(e.valueFrom) ? " with a literal value" : has(e.valueFrom.configMapKeyRef) ? " from key " + e.valueFrom.configMapKeyRef.key + " of " + e.valueFrom.configMapKeyRef.name : " not from a ConfigMap"))'
   - id: configmap-kept
     kind: unchanged
     title: The ConfigMap timetable is unchanged

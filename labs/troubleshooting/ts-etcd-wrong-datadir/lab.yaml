@@ -56,9 +56,9 @@ checks:
       - that: charter.data.founded == "1595"
         expect: the original data in ConfigMap atlas/charter (founded=1595)
         found: 'charter == null ? "the ConfigMap does not exist" : "founded=" + charter.?data.?founded.orValue("(not set)")'
-      - that: object.status.?availableReplicas.orValue(0) == 2
+      - that: replicas(object).available == 2
         expect: 2 available replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
       - that: node.metadata.creationTimestamp < charter.metadata.creationTimestamp
         expect: the original Node objects
         found: 'node == null ? "Node node02 does not exist" : charter == null ? "the original data is missing" : "Node node02 was registered again"'

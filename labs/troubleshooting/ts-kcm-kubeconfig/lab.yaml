@@ -52,7 +52,7 @@ checks:
     within: 120
     hold: 20
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: the kube-controller-manager Pod is Ready
         found: 'has(object.status.containerStatuses) ? object.status.containerStatuses.map(c, "container " + c.name + " is " + (has(c.state.waiting) ? "in " + c.state.waiting.?reason.orValue("the Waiting state") : "not ready")).join(", ") : "the Pod has not started"'
   - id: poster
@@ -65,9 +65,9 @@ checks:
     name: poster
     within: 120
     conditions:
-      - that: object.spec.replicas == __REPLICAS__ && object.status.?observedGeneration.orValue(0) == object.metadata.generation && object.status.?availableReplicas.orValue(0) == __REPLICAS__
+      - that: object.spec.replicas == __REPLICAS__ && object.status.?observedGeneration.orValue(0) == object.metadata.generation && replicas(object).available == __REPLICAS__
         expect: __REPLICAS__ available replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
   - id: attic
     kind: converge
     title: The namespace attic and its contents are deleted

@@ -72,10 +72,10 @@ checks:
         expect: Deployment coredns with 2 replicas
         found: 'deployment == null ? "the Deployment does not exist" : "replicas: " + string(deployment.spec.replicas)'
       - that: >-
-          objects.map(s, s.?endpoints.orValue([]).filter(e, e.?conditions.?ready.orValue(false)).map(e, e.addresses[0])).flatten().sort() ==
-          pods.map(p, p.?status.?podIP.orValue("")).sort() && size(pods) == 2
+          endpoints(objects).filter(e, e.ready).map(e, e.address).sort() == pods.map(p,
+          p.?status.?podIP.orValue("")).sort() && size(pods) == 2
         expect: both CoreDNS Pods as ready endpoints of kube-dns, including after they are recreated
-        found: '"ready endpoints: " + string(objects.map(s, size(s.?endpoints.orValue([]).filter(e, e.?conditions.?ready.orValue(false) && pods.exists(p, p.?status.?podIP.orValue("") == e.addresses[0])))).sum()) + ", CoreDNS Pods: " + string(size(pods))'
+        found: '"ready endpoints: " + string(objects.map(s, size(endpoints(s).filter(e, e.ready && pods.exists(p, p.?status.?podIP.orValue("") == e.addresses[0])))).sum()) + ", CoreDNS Pods: " + string(size(pods))'
   - id: address-kept
     kind: unchanged
     title: The DNS Service has its original cluster IP and ports

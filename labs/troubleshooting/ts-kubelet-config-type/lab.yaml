@@ -45,7 +45,7 @@ checks:
     name: __NODE__
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: room
@@ -69,10 +69,10 @@ checks:
     kept: true
     remember: [/var/lib/kubelet/config.yaml]
     conditions:
-      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDNS.orValue([]) == ["10.96.0.10"] && host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDomain.orValue("") == "cluster.local"'
+      - that: host.files["/var/lib/kubelet/config.yaml"].yaml.?clusterDNS.orValue([]) == ["10.96.0.10"] && host.files["/var/lib/kubelet/config.yaml"].yaml.clusterDomain == "cluster.local"
         expect: clusterDNS 10.96.0.10 and clusterDomain cluster.local
         found: '"clusterDNS " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?clusterDNS.orValue(["not set"]).join(", ") + " and clusterDomain " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?clusterDomain.orValue("not set")'
-      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?staticPodPath.orValue("") == "/etc/kubernetes/manifests" && host.files["/var/lib/kubelet/config.yaml"].yaml.?rotateCertificates.orValue(false) && host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") == "/etc/kubernetes/pki/ca.crt"'
+      - that: host.files["/var/lib/kubelet/config.yaml"].yaml.staticPodPath == "/etc/kubernetes/manifests" && host.files["/var/lib/kubelet/config.yaml"].yaml.?rotateCertificates.orValue(false) && host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile == "/etc/kubernetes/pki/ca.crt"
         expect: the original staticPodPath, rotateCertificates and clientCAFile
         found: '"staticPodPath " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?staticPodPath.orValue("not set") + ", rotateCertificates " + string(host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?rotateCertificates.orValue("not set")) + ", clientCAFile " + host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("not set")'
       - that: >-

@@ -56,7 +56,7 @@ checks:
         expect: kubectl exec runs a command in stocktake
         found: kubectl exec fails
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: '"the node is not Ready"'
   - id: persists
@@ -73,7 +73,7 @@ checks:
         expect: the API server reaches the kubelet after a reboot
         found: the connection fails
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready after a reboot
         found: '"the node is not Ready"'
   - id: lines

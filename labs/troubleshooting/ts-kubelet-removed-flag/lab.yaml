@@ -43,7 +43,7 @@ checks:
     name: node01
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: object.status.capacity.pods == "__PODS__"
@@ -64,7 +64,7 @@ checks:
         expect: the kubelet running without the unsupported flag
         found: 'has(host.processes.kubelet) ? "the kubelet still has --pod-infra-container-image" : "the kubelet is not running"'
       - that: &others >-
-          host.processes.kubelet.flags[?"node-ip"].orValue("") == "172.30.2.2" &&
+          host.processes.kubelet.flags["node-ip"] == "172.30.2.2" &&
           host.processes.kubelet.flags[?"max-pods"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?maxPods.orValue(110))) == "__PODS__"
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
@@ -84,7 +84,7 @@ checks:
     resource: nodes
     name: node01
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: *others

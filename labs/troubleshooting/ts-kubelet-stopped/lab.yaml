@@ -43,12 +43,12 @@ checks:
     name: __NODE__
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
-      - that: '!object.spec.?unschedulable.orValue(false) && object.spec.?taints.orValue([]).all(t, !t.key.startsWith("node.kubernetes.io/"))'
+      - that: '!isCordoned(object) && taints(object).all(t, !t.key.startsWith("node.kubernetes.io/"))'
         expect: the node is not cordoned and has no node.kubernetes.io taints
-        found: '(object.spec.?unschedulable.orValue(false) ? ["cordoned"] : []) + object.spec.?taints.orValue([]).map(t, "taint " + t.key + ":" + t.effect)'
+        found: '(isCordoned(object) ? ["cordoned"] : []) + taints(object).map(t, "taint " + t.key + ":" + t.effect)'
   - id: running
     kind: host
     title: The node's services are running
@@ -68,7 +68,7 @@ checks:
     resource: nodes
     name: __NODE__
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
       - that: host.units.kubelet.active == "active"

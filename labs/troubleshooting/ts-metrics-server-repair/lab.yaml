@@ -47,9 +47,9 @@ checks:
     within: 120
     hold: 60
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Available" && c.status == "True")
+      - that: hasCondition(object, "Available")
         expect: APIService v1beta1.metrics.k8s.io is Available
-        found: '"not available (" + object.status.?conditions.orValue([]).map(c, c.?reason.orValue("no reason")).join(", ") + ")"'
+        found: '"not available (" + conditions(object).map(c, c.?reason.orValue("no reason")).join(", ") + ")"'
   - id: probed
     kind: converge
     title: metrics-server is ready and keeps its readiness probe
@@ -60,10 +60,10 @@ checks:
     name: metrics-server
     within: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) >= 1 && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.?unavailableReplicas.orValue(0) == 0
+      - that: replicas(object).available >= 1 && replicas(object).updated == object.spec.replicas && object.status.?unavailableReplicas.orValue(0) == 0
         expect: all metrics-server replicas available and up to date
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
-      - that: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("") == "/readyz"
+        found: describeRollout(object)
+      - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "/readyz"
         expect: an HTTP readiness probe for /readyz
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe for " + object.spec.template.spec.containers[0].readinessProbe.?httpGet.?path.orValue("a port or command") : "no readiness probe"'
       - that: >-

@@ -72,9 +72,9 @@ checks:
       secret: {resource: secrets, namespace: __NS__, name: dispatch}
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 1
+      - that: replicas(object).available == 1
         expect: 1 available replica
-      - that: secret.data[?"radio-token"].orValue("") == "Y2hhbm5lbC05LWtlc3RyZWw="
+      - that: secret.data["radio-token"] == "Y2hhbm5lbC05LWtlc3RyZWw="
         expect: the original token in the key that the Pod reads
         found: '"the key is missing or has a different value"'
   - id: dispatch-kept

@@ -50,9 +50,9 @@ checks:
       - that: object.status.conditions.exists(c, c.type == "DiskPressure" && c.status == "False")
         expect: node condition DiskPressure=False
         found: object.status.conditions.filter(c, c.type == "DiskPressure").map(c, "DiskPressure=" + c.status)
-      - that: '!object.spec.?taints.orValue([]).exists(t, t.effect == "NoSchedule")'
+      - that: '!taints(object).exists(t, t.effect == "NoSchedule")'
         expect: no NoSchedule taint on node01
-        found: object.spec.?taints.orValue([]).map(t, "taint " + t.key + ":" + t.effect)
+        found: taints(object).map(t, "taint " + t.key + ":" + t.effect)
   - id: cause
     kind: host
     title: The cause of the evictions is fixed
@@ -83,9 +83,9 @@ checks:
     name: press
     within: 460
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 3 && object.spec.template.spec.nodeSelector["kubernetes.io/hostname"] == "node01"
+      - that: replicas(object).available == 3 && object.spec.template.spec.nodeSelector["kubernetes.io/hostname"] == "node01"
         expect: 3 available replicas, with the node selector for node01
-        found: 'string(object.status.?availableReplicas.orValue(0)) + " available, with " + (has(object.spec.template.spec.nodeSelector) ? "the node selector " + object.spec.template.spec.nodeSelector.map(k, k + "=" + object.spec.template.spec.nodeSelector[k]).join(",") : "no node selector")'
+        found: 'string(replicas(object).available) + " available, with " + (has(object.spec.template.spec.nodeSelector) ? "the node selector " + object.spec.template.spec.nodeSelector.map(k, k + "=" + object.spec.template.spec.nodeSelector[k]).join(",") : "no node selector")'
   - id: failed
     kind: object
     title: No failed Pods remain in namespace batch

@@ -45,7 +45,7 @@ checks:
     name: __NODE__
     within: 90
     conditions:
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: none-now
@@ -70,7 +70,7 @@ checks:
       - that: host.swaps == []
         expect: swap disabled
         found: '"swap enabled on " + host.swaps.join(", ")'
-      - that: object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: node __NODE__ is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: as-before

@@ -47,9 +47,9 @@ checks:
     within: 120
     hold: 300
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas for five minutes
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
       - that: object.spec.replicas == 2
         expect: 'replicas: 2'
         found: '"replicas: " + string(object.spec.replicas)'
@@ -67,10 +67,10 @@ checks:
         found: '"no memory limit"'
       - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("__NEEDS__Mi")) > 0
         expect: a memory limit above __NEEDS__Mi
-        found: object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("no memory limit")
+        found: describeResources(object.spec.template.spec.containers[0])
       - that: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity("256Mi")) <= 0
         expect: a memory limit within the maximum of the LimitRange
-        found: object.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("no memory limit")
+        found: describeResources(object.spec.template.spec.containers[0])
   - id: program-kept
     kind: unchanged
     title: The image, command and arguments are unchanged

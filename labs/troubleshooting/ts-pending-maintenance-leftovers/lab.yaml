@@ -51,9 +51,9 @@ checks:
     name: __APP__
     within: 90
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == __REPLICAS__
+      - that: replicas(object).available == __REPLICAS__
         expect: __REPLICAS__ available replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
   - id: nodes-open
     kind: object
     title: Both worker nodes are schedulable
@@ -61,12 +61,12 @@ checks:
     weight: 30
     resource: nodes
     conditions:
-      - that: '["node01", "node02"].all(name, objects.exists(n, n.metadata.name == name && !n.spec.?unschedulable.orValue(false)))'
+      - that: '["node01", "node02"].all(name, objects.exists(n, n.metadata.name == name && !isCordoned(n)))'
         expect: node01 and node02 are not cordoned
-        found: '["node01", "node02"].filter(name, !objects.exists(n, n.metadata.name == name)).map(name, name + " does not exist") + objects.filter(n, n.spec.?unschedulable.orValue(false)).map(n, n.metadata.name + " is cordoned")'
-      - that: objects.filter(n, n.metadata.name in ["node01", "node02"]).all(n, !n.spec.?taints.orValue([]).exists(t, !t.key.startsWith("node.kubernetes.io/")))
+        found: '["node01", "node02"].filter(name, !objects.exists(n, n.metadata.name == name)).map(name, name + " does not exist") + objects.filter(n, isCordoned(n)).map(n, n.metadata.name + " is cordoned")'
+      - that: objects.filter(n, n.metadata.name in ["node01", "node02"]).all(n, !taints(n).exists(t, !t.key.startsWith("node.kubernetes.io/")))
         expect: no custom taints on the worker nodes
-        found: objects.filter(n, n.metadata.name in ["node01", "node02"]).map(n, n.spec.?taints.orValue([]).filter(t, !t.key.startsWith("node.kubernetes.io/")).map(t, n.metadata.name + " has the taint " + t.key + ":" + t.effect)).flatten()
+        found: objects.filter(n, n.metadata.name in ["node01", "node02"]).map(n, taints(n).filter(t, !t.key.startsWith("node.kubernetes.io/")).map(t, n.metadata.name + " has the taint " + t.key + ":" + t.effect)).flatten()
   - id: deployment-kept
     kind: unchanged
     title: The Deployment is unchanged

@@ -74,7 +74,7 @@ checks:
     selector: app=__AGENT__
     ever:
       - that: >-
-          objects.exists(p, p.spec.?nodeName.orValue("") == "__SECOND__" && begin.exists(b, b.metadata.uid == p.metadata.uid) &&
+          objects.exists(p, nodeName(p) == "__SECOND__" && begin.exists(b, b.metadata.uid == p.metadata.uid) &&
           p.status.containerStatuses.exists(c, c.restartCount > 0))
         expect: a container restart in the original Pod on __SECOND__
         found: 'begin.exists(b, b.spec.nodeName == "__SECOND__" && objects.exists(p, p.metadata.uid == b.metadata.uid)) ? "no restart" : "that Pod was deleted"'

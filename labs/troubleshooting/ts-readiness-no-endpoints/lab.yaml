@@ -47,9 +47,9 @@ checks:
     name: __APP__
     within: 120
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.replicas == 3
+      - that: rolloutComplete(object, 3)
         expect: 3 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
       - that: object.spec.replicas == 3
         expect: 'replicas: 3'
         found: '"replicas: " + string(object.spec.replicas)'
@@ -65,7 +65,7 @@ checks:
       - that: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.hasValue()
         expect: an HTTP readiness probe
         found: 'object.spec.template.spec.containers[0].?readinessProbe.hasValue() ? "a readiness probe without httpGet" : "no readiness probe"'
-      - that: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("") == "__PATH__"
+      - that: object.spec.template.spec.containers[0].readinessProbe.httpGet.path == "__PATH__"
         expect: a probe for the health endpoint that the application logs
         found: object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?path.orValue("no HTTP path")
       - that: string(object.spec.template.spec.containers[0].?readinessProbe.?httpGet.?port.orValue("")) in ["8080", "http"]

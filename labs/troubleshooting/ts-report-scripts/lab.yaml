@@ -81,8 +81,8 @@ checks:
       pods: {resource: pods, namespace: __NS__}
     conditions:
       - that: >-
-          value.filter(l, l != "NAME").join(" ").replace("pod/", "").split(" ").sort() ==
-          pods.filter(p, p.spec.?nodeName.orValue("") == "__NODE__").map(p, p.metadata.name).sort()
+          value.filter(l, l != "NAME").join(" ").replace("pod/", "").split(" ").sort() == pods.filter(p,
+          nodeName(p) == "__NODE__").map(p, p.metadata.name).sort()
         expect: only the names of the Pods in __NS__ on __NODE__, including those created after the script was written
         found: value
 explanation: |

@@ -50,17 +50,15 @@ checks:
       pods: {resource: pods}
     conditions:
       - that: >-
-          4 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() <=
-          (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p, p.spec.?nodeName.orValue("") == "node02" &&
-          p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending", "Running"]).map(p,
-          p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asInteger()).sum()).sum())
+          4 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() <= (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
+          nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
+          "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: a request that leaves room for a rolling update
         found: object.spec.template.spec.containers[0].resources.requests.memory
       - that: >-
-          40 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() >=
-          9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p, p.spec.?nodeName.orValue("") == "node02" &&
-          p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending", "Running"]).map(p,
-          p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asInteger()).sum()).sum())
+          40 * quantity(object.spec.template.spec.containers[0].resources.requests.memory).asInteger() >= 9 * (quantity(node.status.allocatable.memory).asInteger() - pods.filter(p,
+          nodeName(p) == "node02" && p.metadata.?labels.?app.orValue("") != "kiln" && p.status.phase in ["Pending",
+          "Running"]).map(p, p.spec.containers.map(c, request(c, "memory").asInteger()).sum()).sum())
         expect: at least 90% of the largest request that fits
         found: object.spec.template.spec.containers[0].resources.requests.memory
   - id: updated
@@ -73,9 +71,9 @@ checks:
     name: kiln
     within: 90
     conditions:
-      - that: object.spec.replicas == 3 && object.status.?replicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.?availableReplicas.orValue(0) == 3
+      - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas, and no others
-        found: string(object.status.?replicas.orValue(0)) + " replicas, " + string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available"
+        found: describeRollout(object)
   - id: settings
     kind: unchanged
     title: The other settings of kiln are unchanged

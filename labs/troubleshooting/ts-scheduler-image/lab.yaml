@@ -48,7 +48,7 @@ checks:
     within: 120
     hold: 20
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: the kube-scheduler Pod is Ready
         found: 'has(object.status.containerStatuses) ? object.status.containerStatuses.map(c, "container " + c.name + " is " + (has(c.state.waiting) ? "in " + c.state.waiting.?reason.orValue("the Waiting state") : "not ready")).join(", ") : "the Pod has not started"'
   - id: backlog
@@ -61,9 +61,9 @@ checks:
     name: trays
     within: 120
     conditions:
-      - that: object.spec.replicas == 3 && object.status.?availableReplicas.orValue(0) == 3
+      - that: object.spec.replicas == 3 && replicas(object).available == 3
         expect: 3 available replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " of " + string(object.spec.replicas) + " replicas available"
+        found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
   - id: version
     kind: host
     title: The component has the same version as the control plane

@@ -65,10 +65,10 @@ checks:
         found: '"targetPort: " + string(object.spec.ports[0].targetPort)'
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
         expect: container port __WEB__ named __NAME__
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + deployment.spec.template.spec.containers[0].?ports.orValue([]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
       - that: deployment != null && deployment.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
         expect: container port __STATS__ still named stats
-        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + deployment.spec.template.spec.containers[0].?ports.orValue([]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+        found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(deployment.spec.template.spec.containers[0]).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
   - id: rolled-out
     kind: converge
     title: All Pods have the named port
@@ -82,9 +82,9 @@ checks:
       - that: object.spec.template.spec.containers[0].ports.exists(p, p.?name.orValue("") == "__NAME__")
         expect: a container port named __NAME__ in the Pod template
         found: '"no port with that name"'
-      - that: object.status.?updatedReplicas.orValue(0) == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 available, up-to-date replicas
-        found: string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?updatedReplicas.orValue(0)) + " up to date, " + string(object.status.?replicas.orValue(0)) + " in total"
+        found: describeRollout(object)
   - id: listens
     kind: unchanged
     title: The application's ConfigMap is unchanged

@@ -62,9 +62,9 @@ checks:
         found: the Deployment is missing or paused
     within: 90
     conditions:
-      - that: size(pods) == 3 && objects.map(s, s.?endpoints.orValue([]).map(e, e.addresses[0])).flatten().sort() == pods.map(p, p.?status.?podIP.orValue("")).sort()
+      - that: size(pods) == 3 && endpoints(objects).map(e, e.address).sort() == pods.map(p, p.?status.?podIP.orValue("")).sort()
         expect: the Deployment's 3 Pods as the only endpoints, including after a rollout
-        found: 'string(objects.map(s, size(s.?endpoints.orValue([]))).sum()) + " in total, " + string(objects.map(s, size(s.?endpoints.orValue([]).filter(e, pods.exists(p, p.?status.?podIP.orValue("") == e.addresses[0])))).sum()) + " from the Deployment"'
+        found: string(size(endpoints(objects))) + " in total, " + string(objects.map(s, size(endpoints(s).filter(e, pods.exists(p, p.?status.?podIP.orValue("") == e.addresses[0])))).sum()) + " from the Deployment"
   - id: service-kept
     kind: unchanged
     title: The Service has its original cluster IP and ports

@@ -70,14 +70,14 @@ checks:
       - that: 'object.metadata.?annotations[?"kubernetes.io/config.source"].orValue("api") == "file"'
         expect: a static Pod
         found: '"a regular Pod created through the API server"'
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: a running and ready Pod
         found: object.status.?containerStatuses[?0].?state.?waiting.?reason.orValue("the Pod is not ready")
       - that: object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]
         expect: the image nginx:1.29
-      - that: object.spec.containers[0].?env.orValue([]).exists(e, e.name == "CHANNEL" && e.?value.orValue("") == "coastal")
+      - that: env(object.spec.containers[0]).exists(e, e.name == "CHANNEL" && e.value == "coastal")
         expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
-        found: object.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue(""))
+        found: env(object.spec.containers[0]).map(e, e.name + "=" + e.value)
   - id: reboot
     kind: converge
     title: The static Pod runs after a reboot
@@ -95,14 +95,14 @@ checks:
       - that: 'object.metadata.?annotations[?"kubernetes.io/config.source"].orValue("api") == "file"'
         expect: a static Pod
         found: '"a regular Pod created through the API server"'
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")
+      - that: hasCondition(object, "Ready")
         expect: a running and ready Pod
         found: object.status.?containerStatuses[?0].?state.?waiting.?reason.orValue("the Pod is not ready")
       - that: object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]
         expect: the image nginx:1.29
-      - that: object.spec.containers[0].?env.orValue([]).exists(e, e.name == "CHANNEL" && e.?value.orValue("") == "coastal")
+      - that: env(object.spec.containers[0]).exists(e, e.name == "CHANNEL" && e.value == "coastal")
         expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
-        found: object.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue(""))
+        found: env(object.spec.containers[0]).map(e, e.name + "=" + e.value)
 explanation: |
   __FINDING__
 

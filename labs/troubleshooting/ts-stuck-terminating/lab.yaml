@@ -73,7 +73,7 @@ checks:
       - that: '!objects.exists(c, c.metadata.name == "ticket-scans")'
         expect: no PVC ticket-scans
         found: '"the PVC still exists"'
-      - that: '!pods.exists(p, p.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "ticket-scans"))'
+      - that: '!pods.exists(p, volumes(p).exists(v, v.claimName == "ticket-scans"))'
         expect: no Pod that uses ticket-scans
         found: '"a Pod still uses the deleted PVC"'
   - id: pod-kept

@@ -62,10 +62,11 @@ checks:
     name: api
     conditions:
       - that: >-
-          object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == "STORE_HOST" && e.?value.orValue("") in
-          ["store.__NS__.svc.cluster.local", "store.__NS__.svc.cluster.local.", "store.__NS__.svc.cluster.local:80", "store.__NS__.svc.cluster.local.:80"]))
+          object.spec.template.spec.containers.exists(c, env(c).exists(e, e.name == "STORE_HOST" &&
+          e.value in ["store.__NS__.svc.cluster.local", "store.__NS__.svc.cluster.local.",
+          "store.__NS__.svc.cluster.local:80", "store.__NS__.svc.cluster.local.:80"]))
         expect: STORE_HOST set to the fully qualified name of the Service store
-        found: object.spec.template.spec.containers.map(c, c.?env.orValue([]).filter(e, e.name == "STORE_HOST").map(e, "STORE_HOST=" + e.?value.orValue("(no literal value)"))).flatten()[?0].orValue("STORE_HOST is not set")
+        found: 'object.spec.template.spec.containers.map(c, env(c).filter(e, e.name == "STORE_HOST").map(e, "STORE_HOST=" + (has(e.valueFrom) ? "(no literal value)" : e.value))).flatten()[?0].orValue("STORE_HOST is not set")'
   - id: port
     kind: object
     title: The Service store forwards traffic to its Pods
@@ -93,10 +94,10 @@ checks:
     name: api
     conditions:
       - that: >-
-          object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == "STORE_PASSWORD" && e.?valueFrom.?secretKeyRef.?name.orValue("") == "store-access" &&
-          e.?valueFrom.?secretKeyRef.?key.orValue("") == "password"))
+          object.spec.template.spec.containers.exists(c, env(c).exists(e, e.name == "STORE_PASSWORD" &&
+          e.secret == "store-access" && e.key == "password"))
         expect: STORE_PASSWORD from an existing key of Secret store-access
-        found: 'object.spec.template.spec.containers.map(c, c.?env.orValue([]).filter(e, e.name == "STORE_PASSWORD").map(e, e.?valueFrom.?secretKeyRef.hasValue() ? "key " + e.valueFrom.secretKeyRef.key + " of Secret " + e.valueFrom.secretKeyRef.name : "a value that is not from a Secret")).flatten()[?0].orValue("STORE_PASSWORD is not set")'
+        found: 'object.spec.template.spec.containers.map(c, env(c).filter(e, e.name == "STORE_PASSWORD").map(e, e.?valueFrom.?secretKeyRef.hasValue() ? "key " + e.valueFrom.secretKeyRef.key + " of Secret " + e.valueFrom.secretKeyRef.name : "a value that is not from a Secret")).flatten()[?0].orValue("STORE_PASSWORD is not set")'
   - id: secret-kept
     kind: unchanged
     title: The Secret is unchanged

@@ -68,9 +68,9 @@ checks:
     namespace: bakery
     name: ovens
     conditions:
-      - that: object.spec.replicas == __COUNT__ && object.status.?availableReplicas.orValue(0) == __COUNT__
+      - that: object.spec.replicas == __COUNT__ && replicas(object).available == __COUNT__
         expect: __COUNT__ available replicas
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
   - id: other-kept
     kind: unchanged
     title: The objects of other add-ons are unchanged

@@ -85,8 +85,8 @@ steps:
         namespace: surge
         name: render
         conditions:
-          - {that: 'object.spec.template.spec.containers.all(c, c.?resources.?requests.?cpu.orValue("") == "100m")', expect: request}
-          - {that: 'object.spec.template.spec.containers.all(c, c.?resources.?limits.?cpu.orValue("") == "300m")', expect: limit}
+          - {that: 'object.spec.template.spec.containers.all(c, request(c, "cpu") == quantity("100m"))', expect: request}
+          - {that: 'object.spec.template.spec.containers.all(c, limit(c, "cpu") == quantity("300m"))', expect: limit}
     explanation: >-
       The target is now `50m` per Pod. A container that reaches its CPU limit is slowed down. One that exceeds its
       memory limit is killed, with the reason `OOMKilled`. Separate several resources with a comma, as in
@@ -228,9 +228,7 @@ steps:
         namespace: surge
         name: thumbs
         conditions:
-          - that: >-
-              object.spec.template.spec.containers.all(c,
-              c.?resources.?requests.?cpu.orValue(c.?resources.?limits.?cpu.orValue("")) == "50m")
+          - that: object.spec.template.spec.containers.all(c, request(c, "cpu") == quantity("50m"))
             expect: base
     explanation: >-
       80% of a `50m` request is `40m`. Requests connect all of these features: the scheduler reserves them, a quota adds

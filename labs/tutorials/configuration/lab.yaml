@@ -29,7 +29,7 @@ steps:
         namespace: default
         name: portal-settings
         conditions:
-          - {that: 'object.?data.?COLOR.orValue("") == "blue"', expect: blue}
+          - {that: 'object.data.COLOR == "blue"', expect: blue}
     explanation: >-
       Repeat `--from-literal` for more keys, or use `--from-file=KEY=FILE` to store a whole file under one key. A
       ConfigMap has no effect until a Pod in the same namespace refers to it.
@@ -47,15 +47,11 @@ steps:
         name: portal
         conditions:
           - that: >-
-              object.spec.template.spec.containers.exists(c,
-              c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.?name.orValue("") == "portal-settings") ||
-              c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue("") == "portal-settings"))
+              object.spec.template.spec.containers.exists(c, env(c).exists(e, e.configMap == "portal-settings") ||
+              envFrom(c).exists(e, e.configMap == "portal-settings"))
             expect: env
           - &available
-            that: >-
-              object.status.?observedGeneration.orValue(0) == object.metadata.generation &&
-              [object.status.?replicas.orValue(0), object.status.?updatedReplicas.orValue(0),
-              object.status.?availableReplicas.orValue(0)].all(n, n == object.spec.replicas)
+            that: rolloutComplete(object)
             expect: available
     explanation: >-
       The container now has an `env` entry with `valueFrom.configMapKeyRef`, which refers to the key instead of copying
@@ -91,7 +87,7 @@ steps:
         namespace: default
         name: portal-settings
         conditions:
-          - {that: 'object.?data.?COLOR.orValue("") == "green"', expect: green}
+          - {that: 'object.data.COLOR == "green"', expect: green}
     explanation: >-
       The container still has the value `blue`. Environment variables are set once, when the container starts, and
       changing a ConfigMap does not restart anything.
@@ -122,7 +118,7 @@ steps:
         namespace: default
         name: db-login
         conditions:
-          - {that: 'object.?data.?password.orValue("") == "dHVsaXA0Mg=="', expect: secret}
+          - {that: 'object.data.password == "dHVsaXA0Mg=="', expect: secret}
     explanation: >-
       Because Secrets are a separate type, you can let a user read ConfigMaps but not Secrets. `kubectl describe secret`
       shows only the size of each value, and `-o yaml` shows the values encoded as base64 text. `kubectl set env` reads
@@ -198,16 +194,16 @@ steps:
         namespace: default
         name: portal-api
         conditions:
-          - {that: 'object.?data.?TOKEN.orValue("") == "YWJjMTIz"', expect: token}
+          - {that: 'object.data.TOKEN == "YWJjMTIz"', expect: token}
       - kind: object
         resource: deployments.apps
         namespace: default
         name: portal
         conditions:
           - that: >-
-              object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == "TOKEN" &&
-              e.?valueFrom.?secretKeyRef.?name.orValue("") == "portal-api" && e.valueFrom.secretKeyRef.key == "TOKEN") ||
-              c.?envFrom.orValue([]).exists(e, e.?secretRef.?name.orValue("") == "portal-api" && !has(e.prefix)))
+              object.spec.template.spec.containers.exists(c, env(c).exists(e, e.name == "TOKEN" &&
+              e.secret == "portal-api" && e.key == "TOKEN") || envFrom(c).exists(e, e.secret == "portal-api" &&
+              e.prefix == ""))
             expect: reference
           - *available
     explanation: >-

@@ -269,7 +269,7 @@ steps:
         namespace: default
         selector: app=hello
         conditions:
-          - {that: 'objects.exists(p, !has(p.spec.nodeName) && size(p.status.?conditions.orValue([])) == 0 && p.spec.schedulerName == "default-scheduler")', expect: unscheduled}
+          - {that: 'objects.exists(p, !has(p.spec.nodeName) && size(conditions(p)) == 0 && p.spec.schedulerName == "default-scheduler")', expect: unscheduled}
     explanation: >-
       Each component fails with its own symptom. `Pending` Pods without events point to the scheduler, missing Pods to
       the controller manager, and a refused connection to the API server. Finishing the tutorial deletes this cluster

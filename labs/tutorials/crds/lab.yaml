@@ -126,7 +126,7 @@ steps:
         name: keeper
         conditions:
           - {that: 'object.metadata.name == "keeper"', expect: operator}
-          - {that: 'object.status.?readyReplicas.orValue(0) > 0', expect: running}
+          - {that: 'replicas(object).ready > 0', expect: running}
     explanation: >-
       An operator has three parts: its CRDs, a Deployment that runs the controller, and a ServiceAccount with the RBAC
       permissions that the controller needs.
@@ -218,7 +218,7 @@ steps:
         conditions:
           - {that: object.spec.members == 3, expect: members}
           - {that: 'object.spec.seal == "pkcs11"', expect: seal}
-          - {that: 'object.?status.?ready.orValue("") == "3/3"', expect: ready}
+          - {that: 'object.status.ready == "3/3"', expect: ready}
     explanation: >-
       The same method works for any operator: find its kinds with `kubectl get crd`, read their fields with `kubectl
       explain`, change the custom resource, and check its status.

@@ -35,10 +35,7 @@ steps:
         name: catalog
         conditions:
           - &available
-            that: >-
-              object.status.?observedGeneration.orValue(0) == object.metadata.generation &&
-              [object.status.?replicas.orValue(0), object.status.?updatedReplicas.orValue(0),
-              object.status.?availableReplicas.orValue(0)].all(n, n == object.spec.replicas)
+            that: rolloutComplete(object)
             expect: available
     explanation: >-
       The Deployment stores the number of replicas and a Pod template, from which all of its Pods are created. kubectl
@@ -128,7 +125,7 @@ steps:
         selector: app=catalog
         conditions:
           - that: >-
-              objects.exists(p, p.status.?containerStatuses.orValue([]).exists(s,
+              objects.exists(p, containerStatuses(p).exists(s,
               s.state.?waiting.?reason.orValue("").matches("^ErrImage|^ImagePull")))
             expect: failing
     explanation: >-
@@ -187,7 +184,7 @@ steps:
         namespace: default
         name: warmup
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")', expect: probed}
+          - {that: 'hasCondition(object, "Ready")', expect: probed}
     explanation: >-
       The next probe succeeded. A failing `readinessProbe` only keeps traffic away from the Pod. A failing
       `livenessProbe` restarts the container. A `startupProbe` delays both until a slow application has started. All

@@ -269,7 +269,7 @@ steps:
         namespace: default
         name: orders
         conditions:
-          - {that: 'object.metadata.?labels.?source.orValue("") == "shop"', expect: orders}
+          - {that: 'object.metadata.labels.source == "shop"', expect: orders}
     explanation: >-
       `orders` is back. Use `etcdctl` with certificates to save a snapshot, and `etcdutl` to restore it to a new
       directory. Then point the hostPath volume to that directory.

@@ -40,15 +40,15 @@ steps:
         selector: app=hello
         conditions:
           - that: >-
-              objects.all(p, !p.status.?conditions.orValue([]).exists(c, c.type == "PodScheduled" && c.status == "False") &&
-              !p.status.?containerStatuses.orValue([]).exists(s, s.state.?waiting.?reason.orValue("").matches("^Err|BackOff$")))
+              objects.all(p, !conditions(p).exists(c, c.type == "PodScheduled" && c.status == "False") &&
+              !containerStatuses(p).exists(s, s.state.?waiting.?reason.orValue("").matches("^Err|BackOff$")))
             expect: able
       - kind: object
         resource: deployments.apps
         namespace: default
         name: hello
         conditions:
-          - {that: object.status.?readyReplicas.orValue(0) == 2, expect: ready}
+          - {that: 'replicas(object).ready == 2', expect: ready}
     explanation: >-
       kubectl sent your request to the API server, which only stored your Deployment. Other components did the rest:
       controllers created 2 Pods (a Pod is one running replica), the scheduler chose a node for each, and the kubelet on
@@ -100,7 +100,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: object.?spec.?unschedulable.orValue(false), expect: closed}
+          - {that: 'isCordoned(object)', expect: closed}
     explanation: >-
       The Pods on node01 keep running. The scheduler, which selects a node for each new Pod, skips node01 from now on.
   - id: nodes
@@ -127,22 +127,20 @@ steps:
       - kind: object
         resource: pods
         conditions:
-          - that: >-
-              objects.all(p, p.?spec.?nodeName.orValue("") != "node01" || p.?metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet" || o.kind == "Node"))
+          - that: objects.all(p, nodeName(p) != "node01" || ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))
             expect: emptied
       - kind: object
         resource: nodes
         name: node01
         conditions:
-          - {that: object.?spec.?unschedulable.orValue(false), expect: closed}
+          - {that: 'isCordoned(object)', expect: closed}
       - *able
       - kind: object
         resource: pods
         namespace: default
         selector: app=hello
         conditions:
-          - that: >-
-              objects.filter(p, p.?spec.?nodeName.orValue("") == "node02" && p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")).size() == 2
+          - that: objects.filter(p, nodeName(p) == "node02" && hasCondition(p, "Ready")).size() == 2
             expect: moved
     explanation: >-
       node01 no longer runs any hello Pods. Pods never move between nodes. Each evicted Pod was deleted, a controller created a
@@ -160,7 +158,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: '!object.?spec.?unschedulable.orValue(false)', expect: opened}
+          - {that: '!isCordoned(object)', expect: opened}
     explanation: >-
       The Pods do not move back, because the 2 desired replicas are already running. Only new Pods can be scheduled on node01.
       Both replicas are now on node02, and in the next step, node02 fails.
@@ -207,7 +205,7 @@ steps:
         namespace: default
         selector: app=hello
         conditions:
-          - {that: 'objects.filter(p, p.?spec.?nodeName.orValue("") != "node02" && p.status.phase == "Running").size() >= 2', expect: elsewhere}
+          - {that: 'objects.filter(p, nodeName(p) != "node02" && p.status.phase == "Running").size() >= 2', expect: elsewhere}
     explanation: >-
       The Pods on node02 were evicted, and two replacements are running on node01 (run `kubectl get pods -o wide`). The old Pods
       are still listed as Terminating. Only the kubelet on node02 can confirm that their containers have stopped, and it is down.
@@ -228,7 +226,7 @@ steps:
         resource: nodes
         name: node02
         conditions:
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: back}
+          - {that: 'hasCondition(object, "Ready")', expect: back}
       - kind: object
         resource: pods
         namespace: default
@@ -322,7 +320,7 @@ steps:
         namespace: default
         name: welcome
         conditions:
-          - {that: 'object.status.?readyReplicas.orValue(0) == 3', expect: running}
+          - {that: 'replicas(object).ready == 3', expect: running}
     explanation: >-
       This is how Kubernetes works: you declare the desired state, and the components change the cluster to match it.
       Every command describes its flags with `--help`. For example, `kubectl create deployment --help` lists `--port`,

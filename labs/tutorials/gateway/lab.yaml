@@ -235,17 +235,16 @@ steps:
         name: portal
         conditions:
           - {that: 'object.spec.?hostnames.orValue([]) == ["portal.example"]', expect: portal}
-          - that: >-
-              object.?status.?parents.orValue([]).exists(p, p.parentRef.name == "public" &&
-              p.conditions.exists(c, c.type == "Accepted" && c.status == "True"))
+          - that: parentStatuses(object).exists(p, p.parentRef.name == "public" && hasCondition(p, "Accepted"))
             expect: accepted
           - that: >-
-              object.spec.rules.exists(r, r.?backendRefs.orValue([]).map(b, b.name + ":" + string(b.port)) == ["news:80"] &&
-              r.matches in [[{"path": {"type": "PathPrefix", "value": "/today"}}], [{"path": {"type": "PathPrefix", "value": "/today/"}}]])
+              routeRules(object).exists(r, r.backendRefs.map(b, b.name + ":" + string(b.port)) == ["news:80"] &&
+              r.matches in [[{"path": {"type": "PathPrefix", "value": "/today"}}], [{"path": {"type": "PathPrefix",
+              "value": "/today/"}}]])
             expect: today
           - that: >-
-              size(object.spec.rules) == 2 && object.spec.rules.exists(r, r.matches == [{"path": {"type": "PathPrefix", "value": "/"}}] &&
-              r.?backendRefs.orValue([]).map(b, b.name + ":" + string(b.port)) == ["blue:80"])
+              size(object.spec.rules) == 2 && routeRules(object).exists(r, r.matches == [{"path": {"type": "PathPrefix",
+              "value": "/"}}] && r.backendRefs.map(b, b.name + ":" + string(b.port)) == ["blue:80"])
             expect: rest
     explanation: >-
       To troubleshoot, follow the chain: the Gateway must be `Programmed`, the route must be `Accepted` and have

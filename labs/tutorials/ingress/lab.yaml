@@ -57,8 +57,9 @@ steps:
         name: shop
         conditions:
           - that: >-
-              object.spec.?ingressClassName.orValue("") == "edge" && object.spec.rules.exists(r, r.host == "shop.example" &&
-              r.http.paths.exists(p, p.path == "/" && p.pathType == "Prefix" && p.backend.service == {"name": "shop", "port": {"number": 80}}))
+              object.spec.ingressClassName == "edge" && object.spec.rules.exists(r, r.host == "shop.example" &&
+              r.http.paths.exists(p, p.path == "/" && p.pathType == "Prefix" && p.backend.service == {"name": "shop",
+              "port": {"number": 80}}))
             expect: shop
     explanation: >-
       The Service of a rule is called its backend, and must be in the same namespace as the Ingress. The port is the
@@ -148,7 +149,7 @@ steps:
         resource: ingressclasses.networking.k8s.io
         name: edge
         conditions:
-          - {that: 'object.metadata.?annotations[?"ingressclass.kubernetes.io/is-default-class"].orValue("") == "true"', expect: default}
+          - {that: 'object.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"', expect: default}
     explanation: >-
       The API server now sets `spec.ingressClassName` to `edge` in each new Ingress that has no class. It does not
       change existing ones.
@@ -187,11 +188,11 @@ steps:
         name: pay
         conditions:
           - that: >-
-              object.spec.?ingressClassName.orValue("") == "edge" && object.spec.rules.exists(r, r.host == "pay.example" &&
+              object.spec.ingressClassName == "edge" && object.spec.rules.exists(r, r.host == "pay.example" &&
               r.http.paths.exists(p, p.path == "/" && p.pathType == "Prefix" && p.backend.service.name == "pay" &&
               p.backend.service.port.number == 80))
             expect: pay
-          - {that: 'object.spec.?tls.orValue([]).exists(t, t.secretName == "pay-tls" && "pay.example" in t.hosts)', expect: tls}
+          - {that: 'ingressTls(object).exists(t, t.secretName == "pay-tls" && "pay.example" in t.hosts)', expect: tls}
     explanation: >-
       `kubectl get ingress` shows the ports 80 and 443 for `pay`. The controller decrypts each request and forwards it
       as plain HTTP, so the backend still uses port 80.
@@ -227,7 +228,7 @@ steps:
         namespace: default
         name: help
         conditions:
-          - {that: 'object.spec.?ingressClassName.orValue("") == "edge"', expect: help}
+          - {that: 'object.spec.ingressClassName == "edge"', expect: help}
           - that: >-
               object.spec.rules.exists(r, r.http.paths.exists(p, p.path in ["/docs", "/docs/"] && p.pathType == "Prefix" &&
               p.backend.service == {"name": "docs", "port": {"number": 3000}}))

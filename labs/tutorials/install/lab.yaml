@@ -228,7 +228,7 @@ steps:
           - {that: '"kube-controller-manager" in host.processes', expect: initialized}
           - that: >-
               "kube-controller-manager" in host.processes &&
-              host.processes["kube-controller-manager"].flags[?"cluster-cidr"].orValue("") == "10.244.0.0/16"
+              host.processes["kube-controller-manager"].flags["cluster-cidr"] == "10.244.0.0/16"
             expect: range
     explanation: >-
       The output names each phase. kubeadm checked the host (`preflight`), created the certificates and kubeconfig
@@ -287,7 +287,7 @@ steps:
         resource: nodes
         name: n1
         conditions:
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       A DaemonSet runs Flannel on every node, and writes its CNI configuration to `/etc/cni/net.d`. By itself, Flannel
       does not enforce NetworkPolicies. If a task requires them, choose a plugin such as Calico or Cilium.
@@ -320,7 +320,7 @@ steps:
         name: n2
         conditions:
           - {that: 'true', expect: joined}
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: worker}
+          - {that: 'hasCondition(object, "Ready")', expect: worker}
     explanation: >-
       The kubelet on n2 used the token to submit a CSR, and now authenticates with its own certificate. The DaemonSets
       started Flannel and kube-proxy on the new node. Run `ssh n1 kubectl get nodes` to see it.
@@ -374,7 +374,7 @@ steps:
         name: n3
         conditions:
           - {that: 'true', expect: added}
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: third}
+          - {that: 'hasCondition(object, "Ready")', expect: third}
     explanation: >-
       You built a cluster of three nodes. When a preflight check fails, fix its cause instead of ignoring it. Here,
       `kubeadm reset` removed the old CA and kubeconfig. Its flag `--force` skips the confirmation.

@@ -152,15 +152,15 @@ steps:
         as: kustomization
         conditions:
           - that: >-
-              built.exists(o, o.kind == "Deployment" &&
-              o.spec.template.spec.containers[0].resources.?limits.?memory.orValue("") == "128Mi")
+              built.exists(o, o.kind == "Deployment" && limit(o.spec.template.spec.containers[0],
+              "memory") == quantity("128Mi"))
             expect: listed
       - kind: object
         resource: deployments.apps
         namespace: wiki-dev
         name: dev-wiki
         conditions:
-          - {that: 'object.spec.template.spec.containers[0].resources.?limits.?memory.orValue("") == "128Mi"', expect: limit}
+          - {that: 'limit(object.spec.template.spec.containers[0], "memory") == quantity("128Mi")', expect: limit}
     explanation: >-
       The container has the limit from the patch, and still has the request from the base. A short patch can also be
       written inside the kustomization, with `patch` instead of `path`.

@@ -203,7 +203,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - {that: 'hasCondition(object, "Ready")', expect: ready}
       - kind: object
         resource: pods
         namespace: default

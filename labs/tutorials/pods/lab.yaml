@@ -31,7 +31,7 @@ steps:
         namespace: default
         name: homepage
         conditions:
-          - &ready {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - &ready {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       `pod/homepage created` means only that the API server stored the Pod. The scheduler then chose a node, and the
       kubelet on that node pulled the image and started the container. Run `kubectl get pods` to see that it is `Running`.
@@ -129,7 +129,7 @@ steps:
         namespace: default
         name: blog
         conditions:
-          - {that: 'object.metadata.?labels.?tier.orValue("") == "web"', expect: updated}
+          - {that: 'object.metadata.labels.tier == "web"', expect: updated}
     explanation: >-
       This time the output is `pod/blog configured`. `apply` added the new label and removed the one that is no longer
       in the file, while the container kept running. Confirm this with `kubectl get pods --show-labels`. You can also
@@ -203,7 +203,7 @@ steps:
         name: journal
         conditions:
           - {that: 'object.metadata.name == "journal"', expect: journal}
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       `initContainers` start first, and normally must exit before the others start. With `restartPolicy: Always`, one
       keeps running as a sidecar. `volumes` defines an `emptyDir`, a directory that lasts as long as the Pod, and
@@ -260,7 +260,7 @@ steps:
         namespace: default
         name: sessions
         conditions:
-          - {that: 'object.metadata.?labels.?tier.orValue("") == "cache"', expect: label}
+          - {that: 'object.metadata.labels.tier == "cache"', expect: label}
           - *ready
     explanation: >-
       The Pod is running. Use a single command when its flags cover what you need. Otherwise, generate a manifest with

@@ -147,7 +147,7 @@ steps:
         resource: namespaces
         name: studio
         conditions:
-          - {that: 'object.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("") == "restricted"', expect: enforced}
+          - {that: 'object.metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"', expect: enforced}
     explanation: >-
       The levels are `privileged` (no limits), `baseline` (no access to the host), and `restricted` (also no root user).
       The warning says that `gallery` violates the new level. It keeps running, because admission checks only new Pods.

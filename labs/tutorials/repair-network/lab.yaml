@@ -126,7 +126,7 @@ steps:
         namespace: kube-system
         name: coredns
         conditions:
-          - {that: 'object.status.?readyReplicas.orValue(0) >= 2', expect: resolving}
+          - {that: 'replicas(object).ready >= 2', expect: resolving}
     explanation: >-
       Names resolve again. A crashing Pod reads the corrected file at its next restart, which can take up to five
       minutes. To avoid that wait, run `kubectl rollout restart deployment coredns -n kube-system`.
@@ -203,8 +203,7 @@ steps:
         namespace: kube-system
         name: kube-proxy
         conditions:
-          - that: >-
-              object.status.?numberReady.orValue(0) == 3 && object.status.?updatedNumberScheduled.orValue(0) == 3
+          - that: replicas(object).ready == 3 && replicas(object).updated == 3
             expect: proxying
     explanation: >-
       kube-proxy read all Services when it started, and added the missing rules. A request to `cart` now succeeds.
@@ -226,7 +225,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: '!object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: unready}
+          - {that: '!hasCondition(object, "Ready")', expect: unready}
     explanation: >-
       node01 is `NotReady`, although its kubelet is running. `kubectl describe node node01` reports
       `NetworkPluginNotReady`. Running Pods keep their addresses, but new Pods cannot get one on this node.
@@ -248,7 +247,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       The DaemonSet recreated the Pod, which restored the file. When a node's network is not ready, first check that the
       CNI plugin has a running Pod on that node.

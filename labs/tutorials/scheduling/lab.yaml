@@ -60,7 +60,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: 'object.metadata.labels.?disk.orValue("") == "ssd"', expect: label}
+          - {that: 'object.metadata.labels.disk == "ssd"', expect: label}
       - &running
         kind: object
         resource: pods
@@ -97,7 +97,7 @@ steps:
         namespace: default
         name: indexer
         conditions:
-          - {that: 'object.spec.template.spec.containers[0].resources.?requests.?cpu.orValue("") == "100m"', expect: request}
+          - {that: 'request(object.spec.template.spec.containers[0], "cpu") == quantity("100m")', expect: request}
       - kind: object
         resource: pods
         namespace: default
@@ -119,7 +119,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: 'object.spec.?taints.orValue([]).exists(t, t.key == "team" && t.?value.orValue("") == "search" && t.effect == "NoSchedule")', expect: taint}
+          - {that: 'taints(object).exists(t, t.key == "team" && t.value == "search" && t.effect == "NoSchedule")', expect: taint}
     explanation: >-
       The effect `NoSchedule` applies only to new Pods, so `indexer` keeps running. `NoExecute` would also evict running
       Pods. The control plane node has a `NoSchedule` taint too, which is why your Pods never run there.
@@ -151,7 +151,7 @@ steps:
         namespace: default
         name: indexer
         conditions:
-          - {that: 'object.spec.template.spec.?tolerations.orValue([]).exists(t, t.?key.orValue("") == "team")', expect: toleration}
+          - {that: 'tolerations(object).exists(t, t.key == "team")', expect: toleration}
       - *running
     explanation: >-
       The toleration has the key, value, and effect of the taint, so the Pod runs on node01 again. A toleration only
@@ -173,7 +173,7 @@ steps:
         resource: nodes
         name: node01
         conditions:
-          - {that: '!object.spec.?taints.orValue([]).exists(t, t.key == "team")', expect: untainted}
+          - {that: '!taints(object).exists(t, t.key == "team")', expect: untainted}
     explanation: >-
       node01 accepts all Pods again. To see the taints of every node, run `kubectl describe nodes | grep Taints`.
   - id: affinity
@@ -224,7 +224,7 @@ steps:
         namespace: default
         name: trainer
         conditions:
-          - {that: 'object.spec.?nodeName.orValue("") == "node02"', expect: placed}
+          - {that: 'nodeName(object) == "node02"', expect: placed}
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
       The Pod is running on node02. For any `Pending` Pod, read the `FailedScheduling` event, and then change either the

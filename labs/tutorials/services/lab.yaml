@@ -189,13 +189,13 @@ steps:
         conditions:
           - {that: 'object.spec.ports.exists(p, p.port == 80)', expect: orders}
           - {that: 'object.spec.ports.exists(p, p.port == 80 && p.targetPort == 5678 && p.protocol == "TCP")', expect: target}
-          - {that: 'object.spec.?selector.?app.orValue("") == "orders" && size(object.spec.selector) == 1', expect: selector}
+          - {that: 'object.spec.selector.app == "orders" && size(object.spec.selector) == 1', expect: selector}
       - kind: object
         resource: deployments.apps
         namespace: default
         name: orders
         conditions:
-          - {that: 'object.status.?readyReplicas.orValue(0) > 0', expect: ready}
+          - {that: 'replicas(object).ready > 0', expect: ready}
     explanation: >-
       Test it with `kubectl exec visitor -- wget -qO- http://orders`. A Service works when three things are correct: its
       selector matches the Pods' labels, its target port is the port of the application, and the Pods are ready.

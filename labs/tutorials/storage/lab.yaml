@@ -85,7 +85,7 @@ steps:
         namespace: default
         name: notebook
         conditions:
-          - {that: 'object.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "notes")', expect: mounted}
+          - {that: 'volumes(object).exists(v, v.claimName == "notes")', expect: mounted}
           - &running {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
       `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the container at

@@ -73,7 +73,7 @@ steps:
         namespace: cinema
         selector: app=tickets
         conditions:
-          - that: 'objects.exists(p, p.status.?containerStatuses.orValue([]).exists(s, s.restartCount > 0 || s.ready))'
+          - that: objects.exists(p, containerStatuses(p).exists(s, s.restartCount > 0 || s.ready))
             expect: started
     explanation: >-
       The Deployment created a new Pod with the correct image. A command that succeeds is not yet a fix, because one fault
@@ -110,8 +110,8 @@ steps:
         namespace: cinema
         name: tickets
         conditions:
-          - {that: 'object.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "SEATS" && e.?value.orValue("") != "")', expect: seats}
-          - {that: 'object.status.?updatedReplicas.orValue(0) == 1 && object.status.?availableReplicas.orValue(0) == 1', expect: ready}
+          - {that: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "SEATS" && e.value != "")', expect: seats}
+          - {that: 'rolloutComplete(object, 1)', expect: ready}
     explanation: >-
       The Pod is now `Running` and ready. However, users reported a problem with the Service, so the work is not done until
       your first test passes.
@@ -176,14 +176,14 @@ steps:
           service: {resource: services, namespace: cinema, name: posters}
         conditions:
           - that: >-
-              objects.exists(p, p.spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)")) &&
-              p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+              objects.exists(p, p.spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)")) && hasCondition(p,
+              "Ready"))
             expect: nginx
           - that: >-
               objects.exists(p, p.spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)") &&
-              service.spec.ports.exists(s, s.port == 80 && (string(s.targetPort) == "80" ||
-              c.?ports.orValue([]).exists(n, n.containerPort == 80 && n.?name.orValue("") == string(s.targetPort))))) &&
-              service.spec.selector.all(k, k in p.metadata.labels && p.metadata.labels[k] == service.spec.selector[k]))
+              service.spec.ports.exists(s, s.port == 80 && (string(s.targetPort) == "80" || containerPorts(c).exists(n,
+              n.containerPort == 80 && n.?name.orValue("") == string(s.targetPort))))) && service.spec.selector.all(k,
+              k in p.metadata.labels && p.metadata.labels[k] == service.spec.selector[k]))
             expect: reachable
     explanation: >-
       Confirm it with `kubectl exec kiosk -n cinema -- wget -qO- http://posters`. The method also works for nodes and the

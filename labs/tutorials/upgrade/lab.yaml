@@ -148,7 +148,7 @@ steps:
         resource: nodes
         name: controlplane
         conditions:
-          - {that: 'object.spec.?unschedulable.orValue(false)', expect: cordoned}
+          - {that: 'isCordoned(object)', expect: cordoned}
     explanation: >-
       The node is cordoned. The control plane still runs, because a drain does not evict static Pods. If a Pod has an
       emptyDir volume, a drain also needs `--delete-emptydir-data`.
@@ -204,7 +204,7 @@ steps:
         resource: nodes
         name: controlplane
         conditions:
-          - {that: '!object.spec.?unschedulable.orValue(false)', expect: uncordoned}
+          - {that: '!isCordoned(object)', expect: uncordoned}
     explanation: >-
       The control plane node is complete. On all other nodes, including any further control plane nodes, you run
       `kubeadm upgrade node` instead of `kubeadm upgrade apply`.
@@ -312,8 +312,8 @@ steps:
         name: node01
         conditions:
           - {that: 'object.status.nodeInfo.kubeletVersion == "v__K8S_LATEST__"', expect: restarted}
-          - {that: '!object.spec.?unschedulable.orValue(false)', expect: uncordoned}
-          - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status == "True")', expect: ready}
+          - {that: '!isCordoned(object)', expect: uncordoned}
+          - {that: 'hasCondition(object, "Ready")', expect: ready}
     explanation: >-
       Both nodes run the new version. The `shop` Pods were `Pending` during the drain, because this cluster has only one
       worker node. With more nodes, you upgrade one at a time, and the application stays available.

@@ -124,7 +124,7 @@ steps:
         resource: certificatesigningrequests.certificates.k8s.io
         name: mina
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Approved")', expect: approved}
+          - {that: 'conditions(object).exists(c, c.type == "Approved")', expect: approved}
           - {that: 'has(object.status.certificate)', expect: issued}
     explanation: >-
       The controller manager signed the certificate with the key of the cluster's CA, and the CSR is now
@@ -299,12 +299,12 @@ steps:
         resource: certificatesigningrequests.certificates.k8s.io
         name: omar-laptop
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Approved")', expect: genuine}
+          - {that: 'conditions(object).exists(c, c.type == "Approved")', expect: genuine}
       - kind: object
         resource: certificatesigningrequests.certificates.k8s.io
         name: omar-desktop
         conditions:
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Denied")', expect: denied}
+          - {that: 'conditions(object).exists(c, c.type == "Denied")', expect: denied}
     explanation: >-
       `omar-desktop` requested the controller manager's username, and would have received its permissions. A certificate
       establishes who a user is, RBAC decides what that user may do, and a context selects the credentials that kubectl

@@ -69,7 +69,7 @@ steps:
         name: flaky
         conditions:
           - {that: 'object.metadata.name == "flaky"', expect: flaky}
-          - {that: 'object.status.?conditions.orValue([]).exists(c, c.type == "Failed")', expect: failed}
+          - {that: 'conditions(object).exists(c, c.type == "Failed")', expect: failed}
     explanation: >-
       `kubectl get pods` shows three: the first attempt and two retries. With `restartPolicy: Never`, each retry is a
       new Pod. With `OnFailure`, the container restarts in the same Pod. `activeDeadlineSeconds` limits the total time
@@ -131,7 +131,7 @@ steps:
         name: tick
         conditions:
           - {that: 'object.spec.concurrencyPolicy == "Forbid"', expect: forbid}
-          - {that: 'object.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(0) == 60', expect: deadline}
+          - {that: 'object.spec.jobTemplate.spec.activeDeadlineSeconds == 60', expect: deadline}
     explanation: >-
       The change applies only to Jobs that are created from now on. The level matters: a Pod also has the field
       `activeDeadlineSeconds`, but there it limits one attempt instead of the whole Job.
@@ -205,7 +205,7 @@ steps:
         name: queue
         conditions:
           - {that: 'object.spec.replicas == 3', expect: statefulset}
-          - {that: 'object.status.?readyReplicas.orValue(0) == 3', expect: ready}
+          - {that: 'replicas(object).ready == 3', expect: ready}
     explanation: >-
       The Pods started one after another. `volumeClaimTemplates` created a PVC for each. `serviceName` names a headless
       Service (`clusterIP: None`), which gives each Pod its own DNS name, such as `queue-0.queue`. A replacement Pod
@@ -271,8 +271,8 @@ steps:
         conditions:
           - {that: 'object.spec.schedule.matches("^ *30 +0?2( +[*?](/1)?){3} *$") && !object.spec.suspend', expect: nightly}
           - that: >-
-              object.spec.jobTemplate.spec.template.spec.containers.all(c, shortImage(c.image).matches("^busybox(:|$)") &&
-              (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches("\\bdate\\b")))
+              object.spec.jobTemplate.spec.template.spec.containers.all(c,
+              shortImage(c.image).matches("^busybox(:|$)") && commandLine(c).exists(word, word.matches("\\bdate\\b")))
             expect: command
       - kind: object
         resource: cronjobs.batch

@@ -55,15 +55,13 @@ checks:
     with:
       pods: {resource: pods, namespace: studio, selector: app=previewer}
     conditions:
-      - that: >-
-          object.spec.template.spec.?affinity.?podAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t,
-          t.topologyKey == "kubernetes.io/hostname")
+      - that: requiredTerms(object, "podAffinity").exists(t, t.topologyKey == "kubernetes.io/hostname")
         expect: a mandatory rule that places the Pods on the same node as other Pods
         found: '"no such rule in the Pod template"'
-      - that: object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+      - that: rolloutComplete(object)
         expect: a completed rollout
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
-      - that: size(pods) > 0 && pods.all(p, p.spec.?nodeName.orValue("") == "__CACHE_NODE__")
+        found: describeRollout(object)
+      - that: size(pods) > 0 && pods.all(p, nodeName(p) == "__CACHE_NODE__")
         expect: all Pods on __CACHE_NODE__, with frame-cache
         found: pods.map(p, p.spec.?nodeName.orValue("no node"))
   - id: follows
@@ -83,7 +81,7 @@ checks:
     within: 10
     hold: 0
     conditions:
-      - that: size(objects.filter(p, p.spec.?nodeName.orValue("") == "__OTHER_NODE__" && p.spec.?affinity.?podAffinity.hasValue())) >= 3
+      - that: size(objects.filter(p, nodeName(p) == "__OTHER_NODE__" && p.spec.?affinity.?podAffinity.hasValue())) >= 3
         expect: new Pods on the node to which frame-cache has moved
         found: '"new Pods do not follow frame-cache"'
   - id: preferences
@@ -97,32 +95,29 @@ checks:
     within: 45
     conditions:
       - that: >-
-          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t, t.weight == __HIGH__ &&
-          size(t.preference.?matchExpressions.orValue([])) == 1 && t.preference.matchExpressions.all(e,
-          e.key == "disk" && e.operator == "In" && e.values == ["nvme"]))
+          preferredTerms(object, "nodeAffinity").exists(t, t.weight == __HIGH__ &&
+          size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "disk" &&
+          e.operator == "In" && e.values == ["nvme"]))
         expect: a preference for disk=nvme with weight __HIGH__
         found: >-
-          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(t,
-          t.preference.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(",")).join(" and ") +
+          preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
           " with weight " + string(t.weight))
       - that: >-
-          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(t, t.weight == __LOW__ &&
-          size(t.preference.?matchExpressions.orValue([])) == 1 && t.preference.matchExpressions.all(e,
-          e.key == "power" && e.operator == "In" && e.values == ["solar"]))
+          preferredTerms(object, "nodeAffinity").exists(t, t.weight == __LOW__ &&
+          size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "power" &&
+          e.operator == "In" && e.values == ["solar"]))
         expect: a preference for power=solar with weight __LOW__
         found: >-
-          object.spec.template.spec.?affinity.?nodeAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(t,
-          t.preference.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(",")).join(" and ") +
+          preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
           " with weight " + string(t.weight))
       - that: >-
-          !(object.spec.template.spec.?nodeSelector.orValue({}).map(key, key) +
-          object.spec.template.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([]).map(t,
-          t.?matchExpressions.orValue([]).map(e, e.key)).flatten()).exists(key, key in ["disk", "power"])
+          !(object.spec.template.spec.?nodeSelector.orValue({}).map(key, key) + nodeSelectorTerms(object).map(t,
+          requirements(t).map(e, e.key)).flatten()).exists(key, key in ["disk", "power"])
         expect: Pods that can also run on a node with neither label
         found: '"a mandatory rule for these labels"'
-      - that: object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+      - that: rolloutComplete(object)
         expect: a completed rollout
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
+        found: describeRollout(object)
   - id: cache-kept
     kind: unchanged
     title: frame-cache is unchanged

@@ -60,10 +60,10 @@ checks:
     namespace: __NS__
     name: oven
     conditions:
-      - that: object.?data["oven.properties"].orValue("") == "degrees=230\nminutes=35\nsteam=early\n"
+      - that: object.data["oven.properties"] == "degrees=230\nminutes=35\nsteam=early\n"
         expect: key oven.properties with the exact contents of the file
         found: '"oven.properties" in object.?data.orValue({}) ? "different contents in that key" : "no key oven.properties"'
-      - that: object.?data.fan.orValue("") == "__SPEED__"
+      - that: object.data.fan == "__SPEED__"
         expect: key fan with the value __SPEED__
         found: object.?data.?fan.orValue("no key fan")
   - id: secret
@@ -75,7 +75,7 @@ checks:
     namespace: __NS__
     name: pantry
     conditions:
-      - that: object.?data.password.orValue("") == "cnllLWFuZC1zb3VyLTcx"
+      - that: object.data.password == "cnllLWFuZC1zb3VyLTcx"
         expect: key password with the exact contents of pantry.pass
         found: 'has(object.data) && has(object.data.password) ? (object.data.password == "cnllLWFuZC1zb3VyLTcxCg==" ? "the password followed by a newline" : "a different value in that key") : "no key password"'
   - id: variable
@@ -88,13 +88,13 @@ checks:
     name: __APP__
     conditions:
       - that: >-
-          object.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "FAN" &&
-          e.?valueFrom.?configMapKeyRef.?name.orValue("") == "oven" && e.valueFrom.configMapKeyRef.key == "fan")
+          env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN" && e.configMap == "oven" &&
+          e.key == "fan")
         expect: FAN set from key fan of ConfigMap oven
-        found: 'object.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
-      - that: size(object.spec.template.spec.containers[0].?env.orValue([])) == 1 && size(object.spec.template.spec.containers[0].?envFrom.orValue([])) == 0
+        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
+      - that: size(env(object.spec.template.spec.containers[0])) == 1 && size(envFrom(object.spec.template.spec.containers[0])) == 0
         expect: FAN as the only environment variable
-        found: object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name) + object.spec.template.spec.containers[0].?envFrom.orValue([]).map(f, "all keys of " + f.?configMapRef.?name.orValue(f.?secretRef.?name.orValue("")))
+        found: env(object.spec.template.spec.containers[0]).map(e, e.name) + envFrom(object.spec.template.spec.containers[0]).map(f, "all keys of " + f.configMap + f.secret)
   - id: files
     kind: converge
     title: The ConfigMap is mounted in __FOLDER__
@@ -113,9 +113,7 @@ checks:
         found: the file is missing or has different contents
     within: 0
     conditions:
-      - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, v.?configMap.?name.orValue("") == "oven" ||
-          v.?projected.?sources.orValue([]).exists(s, s.?configMap.?name.orValue("") == "oven"))
+      - that: volumes(object).exists(v, "oven" in v.configMaps)
         expect: a volume for ConfigMap oven
         found: '"no volume references that ConfigMap"'
   - id: pantry
@@ -128,22 +126,22 @@ checks:
     name: __APP__
     conditions:
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v,
-          (v.?secret.?secretName.orValue("") == "pantry" || v.?projected.?sources.orValue([]).exists(s, s.?secret.?name.orValue("") == "pantry")) &&
-          object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && (m.mountPath.matches("^/etc/pantry/?$") ||
-          m.mountPath == "/etc/pantry/password" && m.?subPath.orValue("") == "password")))
+          volumes(object).exists(v, "pantry" in v.secrets &&
+          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          (m.mountPath.matches("^/etc/pantry/?$") || m.mountPath == "/etc/pantry/password" && m.subPath == "password")))
         expect: Secret pantry mounted at /etc/pantry
         found: '"no mount of that Secret at /etc/pantry"'
-      - that: object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.startsWith("/etc/pantry") && m.?readOnly.orValue(false))
+      - that: volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.mountPath.startsWith("/etc/pantry") && m.readOnly)
         expect: a read-only mount at /etc/pantry
         found: '"no mount at that path has readOnly: true"'
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v,
-          v.?secret.?secretName.orValue("") == "pantry" && v.secret.?items.orValue([{"key": "all"}]).all(i, i.?mode.orValue(v.secret.defaultMode) == {"0400":256, "0440":288}["__MODE__"]) ||
+          volumes(object).exists(v, v.?secret.?secretName.orValue("") == "pantry" && v.secret.?items.orValue([{"key":
+          "all"}]).all(i, i.?mode.orValue(v.secret.defaultMode) == {"0400":256, "0440":288}["__MODE__"]) ||
           v.?projected.?sources.orValue([]).exists(s, s.?secret.?name.orValue("") == "pantry" &&
-          s.secret.?items.orValue([{"key": "all"}]).all(i, i.?mode.orValue(v.projected.defaultMode) == {"0400":256, "0440":288}["__MODE__"])))
+          s.secret.?items.orValue([{"key": "all"}]).all(i, i.?mode.orValue(v.projected.defaultMode) == {"0400":256,
+          "0440":288}["__MODE__"])))
         expect: file mode __MODE__ for Secret pantry
-        found: object.spec.template.spec.?volumes.orValue([]).filter(v, v.?secret.?secretName.orValue("") == "pantry" || has(v.projected)).map(v, v.?secret.?defaultMode.orValue(v.?projected.?defaultMode.orValue(420))).map(m, "defaultMode 0" + string(m / 64) + string(m / 8 % 8) + string(m % 8) + " (decimal " + string(m) + ")")
+        found: volumes(object).filter(v, v.?secret.?secretName.orValue("") == "pantry" || has(v.projected)).map(v, v.?secret.?defaultMode.orValue(v.?projected.?defaultMode.orValue(420))).map(m, "defaultMode 0" + string(m / 64) + string(m / 8 % 8) + string(m % 8) + " (decimal " + string(m) + ")")
   - id: rolled-out
     kind: converge
     title: __APP__ runs with the new configuration
@@ -156,10 +154,10 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) > 0 && pods.all(p, size(p.spec.volumes) > 1 && p.spec.containers[0].?env.orValue([]).exists(e, e.name == "FAN"))
+        found: describeRollout(object)
+      - that: size(pods) > 0 && pods.all(p, size(p.spec.volumes) > 1 && env(p.spec.containers[0]).exists(e, e.name == "FAN"))
         expect: Pods with the variable FAN and the new volumes
         found: 'size(pods) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
 explanation: |

@@ -60,9 +60,9 @@ checks:
         expect: a concurrency policy that skips overlapping runs
       - that: object.spec.jobTemplate.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["ringer busybox:1.37"]
         expect: one container named ringer with the image busybox:1.37
-      - that: (object.spec.jobTemplate.spec.template.spec.containers[0].?command.orValue([]) + object.spec.jobTemplate.spec.template.spec.containers[0].?args.orValue([])).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
+      - that: commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
         expect: the command sh -c "date; echo ding"
-        found: (object.spec.jobTemplate.spec.template.spec.containers[0].?command.orValue([]) + object.spec.jobTemplate.spec.template.spec.containers[0].?args.orValue([])).join(" ")
+        found: commandLine(object.spec.jobTemplate.spec.template.spec.containers[0]).join(" ")
       - that: '!object.spec.?suspend.orValue(false)'
         expect: an active CronJob
         found: '"the CronJob is suspended"'
@@ -95,12 +95,12 @@ checks:
     namespace: __NS__
     name: __JOB__-now
     ever:
-      - that: object != null && object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "CronJob" && o.name == "__JOB__")
+      - that: object != null && ownedBy(object, "CronJob", "__JOB__")
         expect: Job __JOB__-now created from CronJob __JOB__
         found: 'object == null ? "no such Job" : "a Job that was not created from the CronJob"'
       - that: >-
-          object != null && object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "CronJob" && o.name == "__JOB__") &&
-          object.spec.?activeDeadlineSeconds.orValue(0) == __DEADLINE__ && object.spec.?backoffLimit.orValue(6) == __RETRIES__
+          object != null && ownedBy(object, "CronJob", "__JOB__") &&
+          object.spec.activeDeadlineSeconds == __DEADLINE__ && object.spec.?backoffLimit.orValue(6) == __RETRIES__
         expect: Job __JOB__-now with the CronJob's deadline and retry limit
         found: 'object == null ? "no such Job" : "deadline " + string(object.spec.?activeDeadlineSeconds.orValue("unset")) + ", retry limit " + string(object.spec.?backoffLimit.orValue(6))'
   - id: rang

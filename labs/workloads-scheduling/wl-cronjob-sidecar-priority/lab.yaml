@@ -52,9 +52,9 @@ checks:
     namespace: __NS__
     name: almanac
     conditions:
-      - that: object.spec.jobTemplate.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "forwarder" && c.?restartPolicy.orValue("") == "Always")
+      - that: sidecars(object).exists(c, c.name == "forwarder")
         expect: a sidecar container named forwarder
-        found: 'object.spec.jobTemplate.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "forwarder") ? "an init container that must exit before compile starts" : "no such sidecar container"'
+        found: 'initContainers(object).exists(c, c.name == "forwarder") ? "an init container that must exit before compile starts" : "no such sidecar container"'
   - id: priority
     kind: object
     title: The CronJob uses the required PriorityClass
@@ -69,7 +69,7 @@ checks:
         expect: a value that is 500 lower than the priority of the telescope Pod
       - that: object.preemptionPolicy == "Never"
         expect: a class that never preempts other Pods
-      - that: cronjob.spec.jobTemplate.spec.template.spec.?priorityClassName.orValue("none") == "__CLASS__"
+      - that: cronjob.spec.jobTemplate.spec.template.spec.priorityClassName == "__CLASS__"
         expect: the class __CLASS__ in the CronJob's Pod template
   - id: trial
     kind: converge
@@ -80,10 +80,10 @@ checks:
     namespace: __NS__
     name: almanac-trial
     conditions:
-      - that: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "forwarder") && object.spec.template.spec.?priorityClassName.orValue("") == "__CLASS__"
+      - that: initContainers(object).exists(c, c.name == "forwarder") && object.spec.template.spec.priorityClassName == "__CLASS__"
         expect: a Job with the sidecar and the PriorityClass
         found: '"its template lacks one of them"'
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "Complete" && c.status == "True")
+      - that: hasCondition(object, "Complete")
         expect: a completed Job
         found: '"the Job has not completed"'
   - id: containers
@@ -98,9 +98,8 @@ checks:
     condition:
       that: >-
         object.spec.schedule == old.spec.schedule && old.spec.jobTemplate.spec.template.spec.containers.all(o,
-        (object.spec.jobTemplate.spec.template.spec.containers + object.spec.jobTemplate.spec.template.spec.?initContainers.orValue([])).exists(c,
-        c.name == o.name && c.image == o.image && c.command == o.command && c.?args.orValue([]) == o.?args.orValue([]) &&
-        c.volumeMounts == o.volumeMounts))
+        allContainers(object).exists(c, c.name == o.name && c.image == o.image && c.command == o.command &&
+        c.?args.orValue([]) == o.?args.orValue([]) && c.volumeMounts == o.volumeMounts))
       expect: the original schedule, images, commands and mounts
 explanation: |
   A Job's Pod succeeds only when all of its regular containers have exited. An init container with

@@ -58,7 +58,7 @@ checks:
     conditions:
       - that: object.status.numberReady == 3
         expect: 3 ready Pods
-      - that: pods.map(p, p.spec.?nodeName.orValue("")).distinct().sort() == ["controlplane", "node01", "node02"]
+      - that: pods.map(p, nodeName(p)).distinct().sort() == ["controlplane", "node01", "node02"]
         expect: Pods labeled duty=__DUTY__ on controlplane, node01 and node02
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled")).distinct().sort()
   - id: pods
@@ -70,20 +70,20 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.metadata.labels.?duty.orValue("") == "__DUTY__"
+      - that: object.spec.template.metadata.labels.duty == "__DUTY__"
         expect: the Pod label duty=__DUTY__
         found: object.spec.template.metadata.labels
       - that: object.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["lantern busybox:1.37"]
         expect: one container named lantern with the image busybox:1.37
-      - that: (object.spec.template.spec.containers[0].?command.orValue([]) + object.spec.template.spec.containers[0].?args.orValue([])).join(" ").matches("^(/bin/)?(sh -c )?(exec )?sleep (1d|24h|86400)$")
+      - that: commandLine(object.spec.template.spec.containers[0]).join(" ").matches("^(/bin/)?(sh -c )?(exec )?sleep (1d|24h|86400)$")
         expect: the command sleep 1d
-        found: (object.spec.template.spec.containers[0].?command.orValue([]) + object.spec.template.spec.containers[0].?args.orValue([])).join(" ")
-      - that: quantity(object.spec.template.spec.containers[0].resources.?requests.?cpu.orValue(object.spec.template.spec.containers[0].resources.?limits.?cpu.orValue("0"))) == quantity("__CPU__")
+        found: commandLine(object.spec.template.spec.containers[0]).join(" ")
+      - that: request(object.spec.template.spec.containers[0], "cpu") == quantity("__CPU__")
         expect: a CPU request of __CPU__
-        found: object.spec.template.spec.containers[0].?resources.?requests.?cpu.orValue("none")
-      - that: quantity(object.spec.template.spec.containers[0].resources.?requests.?memory.orValue(object.spec.template.spec.containers[0].resources.?limits.?memory.orValue("0"))) == quantity("32Mi")
+        found: describeResources(object.spec.template.spec.containers[0])
+      - that: request(object.spec.template.spec.containers[0], "memory") == quantity("32Mi")
         expect: a memory request of 32Mi
-        found: object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("none")
+        found: describeResources(object.spec.template.spec.containers[0])
   - id: control-plane-kept
     kind: unchanged
     title: The taints on controlplane are unchanged

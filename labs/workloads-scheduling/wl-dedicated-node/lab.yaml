@@ -53,13 +53,13 @@ checks:
     resource: nodes
     name: __NODE__
     conditions:
-      - that: object.metadata.labels[?"__KEY__"].orValue("") == "__VALUE__"
+      - that: object.metadata.labels["__KEY__"] == "__VALUE__"
         expect: the label __KEY__=__VALUE__
         found: '"__KEY__" in object.metadata.labels ? "__KEY__=" + object.metadata.labels["__KEY__"] : "no label __KEY__"'
-      - that: object.spec.?taints.orValue([]).exists(t, t.key == "__KEY__" && t.?value.orValue("") == "__VALUE__" && t.effect == "NoExecute")
+      - that: taints(object).exists(t, t.key == "__KEY__" && t.value == "__VALUE__" && t.effect == "NoExecute")
         expect: a taint __KEY__=__VALUE__ that evicts running Pods
-        found: 'object.spec.?taints.orValue([]).map(t, t.key + "=" + t.?value.orValue("") + ":" + t.effect)'
-      - that: '!object.spec.?unschedulable.orValue(false)'
+        found: describeTaints(object)
+      - that: '!isCordoned(object)'
         expect: a schedulable node
         found: '"__NODE__ is cordoned"'
   - id: there
@@ -78,13 +78,13 @@ checks:
         found: the Deployment is missing or paused
     within: 90
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas after a restart
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) == 2 && pods.all(p, p.spec.?nodeName.orValue("") == "__NODE__")
+        found: describeRollout(object)
+      - that: size(pods) == 2 && pods.all(p, nodeName(p) == "__NODE__")
         expect: both Pods on __NODE__
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
-      - that: '!object.spec.template.spec.?tolerations.orValue([]).exists(t, has(t.tolerationSeconds) && t.?key.orValue("") in ["", "__KEY__"])'
+      - that: '!tolerations(object).exists(t, has(t.tolerationSeconds) && t.key in ["", "__KEY__"])'
         expect: Pods that can stay on __NODE__
         found: '"a toleration with tolerationSeconds, after which the Pods are evicted"'
   - id: bound
@@ -98,9 +98,8 @@ checks:
     conditions:
       - that: >-
           object.spec.template.spec.?nodeSelector.orValue({})[?"__KEY__"].orValue("") == "__VALUE__" ||
-          (size(object.spec.template.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])) > 0 &&
-          object.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
-          t.?matchExpressions.orValue([]).exists(e, e.key == "__KEY__" && e.operator == "In" && e.values == ["__VALUE__"])))
+          (size(nodeSelectorTerms(object)) > 0 && nodeSelectorTerms(object).all(t, requiresLabel(t, "__KEY__",
+          "__VALUE__")))
         expect: a Pod template that requires the node label __KEY__=__VALUE__
         found: '"the Pod template does not require that label"'
       - that: '!has(object.spec.template.spec.nodeName)'
@@ -117,12 +116,12 @@ checks:
       all: {resource: pods}
     within: 90
     conditions:
-      - that: objects.filter(d, d.metadata.name in ["ledger", "porter"] && d.status.?availableReplicas.orValue(0) == d.spec.replicas && d.spec.replicas == 2).size() == 2
+      - that: objects.filter(d, d.metadata.name in ["ledger", "porter"] && replicas(d).available == d.spec.replicas && d.spec.replicas == 2).size() == 2
         expect: 2 available replicas each of ledger and porter
-        found: 'objects.map(d, d.metadata.name + ": " + string(d.status.?availableReplicas.orValue(0)))'
-      - that: all.filter(p, p.spec.?nodeName.orValue("") == "__NODE__" && p.metadata.?labels.?app.orValue("") != "__APP__").all(p, p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet"))
+        found: 'objects.map(d, d.metadata.name + ": " + string(replicas(d).available))'
+      - that: all.filter(p, nodeName(p) == "__NODE__" && p.metadata.?labels.?app.orValue("") != "__APP__").all(p, ownedBy(p, "DaemonSet"))
         expect: only __APP__ and DaemonSet Pods on __NODE__
-        found: all.filter(p, p.spec.?nodeName.orValue("") == "__NODE__" && p.metadata.?labels.?app.orValue("") != "__APP__" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")).map(p, p.metadata.name)
+        found: all.filter(p, nodeName(p) == "__NODE__" && p.metadata.?labels.?app.orValue("") != "__APP__" && !ownedBy(p, "DaemonSet")).map(p, p.metadata.name)
   - id: ledger-kept
     kind: unchanged
     title: Deployment ledger is unchanged

@@ -58,10 +58,10 @@ checks:
     conditions:
       - that: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name == "Deployment __APP__"
         expect: the scale target Deployment __APP__
-      - that: object.spec.?minReplicas.orValue(1) == 2 && object.spec.maxReplicas == __MAX__
+      - that: object.spec.minReplicas == 2 && object.spec.maxReplicas == __MAX__
         expect: 2 to __MAX__ replicas
-        found: string(object.spec.?minReplicas.orValue(1)) + " to " + string(object.spec.maxReplicas)
-      - that: size(object.spec.metrics) == 1 && object.spec.metrics[0].?resource.?name.orValue("") == "cpu" && object.spec.metrics[0].resource.target.?averageUtilization.orValue(0) == __TARGET__
+        found: string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas)
+      - that: size(object.spec.metrics) == 1 && object.spec.metrics[0].resource.name == "cpu" && object.spec.metrics[0].resource.target.averageUtilization == __TARGET__
         expect: one metric, a CPU utilization of __TARGET__%
         found: 'object.spec.?metrics.orValue([]).map(m, has(m.resource) ? m.resource.name + (has(m.resource.target.averageUtilization) ? " utilization of " + string(m.resource.target.averageUtilization) + "%" : " average value of " + m.resource.target.?averageValue.orValue("0")) : m.type + " metric")'
   - id: calmly

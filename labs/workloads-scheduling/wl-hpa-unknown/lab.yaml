@@ -47,15 +47,15 @@ checks:
     name: __APP__
     within: 150
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "AbleToScale" && c.status == "True")
+      - that: hasCondition(object, "AbleToScale")
         expect: the condition AbleToScale=True
-        found: object.status.?conditions.orValue([]).filter(c, c.type == "AbleToScale").map(c, c.reason)
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "ScalingActive" && c.status == "True")
+        found: conditions(object).filter(c, c.type == "AbleToScale").map(c, c.reason)
+      - that: hasCondition(object, "ScalingActive")
         expect: the condition ScalingActive=True
-        found: object.status.?conditions.orValue([]).filter(c, c.type == "ScalingActive").map(c, c.reason)
-      - that: object.spec.?minReplicas.orValue(1) == 2 && object.spec.maxReplicas == 6 && object.spec.metrics.map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu 70"]
+        found: conditions(object).filter(c, c.type == "ScalingActive").map(c, c.reason)
+      - that: object.spec.minReplicas == 2 && object.spec.maxReplicas == 6 && object.spec.metrics.map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu 70"]
         expect: the original settings, 2 to 6 replicas at 70% CPU utilization
-        found: 'string(object.spec.?minReplicas.orValue(1)) + " to " + string(object.spec.maxReplicas) + " replicas at " + object.spec.metrics.map(m, m.?resource.?target.?averageUtilization.hasValue() ? string(m.resource.target.averageUtilization) + "% " + m.resource.name + " utilization" : "a target that is not a utilization").join(" and ")'
+        found: 'string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas) + " replicas at " + object.spec.metrics.map(m, m.?resource.?target.?averageUtilization.hasValue() ? string(m.resource.target.averageUtilization) + "% " + m.resource.name + " utilization" : "a target that is not a utilization").join(" and ")'
   - id: follows
     kind: converge
     title: The Deployment scales with the load
@@ -76,9 +76,9 @@ checks:
       - that: object.spec.replicas == 6
         expect: 6 replicas under load
         found: object.spec.replicas
-      - that: autoscaler != null && autoscaler.spec.?minReplicas.orValue(1) == 2
+      - that: autoscaler != null && autoscaler.spec.minReplicas == 2
         expect: a HorizontalPodAutoscaler with a minimum of 2 replicas
-        found: 'autoscaler == null ? "no HorizontalPodAutoscaler __APP__" : "a minimum of " + string(autoscaler.spec.?minReplicas.orValue(1))'
+        found: 'autoscaler == null ? "no HorizontalPodAutoscaler __APP__" : "a minimum of " + string(autoscaler.spec.minReplicas)'
   - id: requests
     kind: object
     title: The containers have the correct CPU requests
@@ -88,12 +88,12 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.spec.containers.exists(c, c.name == "__SIDECAR__" && quantity(c.?resources.?requests.?cpu.orValue(c.?resources.?limits.?cpu.orValue("0"))) == quantity("__REQUEST__"))
+      - that: object.spec.template.spec.containers.exists(c, c.name == "__SIDECAR__" && request(c, "cpu") == quantity("__REQUEST__"))
         expect: a CPU request of __REQUEST__ for the container that had none
-        found: 'object.spec.template.spec.containers.map(c, c.name + ": " + c.?resources.?requests.?cpu.orValue("none"))'
-      - that: object.spec.template.spec.containers.exists(c, c.name == "__APP__" && quantity(c.?resources.?requests.?cpu.orValue("0")) == quantity("80m"))
+        found: 'object.spec.template.spec.containers.map(c, c.name + ": " + describeResources(c))'
+      - that: object.spec.template.spec.containers.exists(c, c.name == "__APP__" && request(c, "cpu") == quantity("80m"))
         expect: the original CPU request of 80m for container __APP__
-        found: 'object.spec.template.spec.containers.map(c, c.name + ": " + c.?resources.?requests.?cpu.orValue("none"))'
+        found: 'object.spec.template.spec.containers.map(c, c.name + ": " + describeResources(c))'
 explanation: |
   The conditions of a HorizontalPodAutoscaler follow the steps of its control loop. `AbleToScale` reports on the scale target:
   `FailedGetScale` meant that `scaleTargetRef` named a Deployment that does not exist. `ScalingActive` reports on the metrics, so the

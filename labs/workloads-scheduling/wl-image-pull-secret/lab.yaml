@@ -53,9 +53,9 @@ checks:
     name: __APP__
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.?replicas.orValue(0) == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
+        found: describeRollout(object)
   - id: account
     kind: object
     title: The ServiceAccount references the Secret
@@ -96,7 +96,7 @@ checks:
     conditions:
       - that: object.status.phase == "Running"
         expect: a new Pod with an image from registry.lab in phase Running
-        found: object.status.?containerStatuses.orValue([]).map(c, c.state.?waiting.?reason.orValue("not running"))
+        found: containerStatuses(object).map(c, c.state.?waiting.?reason.orValue("not running"))
   - id: template
     kind: unchanged
     allowRecreate: true

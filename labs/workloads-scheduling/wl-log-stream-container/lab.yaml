@@ -69,13 +69,10 @@ checks:
           ("__FIELD__" == "containers" || c.?restartPolicy.orValue("") == "Always"))
         expect: a __ROLE__ named __NAME__
         found: >-
-          (object.spec.template.spec.?initContainers.orValue([]).filter(c, c.name == "__NAME__").map(c,
-          c.?restartPolicy.orValue("") == "Always" ? "a sidecar container" : "a regular init container") +
-          object.spec.template.spec.containers.filter(c, c.name == "__NAME__").map(c, "a co-located container") +
-          ["no container named __NAME__"])[0]
-      - that: >-
-          (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).filter(c,
-          c.name == "__NAME__").map(c, shortImage(c.image)) == ["busybox:1.37"]
+          (initContainers(object).filter(c, c.name == "__NAME__").map(c, c.?restartPolicy.orValue("") == "Always" ?
+          "a sidecar container" : "a regular init container") + object.spec.template.spec.containers.filter(c,
+          c.name == "__NAME__").map(c, "a co-located container") + ["no container named __NAME__"])[0]
+      - that: allContainers(object).filter(c, c.name == "__NAME__").map(c, shortImage(c.image)) == ["busybox:1.37"]
         expect: the image busybox:1.37 for __NAME__
   - id: volume
     kind: object
@@ -87,11 +84,11 @@ checks:
     name: gauge
     conditions:
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, has(v.emptyDir) && ["gauge", "__NAME__"].all(name,
-          (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).exists(c, c.name == name &&
-          c.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath in ["/var/log/gauge", "/var/log/gauge/"]))))
+          volumes(object).exists(v, has(v.emptyDir) && ["gauge", "__NAME__"].all(name, allContainers(object).exists(c,
+          c.name == name && volumeMounts(c).exists(m, m.name == v.name && m.mountPath in ["/var/log/gauge",
+          "/var/log/gauge/"]))))
         expect: an emptyDir volume mounted at /var/log/gauge in gauge and __NAME__
-        found: 'object.spec.template.spec.?volumes.orValue([]).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has another path" : "no emptyDir volume"'
+        found: 'volumes(object).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has another path" : "no emptyDir volume"'
   - id: streams
     kind: host
     title: __NAME__ streams the log file

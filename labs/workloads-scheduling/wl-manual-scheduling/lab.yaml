@@ -45,12 +45,12 @@ checks:
     with:
       schedulers: {resource: pods, namespace: kube-system, selector: component=kube-scheduler}
     ever:
-      - that: object != null && !has(object.spec.nodeName) && !schedulers.exists(s, s.status.?containerStatuses.orValue([]).exists(c, has(c.state.running)))
+      - that: object != null && !has(object.spec.nodeName) && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned without a node while kube-scheduler is stopped
         found: &state >-
           (object == null ? "pinned does not exist" : "pinned is on " + object.spec.?nodeName.orValue("no node")) +
           (size(schedulers) > 0 ? ", and the kube-scheduler Pod exists" : ", and kube-scheduler is stopped")
-      - that: object != null && object.spec.?nodeName.orValue("") == "__NODE__" && !schedulers.exists(s, s.status.?containerStatuses.orValue([]).exists(c, has(c.state.running)))
+      - that: object != null && nodeName(object) == "__NODE__" && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned on __NODE__ while kube-scheduler is stopped
         found: *state
   - id: pinned
@@ -86,7 +86,7 @@ checks:
       - that: object.spec.containers.exists(c, c.image.matches("(^|/)nginx:1[.]29$"))
         expect: the image nginx:1.29
         found: object.spec.containers.map(c, c.image)
-      - that: schedulers.exists(s, s.status.?containerStatuses.orValue([]).exists(c, has(c.state.running)))
+      - that: schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: kube-scheduler running
         found: '"it is not running"'
   - id: unassigned

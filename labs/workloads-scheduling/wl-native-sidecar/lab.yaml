@@ -47,12 +47,12 @@ checks:
     namespace: __NS__
     name: scribe
     conditions:
-      - that: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__" && c.?restartPolicy.orValue("") == "Always")
+      - that: sidecars(object).exists(c, c.name == "__HELPER__")
         expect: __HELPER__ defined as a native sidecar container
-        found: 'object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__") ? "a regular init container" : object.spec.template.spec.containers.exists(c, c.name == "__HELPER__") ? "a regular container" : "no container named __HELPER__"'
-      - that: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "__HELPER__" && shortImage(c.image) == "busybox:1.37")
+        found: 'initContainers(object).exists(c, c.name == "__HELPER__") ? "a regular init container" : object.spec.template.spec.containers.exists(c, c.name == "__HELPER__") ? "a regular container" : "no container named __HELPER__"'
+      - that: initContainers(object).exists(c, c.name == "__HELPER__" && shortImage(c.image) == "busybox:1.37")
         expect: the image busybox:1.37 for the sidecar
-        found: object.spec.template.spec.?initContainers.orValue([]).map(c, c.image)
+        found: initContainers(object).map(c, c.image)
       - that: size(object.spec.template.spec.containers) == 1
         expect: scribe as the only regular container
         found: object.spec.template.spec.containers.map(c, c.name)
@@ -66,11 +66,12 @@ checks:
     name: scribe
     conditions:
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, (has(v.emptyDir) || has(v.ephemeral)) &&
-          object.spec.template.spec.containers.exists(c, c.name == "scribe" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name && "__FOLDER__/".startsWith(m.mountPath.endsWith("/") ? m.mountPath : m.mountPath + "/"))) &&
-          (object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).exists(c, c.name == "__HELPER__" && c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))
+          volumes(object).exists(v, (has(v.emptyDir) || has(v.ephemeral)) &&
+          object.spec.template.spec.containers.exists(c, c.name == "scribe" && volumeMounts(c).exists(m,
+          m.name == v.name && "__FOLDER__/".startsWith(m.mountPath.endsWith("/") ? m.mountPath : m.mountPath + "/"))) &&
+          allContainers(object).exists(c, c.name == "__HELPER__" && volumeMounts(c).exists(m, m.name == v.name)))
         expect: an emptyDir volume mounted in __HELPER__ and at __FOLDER__ in scribe
-        found: 'object.spec.template.spec.?volumes.orValue([]).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has the wrong path" : "no emptyDir volume"'
+        found: 'volumes(object).exists(v, has(v.emptyDir)) ? "a volume mount is missing or has the wrong path" : "no emptyDir volume"'
   - id: runs
     kind: converge
     title: The sidecar keeps running alongside scribe
@@ -86,7 +87,7 @@ checks:
     conditions:
       - that: size(objects) == 2 && objects.all(p, p.status.phase == "Running" && p.status.containerStatuses.all(c, c.ready))
         expect: 2 ready Pods
-        found: 'objects.map(p, p.status.phase + (p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True") ? " and ready" : " and not ready"))'
+        found: 'objects.map(p, p.status.phase + (hasCondition(p, "Ready") ? " and ready" : " and not ready"))'
       - that: objects.all(p, p.status.?initContainerStatuses.orValue([]).exists(c, c.name == "__HELPER__" && has(c.state.running) && c.restartCount == 0))
         expect: a running sidecar with 0 restarts in each Pod
         found: 'objects.map(p, p.status.?initContainerStatuses.orValue([]).filter(c, c.name == "__HELPER__")).map(s, size(s) == 0 ? "no sidecar" : (s[0].?state.?running.hasValue() ? "running" : "not running") + " (restarts: " + string(s[0].restartCount) + ")")'

@@ -67,9 +67,9 @@ checks:
     hold: 20
     conditions:
       - that: >-
-          (object.spec.template.spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]) +
-          object.spec.template.spec.?topologySpreadConstraints.orValue([]).filter(t, t.whenUnsatisfiable == "DoNotSchedule" && t.maxSkew == 1))
-          .exists(t, t.topologyKey == "kubernetes.io/hostname" && has(t.labelSelector))
+          (requiredTerms(object, "podAntiAffinity") + spreadConstraints(object).filter(t,
+          t.whenUnsatisfiable == "DoNotSchedule" && t.maxSkew == 1)) .exists(t,
+          t.topologyKey == "kubernetes.io/hostname" && has(t.labelSelector))
         expect: a mandatory rule that selects Pods by label and applies to each node
         found: '"no such rule in the Pod template"'
       - that: >-
@@ -90,13 +90,13 @@ checks:
     conditions:
       - that: >-
           ["node01", "node02"].all(node, size(objects.filter(p, p.metadata.name.startsWith("__APP__-") &&
-          p.spec.?nodeName.orValue("") == node && p.status.phase == "Running")) == 1) &&
-          size(objects.filter(p, p.metadata.name.startsWith("__APP__-") && has(p.spec.nodeName))) == 2
+          nodeName(p) == node && p.status.phase == "Running")) == 1) && size(objects.filter(p,
+          p.metadata.name.startsWith("__APP__-") && has(p.spec.nodeName))) == 2
         expect: one running Pod on each worker node, and none on other nodes
         found: objects.map(p, p.status.phase + " on " + p.spec.?nodeName.orValue("no node"))
       - that: size(objects.filter(p, p.metadata.name.startsWith("__APP__-") && !has(p.spec.nodeName))) == __PENDING__
         expect: __PENDING__ Pending
-      - that: deployment.status.?updatedReplicas.orValue(0) == deployment.status.replicas
+      - that: replicas(deployment).updated == deployment.status.replicas
         expect: only Pods of the current Pod template
         found: '"a rollout that has not replaced all Pods"'
 explanation: |

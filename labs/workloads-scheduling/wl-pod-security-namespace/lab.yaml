@@ -51,7 +51,7 @@ checks:
     resource: namespaces
     name: __NS__
     conditions:
-      - that: object.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("") == "restricted"
+      - that: object.metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"
         expect: the restricted level in enforce mode
         found: object.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("no level is enforced")
       - that: object.metadata.labels[?"pod-security.kubernetes.io/enforce-version"].orValue("latest").matches("^(latest|v1\\.(3[4-9]|[4-9][0-9]))$")
@@ -76,10 +76,10 @@ checks:
       - that: space.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("") in ["restricted", "baseline"]
         expect: a Pod Security Standard enforced in the namespace
         found: space.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("no level is enforced")
-      - that: object.spec.replicas == 2 && object.status.?availableReplicas.orValue(0) == 2 && object.status.?updatedReplicas.orValue(0) == 2 && object.status.replicas == 2
+      - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas after a restart
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) > 0 && pods.all(p, p.spec.containers.all(c, c.?securityContext.?runAsUser.orValue(p.spec.?securityContext.?runAsUser.orValue(0)) == __UID__))
+        found: describeRollout(object)
+      - that: size(pods) > 0 && pods.all(p, p.spec.containers.all(c, runAsUser(p, c) == __UID__))
         expect: containers that run as user __UID__
         found: pods.map(p, p.spec.containers.map(c, "user " + string(c.?securityContext.?runAsUser.orValue(p.spec.?securityContext.?runAsUser.orValue("not set")))).join(", ")).distinct()
       - that: object.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["relay nginxinc/nginx-unprivileged:1.29"]
@@ -98,7 +98,7 @@ checks:
         found: the API server rejects a new Deployment
     within: 30
     conditions:
-      - that: object.status.?conditions.orValue([]).exists(c, c.type == "ReplicaFailure" && c.status == "True" && c.message.contains("violates PodSecurity"))
+      - that: conditions(object).exists(c, c.type == "ReplicaFailure" && c.status == "True" && c.message.contains("violates PodSecurity"))
         expect: rejection of a privileged Pod
         found: '"the Pod was admitted"'
 explanation: |

@@ -47,16 +47,17 @@ checks:
     namespace: post-office
     name: sorter
     conditions:
-      - that: object.spec.template.metadata.labels[?"app"].orValue("") == "sorter" && object.spec.template.metadata.labels[?"tier"].orValue("") == "mail"
+      - that: object.spec.template.metadata.labels["app"] == "sorter" && object.spec.template.metadata.labels["tier"] == "mail"
         expect: the labels of the Pod sorter
         found: object.spec.template.metadata.labels.map(key, key + "=" + object.spec.template.metadata.labels[key])
       - that: object.spec.template.spec.containers.map(c, c.name + " with " + shortImage(c.image)) == ["sorter with nginx:1.29"]
         expect: the container sorter with nginx:1.29
-      - that: object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue("")) == ["DISTRICT=riverside"]
+      - that: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value) == ["DISTRICT=riverside"]
         expect: the environment variables of the Pod sorter
       - that: >-
-          object.spec.template.spec.?volumes.orValue([]).exists(v, v.?configMap.?name.orValue("") == "routes" &&
-          object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath == "/etc/routes"))
+          volumes(object).exists(v, v.?configMap.?name.orValue("") == "routes" &&
+          volumeMounts(object.spec.template.spec.containers[0]).exists(m, m.name == v.name &&
+          m.mountPath == "/etc/routes"))
         expect: the volume and the volume mount of the Pod sorter
         found: '"the ConfigMap routes is not mounted at /etc/routes"'
   - id: replicas
@@ -71,9 +72,9 @@ checks:
       - that: '!has(object.spec.template.spec.nodeName) && !object.spec.template.spec.?nodeSelector[?"kubernetes.io/hostname"].hasValue()'
         expect: a Pod template that is not tied to a node
         found: '"a Pod template that names a node"'
-      - that: object.spec.replicas == __COUNT__ && object.status.?availableReplicas.orValue(0) == __COUNT__
+      - that: object.spec.replicas == __COUNT__ && replicas(object).available == __COUNT__
         expect: __COUNT__ available replicas
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
   - id: deleted
     kind: absent
     goal: true
@@ -95,7 +96,7 @@ checks:
     name: stamper
     within: 30
     conditions:
-      - that: object.spec.containers[0].?env.orValue([]).filter(e, e.name == "RATE").map(e, e.?value.orValue("")) == ["__RATE__"]
+      - that: env(object.spec.containers[0]).filter(e, e.name == "RATE").map(e, e.value) == ["__RATE__"]
         expect: RATE=__RATE__
       - that: object.status.phase == "Running"
         expect: a Running Pod

@@ -68,12 +68,12 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 90
     conditions:
-      - that: object.spec.template.spec.?priorityClassName.orValue("") == "__CLASS__"
+      - that: object.spec.template.spec.priorityClassName == "__CLASS__"
         expect: PriorityClass __CLASS__ in the Pod template
         found: object.spec.template.spec.?priorityClassName.orValue("no PriorityClass")
-      - that: object.status.?availableReplicas.orValue(0) == 1 && object.status.?updatedReplicas.orValue(0) == 1
+      - that: rolloutComplete(object, 1)
         expect: 1 updated and available replica
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
+        found: describeRollout(object)
       - that: size(pods) == 1 && pods[0].spec.priority == __TOP__ - 1
         expect: one Pod, with a priority one less than the highest user-defined value
         found: pods.map(p, "priority " + string(p.spec.priority))

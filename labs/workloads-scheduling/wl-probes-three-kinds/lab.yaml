@@ -96,9 +96,9 @@ checks:
     within: 80
     hold: 30
     conditions:
-      - that: size(objects) == 1 && objects[0].status.?containerStatuses.orValue([]).all(c, c.ready && c.restartCount == 0)
+      - that: size(objects) == 1 && containerStatuses(objects[0]).all(c, c.ready && c.restartCount == 0)
         expect: 1 ready Pod with 0 restarts
-        found: 'objects.map(p, p.status.?containerStatuses.orValue([]).map(c, (c.ready ? "ready" : "not ready") + " (restarts: " + string(c.restartCount) + ")").join(", "))'
+        found: 'objects.map(p, containerStatuses(p).map(c, (c.ready ? "ready" : "not ready") + " (restarts: " + string(c.restartCount) + ")").join(", "))'
   - id: jam
     kind: converge
     title: The container is restarted when it hangs
@@ -117,9 +117,9 @@ checks:
         found: the application has not finished starting
     within: 40
     conditions:
-      - that: size(objects) == 1 && objects[0].status.?containerStatuses.orValue([]).exists(c, c.restartCount == 1)
+      - that: size(objects) == 1 && containerStatuses(objects[0]).exists(c, c.restartCount == 1)
         expect: 1 Pod with 1 restart after the application hangs
-        found: 'objects.map(p, p.status.?containerStatuses.orValue([]).map(c, "restarts: " + string(c.restartCount)).join(", "))'
+        found: 'objects.map(p, containerStatuses(p).map(c, "restarts: " + string(c.restartCount)).join(", "))'
   - id: pressure
     kind: converge
     title: The Pod gets no traffic while it is not ready
@@ -141,12 +141,12 @@ checks:
     within: 15
     hold: 40
     conditions:
-      - that: size(objects) == 1 && objects[0].?endpoints.orValue([]).all(e, !e.conditions.?ready.orValue(false))
+      - that: size(objects) == 1 && endpoints(objects[0]).all(e, !e.ready)
         expect: no ready endpoints while the application cannot serve traffic
         found: 'size(objects) == 0 ? "no EndpointSlice for Service boiler" : "the Pod is still a ready endpoint"'
-      - that: size(pods) == 1 && pods[0].status.?containerStatuses.orValue([]).all(c, c.restartCount == 0)
+      - that: size(pods) == 1 && containerStatuses(pods[0]).all(c, c.restartCount == 0)
         expect: 1 Pod with 0 restarts while the application cannot serve traffic
-        found: 'pods.map(p, p.status.?containerStatuses.orValue([]).map(c, "restarts: " + string(c.restartCount)).join(", "))'
+        found: 'pods.map(p, containerStatuses(p).map(c, "restarts: " + string(c.restartCount)).join(", "))'
 explanation: |
   A startup probe suspends the other two probes until it succeeds once. This allows a long startup while keeping the liveness probe
   strict afterward. A long `initialDelaySeconds` on the liveness probe is a poor substitute, because the full delay applies even when

@@ -72,9 +72,9 @@ checks:
     with:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 4 && object.spec.replicas == 4
+      - that: replicas(object).available == 4 && object.spec.replicas == 4
         expect: 4 available replicas
-        found: object.status.?availableReplicas.orValue(0)
+        found: replicas(object).available
       - that: object.spec.template.spec.containers.all(c, size(c.?resources.?requests.orValue({})) == 0 && size(c.?resources.?limits.orValue({})) == 0)
         expect: no requests or limits in the Deployment's Pod template
         found: '"the Pod template sets its own resources"'

@@ -49,12 +49,12 @@ checks:
       backend: {resource: deployments.apps, namespace: theater, name: __BACK__}
     within: 90
     conditions:
-      - that: backend.status.?availableReplicas.orValue(0) == 1
+      - that: replicas(backend).available == 1
         expect: 1 available replica of __BACK__
       - that: object.spec.template.spec.containers.exists(c, c.?readinessProbe.?exec.hasValue())
         expect: an exec probe that controls the readiness of box-office
         found: '"no such probe"'
-      - that: object.status.?readyReplicas.orValue(0) > 0 && object.status.readyReplicas == object.status.replicas && object.status.?updatedReplicas.orValue(0) == object.status.replicas
+      - that: replicas(object).ready > 0 && object.status.readyReplicas == object.status.replicas && replicas(object).updated == object.status.replicas
         expect: a ready Pod with the probe
         found: '"the Pod with the probe is not ready"'
   - id: outage
@@ -72,7 +72,7 @@ checks:
     within: 65
     hold: 40
     conditions:
-      - that: size(objects) > 0 && !objects.exists(p, p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+      - that: size(objects) > 0 && !objects.exists(p, hasCondition(p, "Ready"))
         expect: no ready box-office Pod 60 seconds after __BACK__ stops responding
         found: 'size(objects) == 0 ? "no Pods" : "a ready Pod"'
       - that: objects.all(p, p.status.containerStatuses.all(c, has(c.state.running) && c.restartCount == 0))
@@ -96,7 +96,7 @@ checks:
     within: 65
     hold: 20
     conditions:
-      - that: size(objects) > 0 && !objects.exists(p, p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+      - that: size(objects) > 0 && !objects.exists(p, hasCondition(p, "Ready"))
         expect: no ready box-office Pod while __BACK__ does not respond to HTTP requests
         found: 'size(objects) == 0 ? "no Pods" : "a ready Pod"'
   - id: recovery
@@ -113,7 +113,7 @@ checks:
     selector: app=box-office
     within: 75
     conditions:
-      - that: objects.exists(p, p.spec.containers.exists(c, has(c.readinessProbe)) && p.status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"))
+      - that: objects.exists(p, p.spec.containers.exists(c, has(c.readinessProbe)) && hasCondition(p, "Ready"))
         expect: a Pod whose probe succeeds within 60 seconds after __BACK__ responds again
         found: '"no ready Pod with such a probe"'
 explanation: |

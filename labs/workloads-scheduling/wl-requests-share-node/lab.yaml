@@ -54,10 +54,10 @@ checks:
     conditions:
       - that: object.spec.replicas == __REPLICAS__
         expect: __REPLICAS__ desired replicas
-      - that: object.status.?availableReplicas.orValue(0) == __REPLICAS__ && object.status.?updatedReplicas.orValue(0) == __REPLICAS__ && object.status.replicas == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) == __REPLICAS__ && pods.all(p, p.spec.?nodeName.orValue("") == "node01")
+        found: describeRollout(object)
+      - that: size(pods) == __REPLICAS__ && pods.all(p, nodeName(p) == "node01")
         expect: __REPLICAS__ Pods, all on node01
         found: pods.map(p, p.spec.?nodeName.orValue("unscheduled"))
   - id: shares
@@ -76,17 +76,21 @@ checks:
           object.spec.template.spec.initContainers.all(i, object.spec.template.spec.containers.all(c,
           quantity(i.resources.requests.cpu) == quantity(c.resources.requests.cpu) && quantity(i.resources.requests.memory) == quantity(c.resources.requests.memory)))
         expect: the same requests in the init container and the container
-        found: '(object.spec.template.spec.?initContainers.orValue([]) + object.spec.template.spec.containers).map(c, c.name + ": " + c.?resources.?requests.?cpu.orValue("no") + " CPU and " + c.?resources.?requests.?memory.orValue("no") + " memory")'
+        found: 'allContainers(object).map(c, c.name + ": " + describeResources(c))'
       - that: >-
-          [(all.filter(p, p.spec.?nodeName.orValue("") == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, quantity(c.?resources.?requests.?cpu.orValue("0")).asApproximateFloat()).sum()).sum() +
-          quantity(object.spec.template.spec.containers[0].resources.requests.cpu).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.cpu).asApproximateFloat()].all(used, used <= 0.9001 && used >= 0.7499)
+          [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
+          request(c, "cpu").asApproximateFloat()).sum()).sum() +
+          quantity(object.spec.template.spec.containers[0].resources.requests.cpu).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.cpu).asApproximateFloat()].all(used,
+          used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable CPU of node01 unrequested
-        found: '[quantity(object.spec.template.spec.containers[0].?resources.?requests.?cpu.orValue("0")).asApproximateFloat() * double(__REPLICAS__) + all.filter(p, p.spec.?nodeName.orValue("") == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, quantity(c.?resources.?requests.?cpu.orValue("0")).asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.cpu).asApproximateFloat())) / 10.0) + "% of it")'
+        found: '[request(object.spec.template.spec.containers[0], "cpu").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "cpu").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.cpu).asApproximateFloat())) / 10.0) + "% of it")'
       - that: >-
-          [(all.filter(p, p.spec.?nodeName.orValue("") == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asApproximateFloat()).sum()).sum() +
-          quantity(object.spec.template.spec.containers[0].resources.requests.memory).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.memory).asApproximateFloat()].all(used, used <= 0.9001 && used >= 0.7499)
+          [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
+          request(c, "memory").asApproximateFloat()).sum()).sum() +
+          quantity(object.spec.template.spec.containers[0].resources.requests.memory).asApproximateFloat() * double(__REPLICAS__)) / quantity(node.status.allocatable.memory).asApproximateFloat()].all(used,
+          used <= 0.9001 && used >= 0.7499)
         expect: 10% to 25% of the allocatable memory of node01 unrequested
-        found: '[quantity(object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("0")).asApproximateFloat() * double(__REPLICAS__) + all.filter(p, p.spec.?nodeName.orValue("") == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, quantity(c.?resources.?requests.?memory.orValue("0")).asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
+        found: '[request(object.spec.template.spec.containers[0], "memory").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "memory").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
   - id: limits-kept
     kind: unchanged
     allowRecreate: true

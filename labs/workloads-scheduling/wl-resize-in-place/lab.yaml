@@ -51,9 +51,7 @@ checks:
           object.status.containerStatuses.exists(c, c.name == "model" &&
           [c.resources.requests.cpu, c.resources.limits.cpu].all(amount, quantity(amount) == quantity("__CPU__m")))
         expect: a request and a limit of __CPU__m in the running container
-        found: >-
-          object.status.containerStatuses.filter(c, c.name == "model").map(c,
-          "request " + c.?resources.?requests.?cpu.orValue("not set") + ", limit " + c.?resources.?limits.?cpu.orValue("not set"))
+        found: object.status.containerStatuses.filter(c, c.name == "model").map(c, describeResources(c))
   - id: memory
     kind: converge
     title: model has the new memory resources
@@ -69,9 +67,7 @@ checks:
           object.status.containerStatuses.exists(c, c.name == "model" &&
           [c.resources.requests.memory, c.resources.limits.memory].all(amount, quantity(amount) == quantity("__MEMORY__Mi")))
         expect: a request and a limit of __MEMORY__Mi in the running container
-        found: >-
-          object.status.containerStatuses.filter(c, c.name == "model").map(c,
-          "request " + c.?resources.?requests.?memory.orValue("not set") + ", limit " + c.?resources.?limits.?memory.orValue("not set"))
+        found: object.status.containerStatuses.filter(c, c.name == "model").map(c, describeResources(c))
   - id: not-restarted
     kind: unchanged
     title: The containers were not restarted

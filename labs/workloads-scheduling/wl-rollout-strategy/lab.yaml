@@ -66,9 +66,9 @@ checks:
     namespace: __NS__
     selector: app=__APP__
     ever:
-      - that: objects.exists(s, shortImage(s.spec.template.spec.containers[0].image) == "nginx:__VERSION__" && s.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "__VARIABLE__"))
+      - that: objects.exists(s, shortImage(s.spec.template.spec.containers[0].image) == "nginx:__VERSION__" && env(s.spec.template.spec.containers[0]).exists(e, e.name == "__VARIABLE__"))
         expect: a revision with the image nginx:__VERSION__ and the variable __VARIABLE__
-        found: 'objects.map(s, s.spec.template.spec.containers[0]).map(c, c.image + (c.?env.orValue([]).exists(e, e.name == "__VARIABLE__") ? " with" : " without") + " the variable")'
+        found: 'objects.map(s, s.spec.template.spec.containers[0]).map(c, c.image + (env(c).exists(e, e.name == "__VARIABLE__") ? " with" : " without") + " the variable")'
     always:
       - that: size(seen) <= 2
         expect: at most 2 revisions
@@ -82,9 +82,9 @@ checks:
     namespace: __NS__
     name: __APP__
     always:
-      - that: object.status.?availableReplicas.orValue(0) >= __REPLICAS__
+      - that: replicas(object).available >= __REPLICAS__
         expect: at least __REPLICAS__ available replicas
-        found: 'object == null ? "no Deployment" : string(object.status.?availableReplicas.orValue(0)) + " available"'
+        found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
   - id: updated
     kind: converge
     title: All replicas run the new version
@@ -100,10 +100,10 @@ checks:
       - that: '!object.spec.?paused.orValue(false) && object.spec.replicas == __REPLICAS__'
         expect: __REPLICAS__ desired replicas and a rollout that is not paused
         found: 'string(object.spec.replicas) + " replicas" + (object.spec.?paused.orValue(false) ? ", paused" : "")'
-      - that: object.status.?availableReplicas.orValue(0) == __REPLICAS__ && object.status.?updatedReplicas.orValue(0) == __REPLICAS__ && object.status.replicas == __REPLICAS__
+      - that: rolloutComplete(object, __REPLICAS__)
         expect: __REPLICAS__ updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
-      - that: size(pods) > 0 && pods.all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && p.spec.containers[0].?env.orValue([]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
+        found: describeRollout(object)
+      - that: size(pods) > 0 && pods.all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__" && env(p.spec.containers[0]).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
         expect: Pods with the image nginx:__VERSION__ and __VARIABLE__=brass-first
         found: 'pods.map(p, p.spec.containers[0]).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
 explanation: |

@@ -55,16 +55,16 @@ checks:
     conditions:
       - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__VERSION__"]
         expect: the image from the annotation release.lab/wanted
-      - that: object.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "LAMP" && e.?valueFrom.?secretKeyRef.?name.orValue("") == "lamps" && e.valueFrom.secretKeyRef.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
+      - that: env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP" && e.secret == "lamps" && e.key == "__APP__" && !e.valueFrom.secretKeyRef.?optional.orValue(false))
         expect: the variable LAMP with its original, required reference
-        found: 'object.spec.template.spec.containers[0].?env.orValue([]).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
-      - that: object.status.?availableReplicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.replicas == 3
+        found: 'env(object.spec.template.spec.containers[0]).exists(e, e.name == "LAMP") ? "the reference was changed or made optional" : "no variable LAMP"'
+      - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
+        found: describeRollout(object)
       - that: pods.filter(p, !has(p.metadata.deletionTimestamp)).all(p, shortImage(p.spec.containers[0].image) == "nginx:__VERSION__")
         expect: only Pods with the intended image
         found: pods.map(p, p.spec.containers[0].image).distinct()
-      - that: '[object.spec.template.spec.containers[0]].all(c, size(c.?env.orValue([])) <= 1 && !has(c.envFrom))'
+      - that: '[object.spec.template.spec.containers[0]].all(c, size(env(c)) <= 1 && !has(c.envFrom))'
         expect: no other environment variables
         found: '"a variable was added"'
   - id: provided
@@ -91,9 +91,9 @@ checks:
       - that: object.metadata.uid == begin.metadata.uid && object.spec.replicas == begin.spec.replicas && object.spec.strategy == begin.spec.strategy
         expect: the original Deployment, replica count and strategy
         found: 'object == null ? "the Deployment was deleted" : object.metadata.uid != begin.metadata.uid ? "the Deployment was recreated" : object.spec.replicas != begin.spec.replicas ? string(object.spec.replicas) + " replicas" : "the strategy was changed"'
-      - that: object.status.?availableReplicas.orValue(0) >= 3
+      - that: replicas(object).available >= 3
         expect: at least 3 available replicas
-        found: 'object == null ? "no Deployment" : string(object.status.?availableReplicas.orValue(0)) + " available"'
+        found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
 explanation: |
   When a rollout makes no progress for `progressDeadlineSeconds`, the Deployment only reports `ProgressDeadlineExceeded`. Kubernetes
   does not roll it back. Because of `maxUnavailable: 0`, the old Pods kept serving traffic while you fixed the new version.

@@ -53,11 +53,11 @@ checks:
         expect: the image of edition __WANTED__
       - that: object.spec.template.spec.containers[0].env.map(e, e.name + "=" + e.value) == ["EDITION=__WANTED__", "COLUMNS_PER_PAGE=" + {"alder":"4", "birch":"5", "cedar":"3"}["__WANTED__"]]
         expect: the environment variables of edition __WANTED__
-        found: object.spec.template.spec.containers[0].?env.orValue([]).map(e, e.name + "=" + e.?value.orValue(""))
-      - that: size(object.spec.template.spec.containers[0].?command.orValue([])) == 0 && size(object.spec.template.spec.containers[0].?args.orValue([])) == 0
+        found: env(object.spec.template.spec.containers[0]).map(e, e.name + "=" + e.value)
+      - that: size(commandLine(object.spec.template.spec.containers[0])) == 0
         expect: no command or arguments, as in edition __WANTED__
-        found: (object.spec.template.spec.containers[0].?command.orValue([]) + object.spec.template.spec.containers[0].?args.orValue([])).join(" ")
-      - that: quantity(object.spec.template.spec.containers[0].?resources.?requests.?memory.orValue("0")) == quantity({"alder":"24Mi", "birch":"32Mi", "cedar":"48Mi"}["__WANTED__"])
+        found: commandLine(object.spec.template.spec.containers[0]).join(" ")
+      - that: request(object.spec.template.spec.containers[0], "memory") == quantity({"alder":"24Mi", "birch":"32Mi", "cedar":"48Mi"}["__WANTED__"])
         expect: the memory request of edition __WANTED__
   - id: complete
     kind: converge
@@ -71,12 +71,12 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 60
     conditions:
-      - that: object.status.?availableReplicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.replicas == 3
+      - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
+        found: describeRollout(object)
       - that: size(pods) == 3 && pods.all(p, p.spec.containers[0].env.exists(e, e.value == "__WANTED__"))
         expect: 3 Pods of edition __WANTED__
-        found: pods.map(p, p.spec.containers[0].?env.orValue([]).filter(e, e.name == "EDITION").map(e, "edition " + e.?value.orValue("")).join(""))
+        found: pods.map(p, env(p.spec.containers[0]).filter(e, e.name == "EDITION").map(e, "edition " + e.value).join(""))
   - id: number
     kind: file
     title: revision.txt contains the current revision number

@@ -52,9 +52,9 @@ checks:
     namespace: waterworks
     name: meter
     conditions:
-      - that: object.spec.template.spec.containers[0].?securityContext.?runAsUser.orValue(object.spec.template.spec.securityContext.?runAsUser.orValue(0)) == __USER__
+      - that: runAsUser(object, object.spec.template.spec.containers[0]) == __USER__
         expect: user ID __USER__
-      - that: object.spec.template.spec.containers[0].?securityContext.?runAsGroup.orValue(object.spec.template.spec.securityContext.?runAsGroup.orValue(0)) == __GROUP__
+      - that: runAsGroup(object, object.spec.template.spec.containers[0]) == __GROUP__
         expect: primary group ID __GROUP__
   - id: capabilities
     kind: object
@@ -99,9 +99,9 @@ checks:
       - that: object.spec.template.spec.containers[0].?securityContext.?readOnlyRootFilesystem.orValue(false)
         expect: a Pod with a read-only root file system
         found: '"a Pod with a writable root file system"'
-      - that: object.spec.replicas > 0 && object.status.?availableReplicas.orValue(0) == object.spec.replicas && object.status.?updatedReplicas.orValue(0) == object.spec.replicas && object.status.replicas == object.spec.replicas
+      - that: rolloutComplete(object)
         expect: a completed rollout, and a Pod that stays available
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated and " + string(object.status.?availableReplicas.orValue(0)) + " available of " + string(object.status.?replicas.orValue(0))
+        found: describeRollout(object)
   - id: container-kept
     kind: unchanged
     allowRecreate: true

@@ -55,12 +55,12 @@ checks:
     selector: app=__APP__
     within: 60
     conditions:
-      - that: size(objects) == 4 && objects.all(p, p.status.?containerStatuses.orValue([]).exists(c, c.ready))
+      - that: size(objects) == 4 && objects.all(p, containerStatuses(p).exists(c, c.ready))
         expect: 4 ready Pods
-        found: string(objects.filter(p, p.status.?containerStatuses.orValue([]).exists(c, c.ready)).size()) + " ready of " + string(size(objects))
-      - that: objects.filter(p, p.spec.?nodeName.orValue("") == "node01").size() == 2 && objects.filter(p, p.spec.?nodeName.orValue("") == "node02").size() == 2
+        found: string(objects.filter(p, containerStatuses(p).exists(c, c.ready)).size()) + " ready of " + string(size(objects))
+      - that: objects.filter(p, nodeName(p) == "node01").size() == 2 && objects.filter(p, nodeName(p) == "node02").size() == 2
         expect: 2 Pods in each zone
-        found: string(objects.filter(p, p.spec.?nodeName.orValue("") == "node01").size()) + " in __ZONE__-a and " + string(objects.filter(p, p.spec.?nodeName.orValue("") == "node02").size()) + " in __ZONE__-b"
+        found: string(objects.filter(p, nodeName(p) == "node01").size()) + " in __ZONE__-a and " + string(objects.filter(p, nodeName(p) == "node02").size()) + " in __ZONE__-b"
   - id: zones
     kind: object
     title: The topology spread constraint is configured
@@ -70,16 +70,16 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.maxSkew == 1)
+      - that: spreadConstraints(object).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.maxSkew == 1)
         expect: a zone constraint with a maxSkew of 1
-        found: object.spec.template.spec.?topologySpreadConstraints.orValue([]).map(c, c.topologyKey + " with a maxSkew of " + string(c.maxSkew))
-      - that: object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.whenUnsatisfiable == "DoNotSchedule")
+        found: spreadConstraints(object).map(c, c.topologyKey + " with a maxSkew of " + string(c.maxSkew))
+      - that: spreadConstraints(object).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.whenUnsatisfiable == "DoNotSchedule")
         expect: a zone constraint that blocks scheduling when it cannot be satisfied
-        found: object.spec.template.spec.?topologySpreadConstraints.orValue([]).map(c, c.topologyKey + " with " + c.whenUnsatisfiable)
+        found: spreadConstraints(object).map(c, c.topologyKey + " with " + c.whenUnsatisfiable)
       - that: >-
-          object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c, c.topologyKey == "topology.kubernetes.io/zone" && c.whenUnsatisfiable == "DoNotSchedule" &&
-          ([c.?labelSelector.?matchLabels.orValue({})].exists(m, size(m) > 0 && m.all(k, object.spec.template.metadata.labels[?k].orValue("") == m[k])) ||
-          c.?labelSelector.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values == ["__APP__"])))
+          spreadConstraints(object).exists(c, c.topologyKey == "topology.kubernetes.io/zone" &&
+          c.whenUnsatisfiable == "DoNotSchedule" && (has(c.labelSelector) && size(requirements(c.labelSelector)) > 0 &&
+          selects(c.labelSelector, object.spec.template.metadata.labels)))
         expect: a mandatory zone constraint that selects the Pods of __APP__
         found: '"no mandatory zone constraint has a matching labelSelector"'
   - id: hosts
@@ -91,16 +91,17 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: size(object.spec.template.spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([])) == 0
+      - that: size(requiredTerms(object, "podAntiAffinity")) == 0
         expect: no required Pod anti-affinity
         found: '"a required Pod anti-affinity rule"'
-      - that: object.spec.template.spec.?affinity.?podAntiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(p, p.podAffinityTerm.topologyKey == "kubernetes.io/hostname")
+      - that: preferredTerms(object, "podAntiAffinity").exists(p, p.podAffinityTerm.topologyKey == "kubernetes.io/hostname")
         expect: a preferred Pod anti-affinity with the topology key kubernetes.io/hostname
-        found: object.spec.template.spec.?affinity.?podAntiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(p, p.podAffinityTerm.topologyKey)
+        found: preferredTerms(object, "podAntiAffinity").map(p, p.podAffinityTerm.topologyKey)
       - that: >-
-          object.spec.template.spec.?affinity.?podAntiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(p, p.podAffinityTerm.topologyKey == "kubernetes.io/hostname" &&
-          ([p.podAffinityTerm.?labelSelector.?matchLabels.orValue({})].exists(m, size(m) > 0 && m.all(k, object.spec.template.metadata.labels[?k].orValue("") == m[k])) ||
-          p.podAffinityTerm.?labelSelector.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values == ["__APP__"])))
+          preferredTerms(object, "podAntiAffinity").exists(p,
+          p.podAffinityTerm.topologyKey == "kubernetes.io/hostname" && (has(p.podAffinityTerm.labelSelector) &&
+          size(requirements(p.podAffinityTerm.labelSelector)) > 0 && selects(p.podAffinityTerm.labelSelector,
+          object.spec.template.metadata.labels)))
         expect: a preferred Pod anti-affinity that selects the Pods of __APP__
         found: '"no preferred rule for that key has a matching labelSelector"'
 explanation: |

@@ -56,7 +56,7 @@ checks:
       - that: object.?data[?"default.conf"].orValue("").findAll("(^|\n)\\s*ssl_protocols\\s").size() == 1 && object.data["default.conf"].contains("listen __PORT__ ssl;") && object.data["default.conf"].contains("ssl_certificate_key /etc/nginx/tls/tls.key;") && object.data["default.conf"].contains("__APP__ is open")
         expect: one ssl_protocols directive, and the rest of default.conf unchanged
         found: 'object.?data[?"default.conf"].orValue("").findAll("(^|\n)\\s*ssl_protocols\\s").size() > 1 ? "more than one ssl_protocols directive" : "other directives were changed or removed"'
-      - that: object.?data[?"owner"].orValue("") == "watch-of-__NS__" && size(object.data) == 2
+      - that: object.data["owner"] == "watch-of-__NS__" && size(object.data) == 2
         expect: the keys default.conf and owner, with owner unchanged
         found: 'object.?data.orValue({}).map(k, k == "owner" ? "owner=" + object.data.owner : k)'
       - that: >-
@@ -102,12 +102,12 @@ checks:
       - that: object.spec.template.spec.volumes.exists(v, v.?configMap.?name.orValue("") == "__CONF__")
         expect: a volume for ConfigMap __CONF__
         found: object.spec.template.spec.volumes.filter(v, has(v.configMap)).map(v, v.configMap.name)
-      - that: object.spec.replicas == 3 && object.status.?availableReplicas.orValue(0) == 3 && object.status.?updatedReplicas.orValue(0) == 3 && object.status.replicas == 3
+      - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
-        found: string(object.status.?updatedReplicas.orValue(0)) + " updated, " + string(object.status.?availableReplicas.orValue(0)) + " available, " + string(object.status.?replicas.orValue(0)) + " total"
+        found: describeRollout(object)
       - that: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.mountPath == "/etc/nginx/conf.d/default.conf" && m.?subPath.orValue("") == "default.conf") && size(object.spec.template.spec.containers) == 1
         expect: one container that mounts default.conf with subPath, as before
-        found: object.spec.template.spec.containers.map(c, c.name + " mounts " + c.?volumeMounts.orValue([]).map(m, m.mountPath).join(" and "))
+        found: object.spec.template.spec.containers.map(c, c.name + " mounts " + volumeMounts(c).map(m, m.mountPath).join(" and "))
       - that: size(pods) == 3
         expect: exactly 3 Pods
         found: string(size(pods)) + " Pods"
@@ -115,9 +115,11 @@ checks:
         expect: the original container, with the image nginx:1.29 and no environment variables
         found: 'object.spec.template.spec.containers[0].image + (object.spec.template.spec.containers[0].?env.hasValue() ? " with " + object.spec.template.spec.containers[0].env.map(e, e.name).join(", ") : "")'
       - that: >-
-          [object.spec.template.spec].all(s, s.volumes.map(v, v.?configMap.?name.orValue(v.?secret.?secretName.orValue(""))).sort() == ["__CONF__", "gate-tls"].sort() &&
-          s.containers.all(c, size(c.volumeMounts) == 2 && c.?ports.orValue([]).map(p, p.containerPort) == [__PORT__] && c.?readinessProbe.?tcpSocket.hasValue() &&
-          size(c.?resources.orValue({})) == 0 && ["command", "args", "envFrom", "lifecycle", "livenessProbe", "startupProbe", "securityContext"].all(key, !(key in c))))
+          [object.spec.template.spec].all(s, s.volumes.map(v,
+          v.?configMap.?name.orValue(v.?secret.?secretName.orValue(""))).sort() == ["__CONF__", "gate-tls"].sort() &&
+          s.containers.all(c, size(c.volumeMounts) == 2 && containerPorts(c).map(p, p.containerPort) == [__PORT__] &&
+          c.?readinessProbe.?tcpSocket.hasValue() && size(c.?resources.orValue({})) == 0 && ["command", "args",
+          "envFrom", "lifecycle", "livenessProbe", "startupProbe", "securityContext"].all(key, !(key in c))))
         expect: the original container and volumes
         found: '"the container or the volumes were modified"'
 explanation: |

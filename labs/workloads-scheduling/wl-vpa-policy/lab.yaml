@@ -78,8 +78,8 @@ checks:
       # The policy with the name of a container takes precedence over the policy for "*".
       - that: >-
           [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
-          p.?containerName.orValue("") == name)).flatten()[0]].all(p,
-          quantity(string(p.minAllowed.cpu)) == quantity("__CPU__m") && quantity(string(p.minAllowed.memory)) == quantity("64Mi"))
+          p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.minAllowed.cpu, "__CPU__m") &&
+          sameQuantity(p.minAllowed.memory, "64Mi"))
         expect: a minimum of __CPU__m CPU and 64Mi of memory for controller
         found: >-
           (["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
@@ -88,8 +88,8 @@ checks:
           ["no policy for this container"])[0]
       - that: >-
           [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
-          p.?containerName.orValue("") == name)).flatten()[0]].all(p,
-          quantity(string(p.maxAllowed.cpu)) == quantity("1") && quantity(string(p.maxAllowed.memory)) == quantity("__MEMORY__Mi"))
+          p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.maxAllowed.cpu, "1") &&
+          sameQuantity(p.maxAllowed.memory, "__MEMORY__Mi"))
         expect: a maximum of 1 CPU and __MEMORY__Mi of memory for controller
         found: >-
           (["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
