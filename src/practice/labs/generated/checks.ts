@@ -64,10 +64,6 @@ export const expectNone = (list: string, expect: string): CheckCondition => ({
   found: list,
 });
 
-/** CEL for whether a label selector matches a map of labels. Both arguments are CEL. */
-export const selectsLabels = (selector: string, labels: string): string =>
-  `[dyn(${labels})].all(given, ${selector}.?matchLabels.orValue({}).all(k, k in given && given[k] == ${selector}.matchLabels[k]) && ${selector}.?matchExpressions.orValue([]).all(e, (e.key in given && (!e.operator.endsWith("In") || given[e.key] in e.values)) == (e.operator in ["In", "Exists"])))`;
-
 export type NamedTarget = CheckTarget & { namespace: string; name: string };
 
 export const objectCheck = (

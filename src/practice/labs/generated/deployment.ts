@@ -49,8 +49,7 @@ export const containerFields = (name: string, fields: Fields): Fields =>
   podFields({ containers: [{ name, ...fields }] });
 
 /** CEL for a container in the Pod template of `object`. */
-export const containerNamed = (name: string): string =>
-  `object.spec.template.spec.containers.filter(c, c.name == "${name}")[0]`;
+export const containerNamed = (name: string): string => `container(object, "${name}")`;
 
 /** `pod` is a strategic merge patch, in which null removes a field. */
 export const patchApp = (spec: TaskApp, pod: object): string =>
@@ -74,12 +73,8 @@ export const scaledScript = (spec: TaskApp, solution: string): TaskScript =>
     `kubectl scale ${appArguments(spec)} --replicas=0`,
   );
 
-/**
- * A CEL expression for the Pods of the Deployment that are not terminating, in a check of `createRolloutCheck`. It
- * follows the owner, because the user can change the labels of the Pods, or give them to a test Pod.
- */
-export const livePods =
-  'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.metadata.?ownerReferences.orValue([]).exists(o, o.name == object.metadata.name + "-" + p.metadata.?labels[?"pod-template-hash"].orValue("")))';
+/** CEL for the Pods of the Deployment, in a check of `createRolloutCheck`. */
+export const livePods = 'ownedPods(object, pods)';
 
 /** A condition on each of these Pods, `p`. */
 export const expectOfPods = (that: string, expect: string, found: string): CheckCondition => ({
@@ -94,13 +89,9 @@ export function createRolloutCheck(
   { id = 'rollout', title, why, weight }: Pick<TaskCheck, 'title' | 'why' | 'weight'> & { id?: string },
   ...conditions: OptionalItems<CheckCondition>
 ): TaskCheck & { kind: 'converge' } {
-  const [updated, available, total] = ['updatedReplicas', 'availableReplicas', 'replicas'].map(
-    (field) => `object.status.?${field}.orValue(0)`,
-  );
   const isComplete: CheckCondition = {
-    that: `[object.spec.replicas, ${updated}, ${available}, ${total}].all(count, count == ${replicas ?? 'object.spec.replicas && count > 0'})`,
+    that: replicas === undefined ? 'rolloutComplete(object)' : `rolloutComplete(object, ${replicas})`,
     expect: `${replicas ?? 'only'} updated and available ${replicas === 1 ? 'replica' : 'replicas'}`,
-    found: `string(${updated}) + " updated, " + string(${available}) + " available, " + string(${total}) + " total" + (object.spec.?paused.orValue(false) ? ", and the rollout is paused" : "")`,
   };
   return {
     id,

@@ -30,7 +30,7 @@ export const isReady: CheckCondition = expectThat(
 );
 
 export const isSchedulable: CheckCondition = expectThat(
-  '!object.spec.?unschedulable.orValue(false)',
+  '!isCordoned(object)',
   'a node that is not cordoned',
   'the node is cordoned',
 );

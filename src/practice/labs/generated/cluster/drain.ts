@@ -62,8 +62,8 @@ const hasOriginalBudget = expectThat(
 );
 
 function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
-  const remaining = `pods.filter(p, p.spec.?nodeName.orValue("") == "${node}" && !p.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")).map(p, p.metadata.name)`;
-  const ready = 'object.status.?readyReplicas.orValue(0)';
+  const remaining = `pods.filter(p, nodeName(p) == "${node}" && !ownedBy(p, "DaemonSet")).map(p, p.metadata.name)`;
+  const ready = 'replicas(object).ready';
   const deployment = deploymentTarget(app, namespace);
   const hasBudget = own.includes('budget');
   return [
@@ -78,7 +78,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       with: { pods: { resource: 'pods' } },
       within: 45,
       conditions: [
-        expectThat('object.spec.?unschedulable.orValue(false)', 'an unschedulable node', 'the node is schedulable'),
+        expectThat('isCordoned(object)', 'an unschedulable node', 'the node is schedulable'),
         { that: `${remaining} == []`, expect: 'only DaemonSet Pods on the node' },
       ],
     },

@@ -88,7 +88,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
   const text = isLabel ? `team=${team}` : `team=${team}:NoSchedule`;
   const actual = isLabel
     ? 'object.metadata.labels.filter(k, k == "team").map(k, k + "=" + object.metadata.labels[k])'
-    : 'object.spec.?taints.orValue([]).filter(t, t.key == "team").map(t, t.key + "=" + t.?value.orValue("") + ":" + t.effect)';
+    : 'taints(object).filter(t, t.key == "team").map(t, t.key + "=" + t.value + ":" + t.effect)';
   return {
     id: 'mark',
     steps: [`Add the ${mark} ${code(text)} to the node.`],

@@ -35,17 +35,17 @@ const details: Record<StaticPodSpec['detail'], { text: string; fields: Partial<C
   port: {
     text: 'the container port `80`',
     fields: { ports: [{ containerPort: 80 }] },
-    that: `${container}.?ports.orValue([]).exists(p, p.containerPort == 80)`,
+    that: `containerPorts(${container}).exists(p, p.containerPort == 80)`,
   },
   request: {
     text: 'a CPU request of `50m`',
     fields: { resources: { requests: { cpu: '50m' } } },
-    that: `quantity(${container}.?resources.?requests.?cpu.orValue("0")) == quantity("50m")`,
+    that: `request(${container}, "cpu") == quantity("50m")`,
   },
   variable: {
     text: 'the environment variable `MODE=edge`',
     fields: { env: [{ name: 'MODE', value: 'edge' }] },
-    that: `${container}.?env.orValue([]).filter(e, e.name == "MODE").map(e, e.?value.orValue("")).distinct() == ["edge"]`,
+    that: `env(${container}).filter(e, e.name == "MODE").map(e, e.value).distinct() == ["edge"]`,
   },
 };
 
@@ -93,7 +93,7 @@ function listStaticPodChecks({ action, name, node, otherNode, image, detail }: S
       }),
       conditions: [
         expectValue(
-          '(object.spec.containers + object.spec.?initContainers.orValue([])).map(c, shortImage(c.image))',
+          'allContainers(object).map(c, shortImage(c.image))',
           [image],
           `one container with the image ${image}`,
         ),
@@ -160,7 +160,7 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
         within: 30,
         conditions: [
           {
-            that: `objects.filter(p, p.spec.?nodeName.orValue("") == "${host}" && p.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()).map(p, p.metadata.name) == []`,
+            that: `objects.filter(p, nodeName(p) == "${host}" && p.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()).map(p, p.metadata.name) == []`,
             expect: `no static Pod on ${host}`,
           },
         ],

@@ -141,7 +141,7 @@ function listUpgradeChecks(spec: UpgradeSpec): TaskContent['checks'] {
       with: { node: { resource: 'nodes', name: node } },
       ever: [
         expectThat(
-          `node.status.nodeInfo.kubeletVersion == "v${initialVersion(spec)}" && node.spec.?unschedulable.orValue(false) && !objects.exists(o, o.spec.?nodeName.orValue("") == "${node}")`,
+          `node.status.nodeInfo.kubeletVersion == "v${initialVersion(spec)}" && isCordoned(node) && !objects.exists(o, nodeName(o) == "${node}")`,
           'a drained node with the old kubelet',
           'the node was not drained in time',
         ),

@@ -89,7 +89,7 @@ function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpec): Rec
     label: {
       step: `Add the label ${code(`team=${team}`)} to the Deployment, its Pods and the Service, but not to any selector.`,
       fields: { labels: [{ pairs: { team }, includeTemplates: true }] },
-      actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || "team" in d.spec.selector.?matchLabels.orValue({}) || d.spec.selector.?matchExpressions.orValue([]).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
+      actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
       expected: [team, team, team],
       expect: `the label team=${team} on the Deployment, its Pods and the Service, but in no selector`,
       note: '`labels` with `includeTemplates: true` also labels the Pods. `commonLabels` would change the selectors too.',
@@ -177,9 +177,8 @@ const createAppliedCheck = (namespace: string, name: string, features: readonly 
     expectThat('s != null', `the Service ${name}`, 'it does not exist'),
     ...features.map((feature) => compare(overLive, feature)),
     {
-      that: '[object.status.?replicas.orValue(0), object.status.?availableReplicas.orValue(0), object.status.?updatedReplicas.orValue(0)].all(n, n > 0 && n == object.spec.replicas)',
+      that: 'rolloutComplete(object)',
       expect: 'all replicas up to date and available',
-      found: 'string(object.status.?availableReplicas.orValue(0)) + " available"',
     },
   ],
 });

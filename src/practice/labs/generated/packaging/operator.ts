@@ -115,7 +115,7 @@ function ensureReady({ name, namespace, members, operator, release }: OperatorSp
         within: 90,
         conditions: [
           expectThat(
-            'operators.exists(d, d.status.?availableReplicas.orValue(0) > 0)',
+            'operators.exists(d, replicas(d).available > 0)',
             'a status that the operator maintains',
             'the operator is not running',
           ),

@@ -174,7 +174,6 @@ export function createValuesCheck(
 
 export function createReleaseRolloutCheck({ name, namespace, chart, version, values }: HelmRelease): TaskCheck {
   const replicas = values.find(({ key }) => key === 'replicaCount')?.value ?? 1;
-  const counts = ['replicas', 'updatedReplicas', 'availableReplicas'].map((field) => `d.status.?${field}.orValue(0)`);
   return {
     id: 'available',
     kind: 'converge',
@@ -187,9 +186,10 @@ export function createReleaseRolloutCheck({ name, namespace, chart, version, val
     within: 60,
     conditions: [
       {
-        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && [${counts.join(', ')}].all(n, n == ${replicas}))`,
+        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && rolloutComplete(d, ${replicas}))`,
         expect: 'the chart version and the number of replicas of the required revision, all available',
-        found: `size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + string(${counts[2]}) + " available")[0]`,
+        found:
+          'size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + describeRollout(d))[0]',
       },
     ],
   };

@@ -59,11 +59,13 @@ function templateOf({ app, subject, token, audience, hours }: AccountSpec): obje
 
 function createPodChecks(spec: AccountSpec): TaskCheck[] {
   const { app, subject, token, audience, hours } = spec;
-  const mounts = 'p.spec.containers[0].?volumeMounts.orValue([])';
+  const mounts = 'volumeMounts(p.spec.containers[0])';
   const paths = `${mounts}.map(m, m.mountPath).join(", ")`;
   const found = `size(${mounts}) == 0 ? "no mounts" : "mounts at " + ${paths}`;
   const isMounted = `${mounts}.exists(m, m.mountPath == "${defaultMount}")`;
-  const hasApiToken = `${mounts}.exists(m, p.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) && !has(s.serviceAccountToken.audience))))`;
+  const hasToken = (that: string): string =>
+    `mounts(p).exists(m, m.container == p.spec.containers[0].name && m.volume.?projected.?sources.orValue([]).exists(s, ${that}))`;
+  const hasApiToken = hasToken('has(s.serviceAccountToken) && !has(s.serviceAccountToken.audience)');
   const usesAccount = expectOfPods(
     `p.spec.serviceAccountName == "${subject.name}"`,
     `the ServiceAccount ${subject.name}`,
@@ -71,15 +73,15 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   );
   const path = 's.serviceAccountToken.path';
   // With `subPath`, the mount has only that file or directory of the volume.
-  const file = `[("/" + m.?subPath.orValue("") + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
-  const projects = `v.?projected.?sources.orValue([]).exists(s, s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token")`;
+  const file = `[("/" + m.subPath + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
+  const projects = `s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token"`;
   const conditions = presentItems([
     token === 'default' || token === 'restored'
       ? expectOfPods(hasApiToken, 'a mounted API token', found)
       : expectOfPods(`!${isMounted}`, 'no automatically mounted API token', found),
     token === 'projected' &&
       expectOfPods(
-        `${mounts}.exists(m, p.spec.volumes.exists(v, v.name == m.name && ${projects}))`,
+        hasToken(projects),
         `a token for ${audience} that is valid for ${hours} hours, at ${tokenDirectory}/token`,
         found,
       ),

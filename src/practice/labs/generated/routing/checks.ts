@@ -38,8 +38,7 @@ const targetOf = ({ kind, name, namespace }: Site) => ({ resource: resourceOf(ki
 function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rule['canary']>): TaskCheck {
   const { percent } = canary;
   const weighted = `a.name == "${backend.name}" && b.name == "${canary.backend.name}" && b.weight > 0 && a.weight * ${percent} == b.weight * ${100 - percent}`;
-  const splits = `object.spec.rules.filter(r, r.?backendRefs.orValue([]).exists(b, b.name == "${canary.backend.name}" && b.weight > 0))`;
-  const isTrue = (type: string): string => `p.conditions.exists(c, c.type == "${type}" && c.status == "True")`;
+  const splits = `routeRules(object).filter(r, r.backendRefs.exists(b, b.name == "${canary.backend.name}" && b.weight > 0))`;
   return {
     id: 'split',
     kind: 'converge',
@@ -53,11 +52,10 @@ function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rul
       {
         that: `size(${splits}) > 0 && ${splits}.all(r, r.backendRefs.exists(a, r.backendRefs.exists(b, ${weighted})))`,
         expect: `a rule that sends ${percent}% to ${canary.backend.name} and the rest to ${backend.name}`,
-        found:
-          'object.spec.rules.map(r, r.?backendRefs.orValue([]).map(b, b.name + " with weight " + string(b.weight)))',
+        found: 'routeRules(object).map(r, r.backendRefs.map(b, b.name + " with weight " + string(b.weight)))',
       },
       {
-        that: `object.status.parents.exists(p, ${isTrue('Accepted')} && ${isTrue('ResolvedRefs')})`,
+        that: 'parentStatuses(object).exists(p, hasCondition(p, "Accepted") && hasCondition(p, "ResolvedRefs"))',
         expect: 'an accepted route whose references are resolved',
         found: 'object.status.parents.map(p, p.conditions.map(c, c.type + "=" + c.status))',
       },
@@ -83,22 +81,6 @@ export function createRuleChecks(site: Site, worksAtStart: (rule: Rule) => boole
   });
 }
 
-const listPairs = (field: string, name: string): string =>
-  `m.?${field}.orValue([]).map(h, " " + ${name} + (h.type == "Exact" ? "=" : " matching ") + h.value).join("")`;
-
-/** CEL for the filters of the rule `r`, including those of its backends. */
-const ruleFilters = `(r.?filters.orValue([]) + r.?backendRefs.orValue([]).map(b, b.?filters.orValue([])).flatten()).map(f, " with the filter " + f.type + (f.?urlRewrite.?hostname.hasValue() ? " for the hostname" : "") + f.?urlRewrite.?path.?replacePrefixMatch.orValue("").findAll(".*[^/]").map(p, " to the prefix " + p).join("")).join("")`;
-
-const ruleBackends = `(size(r.?backendRefs.orValue([])) == 0 ? "no backend" : r.backendRefs.filter(b, b.weight > 0).map(b, b.name + (b.?namespace.orValue(object.metadata.namespace) == object.metadata.namespace ? "" : "." + b.namespace) + ":" + string(b.port)).sort().join(" and "))`;
-
-/** CEL for one line per match, such as `PathPrefix /cart header x-track=beta to cart:80`. */
-const routeLines = `object.spec.?rules.orValue([]).map(r, r.matches.map(m, m.path.type + " " + m.path.value + ${listPairs('headers', '"header " + h.name.lowerAscii()')} + ${listPairs('queryParams', '"query parameter " + h.name')} + (has(m.method) ? " " + m.method : "") + " to " + ${ruleBackends} + ${ruleFilters})).flatten()`;
-
-const formatIngressBackend = (backend: string): string =>
-  `${backend}.service.name + ":" + (has(${backend}.service.port.number) ? string(${backend}.service.port.number) : ${backend}.service.port.name)`;
-
-const ingressLines = `object.spec.?rules.orValue([]).map(r, has(r.http) ? r.http.paths.map(p, p.pathType + " " + r.?host.orValue("*") + p.?path.orValue("") + " to " + ${formatIngressBackend('p.backend')}) : [r.?host.orValue("*") + " without paths"]).flatten()`;
-
 const listBackendSpellings = ({ name, port }: Backend): string[] => [`${name}:${port}`, `${name}:${portName}`];
 
 /** The equivalent lines for a rule. A prefix may end with a slash, and an Ingress may refer to a port by name. */
@@ -120,14 +102,13 @@ function listRouteConditions(site: Site, mayOmitHostname: boolean): CheckConditi
   const { name, namespace = site.namespace, listener } = site.parent;
   const hostnames = 'object.spec.?hostnames.orValue([])';
   const port = listener === 'https' ? 443 : 80;
-  const selectsListener = listener
-    ? ` && (p.?sectionName.orValue("") == "${listener}" || p.?port.orValue(0) == ${port})`
-    : '';
+  const selectsListener = listener ? ` && (p.sectionName == "${listener}" || p.port == ${port})` : '';
   return [
     {
-      that: `size(object.spec.parentRefs) > 0 && object.spec.parentRefs.all(p, p.name == "${name}" && p.?namespace.orValue("${site.namespace}") == "${namespace}"${selectsListener})`,
+      that: `size(object.spec.parentRefs) > 0 && parentRefs(object).all(p, p.name == "${name}" && p.namespace == "${namespace}"${selectsListener})`,
       expect: `${listener ? `only the listener ${listener} of ` : ''}the Gateway ${namespace}/${name} as the parent`,
-      found: `object.spec.parentRefs.map(p, p.?namespace.orValue("${site.namespace}") + "/" + p.name + " (listener: " + p.?sectionName.orValue("all") + ")")`,
+      found:
+        'parentRefs(object).map(p, p.namespace + "/" + p.name + " (listener: " + (p.sectionName == "" ? "all" : p.sectionName) + ")")',
     },
     {
       that: `${hostnames} == ["${site.host}"]${mayOmitHostname ? ` || size(${hostnames}) == 0` : ''}`,
@@ -142,7 +123,7 @@ const routingAnnotations =
   'rewrite-target|app-root|upstream-vhost|(permanent|temporal|from-to-www)-redirect|use-regex|server-alias|default-backend|mirror-target|ssl-passthrough|auth-(type|url)|.*-source-range|.*-snippet';
 
 function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition[] {
-  const found = `has(object.spec.defaultBackend) ? ${formatIngressBackend('object.spec.defaultBackend')} : "none"`;
+  const found = 'has(object.spec.defaultBackend) ? describeIngressBackend(object.spec.defaultBackend) : "none"';
   const allowed = defaultBackend ? listBackendSpellings(defaultBackend) : ['none'];
   const annotations = 'object.metadata.?annotations.orValue({})';
   const changes = `${annotations}.filter(key, key.matches("^nginx.*/(${routingAnnotations})$") && ${annotations}[key] != "false")`;
@@ -159,14 +140,14 @@ function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition
 }
 
 function listTlsConditions(site: Site): CheckCondition[] {
-  const entries = 'object.spec.?tls.orValue([])';
+  const entries = 'ingressTls(object)';
   // An entry without hosts applies to all of them.
   const entriesFor = (host: string): string =>
-    `${entries}.filter(t, !has(t.hosts) || t.hosts.exists(h, h in ["${host}", "${host.replace(/^[^.]+/, '*')}"]))`;
+    `${entries}.filter(t, size(t.hosts) == 0 || t.hosts.exists(h, h in ["${host}", "${host.replace(/^[^.]+/, '*')}"]))`;
   return (site.secret ? hostsOf(site) : []).map((host) => ({
-    that: `${entriesFor(host)}.map(t, t.?secretName.orValue("")).distinct() == ["${site.secret}"]`,
+    that: `${entriesFor(host)}.map(t, t.secretName).distinct() == ["${site.secret}"]`,
     expect: `TLS for ${host} with the Secret ${site.secret}`,
-    found: `${entries}.map(t, t.?secretName.orValue("no Secret") + " for [" + t.?hosts.orValue([]).join(", ") + "]")`,
+    found: `${entries}.map(t, (t.secretName == "" ? "no Secret" : t.secretName) + " for [" + t.hosts.join(", ") + "]")`,
   }));
 }
 
@@ -189,7 +170,7 @@ function expectNoOtherRoutes({ name, namespace }: Site, kind: string, siblings: 
  */
 export function createSiteCheck(site: Site, mayOmitHostname = false, siblings: readonly string[] = []): TaskCheck {
   const isIngress = site.kind === 'Ingress';
-  const lines = isIngress ? ingressLines : routeLines;
+  const lines = isIngress ? 'describeIngressRules(object)' : 'describeRouteRules(object)';
   const spellings = site.rules.map((rule) => listRuleSpellings(site, rule));
   const excess = `${lines}.filter(line, !(line in ${JSON.stringify(spellings.flat())}))`;
   return {

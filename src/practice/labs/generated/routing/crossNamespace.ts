@@ -56,8 +56,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p '${JSON.stringify([{ op: 'replace', path: '/spec/listeners/0/allowedRoutes/namespaces', value: namespaces }])}'`;
   const selector = { matchLabels: { [labelKey]: labelValue } };
   const addLabel = `kubectl label namespace ${site.namespace} ${label}`;
-  const terms =
-    '(n.selector.?matchLabels.orValue({}).map(k, k + " In " + n.selector.matchLabels[k]) + n.selector.?matchExpressions.orValue([]).map(e, e.key + " " + e.operator + " " + e.?values.orValue([]).join(","))).distinct()';
+  const terms = 'describeRequirements(n.selector)';
   // An empty selector matches all namespaces.
   const accepts = isLabeled
     ? `n.from == "Selector" && ${terms} == ["${labelKey} In ${labelValue}"]`

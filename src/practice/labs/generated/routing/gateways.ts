@@ -80,8 +80,8 @@ function createListenerCheck(spec: GatewaySpec): TaskCheck {
 
 function listRedirectChecks(site: Site): TaskCheck[] {
   const why = 'Clients that use HTTP cannot reach the application unless they are redirected to HTTPS.';
-  const redirects = 'object.spec.rules.map(r, r.?filters.orValue([]).filter(f, has(f.requestRedirect))).flatten()';
-  const filterTypes = 'object.spec.rules.map(r, r.?filters.orValue([]).map(f, f.type).join(" and "))';
+  const redirects = 'routeRules(object).map(r, r.filters.filter(f, has(f.requestRedirect))).flatten()';
+  const filterTypes = 'routeRules(object).map(r, r.filters.map(f, f.type).join(" and "))';
   const paths = ['/', ...site.rules.map(({ path }) => path)];
   return [
     {
@@ -119,7 +119,7 @@ function listRedirectChecks(site: Site): TaskCheck[] {
           'only rules for certain paths, methods, headers or query parameters',
         ),
         {
-          that: `object.spec.parentRefs.all(p, p.name == "${site.parent.name}" && (p.?sectionName.orValue("") == "http" || p.?port.orValue(0) == 80))`,
+          that: `parentRefs(object).all(p, p.name == "${site.parent.name}" && (p.sectionName == "http" || p.port == 80))`,
           expect: 'a route that is attached only to the listener http',
           found: 'object.spec.parentRefs.map(p, p.?sectionName.orValue("all listeners") + " of " + p.name)',
         },

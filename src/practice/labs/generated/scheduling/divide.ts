@@ -55,8 +55,8 @@ function divide(spec: DivisionSpec, percent: number, includesInit = spec.hasInit
 }
 
 function expectSpare({ target, spare }: DivisionSpec, name: NodeResource): CheckCondition {
-  const requestOf = `quantity(c.?resources.?requests.?${name}.orValue("0")).asApproximateFloat()`;
-  const onNode = `all.filter(p, p.spec.?nodeName.orValue("") == "${target}" && p.status.phase in ["Pending", "Running"])`;
+  const requestOf = `request(c, "${name}").asApproximateFloat()`;
+  const onNode = `all.filter(p, nodeName(p) == "${target}" && p.status.phase in ["Pending", "Running"])`;
   const requested = `${onNode}.map(p, p.spec.containers.map(c, ${requestOf}).sum()).sum()`;
   const percent = `(100.0 - 100.0 * ${requested} / quantity(node.status.allocatable.${name}).asApproximateFloat())`;
   return {
@@ -68,13 +68,12 @@ function expectSpare({ target, spare }: DivisionSpec, name: NodeResource): Check
 
 function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
   const { app, namespace, target, resources, hasInitContainer } = spec;
-  const request = (list: string, name: string): string =>
-    `p.spec.${list}[0].?resources.?requests.?${name}.orValue("0")`;
+  const request = (list: string, name: string): string => `request(p.spec.${list}[0], "${name}")`;
   const equalInit = resources.map((name) =>
     expectOfPods(
-      `quantity(${request('initContainers', name)}) == quantity(${request('containers', name)})`,
+      `${request('initContainers', name)} == ${request('containers', name)}`,
       `the same ${name} request for both containers`,
-      `${request('initContainers', name)} + " and " + ${request('containers', name)}`,
+      'allContainers(p).map(c, c.name + " with " + describeResources(c)).join("; ")',
     ),
   );
   const shares = createRolloutCheck(

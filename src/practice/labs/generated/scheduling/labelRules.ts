@@ -3,7 +3,7 @@ import type { NodeSelectorRequirement } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../checks/condition.ts';
 import { expectNone } from '../checks.ts';
 import { code } from '../text.ts';
-import { controlPlaneRole, type NodeLabel, pairOf, podTemplate, schedulingRules } from './placement.ts';
+import { controlPlaneRole, type NodeLabel, pairOf, schedulingRules } from './placement.ts';
 
 export type RuleForm = 'equals' | 'both' | 'in' | 'not-in' | 'exists' | 'either' | 'greater';
 
@@ -92,10 +92,8 @@ const keysOf = (terms: Terms): string[] => [...new Set(terms.flat().map(({ key }
 
 const required = schedulingRules['a required node affinity'];
 const preferred = schedulingRules['a preferred node affinity'];
-const requirementsOf = (term: string): string =>
-  `(${term}.?matchExpressions.orValue([]) + ${term}.?matchFields.orValue([]))`;
-const selectorRequirements = `${schedulingRules['a nodeSelector']}.map(key, {"key": key, "operator": "In", "values": [${podTemplate}.nodeSelector[key]]})`;
-const allRequirements = `((${required} + ${preferred}.map(t, t.preference)).map(t, ${requirementsOf('t')}).flatten() + ${selectorRequirements})`;
+const selectorRequirements = `requirements({"matchLabels": ${schedulingRules['a nodeSelector']}})`;
+const allRequirements = `((${required} + ${preferred}.map(t, t.preference)).map(t, requirements(t)).flatten() + ${selectorRequirements})`;
 
 /** Stands for a missing label in a sample node. It is not a valid label value. */
 const missing = '"(none)"';
@@ -107,7 +105,7 @@ const missing = '"(none)"';
 function listSampleNodes(terms: Terms): string {
   const named = terms.flat().flatMap(({ values = [] }) => values);
   const numbers = named.filter(Number).flatMap((value) => [0, Number(value) + 1, 99_991].map(String));
-  const values = `([${missing}] + ${JSON.stringify([...named, ...numbers])} + ${allRequirements}.map(e, e.?values.orValue([])).flatten() + ["another-value"]).distinct()`;
+  const values = `([${missing}] + ${JSON.stringify([...named, ...numbers])} + ${allRequirements}.map(e, e.values).flatten() + ["another-value"]).distinct()`;
   const [first, second] = keysOf(terms);
   return second
     ? `${values}.map(a, ${values}.map(b, {"${first}": a, "${second}": b})).flatten()`
@@ -116,9 +114,9 @@ function listSampleNodes(terms: Terms): string {
 
 /** CEL for whether the sample `node` meets a list of requirements. It meets all those about other labels. */
 const meetsAll = (requirements: string): string =>
-  `${requirements}.all(e, !(e.key in node) || (e.operator in ["Gt", "Lt"] ? node[e.key].matches("^[0-9]+$") && (e.operator == "Gt" ? int(node[e.key]) > int(e.values[0]) : int(node[e.key]) < int(e.values[0])) : (e.operator.endsWith("In") ? node[e.key] in e.values : node[e.key] != ${missing}) == (e.operator in ["In", "Exists"])))`;
+  `${requirements}.all(e, !(e.key in node) || selects({"matchExpressions": [e]}, node[e.key] == ${missing} ? {} : node))`;
 
-const meetsTerm = (term: string): string => `(size(${requirementsOf(term)}) > 0 && ${meetsAll(requirementsOf(term))})`;
+const meetsTerm = (term: string): string => `(size(requirements(${term})) > 0 && ${meetsAll(`requirements(${term})`)})`;
 
 export const isEligible = `(${meetsAll(selectorRequirements)} && (size(${required}) == 0 || ${required}.exists(t, ${meetsTerm('t')})))`;
 

@@ -95,21 +95,18 @@ export const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 
 export const podTemplate = 'object.spec.template.spec';
 
-const affinityTerms = (kind: string, strength: string): string =>
-  `${podTemplate}.?affinity.?${kind}.?${strength}DuringSchedulingIgnoredDuringExecution`;
-
 /** CEL for each part of the Pod template that affects scheduling. It is empty if the template lacks that part. */
 export const schedulingRules = {
-  'a nodeName': `${podTemplate}.?nodeName.orValue("")`,
+  'a nodeName': 'nodeName(object)',
   'a nodeSelector': `${podTemplate}.?nodeSelector.orValue({})`,
-  'a required node affinity': `${affinityTerms('nodeAffinity', 'required')}.?nodeSelectorTerms.orValue([])`,
-  'a preferred node affinity': `${affinityTerms('nodeAffinity', 'preferred')}.orValue([])`,
-  'a required Pod affinity': `${affinityTerms('podAffinity', 'required')}.orValue([])`,
-  'a preferred Pod affinity': `${affinityTerms('podAffinity', 'preferred')}.orValue([])`,
-  'a required Pod anti-affinity': `${affinityTerms('podAntiAffinity', 'required')}.orValue([])`,
-  'a preferred Pod anti-affinity': `${affinityTerms('podAntiAffinity', 'preferred')}.orValue([])`,
-  'a topology spread constraint': `${podTemplate}.?topologySpreadConstraints.orValue([])`,
-  'a toleration': `${podTemplate}.?tolerations.orValue([])`,
+  'a required node affinity': 'nodeSelectorTerms(object)',
+  'a preferred node affinity': 'preferredTerms(object, "nodeAffinity")',
+  'a required Pod affinity': 'requiredTerms(object, "podAffinity")',
+  'a preferred Pod affinity': 'preferredTerms(object, "podAffinity")',
+  'a required Pod anti-affinity': 'requiredTerms(object, "podAntiAffinity")',
+  'a preferred Pod anti-affinity': 'preferredTerms(object, "podAntiAffinity")',
+  'a topology spread constraint': 'spreadConstraints(object)',
+  'a toleration': 'tolerations(object)',
 };
 
 export const otherRulesConstraint = 'Do not add tolerations or other scheduling rules.';
@@ -130,7 +127,7 @@ export const createPlacedCheck = (spec: PlacementSpec): ReturnType<typeof create
       weight: 30,
     },
     expectOfPods(
-      `p.spec.?nodeName.orValue("") == "${spec.target}"`,
+      `nodeName(p) == "${spec.target}"`,
       `all Pods on ${spec.target}`,
       'p.spec.?nodeName.orValue("not scheduled")',
     ),

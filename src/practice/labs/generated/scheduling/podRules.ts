@@ -1,6 +1,6 @@
 // The goals that place Pods relative to other Pods: inter-Pod affinity and topology spread constraints.
 import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
-import { expectThat, selectsLabels, type TaskCheck } from '../checks.ts';
+import { expectThat, type TaskCheck } from '../checks.ts';
 import {
   appManifest,
   awaitApp,
@@ -61,17 +61,13 @@ const distinctNodes = `${livePods}.filter(p, has(p.spec.nodeName)).map(p, p.spec
 
 /** CEL for whether a label selector matches all Pods with the label `app`, whatever other labels they have. */
 const selectsAllOf = (selector: string, app: string): string =>
-  `${selectsLabels(selector, `{"app": "${app}"}`)} && ${selector}.?matchExpressions.orValue([]).all(e, e.key == "app")`;
-
-/** CEL for whether a label selector matches no Pod that lacks the label. */
-const selectsOnly = (selector: string, app: string): string =>
-  `(${selector}.?matchLabels.?app.orValue("") == "${app}" || ${selector}.?matchExpressions.orValue([]).exists(e, e.key == "app" && e.operator == "In" && e.values.distinct() == ["${app}"]))`;
+  `selects(${selector}, {"app": "${app}"}) && requirements(${selector}).all(e, e.key == "app")`;
 
 /** An affinity must not match further Pods. An anti-affinity may, because it then still keeps the Pods apart. */
 function createAffinityCheck({ app, namespace, relation, anchor }: AffinitySpec): TaskCheck {
   const isNear = relation === 'near';
   const kind = isNear ? 'a required Pod affinity' : 'a required Pod anti-affinity';
-  const selected = `namespaces.filter(n, has(t.namespaceSelector) && ${selectsLabels('t.namespaceSelector', 'n.metadata.labels')}).map(n, n.metadata.name)`;
+  const selected = `namespaces.filter(n, has(t.namespaceSelector) && selects(t.namespaceSelector, n.metadata.labels)).map(n, n.metadata.name)`;
   const scope = `(size(t.?namespaces.orValue([])) > 0 || has(t.namespaceSelector) ? t.?namespaces.orValue([]) + ${selected} : ["${namespace}"])`;
   const tests: [that: string, found: string][] = [
     [`t.topologyKey == "${hostname}"`, 'its topologyKey does not identify a node'],
@@ -79,7 +75,7 @@ function createAffinityCheck({ app, namespace, relation, anchor }: AffinitySpec)
       `has(t.labelSelector) && ${selectsAllOf('t.labelSelector', anchor.app)} && size(t.?matchLabelKeys.orValue([]) + t.?mismatchLabelKeys.orValue([])) == 0`,
       'it does not select all Pods with that label',
     ],
-    [isNear ? selectsOnly('t.labelSelector', anchor.app) : 'true', 'it also selects other Pods'],
+    [isNear ? `requiresLabel(t.labelSelector, "app", "${anchor.app}")` : 'true', 'it also selects other Pods'],
     [`"${anchor.namespace}" in ${scope}`, 'it does not cover that namespace'],
     [isNear ? `size(${scope}.distinct()) == 1` : 'true', 'it also covers other namespaces'],
   ];
@@ -237,7 +233,7 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
   const { app, namespace, topologyKey, maxSkew, isStrict, target, other } = spec;
   const all = schedulingRules['a topology spread constraint'];
   const own = `${all}.filter(c, c.topologyKey == "${topologyKey}")`;
-  const selects = `has(c.labelSelector) && ${selectsLabels('c.labelSelector', 'object.spec.template.metadata.labels')} && ("app" in c.?matchLabelKeys.orValue([]) || !${selectsLabels('c.labelSelector', '{"app": "another"}')})`;
+  const selects = `has(c.labelSelector) && selects(c.labelSelector, object.spec.template.metadata.labels) && ("app" in c.?matchLabelKeys.orValue([]) || !selects(c.labelSelector, {"app": "another"}))`;
   return [
     {
       id: 'constraint',
@@ -279,7 +275,7 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
         weight: 35,
       },
       expectOfPods(
-        `p.spec.?nodeName.orValue("") in ["${target}", "${other}"]`,
+        `nodeName(p) in ["${target}", "${other}"]`,
         'Pods on worker nodes only',
         'p.spec.?nodeName.orValue("not scheduled")',
       ),

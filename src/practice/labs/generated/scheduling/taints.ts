@@ -73,14 +73,14 @@ const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['
 function createTaintChecks(spec: TaintSpec): TaskCheck[] {
   const { target, mode, label } = spec;
   const [taint] = spec.taints;
-  const taints = 'object.spec.?taints.orValue([]).map(t, t.key + (has(t.value) ? "=" + t.value : "") + ":" + t.effect)';
+  const taints = 'describeTaints(object)';
   const stays = expectOfPods(
-    `!p.spec.tolerations.exists(t, has(t.tolerationSeconds) && !t.?key.orValue("").startsWith("node.kubernetes.io/"))`,
+    '!tolerations(p).exists(t, has(t.tolerationSeconds) && !t.key.startsWith("node.kubernetes.io/"))',
     'Pods that can stay on the node',
     '"a toleration with tolerationSeconds"',
   );
   const hasKeys = expectOfPods(
-    'p.spec.tolerations.all(t, t.?key.orValue("") != "")',
+    'tolerations(p).all(t, t.key != "")',
     'tolerations that name a key',
     '"a toleration without a key"',
   );
@@ -256,12 +256,6 @@ function templateWith({ app, label, cpu, causes }: PendingSpec, faults: PendingS
   };
 }
 
-const millicoresOf = (containers: string): string =>
-  `${containers}.map(c, int(quantity(c.?resources.?requests.?cpu.orValue("0")).asApproximateFloat() * 1000.0 + 0.5))`;
-
-/** CEL for the CPU that the scheduler reserves for the Pod `p`. */
-const podMillicores = `([${millicoresOf('p.spec.containers')}.sum()] + ${millicoresOf('(p.spec.?initContainers.orValue([]) + [p.spec])')}).max()`;
-
 function describePendingTask(spec: PendingSpec): TaskContent['task'] {
   const { label, cpu } = spec;
   return {
@@ -293,11 +287,8 @@ export const pendingGoal = defineGoal<PendingSpec>({
     const [broken, fixed] = [templateWith(spec, causes), templateWith(spec, [])];
     const edit = ({ pod, container }: typeof fixed, more = {}): string =>
       patchApp(spec, { ...pod, containers: [container], ...more });
-    const requests = expectOfPods(
-      `${podMillicores} == ${cpu}`,
-      `a CPU request of ${cpu}m`,
-      `string(${podMillicores}) + "m"`,
-    );
+    const reserved = 'podRequest(p, "cpu")';
+    const requests = expectOfPods(`${reserved} == quantity("${cpu}m")`, `a CPU request of ${cpu}m`, reserved);
     const requestCheck = createRolloutCheck(
       spec,
       {

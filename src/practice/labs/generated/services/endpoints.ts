@@ -224,7 +224,7 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
 const sliceConditions = [
   expectThat('objects.all(s, s.addressType == "IPv4")', 'the address type IPv4', 'another address type'),
   expectThat(
-    'objects.all(s, !s.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "Endpoints"))',
+    'objects.all(s, !ownedBy(s, "Endpoints"))',
     'an EndpointSlice that you created',
     'one that mirrors a deprecated Endpoints object',
   ),
@@ -238,8 +238,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
     selector: `kubernetes.io/service-name=${name}`,
   };
   const waiting = { kind: 'converge', weight: 25, ...slices, within: 5, hold: 0 } as const;
-  const ready =
-    'objects.map(s, s.?endpoints.orValue([]).filter(e, e.?conditions.?ready.orValue(true)).map(e, e.addresses[0])).flatten().distinct().sort()';
+  const ready = 'endpoints(objects).filter(e, e.ready).map(e, e.address).distinct().sort()';
   return [
     hasService
       ? protectObject(service, 'Service')

@@ -216,7 +216,7 @@ const createEndpointCheck = ({ name, namespace }: Server): TaskCheck => ({
       found: 'service.spec.selector',
     },
     {
-      that: 'size(pods) > 0 && objects.map(s, s.?endpoints.orValue([]).map(e, e.targetRef.name)).flatten().distinct().sort() == pods.map(p, p.metadata.name).sort()',
+      that: 'size(pods) > 0 && endpoints(objects).map(e, e.pod).distinct().sort() == pods.map(p, p.metadata.name).sort()',
       expect: `the Pods of Deployment ${name}, and no others`,
     },
   ],

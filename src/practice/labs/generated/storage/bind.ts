@@ -1,6 +1,6 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 import type { CheckCondition } from '../../checks/condition.ts';
-import { expectNone, selectsLabels, type TaskCheck } from '../checks.ts';
+import { expectNone, type TaskCheck } from '../checks.ts';
 import { awaitApp, deploymentTarget, describeApp } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -100,7 +100,7 @@ function describeCriterion({ criterion, names: [name], labels }: SelectionSpec):
 }
 
 function expectSelector(labels: Record<string, string>): CheckCondition {
-  const selects = (own: object): string => selectsLabels('object.spec.selector', JSON.stringify(own));
+  const selects = (own: object): string => `selects(object.spec.selector, ${JSON.stringify(own)})`;
   return {
     that: `has(object.spec.selector) && ${selects(labels)} && !${selects({ ...labels, stage: 'test' })}`,
     expect: 'a selector that matches only this volume',

@@ -15,16 +15,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code, paragraph } from '../text.ts';
-import {
-  claimManifest,
-  defaultClass,
-  drawStorageApp,
-  expectMount,
-  isReadOnly,
-  type StorageApp,
-  subPathOf,
-  usesClaim,
-} from './volumes.ts';
+import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
 type MountType = 'scratch' | 'memory' | 'host' | 'sub-path' | 'ephemeral';
 
@@ -53,19 +44,19 @@ const readerPath = '/input';
 
 function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan {
   const size = `${limit}Mi`;
-  const isLimited = `has(v.emptyDir) && quantity(v.emptyDir.?sizeLimit.orValue("0")) == quantity("${size}")`;
+  const isLimited = `has(m.volume.emptyDir) && quantity(m.volume.emptyDir.?sizeLimit.orValue("0")) == quantity("${size}")`;
   const request: PersistentVolumeClaimSpec = {
     accessModes: ['ReadWriteOnce'],
     storageClassName: defaultClass,
     resources: { requests: { storage: size } },
   };
-  const template = 'v.ephemeral.volumeClaimTemplate.spec';
+  const template = 'm.volume.ephemeral.volumeClaimTemplate.spec';
   const plans: Record<MountType, MountPlan> = {
     scratch: {
       source: { emptyDir: { sizeLimit: size } },
       mount: { mountPath: '/scratch' },
       text: `an \`emptyDir\` volume on the node's disk, limited to ${code(size)}`,
-      that: `${isLimited} && v.emptyDir.?medium.orValue("") == ""`,
+      that: `${isLimited} && m.volume.emptyDir.?medium.orValue("") == ""`,
       note: 'An `emptyDir` lasts as long as its Pod, and `sizeLimit` limits it.',
       section: 'emptyDir',
     },
@@ -73,7 +64,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       source: { emptyDir: { medium: 'Memory', sizeLimit: size } },
       mount: { mountPath: '/cache' },
       text: `a temporary volume that is backed by RAM and limited to ${code(size)}`,
-      that: `${isLimited} && v.emptyDir.?medium.orValue("") == "Memory"`,
+      that: `${isLimited} && m.volume.emptyDir.?medium.orValue("") == "Memory"`,
       note: 'An `emptyDir` with `medium: Memory` is a tmpfs, and `sizeLimit` limits it.',
       section: 'emptyDir',
     },
@@ -81,7 +72,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       source: { hostPath: { path: `/srv/${app}`, type: 'DirectoryOrCreate' } },
       mount: { mountPath: '/host-files' },
       text: `the node's directory ${code(`/srv/${app}`)}, with the type that creates it if it is missing`,
-      that: `v.?hostPath.?path.orValue("") in ["/srv/${app}", "/srv/${app}/"] && v.hostPath.?type.orValue("") == "DirectoryOrCreate"`,
+      that: `m.volume.?hostPath.?path.orValue("") in ["/srv/${app}", "/srv/${app}/"] && m.volume.hostPath.?type.orValue("") == "DirectoryOrCreate"`,
       note: 'A `hostPath` with `type: DirectoryOrCreate` creates the directory on the node.',
       section: 'hostPath',
     },
@@ -97,7 +88,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       source: { ephemeral: { volumeClaimTemplate: { spec: request } } },
       mount: { mountPath: '/work' },
       text: `a ${code(size)} \`ReadWriteOnce\` volume of the StorageClass ${code(defaultClass)} that is created and deleted with each Pod`,
-      that: `has(v.ephemeral) && ${template}.?storageClassName.orValue("${defaultClass}") == "${defaultClass}" && ${template}.accessModes == ["ReadWriteOnce"] && quantity(${template}.resources.requests.storage) == quantity("${size}")`,
+      that: `has(m.volume.ephemeral) && ${template}.?storageClassName.orValue("${defaultClass}") == "${defaultClass}" && ${template}.accessModes == ["ReadWriteOnce"] && quantity(${template}.resources.requests.storage) == quantity("${size}")`,
       note: 'A generic `ephemeral` volume has a `volumeClaimTemplate`, from which each Pod gets its own PVC.',
       section: 'Generic ephemeral volumes',
     },
@@ -118,13 +109,13 @@ function addVolumes(spec: MountSpec, change = (plan: MountPlan): MountPlan => pl
 
 /** Two volumes with the same host path or PVC have the same files. */
 const identifySource = (volume: string): string =>
-  `${volume}.?hostPath.?path.orValue("pvc " + ${volume}.?persistentVolumeClaim.?claimName.orValue("none " + ${volume}.name))`;
+  `${volume}.?hostPath.?path.orValue(${volume}.claimName == "" ? "volume " + ${volume}.name : "pvc " + ${volume}.claimName)`;
 
 function createMountChecks(spec: MountSpec): TaskCheck[] {
   const { app, namespace, types, isShared } = spec;
   const plans = types.map((type) => planMount(spec, type));
   const wanted = [...plans.map(({ mount }) => `${app}:${mount.mountPath}`), `${reader}:${readerPath}`];
-  const otherMounts = `(object.spec.template.spec.containers + object.spec.template.spec.?initContainers.orValue([])).map(c, c.?volumeMounts.orValue([]).map(m, c.name + ":" + m.mountPath)).flatten().filter(each, !${JSON.stringify(wanted)}.exists(path, each in [path, path + "/"]))`;
+  const otherMounts = `mounts(object).map(m, m.container + ":" + m.mountPath).filter(each, !(each in ${JSON.stringify(wanted)}))`;
   const checks = plans.map(({ mount: { mountPath, subPath = '' }, that }, i) =>
     createRolloutCheck(
       spec,
@@ -137,14 +128,15 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
       expectMount(
         app,
         mountPath,
-        `${that} && ${subPathOf('m')} == "${subPath}" && !${isReadOnly}`,
+        `${that} && m.subPath == "${subPath}" && !m.readOnly`,
         'the volume that the task describes, writable,',
       ),
       i === 0 && expectNone(otherMounts, 'no other mounts'),
     ),
   );
   const sharing = plans.slice(0, isShared ? 1 : 0).map(({ mount: { mountPath } }) => {
-    const isSame = `p.spec.containers.exists(c, c.name == "${app}" && c.volumeMounts.exists(own, p.spec.volumes.exists(w, w.name == own.name && ${identifySource('w')} == ${identifySource('v')}) && own.mountPath in ["${mountPath}", "${mountPath}/"] && ${subPathOf('own')} == ${subPathOf('m')}))`;
+    const isOwn = `own.container == "${app}" && own.mountPath == "${mountPath}" && own.subPath == m.subPath`;
+    const isSame = `mounts(p).exists(own, ${isOwn} && ${identifySource('own.volume')} == ${identifySource('m.volume')})`;
     return createRolloutCheck(
       spec,
       {
@@ -152,7 +144,7 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
         why: 'Containers share files only through mounts of the same volume, and each mount has its own permissions.',
         weight: 25,
       },
-      expectMount(reader, readerPath, `${isSame} && ${isReadOnly}`, 'the same files, read-only,'),
+      expectMount(reader, readerPath, `${isSame} && m.readOnly`, 'the same files, read-only,'),
     );
   });
   // A patch can reorder the containers, so they are compared by name.

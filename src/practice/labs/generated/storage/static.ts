@@ -87,7 +87,7 @@ function describeStaticTask(spec: StaticSpec) {
 function createVolumeCheck(spec: StaticSpec): TaskCheck {
   const { type, path, node } = spec;
   const { name, size, mode, className } = volumeOf(spec);
-  const terms = 'object.spec.?nodeAffinity.?required.?nodeSelectorTerms.orValue([])';
+  const terms = 'nodeSelectorTerms(object)';
   const actualPath = `object.spec.?${type}.?path.orValue("no ${type} source")`;
   return {
     id: 'volume',
@@ -112,7 +112,7 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
         ),
       type === 'local' &&
         expectThat(
-          `size(${terms}) > 0 && ${terms}.all(t, t.?matchExpressions.orValue([]).exists(e, e.key == "kubernetes.io/hostname" && e.operator == "In" && e.values == ["${node}"]))`,
+          `size(${terms}) > 0 && ${terms}.all(t, requiresLabel(t, "kubernetes.io/hostname", "${node}"))`,
           `a node affinity for ${node} only`,
           'a missing or different node affinity',
         ),

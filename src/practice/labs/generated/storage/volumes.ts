@@ -177,33 +177,17 @@ export const createBoundCheck = (
   conditions: [{ that: 'object.status.phase == "Bound"', expect: 'the status Bound' }, ...presentItems(conditions)],
 });
 
-export const isReadOnly = '(m.?readOnly.orValue(false) || v.?persistentVolumeClaim.?readOnly.orValue(false))';
-
-/** CEL for the directory of the volume that a mount shows, in a normal form. It is empty for the whole volume. */
-export const subPathOf = (mount: string): string =>
-  `(${mount}.?subPath.orValue("") + ${mount}.?subPathExpr.orValue("")).split("/").filter(part, !(part in ["", "."])).join("/")`;
-
-const volumeDescription = [
-  'has(v.persistentVolumeClaim) ? "PVC " + v.persistentVolumeClaim.claimName',
-  'has(v.hostPath) ? "the hostPath " + v.hostPath.path + " (type: " + (v.hostPath.?type.orValue("") == "" ? "not set" : v.hostPath.type) + ")"',
-  'has(v.emptyDir) ? "the emptyDir " + v.name + " (medium: " + v.emptyDir.?medium.orValue("not set") + ", sizeLimit: " + v.emptyDir.?sizeLimit.orValue("not set") + ")"',
-  '"the volume " + v.name + ", which has a different source or different settings"',
-].join(' : ');
-
-const mountDescription = `(${isReadOnly} ? "a read-only" : "a writable") + " mount of " + (${subPathOf('m')} == "" ? "" : "the directory " + ${subPathOf('m')} + " of ") + (${volumeDescription})`;
-
-/** A condition on the mount `m` at a path of a container, and on its volume `v`. */
+/** A condition on the mount `m` at a path of a container. */
 export const expectMount = (container: string, path: string, that: string, expect: string): CheckCondition => {
-  const mounts = `p.spec.containers.filter(c, c.name == "${container}").map(c, c.?volumeMounts.orValue([])).flatten()`;
-  const here = `${mounts}.filter(m, m.mountPath in ["${path}", "${path}/"])`;
+  const here = `mounts(p).filter(m, m.container == "${container}" && m.mountPath == "${path}")`;
   return expectOfPods(
-    `size(${here}) > 0 && ${here}.all(m, p.spec.volumes.exists(v, v.name == m.name && ${that}))`,
+    `size(${here}) > 0 && ${here}.all(m, ${that})`,
     `${expect} at ${path} in the container ${container}`,
-    `size(${here}) == 0 ? "nothing is mounted there" : ${here}.map(m, p.spec.volumes.filter(v, v.name == m.name).map(v, ${mountDescription})).flatten()[0]`,
+    `size(${here}) > 0 ? describeMount(${here}[0]) : (["nothing is mounted there"] + describeMounts(p)).join("; ")`,
   );
 };
 
-export const usesClaim = (name: string): string => `v.?persistentVolumeClaim.?claimName.orValue("") == "${name}"`;
+export const usesClaim = (name: string): string => `m.volume.claimName == "${name}"`;
 
 export const createMountCheck = (spec: StorageApp, ...conditions: OptionalItems<CheckCondition>): TaskCheck =>
   createRolloutCheck(
@@ -216,7 +200,7 @@ export const createMountCheck = (spec: StorageApp, ...conditions: OptionalItems<
     expectMount(
       spec.app,
       spec.mountPath,
-      `${usesClaim(spec.claim.name)} && !${isReadOnly} && ${subPathOf('m')} == ""`,
+      `${usesClaim(spec.claim.name)} && !m.readOnly && m.subPath == ""`,
       `the whole PVC ${spec.claim.name}, writable,`,
     ),
     ...conditions,

@@ -10,10 +10,6 @@ export const webContainer = (name: string): Container => ({
   ports: [{ containerPort: 80 }],
 });
 
-/** CEL for the arguments that a container runs, whether they are in `command` or in `args`. */
-export const commandLineOf = (container: string): string =>
-  `(${container}.?command.orValue([]) + ${container}.?args.orValue([]))`;
-
 /** Accepts the command as the script of a shell or, unless it has a redirection, as separate arguments. */
 export function expectCommand(argv: string, command: string): CheckCondition {
   const words = command.split(' ').map((word) => word.replace(/[.+]/g, '[$&]'));

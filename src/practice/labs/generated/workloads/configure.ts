@@ -86,7 +86,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         'Copies the value into the Pod template.',
         containerFields(app, { env: [{ name: `APP_${key}`, value }] }),
       ],
-      that: `${main}.env.exists(e, e.name == "APP_${key}" && e.?valueFrom.?${field}KeyRef.?name.orValue("") == "${source}")`,
+      that: `env(${main}).exists(e, e.name == "APP_${key}" && e.${field} == "${source}")`,
       test: [`printenv APP_${key}`, value, `the value of ${key} in APP_${key}`],
     },
     'all-variables': {
@@ -97,7 +97,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         'Adds a prefix to the names.',
         containerFields(app, { envFrom: [{ prefix: 'X_', [`${field}Ref`]: { name: source } }] }),
       ],
-      that: `${main}.envFrom.exists(e, e.?${field}Ref.?name.orValue("") == "${source}")`,
+      that: `envFrom(${main}).exists(e, e.${field} == "${source}")`,
       test: [`printenv ${otherKey}`, otherValue, `the variable ${otherKey}`],
     },
   };
@@ -115,7 +115,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       podFields({ volumes: [{ name: source, [field]: { [nameField]: source } }] }),
     );
   const mounts = (condition: string): string =>
-    `${main}.volumeMounts.exists(m, ${condition} && object.spec.template.spec.volumes.exists(v, v.name == m.name && (v.?${field}.?${nameField}.orValue("") == "${source}" || v.?projected.?sources.orValue([]).map(s, s.?${field}.?name.orValue("")) == ["${source}"])))`;
+    `volumeMounts(${main}).exists(m, ${condition} && volumes(object).exists(v, v.name == m.name && v.${field}s == ["${source}"]))`;
   const [directory, file] = [`/etc/${app}`, `/etc/nginx/${app}.txt`];
   return {
     directory: {
@@ -123,7 +123,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       why: `A \`${field}\` volume has one file for each key, and \`readOnly\` is a field of the mount.`,
       fields: mount({ mountPath: directory, readOnly: true }),
       wrong: ['Does not mark the mount as read-only.', mount({ mountPath: directory })],
-      that: mounts(`m.mountPath in ["${directory}", "${directory}/"] && m.?readOnly.orValue(false)`),
+      that: mounts(`m.mountPath == "${directory}" && m.readOnly`),
       test: [
         `cat ${directory}/${key} ${directory}/${otherKey}`,
         value + otherValue,
@@ -144,7 +144,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
 /** The list of the container to which each usage adds one entry, and CEL that describes an entry `e`. */
 const changedLists: Record<Usage, [field: string, entry: string]> = {
   variable: ['env', 'e.name'],
-  'all-variables': ['envFrom', 'e.?secretRef.?name.orValue(e.?configMapRef.?name.orValue(""))'],
+  'all-variables': ['envFrom', 'e.secret + e.configMap'],
   directory: ['volumeMounts', 'e.mountPath'],
   'single-file': ['volumeMounts', 'e.mountPath'],
 };
@@ -155,8 +155,8 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   const { step, why, fields, wrong, that, test } = { ...describeVariables(spec), ...describeMounts(spec) }[usage];
   const [command, output, expect] = test;
   const [list, entry] = changedLists[usage];
-  const entries = `${containerNamed(app)}.?${list}.orValue([]).map(e, ${entry})`;
-  const volumes = 'object.spec.template.spec.?volumes.orValue([]).map(v, v.name)';
+  const entries = `${list}(${containerNamed(app)}).map(e, ${entry})`;
+  const volumes = 'volumes(object).map(v, v.name)';
   const check: TaskCheck = {
     id: usage,
     kind: 'host',

@@ -23,7 +23,7 @@ import { combineRequirements, requireFields, type Requirement } from '../require
 import { adminKubectl, patchCommand, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { commandLineOf, expectCommand, listApplicationObjects } from './application.ts';
+import { expectCommand, listApplicationObjects } from './application.ts';
 
 interface ProbeChoice {
   type: 'startup' | 'readiness' | 'liveness';
@@ -191,11 +191,11 @@ function createEffectCheck(spec: SidecarSpec): TaskCheck {
 function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const { app, namespace, role } = spec;
   const [target, directory, pod] = [deploymentTarget(app, namespace), directoryOf(spec), 'object.spec.template.spec'];
-  const helpers = `${pod}.?${role === 'container' ? 'containers' : 'initContainers'}.orValue([]).filter(c, c.name == "${helperName}")`;
+  const helpers = `${role === 'container' ? `${pod}.containers` : 'initContainers(object)'}.filter(c, c.name == "${helperName}")`;
   const mountsVolume = (container: string): string =>
-    `${container}.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath in ["${directory}", "${directory}/"])`;
+    `volumeMounts(${container}).exists(m, m.name == v.name && m.mountPath == "${directory}")`;
   const shared = expectThat(
-    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ${mountsVolume(containerNamed(app))} && (${pod}.containers + ${pod}.?initContainers.orValue([])).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
+    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name == "${helperName}" && ${mountsVolume('c')}))`,
     `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
     'no such volume',
   );
@@ -215,7 +215,7 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
         role === 'sidecar',
         role === 'sidecar' ? 'a container that is restarted' : 'no restart policy of its own',
       ),
-      expectCommand(commandLineOf(`${helpers}[0]`), helperCommand(spec)),
+      expectCommand(`commandLine(${helpers}[0])`, helperCommand(spec)),
     ),
     objectCheck(
       target,

@@ -13,7 +13,7 @@ import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
-import { commandLineOf, expectCommand } from './application.ts';
+import { expectCommand } from './application.ts';
 import {
   drawCronSettings,
   drawJobSettings,
@@ -104,7 +104,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
     title: 'The DaemonSet covers all nodes',
     why: `A DaemonSet needs a toleration for the taint ${code(key)} to run on that node.`,
     conditions: [
-      { that: `size(object.${pod}.?tolerations.orValue([])) > 0`, expect: 'a toleration', found: '"none"' },
+      { that: 'size(tolerations(object)) > 0', expect: 'a toleration', found: '"none"' },
       expectValue('object.status.desiredNumberScheduled', 3, 'Pods for 3 nodes'),
     ],
     fields: fieldsAt(pod, { tolerations: [{ key, operator: 'Exists', effect: 'NoSchedule' }] }),
@@ -161,7 +161,7 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
         'A busybox container runs only as long as its `command` does.',
         fieldsAt(pod, { containers: [{ name: 'tools', image: 'busybox:1.36', command: ['sleep', 'infinity'] }] }),
         expectValue(`shortImage(${named('tools')}.image)`, 'busybox:1.36', 'the image busybox:1.36'),
-        expectCommand(commandLineOf(named('tools')), 'sleep infinity'),
+        expectCommand(`commandLine(${named('tools')})`, 'sleep infinity'),
       );
     case 'control-plane':
       return requireAllNodes(spec);
@@ -178,14 +178,10 @@ function requireBasics(spec: CreationSpec): Requirement {
   const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', '2'] }) };
   const conditions = [
     expectValue(`${main}.map(c, shortImage(c.image))`, [image], `a container ${app} with the image ${image}`),
-    expectValue(
-      `size(object.${pod}.containers + object.${pod}.?initContainers.orValue([]))`,
-      count,
-      count === 1 ? 'one container' : 'two containers',
-    ),
+    expectValue('size(allContainers(object))', count, count === 1 ? 'one container' : 'two containers'),
     ...(hasReplicas ? [expectValue('object.spec.replicas', replicas, `${replicas} replicas`)] : []),
     isBatch(kind)
-      ? expectCommand(commandLineOf(`${main}[0]`), 'sleep 2')
+      ? expectCommand(`commandLine(${main}[0])`, 'sleep 2')
       : expectValue(`object.${pod.replace(/spec$/, 'metadata')}.labels.app`, app, `the Pod label app=${app}`),
   ];
   return requireFields(targetOf(spec), {

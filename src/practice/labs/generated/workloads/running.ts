@@ -4,33 +4,17 @@ import type { NamedTarget, TaskCheck } from '../checks.ts';
 
 export type WorkloadKind = 'Pod' | 'Deployment' | 'DaemonSet' | 'StatefulSet' | 'Job' | 'CronJob';
 
-const expectCondition = (type: string): CheckCondition => ({
-  that: `object.status.?conditions.orValue([]).filter(c, c.type == "${type}").map(c, c.status) == ["True"]`,
-  expect: `the condition ${type}=True`,
-});
-
-function expectPods(fields: [updated: string, available: string], count: string, expect: string): CheckCondition {
-  const [updated, available] = fields.map((field) => `object.status.?${field}.orValue(0)`);
-  return {
-    that: `${updated} == ${count} && ${available} == ${count} && ${count} >= 2`,
-    expect,
-    found: `string(${updated}) + " with the current template, " + string(${available}) + " available"`,
-  };
-}
-
 function expectRunning(kind: WorkloadKind, replicas: number): CheckCondition {
   if (kind === 'Deployment' || kind === 'StatefulSet')
-    return expectPods(
-      ['updatedReplicas', 'availableReplicas'],
-      `${replicas}`,
-      `${replicas} updated and available Pods`,
-    );
-  if (kind !== 'DaemonSet') return expectCondition(kind === 'Pod' ? 'Ready' : 'Complete');
-  return expectPods(
-    ['updatedNumberScheduled', 'numberAvailable'],
-    'object.status.desiredNumberScheduled',
-    'an updated and available Pod on each node that it must run on',
-  );
+    return { that: `rolloutComplete(object, ${replicas})`, expect: `${replicas} updated and available Pods` };
+  if (kind === 'DaemonSet')
+    return {
+      that: 'rolloutComplete(object) && replicas(object).desired >= 2',
+      expect: 'an updated and available Pod on each node that it must run on',
+      found: 'describeRollout(object)',
+    };
+  const type = kind === 'Pod' ? 'Ready' : 'Complete';
+  return { that: `hasCondition(object, "${type}")`, expect: `the condition ${type}=True` };
 }
 
 /** A CronJob is tested with a Job that is created from it. */
