@@ -1,4 +1,5 @@
 // Runs one of a lab's scripts in simulated time, and compares its score with the one that such a script must get.
+import { isQuickCheck } from '#practice/labs/index.ts';
 import { checkStatusOf, type Lab, type LabScore } from '#practice/session/labs/index.ts';
 import { EndlessWait } from '#practice/session/scripts/driver.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
@@ -70,11 +71,7 @@ export interface ProofOptions {
   run?(start: ProofStart, text: string): string;
 }
 
-/** Check kinds that only read state. The others advance time on cluster copies, which is slow when they fail. */
-const quickKinds = new Set(['absent', 'authz', 'file', 'object', 'unchanged']);
-
-export const quickChecksOf = (checks: Lab['checks']): Lab['checks'] =>
-  checks.filter(({ kind }) => quickKinds.has(kind));
+export const quickChecksOf = (checks: Lab['checks']): Lab['checks'] => checks.filter(isQuickCheck);
 
 /** What correct commands print on stderr: kubeadm's log, and the Pods that drain ignores. */
 const expectedStderr = /^(W\d{4} |Warning: ignoring DaemonSet-managed Pods: )/;

@@ -1,7 +1,7 @@
 // The `exemptions` key of a lab or a drill, with which its author states why a generated proof does not apply.
 import type { JsonSchema } from './checks/kind.ts';
 
-const exemptProofs = ['widening', 'waiting', 'test-pods'] as const;
+const exemptProofs = ['widening', 'other-changes', 'findings', 'waiting', 'test-pods', 'test-objects'] as const;
 
 /** The lists of NetworkPolicies, roles and bindings that the widening proof extends, by field name. */
 const widenedFields = [
@@ -27,6 +27,8 @@ export interface ProofExemption {
   object?: string;
   /** Limits a `widening` exemption to these lists. */
   lists?: readonly WidenedField[];
+  /** Limits a `findings` exemption to these wrong answers, by name. */
+  scripts?: readonly string[];
   reason: string;
 }
 
@@ -48,6 +50,12 @@ export const exemptionsField: JsonSchema = {
         minItems: 1,
         items: { type: 'string', enum: widenedFields },
         description: 'The lists that may be widened; defaults to all',
+      },
+      scripts: {
+        type: 'array',
+        minItems: 1,
+        items: { type: 'string', minLength: 1 },
+        description: 'The scripts in wrong/ whose findings cannot name a difference; defaults to all',
       },
       reason: { type: 'string', minLength: 1, description: 'Why the task makes this result correct' },
     },

@@ -2,9 +2,11 @@
 // further copies, which those that only observe share.
 import { readFile } from '#linux/host/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
+import { shortenText } from './checks/differences.ts';
 import { getCheckKind } from './checks/index.ts';
 import type { CheckSpec, Finding, CheckContext } from './checks/kind.ts';
 import { pollOnCopy, pollTogether } from './checks/polling.ts';
+import { selectReason } from './checks/reasons.ts';
 import type { Lab } from './lab.ts';
 import { type CheckResult, type LabScore, computeScore } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
@@ -54,6 +56,10 @@ function sharesCopy(a: CheckSpec, b: CheckSpec): boolean {
 }
 
 const isWaiting = (spec: CheckSpec): boolean => getCheckKind(spec.kind).polling !== undefined;
+
+/** Whether a check only reads state. The others advance time on copies of the cluster, which is slow when they fail. */
+export const isQuickCheck = ({ kind }: CheckSpec): boolean =>
+  ['absent', 'authz', 'file', 'object', 'unchanged'].includes(kind);
 
 /** Whether a check can also be graded on a real cluster: it only reads from the API and changes no state. */
 export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(spec.kind).anywhere?.(spec) ?? false;
@@ -109,8 +115,16 @@ function toCheckResults(found: readonly { spec: CheckSpec; findings: readonly Fi
 
 const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
 
+const maxFoundLength = 320;
+
+const completeFinding = ({ source, found, ...finding }: Finding): Finding => ({
+  ...finding,
+  found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
+});
+
 function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolean): CheckResult {
-  const { id, kind, title, weight, why } = spec;
+  const { id, kind, title, weight } = spec;
+  const why = selectReason(spec, findings);
   const notScored = findings.length === 0 && protects(spec) && !reached;
   const passed = findings.length === 0 && !notScored;
   return {
@@ -122,7 +136,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
     passed,
     ...(notScored ? { notScored } : {}),
     points: passed ? weight : 0,
-    findings,
+    findings: findings.map(completeFinding),
   };
 }
 

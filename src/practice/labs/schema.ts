@@ -45,7 +45,7 @@ export const docsField: JsonSchema = {
 const common: Readonly<Record<string, JsonSchema>> = {
   id: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: 'Unique within the lab; never changes' },
   title: stringField('The name of the check in the results; it must not reveal the answer'),
-  why: stringField('One sentence on why the check matters, shown when it fails'),
+  why: stringField('One sentence on why the check matters, shown when it or a main condition fails'),
   weight: {
     type: 'integer',
     minimum: 1,

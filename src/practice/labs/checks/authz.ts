@@ -36,7 +36,11 @@ const expandAccessRequests = (accesses: readonly ResourceAccess[] = []): AccessR
     resources.flatMap((resource) => verbs.map((verb) => ({ verb, resource, namespace, name }))),
   );
 
-function isAllowed(client: Client, spec: AuthzSpec, { verb, resource, namespace, name }: AccessRequest): boolean {
+function reviewAccess(
+  client: Client,
+  spec: AuthzSpec,
+  { verb, resource, namespace, name }: AccessRequest,
+): { allowed?: boolean; reason?: string } {
   const { subresource, ...type } = parseResourceName(resource);
   const resourceAttributes = {
     verb,
@@ -51,7 +55,7 @@ function isAllowed(client: Client, spec: AuthzSpec, { verb, resource, namespace,
     metadata: {},
     spec: { user: spec.user, groups: groupsOf(spec), resourceAttributes },
   };
-  return client.create('subjectaccessreviews.authorization.k8s.io', review).status?.allowed === true;
+  return client.create('subjectaccessreviews.authorization.k8s.io', review).status ?? {};
 }
 
 const formatAccessRequest = ({ verb, resource, namespace, name }: AccessRequest): string =>
@@ -75,21 +79,17 @@ export const authz: CheckKind<AuthzSpec> = {
   run(spec, { world, before }) {
     const { client } = world;
     const refused: Finding[] = expandAccessRequests(spec.allow).flatMap((request) =>
-      isAllowed(client, spec, request)
+      reviewAccess(client, spec, request).allowed
         ? []
         : [{ expected: `${subjectText(spec)} can ${formatAccessRequest(request)}`, found: 'the request is forbidden' }],
     );
-    const granted: Finding[] = expandAccessRequests(spec.deny).flatMap((request) =>
-      isAllowed(client, spec, request)
-        ? [
-            {
-              expected: `${subjectText(spec)} cannot ${formatAccessRequest(request)}`,
-              found: 'the request is allowed',
-              slip: 'allowed',
-            },
-          ]
-        : [],
-    );
+    const granted = expandAccessRequests(spec.deny).flatMap((request): Finding[] => {
+      const { allowed, reason } = reviewAccess(client, spec, request);
+      const expected = `${subjectText(spec)} cannot ${formatAccessRequest(request)}`;
+      return allowed
+        ? [{ expected, found: 'the request is allowed', ...(reason && { source: reason }), slip: 'allowed' }]
+        : [];
+    });
     // The listed requests are more specific than the example that a comparison would add.
     return refused.length + granted.length > 0
       ? [...refused, ...granted]

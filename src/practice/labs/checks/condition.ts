@@ -1,6 +1,7 @@
 // The conditions of a check: CEL expressions, each with the text that describes the expected result.
 import { describeCelResult, describeFoundValue, isCelTrue, listCelWords } from '../cel.ts';
 import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
+import { describeNearMiss } from './nearMiss.ts';
 
 export interface CheckCondition {
   /** A CEL expression that must be true. */
@@ -9,6 +10,10 @@ export interface CheckCondition {
   expect: string;
   /** A CEL expression for the Found text, for cases where the left side of a comparison is not enough. */
   found?: string;
+  /** Why this condition matters. */
+  why?: string;
+  /** The check's reason describes this condition. By default, it describes the first one without its own. */
+  main?: boolean;
 }
 
 export const conditionsField: JsonSchema = {
@@ -25,6 +30,15 @@ export const conditionsField: JsonSchema = {
         description: 'The text shown as Expected; it must not reveal more than the task does',
       },
       found: { type: 'string', minLength: 1, description: 'A CEL expression for the text shown as Found' },
+      why: {
+        type: 'string',
+        minLength: 1,
+        description: 'One sentence on why this condition matters, shown when it fails',
+      },
+      main: {
+        type: 'boolean',
+        description: "True if the check's why describes this condition; defaults to the first one without its own why",
+      },
     },
     required: ['that', 'expect'],
     additionalProperties: false,
@@ -37,8 +51,15 @@ export const expressionsOf = (conditions: readonly CheckCondition[] = []): strin
 /** The fallback for a condition that has no `found` and is not a comparison. */
 export const conditionNotMet = 'this condition is not met';
 
-const describeFound = ({ that, found }: CheckCondition, variables: Readonly<Record<string, unknown>>): string =>
-  (found === undefined ? describeFoundValue(that, variables) : describeCelResult(found, variables)) ?? conditionNotMet;
+function describeFound({ that, found }: CheckCondition, variables: Readonly<Record<string, unknown>>): string {
+  const text =
+    (found === undefined ? describeFoundValue(that, variables) : describeCelResult(found, variables)) ??
+    conditionNotMet;
+  // Without quotes, a space or a newline around a value would be invisible.
+  if (text !== text.trim() && !text.trim().includes('\n')) return JSON.stringify(text);
+  const nearMiss = /\bnot set$|^(none|empty)$|^no (?!container named)/.test(text) && describeNearMiss(that, variables);
+  return nearMiss ? `${text}; ${nearMiss}` : text;
+}
 
 export const evaluateConditions = (
   conditions: readonly CheckCondition[],

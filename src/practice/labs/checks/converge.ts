@@ -73,9 +73,11 @@ export const firstField: JsonSchema = {
   },
 };
 
-/** The last line of an error, without klog lines such as kubectl's discovery retries. */
-const lastErrorLine = (stderr: string): string | undefined =>
-  stderr.split('\n').findLast((line) => line.trim() !== '' && !/^[EWI]\d{4} /.test(line));
+/** klog lines such as kubectl's discovery retries, and the closing line of kubeadm. */
+const errorNoise = /^([EWI]\d{4} |To see the stack trace)/;
+
+export const lastErrorLine = (stderr: string): string | undefined =>
+  stderr.split('\n').findLast((line) => line.trim() !== '' && !errorNoise.test(line));
 
 /**
  * Runs the commands of `first`. A failure is reported without the command, which belongs to the grader and not to the
@@ -92,7 +94,9 @@ export function runTestSteps(
       runSetupStep(step.run, copy, files);
     } catch (error) {
       if (!(error instanceof PreparationError)) throw error;
-      return { expected: step.expect, found: step.found ?? lastErrorLine(error.reason) ?? conditionNotMet };
+      const message = lastErrorLine(error.reason.replace(/^command terminated with exit code \d+$/m, ''));
+      const found = step.found && message ? `${step.found} (${message})` : (step.found ?? message);
+      return { expected: step.expect, found: found ?? lastErrorLine(error.reason) ?? conditionNotMet };
     }
   }
   return undefined;

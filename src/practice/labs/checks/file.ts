@@ -1,5 +1,6 @@
 // The `file` check: parses a file that the user wrote and evaluates its meaning rather than its exact text.
 import { builtInResources } from '#kubernetes/apis/resources.ts';
+import { errorMessage } from '#lib/errors.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -7,6 +8,7 @@ import { toCel } from '../cel.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { findLabHost, listLabHosts, resolveLabHostname, type LabCluster } from '../labCluster.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { shortenText } from './differences.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildUserKustomization } from './kustomization.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
@@ -33,6 +35,18 @@ function parseYamlIfValid(text: string): Json {
     return undefined;
   }
 }
+
+function describeYamlError(text: string): string {
+  try {
+    parseYaml(text);
+    return 'the file has no YAML document';
+  } catch (error) {
+    return `the file cannot be parsed: ${errorMessage(error).split('\n')[0]}`;
+  }
+}
+
+const describeWords = (words: readonly string[]): string =>
+  `${words.length} words: ${shortenText(words.join(' '), 80)}`;
 
 const isHeader = (line: string): boolean => /^[A-Z][A-Z-]*$/.test(line);
 
@@ -163,8 +177,8 @@ export const file: CheckKind<FileSpec> = {
     if (value === undefined)
       return [
         as === 'word'
-          ? { expected: `a single value in ${expected}`, found: `${text.trim().split(/\s+/).length} words` }
-          : { expected: `valid YAML in ${expected}`, found: 'the file cannot be parsed' },
+          ? { expected: `a single value in ${expected}`, found: describeWords(text.trim().split(/\s+/)) }
+          : { expected: `valid YAML in ${expected}`, found: describeYamlError(text) },
       ];
     const build = as === 'kustomization' ? buildUserKustomization(path, { world, readFile }) : { objects: [] };
     if ('error' in build) return [{ expected: `a kustomization that builds in ${expected}`, found: build.error }];

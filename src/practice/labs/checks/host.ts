@@ -15,6 +15,7 @@ import {
 import { unpackBaseline } from './baseline.ts';
 import { keptField, retryIntervalMs, withinField } from './client.ts';
 import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { lastErrorLine } from './converge.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
 import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
@@ -83,6 +84,14 @@ class HostInspection {
     return { ...this.state, ...(toCel(this.results) as Record<string, unknown>), host: this.host };
   }
 
+  /** The error of a failed command whose result the condition reads. */
+  findCommandError({ that }: CheckCondition): string | undefined {
+    const failed = Object.entries(this.results).find(
+      ([name, { status }]) => status !== 0 && listCelWords(that).has(name),
+    );
+    return failed && lastErrorLine(failed[1].stderr)?.trim();
+  }
+
   meets({ that }: CheckCondition): boolean {
     this.runCommands(this.commands.findLastIndex(([name]) => listCelWords(that).has(name)) + 1);
     return isCelTrue(that, this.variables());
@@ -140,7 +149,13 @@ function listFailures(spec: HostSpec, inspection: HostInspection): HostFinding[]
   if (unknown.length > 0) return unknown;
   const variables = inspection.variables();
   return spec.conditions.flatMap((each, condition) =>
-    evaluateConditions([each], variables).map((finding) => ({ finding, condition })),
+    evaluateConditions([each], variables).map(({ expected, found }) => {
+      const error = inspection.findCommandError(each);
+      return {
+        finding: { expected, found: !error || found.includes(error) ? found : `${found} (${error})` },
+        condition,
+      };
+    }),
   );
 }
 

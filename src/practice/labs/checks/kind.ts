@@ -57,6 +57,8 @@ export interface CheckContext {
 export interface Finding {
   expected: string;
   found: string;
+  /** The objects or the rules that are responsible. The grader appends this to `found`. */
+  source?: string;
   /** The kind of mistake, set only if it is certain that the user had the right intent. */
   slip?: MistakeKind;
   /** The highest total score while this finding remains. */

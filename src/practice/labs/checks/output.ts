@@ -55,6 +55,9 @@ export const output: CheckKind<OutputSpec> = {
     const value = normalizeLines(stdout);
     if (value.length === 0 && status !== 0)
       return [{ expected, found: normalizeLines(stderr).at(-1) ?? `exit status ${status}` }];
-    return evaluateConditions(conditions, toCel({ ...variables, value }) as Record<string, unknown>);
+    const error = status === 0 ? undefined : normalizeLines(stderr).at(-1);
+    return evaluateConditions(conditions, toCel({ ...variables, value }) as Record<string, unknown>).map((finding) =>
+      error === undefined ? finding : { ...finding, found: `${finding.found} (${error})` },
+    );
   },
 };

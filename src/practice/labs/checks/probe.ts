@@ -267,9 +267,9 @@ export const probe: CheckKind<ProbeSpec> = {
   baseline: ({ traffic }, world) => (traffic?.keep ? readTrafficBaseline(world) : undefined),
   run(spec, { world, before }) {
     const findings = runConnectionTests(spec, world);
-    // A connection that was tried is more specific than the example that a comparison would add.
-    return findings.length > 0 || !spec.traffic
-      ? findings
-      : compareTraffic(spec.traffic, readTrafficEnvironment(world), unpackBaseline(before, spec.id));
+    if (!spec.traffic) return findings;
+    // A connection that was tried is more specific, but only the comparison can name the responsible policy.
+    const compared = compareTraffic(spec.traffic, readTrafficEnvironment(world), unpackBaseline(before, spec.id));
+    return [...findings.slice(0, 1), ...compared, ...findings.slice(1)];
   },
 };

@@ -89,11 +89,12 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/\(35\)/, 'the TLS handshake failed'],
 ];
 
-const parseFailure = ({ stdout, stderr }: CheckCommandResult): ProbeCheckOutcome => ({
-  reached: false,
-  why:
-    reasons.find(([pattern]) => pattern.test(stderr))?.[1] ?? ((stderr || stdout).trim() || 'the connection timed out'),
-});
+/** The kind of failure, followed by the client's own error, which has the address and the port. */
+function parseFailure({ stdout, stderr }: CheckCommandResult): ProbeCheckOutcome {
+  const reason = reasons.find(([pattern]) => pattern.test(stderr))?.[1];
+  const error = (stderr || stdout).trim();
+  return { reached: false, why: reason ? `${reason} (${error.split('\n')[0]})` : error || 'the connection timed out' };
+}
 
 export function parseProbeOutcome(result: CheckCommandResult, request: ProbeRequestSpec): ProbeCheckOutcome {
   if (result.status !== 0) return parseFailure(result);

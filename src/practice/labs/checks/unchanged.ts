@@ -1,8 +1,9 @@
 // The `unchanged` check: protected objects or a file must be the same as after the lab's setup.
-import { deepEqual, type Json, withoutNulls } from '#lib/json.ts';
+import { type Json, withoutNulls } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { isCelTrue, toCel } from '../cel.ts';
+import { isCelTrue, listCelWords, toCel } from '../cel.ts';
 import { unpackBaseline } from './baseline.ts';
+import { describeDifferences, describeTextChange, type FieldDifference, listDifferences } from './differences.ts';
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
 import { compareSelections, recordSelections } from './protection/compare.ts';
@@ -57,22 +58,39 @@ function comparableFields(object: KubeObject): Json {
   };
 }
 
+const reportChanges = (expected: string, changes: readonly FieldDifference[]): Finding[] =>
+  changes.length > 0 ? [{ expected, found: describeDifferences(changes), slip: 'changed' }] : [];
+
+/** A condition permits some changes, so the finding lists those whose paths share the most words with it. */
+function evaluateCondition(
+  { that, expect }: NonNullable<UnchangedSpec['condition']>,
+  old: KubeObject,
+  object: KubeObject,
+): Finding[] {
+  if (isCelTrue(that, { old: toCel(old), object: toCel(object) })) return [];
+  const changes = listDifferences(comparableFields(old), comparableFields(object));
+  const words = listCelWords(that);
+  const relevanceOf = ({ path }: FieldDifference): number =>
+    (path.match(/[A-Za-z]\w*/g) ?? []).filter((word) => words.has(word)).length;
+  const highest = Math.max(...changes.map(relevanceOf));
+  const relevant = changes.filter((change) => relevanceOf(change) === highest);
+  return [{ expected: expect, found: describeDifferences(relevant) || 'it was modified', slip: 'changed' }];
+}
+
 function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): Finding[] {
   const what = describeTarget(spec as CheckTarget);
   if (!spec.allowRecreate && old.metadata.uid !== object.metadata.uid)
     return [{ expected: `${what} is unchanged`, found: 'it was deleted and recreated', slip: 'anew' }];
   const { condition, fields } = spec;
-  if (condition)
-    return isCelTrue(condition.that, { old: toCel(old), object: toCel(object) })
-      ? []
-      : [{ expected: condition.expect, found: 'it was modified', slip: 'changed' }];
-  if (!fields)
-    return deepEqual(comparableFields(old), comparableFields(object))
-      ? []
-      : [{ expected: `${what} is unchanged`, found: 'it was modified', slip: 'changed' }];
-  return fields
-    .filter((path) => !deepEqual(valueAtPath(old, path), valueAtPath(object, path)))
-    .map((path) => ({ expected: `${path} of ${what} is unchanged`, found: 'it was modified', slip: 'changed' }));
+  if (condition) return evaluateCondition(condition, old, object);
+  if (fields)
+    return fields.flatMap((path) =>
+      reportChanges(
+        `${path} of ${what} is unchanged`,
+        listDifferences(valueAtPath(old, path), valueAtPath(object, path), path),
+      ),
+    );
+  return reportChanges(`${what} is unchanged`, listDifferences(comparableFields(old), comparableFields(object)));
 }
 
 /** The protected files, each with its key in the snapshot. */
@@ -81,12 +99,20 @@ const protectedFiles = ({ id, path, paths = [] }: UnchangedSpec): { key: string;
   ...paths.map((each) => ({ key: `${id}:${each}`, path: each })),
 ];
 
+function describeFileChange(old: string | undefined, current: string | undefined): string {
+  if (old === undefined) return 'it was created';
+  return current === undefined ? 'it was deleted' : describeTextChange(old, current);
+}
+
 /** Skips the files that were not yet protected when the attempt started. */
 const compareFiles = (spec: UnchangedSpec, { before, readFile }: CheckContext): Finding[] =>
   protectedFiles(spec)
     .filter(({ key }) => Object.hasOwn(before.files, key))
-    .filter(({ key, path }) => (readFile(path, spec.host) ?? null) !== (before.files[key] ?? null))
-    .map(({ path }) => ({ expected: `${path} is unchanged`, found: 'it was modified', slip: 'changed' }));
+    .flatMap(({ key, path }): Finding[] => {
+      const [old, current] = [before.files[key] ?? undefined, readFile(path, spec.host)];
+      if (old === current) return [];
+      return [{ expected: `${path} is unchanged`, found: describeFileChange(old, current), slip: 'changed' }];
+    });
 
 function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }: CheckContext): Finding[] {
   const { id, path } = spec;

@@ -23,9 +23,14 @@ it.each([
   ['names', 'deploy/a mill/b\n', '["a", "b"]', ['it | a, mill/b']],
   ['names', 'a\nNAME\n', '["a"]', ['it | a, NAME']],
   ['word', ' 250m\n', '"250m"', []],
-  ['word', '250 m\n', '"250m"', ['a single value in file ~/answer.txt | 2 words']],
+  ['word', '250 m\n', '"250m"', ['a single value in file ~/answer.txt | 2 words: 250 m']],
   ['yaml', '{"a": [b]}', '{"a": ["b"]}', []],
-  ['yaml', 'a: [b', '{"a": ["b"]}', ['valid YAML in file ~/answer.txt | the file cannot be parsed']],
+  [
+    'yaml',
+    'a: [b',
+    '{"a": ["b"]}',
+    ["valid YAML in file ~/answer.txt | the file cannot be parsed: yaml: line 1: did not find expected ',' or ']'"],
+  ],
   ['text', ' \n', '""', ['file ~/answer.txt | the file is empty']],
 ])('as %s: %j', (as, text, value, findings) => {
   expect(check(text, { as, conditions: [{ that: `value == ${value}`, expect: 'it' }] })).toEqual(findings);

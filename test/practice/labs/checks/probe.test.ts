@@ -29,7 +29,9 @@ it.each([
   [
     'a required connection is denied',
     { from: stranger, to: { namespace: 'mill', selector: 'app=web', port: 80 } },
-    ['a Pod labeled job=none in namespace default can connect to Pod web port 80 | the connection timed out'],
+    [
+      'a Pod labeled job=none in namespace default can connect to Pod web port 80 | the connection timed out (nc: connect to 10.244.2.4 port 80 (tcp) timed out: Operation in progress)',
+    ],
   ],
   [
     'a forbidden connection succeeds',
@@ -44,13 +46,16 @@ it.each([
   [
     'an unknown name',
     { from: client, to: { host: 'wep', port: 80 } },
-    ['Pod client in namespace mill can connect to wep port 80 | the name does not resolve'],
+    [
+      'Pod client in namespace mill can connect to wep port 80 | the name does not resolve (nc: getaddrinfo for host "wep" port 80: Name does not resolve)',
+    ],
   ],
   [
     'a closed port',
     { from: client, to: { nodes: true, port: 30999 } },
-    ['controlplane', 'node01', 'node02'].map(
-      (node) => `Pod client in namespace mill can connect to node ${node} port 30999 | connection refused`,
+    Object.entries({ controlplane: '172.30.1.2', node01: '172.30.2.2', node02: '172.30.2.3' }).map(
+      ([node, address]) =>
+        `Pod client in namespace mill can connect to node ${node} port 30999 | connection refused (nc: connect to ${address} port 30999 (tcp) failed: Connection refused)`,
     ),
   ],
   [

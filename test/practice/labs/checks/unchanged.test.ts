@@ -32,7 +32,7 @@ it('a rollout restart or a no-op apply does not count as a change', async () => 
   expect(await gradeScript(lab, restarted)).toEqual({ template: 'passed', whole: 'passed', made: 'passed' });
   expect(await gradeScript(lab, `${restarted}\nkubectl annotate deployment shelf shop=open`)).toEqual({
     template: 'passed',
-    whole: ['Deployment shelf in namespace default is unchanged: it was modified'],
+    whole: ['Deployment shelf in namespace default is unchanged: metadata.annotations.shop was added: open'],
     made: 'passed',
   });
 });

@@ -134,7 +134,7 @@ describe('findings', () => {
       '20',
       '0 ConfigMap prices in namespace shop is unchanged | it was deleted and recreated',
       '0 no pods in default | Pod extra',
-      '0 list.txt is unchanged | it was modified',
+      '0 list.txt is unchanged | line 1 was "apple", now "pear"',
     ]);
     expect(faults()).toEqual(['check/object', 'anew', 'check/absent', 'changed']);
     expect(store.withCluster((cluster) => cluster.now)).toBe(before);

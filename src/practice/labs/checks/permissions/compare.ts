@@ -1,9 +1,10 @@
 // Compares what subjects have, have gained and have lost with what a task permits, and reports one example for each.
 import type { PolicyRule } from '#kubernetes/apis/types.ts';
 import type { LabCluster } from '../../labCluster.ts';
+import { formatFieldValue } from '../differences.ts';
 import type { Finding } from '../kind.ts';
 import { listResourceTypes } from '../resourceTypes.ts';
-import { allOf, type Formula, not } from '../sets/formula.ts';
+import { allOf, exactly, type Formula, not } from '../sets/formula.ts';
 import type { SetMember } from '../sets/solver.ts';
 import { describeTarget, missingObjectFinding } from '../target.ts';
 import {
@@ -82,6 +83,37 @@ export function findExcess(
   return undefined;
 }
 
+const maxRuleLength = 160;
+
+/** Describes the first rule that allows a request. */
+function findAllowingRule({ rules, namespace }: ScopedRules, request: SetMember): string | undefined {
+  const rule = rules.find((each) =>
+    findRequest(allOf(exactly(request), requestsAllowedBy([{ namespace, rules: [each] }]))),
+  );
+  return rule && `the rule ${formatFieldValue(rule, maxRuleLength)}`;
+}
+
+/** Names the binding and the rule that allow a request to one of these subjects. */
+function findGrantSource(
+  { roles, bindings }: RbacState,
+  identity: ReadonlySet<string>,
+  request: SetMember,
+  verb = 'grants',
+): Pick<Finding, 'source'> {
+  for (const { name, namespace, role, subjects } of bindings) {
+    if (name === undefined) continue;
+    const rule =
+      subjects.some((subject) => identity.has(subject)) &&
+      findAllowingRule({ namespace, rules: roles[role] ?? [] }, request);
+    if (!rule) continue;
+    const binding = namespace === undefined ? `ClusterRoleBinding ${name}` : `RoleBinding ${namespace}/${name}`;
+    return {
+      source: `${binding} ${verb} ${role.replace(/^[^/]*\//, role.startsWith('/') ? 'ClusterRole ' : 'Role ')} with ${rule}`,
+    };
+  }
+  return {};
+}
+
 interface Comparison {
   spec: PermissionSpec;
   current: RbacState;
@@ -97,6 +129,7 @@ function checkGains({ spec, current, start, possible }: Comparison): Finding | u
     excess && {
       expected: permitted.length > 0 ? 'only the permissions that the task grants' : 'no new permissions',
       found: `${describeSubject(excess.subject)} can also ${describeRequest(excess.request)}`,
+      ...findGrantSource(current, new Set([excess.subject]), excess.request),
       slip: 'allowed',
     }
   );
@@ -110,6 +143,7 @@ function checkLosses({ spec, current, start, possible }: Comparison): Finding | 
     loss && {
       expected: `all ${spec.mayLose.length > 0 ? 'other' : 'existing'} permissions are kept`,
       found: `${describeSubject(loss.subject)} can no longer ${describeRequest(loss.request)}`,
+      ...findGrantSource(start, new Set([loss.subject]), loss.request, 'originally granted'),
       slip: 'changed',
     }
   );
@@ -125,6 +159,7 @@ function checkHoldings({ spec, current, start = current, possible }: Comparison)
     request && {
       expected: 'only the permissions that the task names',
       found: `${describeSubject(`User:${spec.user}`)} can also ${describeRequest(request)}`,
+      ...findGrantSource(current, identity, request),
       slip: 'allowed',
     }
   );
@@ -141,9 +176,16 @@ function checkRole({ role }: PermissionSpec, { client }: LabCluster, possible: (
   const tolerated = { rules: (role.mayGrant ?? []).flatMap(toRules) };
   const expected = `${describeTarget(target)} allows exactly what the task names`;
   const missing = findUncovered(wanted, actual, possible);
-  if (missing) return { expected, found: `it does not allow a subject to ${describeAction(missing)}` };
+  if (missing)
+    return {
+      expected,
+      found: `it does not allow a subject to ${describeAction(missing)}`,
+      source: `its rules are ${formatFieldValue(object.rules ?? [], 2 * maxRuleLength)}`,
+    };
   const excess = findUncovered(actual, [...wanted, tolerated], possible);
-  return excess && { expected, found: `it also allows a subject to ${describeAction(excess)}`, slip: 'allowed' };
+  if (!excess) return undefined;
+  const source = `it has ${findAllowingRule({ rules: object.rules ?? [] }, excess)}`;
+  return { expected, found: `it also allows a subject to ${describeAction(excess)}`, source, slip: 'allowed' };
 }
 
 export const needsRbacState = ({ mayGain, mayLose, mayHave }: PermissionSpec): boolean =>

@@ -6,6 +6,8 @@ import { listPermissionSets, type PermissionSpec } from './spec.ts';
 import { namespaceOfSubject, toSubjectKey } from './subjects.ts';
 
 interface BindingSummary {
+  /** Missing in the baseline of an earlier release. */
+  name?: string;
   namespace?: string | undefined;
   /** A key of `RbacState.roles`. */
   role: string;
@@ -45,6 +47,7 @@ export function readRbacState(world: LabCluster, spec: PermissionSpec): RbacStat
   ]
     .map(
       ({ metadata: { name, namespace }, roleRef, subjects = [] }): BindingSummary => ({
+        name,
         namespace,
         role: `${roleRef.kind === 'Role' ? namespace : ''}/${roleRef.name}`,
         subjects: subjects

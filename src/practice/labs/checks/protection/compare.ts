@@ -1,14 +1,15 @@
 // Records the objects of protected selections, and reports those that the user has modified, deleted or added.
-import { getOwn } from '#lib/json.ts';
+import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import type { LabCluster } from '../../labCluster.ts';
+import { describeDifferences, listDifferences } from '../differences.ts';
 import type { Finding } from '../kind.ts';
 import { listResourceTypes } from '../resourceTypes.ts';
 import { listIfAvailable, listOwnObjects } from '../scope.ts';
 import { describeTarget } from '../target.ts';
-import { hashFields, hashValue, listPendingFields } from './content.ts';
+import { hashValue, listPendingFields, readProtectedFields } from './content.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 interface ObjectRecord {
@@ -19,6 +20,8 @@ interface ObjectRecord {
   uid: string;
   /** Missing if the object is not protected, and is recorded only so that it does not count as new. */
   hashes?: Record<string, string>;
+  /** The values behind the hashes. Missing for a large object, and in an attempt that an earlier release started. */
+  values?: Record<string, Json>;
   pending?: string[];
 }
 
@@ -31,6 +34,9 @@ interface ListedObject {
 }
 
 const maxFindings = 5;
+
+/** In characters. Larger objects, such as CustomResourceDefinitions, would slow down every command. */
+const maxRecordedSize = 6000;
 
 /** Resources that the cluster writes continuously. */
 const volatileResources = ['events', 'events.events.k8s.io', 'leases.coordination.k8s.io'];
@@ -97,7 +103,9 @@ function recordSelection(selection: ProtectedSelection, world: LabCluster): Obje
     if (isMaintained(selection, object)) return [];
     if (!isSelected(selection, listed)) return selection.forbidNew ? [record] : [];
     const pending = listPendingFields(object);
-    return [{ ...record, hashes: hashFields(object, selection, pending), pending }];
+    const values = readProtectedFields(object, selection, pending);
+    const isSmall = JSON.stringify(values).length <= maxRecordedSize;
+    return [{ ...record, hashes: mapValues(values, hashValue), ...(isSmall && { values }), pending }];
   });
 }
 
@@ -108,6 +116,21 @@ const isAutoscaled = ({ kind, metadata: { namespace, name } }: KubeObject, world
   listIfAvailable(world, 'horizontalpodautoscalers.autoscaling', namespace).some(
     ({ spec }) => spec?.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === name,
   );
+
+function describeChanges(
+  { fields }: ProtectedSelection,
+  paths: readonly string[],
+  old: ObjectRecord['values'],
+  current: Record<string, Json>,
+): string {
+  if (!old) return `${paths.join(', ')} ${paths.length > 1 ? 'were' : 'was'} modified`;
+  // A path in `fields` has the list of its matches, and only a wildcard can match more than once.
+  const valueAt = (values: Record<string, Json>, path: string): Json =>
+    fields && values[path]?.length <= 1 ? values[path][0] : values[path];
+  return describeDifferences(
+    paths.flatMap((path) => listDifferences(valueAt(old, path), valueAt(current, path), path)),
+  );
+}
 
 function compareObject(
   selection: ProtectedSelection,
@@ -122,12 +145,13 @@ function compareObject(
     return selection.allowDelete ? [] : [{ expected, found: 'it was deleted', slip: 'changed' }];
   if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid)
     return [{ expected, found: 'it was deleted and recreated', slip: 'anew' }];
-  const current = hashFields(object, selection, pending);
+  const values = readProtectedFields(object, selection, pending);
+  const current = mapValues(values, hashValue);
   const changed = Object.keys({ ...hashes, ...current })
     .filter((path) => hashes[path] !== current[path])
     .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
-  const found = `${changed.join(', ')} ${changed.length > 1 ? 'were' : 'was'} modified`;
-  return changed.length > 0 ? [{ expected, found, slip: 'changed' }] : [];
+  if (changed.length === 0) return [];
+  return [{ expected, found: describeChanges(selection, changed, record.values, values), slip: 'changed' }];
 }
 
 function compareSelection(selection: ProtectedSelection, records: ObjectRecord[], world: LabCluster): Finding[] {

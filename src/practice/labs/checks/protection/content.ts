@@ -1,4 +1,4 @@
-// Separates what a user wrote in an object from what the cluster maintains, and reduces it to a few hashes.
+// Separates what a user wrote in an object from what the cluster maintains.
 import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -56,12 +56,12 @@ function userContentOf(object: KubeObject, ignored: readonly string[]): Json {
 
 export const hashValue = (value: Json): string => fnv32(toCanonicalJson(value)).toString(36);
 
-/** Returns a hash for each protected field or, by default, for each field of the first two levels. */
-export function hashFields(
+/** Returns the values of each protected path or, by default, each field of the first two levels. */
+export function readProtectedFields(
   object: KubeObject,
   { fields, ignore = [] }: ProtectedSelection,
   pending: readonly string[],
-): Record<string, string> {
+): Record<string, Json> {
   const content = userContentOf(object, [...ignore, ...pending]);
   const valuesAt = (path: string): Json[] => {
     const values: Json[] = [];
@@ -73,7 +73,5 @@ export function hashFields(
     Object.entries<Json>(content).flatMap(([key, value]): [string, Json][] =>
       isObject(value) ? Object.entries(value).map(([inner, field]) => [`${key}.${inner}`, field]) : [[key, value]],
     );
-  return Object.fromEntries(
-    entries.flatMap(([path, value]) => (value === undefined ? [] : [[path, hashValue(value)]])),
-  );
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

@@ -38,3 +38,8 @@ export const startsWith = (variable: string, prefix: string): Formula => ({
   values: [`${prefix}…`],
   passes: (value) => typeof value === 'string' && value.startsWith(prefix),
 });
+
+/** The set that contains only this member, optionally with any value for one variable. */
+export const exactly = (member: ReadonlyMap<string, VariableValue>, free?: string): Formula => ({
+  all: [...member].map(([variable, value]) => variable === free || isOneOf(variable, [value])),
+});

@@ -6,9 +6,9 @@ import type { Pod } from '#kubernetes/apis/types.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import type { Finding } from '../kind.ts';
 import { listIfAvailable, listInOwnNamespaces, listOwnNamespaces } from '../scope.ts';
-import { allOf, anyOf, type Formula, isOneOf, not } from '../sets/formula.ts';
-import type { SetMember } from '../sets/solver.ts';
+import { allOf, anyOf, exactly, type Formula, not } from '../sets/formula.ts';
 import { type ConnectionEnd, connectionsOf, type NamespaceLabels, possibleConnections } from './connections.ts';
+import { describeDeciders } from './deciders.ts';
 import { describeConnection, findConnection } from './example.ts';
 import { allowedConnections, allowedInDirection, type PolicyEnvironment, type PolicySummary } from './policies.ts';
 import type { TrafficSpec } from './spec.ts';
@@ -98,11 +98,6 @@ export function listViolations(
   ];
 }
 
-/** The set that contains only this connection, optionally with any value for one variable. */
-const exactly = (connection: SetMember, free?: string): Formula => ({
-  all: [...connection].map(([variable, value]) => variable === free || isOneOf(variable, [value])),
-});
-
 export function reportViolation({ kind, connections }: TrafficViolation, current: TrafficEnvironment): Finding[] {
   const { namespaces } = current;
   const connection = findConnection(connections, namespaces);
@@ -112,12 +107,13 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
     undefined;
   const dependsOnAddress = (end: ConnectionEnd): boolean => isOutside(connections, `${end}.address`);
   const describe = (verb: string): string => describeConnection(connection, verb, namespaces, dependsOnAddress);
+  const source = describeDeciders(current, (set) => !isOutside(set));
   if (kind === 'excess')
-    return [{ expected: 'only the traffic that the task allows', found: describe('can also connect') }];
+    return [{ expected: 'only the traffic that the task allows', found: describe('can also connect'), source }];
   if (kind === 'blocked')
-    return [{ expected: 'other traffic is not affected', found: describe('can no longer connect') }];
+    return [{ expected: 'other traffic is not affected', found: describe('can no longer connect'), source }];
   const direction = isOutside(allowedInDirection('Egress', current)) ? 'egress' : 'ingress';
-  return [{ expected: describe('can connect'), found: `no ${direction} rule allows it` }];
+  return [{ expected: describe('can connect'), found: `no ${direction} rule allows it`, source }];
 }
 
 export function compareTraffic(

@@ -43,7 +43,7 @@ it.each([
   [
     {},
     [`patch configmap flour -p '{"data":{"kind":"oat","size":"1"}}'`],
-    [`${flour} | data.kind, data.size were modified`],
+    [`${flour} | data.kind was rye, now oat; data.size was added: 1`],
   ],
   [{}, recreate, ['ConfigMap grain in namespace mill is unchanged | it was deleted and recreated']],
   [{ allowRecreate: true }, recreate, []],
@@ -58,25 +58,25 @@ it.each([
   [
     { selector: 'shelf' },
     ['delete configmap grain', 'label configmap flour shelf-'],
-    [`${flour} | metadata.labels was modified`],
+    [`${flour} | metadata.labels.shelf was removed: top`],
   ],
   [{ except: ['deployments/web', 'grain'] }, [setImage, 'delete configmap grain'], []],
   [
     { except: ['services/web', 'configmaps/*'] },
     [setImage, 'delete configmap grain'],
-    [`${web} | spec.template was modified`],
+    [`${web} | spec.template.spec.containers[0].image was nginx:1.29, now nginx:1.28`],
   ],
   [{ fields: [] }, [setImage, 'delete configmap flour'], [`${flour} | it was deleted`]],
   [
     { fields: ['spec.replicas'] },
     [setImage, 'scale deployment web --replicas=2'],
-    [`${web} | spec.replicas was modified`],
+    [`${web} | spec.replicas was 1, now 2`],
   ],
   [{ ignore: ['spec.template.spec.containers.*.image'] }, [setImage], []],
   [
     { fields: ['metadata.generation'] },
     ['rollout restart deployment web'],
-    [`${web} | metadata.generation was modified`],
+    [`${web} | metadata.generation was 1, now 2`],
   ],
   [{}, ['autoscale deployment web --min=2 --max=3', 'scale deployment web --replicas=2'], []],
 ])('%j after %j', (selection, commands, findings) => expect(check(selection, after(...commands))).toEqual(findings));
@@ -96,7 +96,7 @@ it("covers only the lab's objects on a real cluster, and nothing without a basel
   expect(findingsSince(start, world, 'unchanged', { objects })).toEqual([
     'ConfigMap other in namespace default is unchanged | it was deleted',
     `${flour} | it was deleted`,
-    'Node node01 is unchanged | metadata.labels was modified',
+    'Node node01 is unchanged | metadata.labels.a was added: b',
   ]);
   expect(findingsSince(asRealCluster(start, 'mill'), asRealCluster(world, 'mill'), 'unchanged', { objects })).toEqual([
     `${flour} | it was deleted`,

@@ -1,0 +1,126 @@
+// Describes how an object or a file has changed: the deepest fields or the lines that differ, with both values.
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
+import { unifiedDiff } from '#kubernetes/apis/support/unifiedDiff.ts';
+
+export interface FieldDifference {
+  path: string;
+  /** Undefined if the field was added. */
+  old: Json;
+  /** Undefined if the field was removed. */
+  current: Json;
+}
+
+const maxListed = 3;
+const maxValueLength = 100;
+
+export const shortenText = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length - 3).replace(/[\ud800-\udbff]$/, '')}...` : text;
+
+/** Extends a path as JSONPath does: `spec.replicas`, `containers[0]`, `labels["app.kubernetes.io/name"]`. */
+export function appendPath(path: string, key: string | number): string {
+  if (typeof key === 'number') return `${path}[${key}]`;
+  if (!/^[\w-]+$/.test(key)) return `${path}[${JSON.stringify(key)}]`;
+  return path === '' ? key : `${path}.${key}`;
+}
+
+function formatFlowValue(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(formatFlowValue).join(', ')}]`;
+  if (isObject(value))
+    return `{${Object.entries(value)
+      .map(([key, inner]) => `${key}: ${formatFlowValue(inner)}`)
+      .join(', ')}}`;
+  return typeof value === 'string' && /^$|^\s|\s$|\n/.test(value) ? JSON.stringify(value) : String(value);
+}
+
+/** Formats a value on one line, in YAML's flow style. */
+export const formatFieldValue = (value: Json, maxLength = maxValueLength): string =>
+  shortenText(formatFlowValue(value), maxLength);
+
+/** Pairs equal items, then items with the same name, then the rest in order, so that an insertion shifts nothing. */
+function listItemDifferences(old: readonly Json[], current: readonly Json[], path: string): FieldDifference[] {
+  const partners = new Map<number, number>();
+  const unpaired = new Set(old.keys());
+  const pair = (matches: (a: Json, b: Json) => boolean): void => {
+    for (const [i, item] of current.entries()) {
+      const partner = partners.has(i) ? undefined : [...unpaired].find((j) => matches(old[j], item));
+      if (partner !== undefined && unpaired.delete(partner)) partners.set(i, partner);
+    }
+  };
+  pair(deepEqual);
+  pair((a, b) => a?.name !== undefined && a.name === b?.name);
+  pair(() => true);
+  const differences = [
+    ...current.flatMap((item, i) => {
+      const partner = partners.get(i);
+      return partner === undefined
+        ? [{ path: appendPath(path, i), old: undefined, current: item }]
+        : listDifferences(old[partner], item, appendPath(path, i));
+    }),
+    ...[...unpaired].map((i) => ({ path: appendPath(path, i), old: old[i], current: undefined })),
+  ];
+  // Only the order has changed.
+  return differences.length > 0 ? differences : [{ path, old, current }];
+}
+
+export function listDifferences(old: Json, current: Json, path = ''): FieldDifference[] {
+  if (deepEqual(old, current)) return [];
+  const areBoth = (test: (value: Json) => boolean): boolean =>
+    [old, current].every((value) => value === undefined || test(value));
+  const inner = areBoth(isObject)
+    ? Object.keys({ ...old, ...current }).flatMap((key) =>
+        listDifferences(getOwn(old, key), getOwn(current, key), appendPath(path, key)),
+      )
+    : areBoth(Array.isArray) && (old?.length || current?.length)
+      ? listItemDifferences(old ?? [], current ?? [], path)
+      : [];
+  return inner.length > 0 ? inner : [{ path, old, current }];
+}
+
+function joinChanges(changes: readonly string[]): string {
+  const more = changes.length - maxListed;
+  return [...changes.slice(0, maxListed), ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+}
+
+const quoteLine = (line: string): string => `"${shortenText(line, maxValueLength)}"`;
+
+function describeLineChange(number: number, old: string | undefined, current: string | undefined): string {
+  if (old === undefined) return `line ${number} was added: ${quoteLine(current?.trim() ?? '')}`;
+  if (current === undefined) return `line ${number} was removed: ${quoteLine(old.trim())}`;
+  const [was, now] = old.trim() === current.trim() ? [old, current] : [old.trim(), current.trim()];
+  return `line ${number} was ${quoteLine(was)}, now ${quoteLine(now)}`;
+}
+
+function listLineChanges(old: string, current: string): string[] {
+  const changes: string[] = [];
+  let [number, removed, added]: [number, string[], string[]] = [1, [], []];
+  const flush = (): void => {
+    for (let i = 0; i < Math.max(removed.length, added.length); i++)
+      if (removed[i] !== added[i]) changes.push(describeLineChange(number + i, removed[i], added[i]));
+    [number, removed, added] = [number + added.length, [], []];
+  };
+  for (const line of unifiedDiff(old, current).split('\n')) {
+    if (line.startsWith('-')) removed.push(line.slice(1));
+    else if (line.startsWith('+')) added.push(line.slice(1));
+    else if (!line.startsWith('\\')) {
+      flush();
+      const start = /^@@ \S+ \+(\d+)/.exec(line)?.[1];
+      number = start === undefined ? number + 1 : Math.max(1, Number(start));
+    }
+  }
+  flush();
+  return changes.length > 0 ? changes : ['the newline at the end was changed'];
+}
+
+export const describeTextChange = (old: string, current: string): string => joinChanges(listLineChanges(old, current));
+
+const isMultiline = (value: Json): value is string => typeof value === 'string' && value.trim().includes('\n');
+
+function describeDifference({ path, old, current }: FieldDifference): string {
+  if (old === undefined) return `${path} was added: ${formatFieldValue(current)}`;
+  if (current === undefined) return `${path} was removed: ${formatFieldValue(old)}`;
+  if (isMultiline(old) && typeof current === 'string') return `in ${path}, ${describeTextChange(old, current)}`;
+  return `${path} was ${formatFieldValue(old)}, now ${formatFieldValue(current)}`;
+}
+
+export const describeDifferences = (differences: readonly FieldDifference[]): string =>
+  joinChanges(differences.map(describeDifference));

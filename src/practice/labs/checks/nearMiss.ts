@@ -1,0 +1,121 @@
+// Finds what the user wrote instead of a value that is not set. It observes which fields an expression reads, so it works
+// for any spelling of a lookup, and for functions.
+import { isSimilarName } from '#lib/formats/editDistance.ts';
+import type { Json } from '#lib/json.ts';
+import { evaluateCel, listCelWords } from '../cel.ts';
+import { appendPath, formatFieldValue } from './differences.ts';
+
+type Variables = Readonly<Record<string, unknown>>;
+
+/** A map or a list that an expression has reached. */
+interface Visit {
+  value: Json;
+  /** The keys that the expression asked for, including those that do not exist. */
+  keys: Set<string>;
+}
+
+const isContainer = (value: unknown): value is object =>
+  Array.isArray(value) ||
+  (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype);
+
+const childPath = (parent: object, path: string, key: string): string =>
+  appendPath(path, Array.isArray(parent) ? Number(key) : key);
+
+/** Evaluates an expression, and returns what it has reached, by path. */
+function traceReads(expression: string, variables: Variables): Map<string, Visit> {
+  const visits = new Map<string, Visit>();
+  const observe = (value: unknown, path: string): unknown => {
+    if (!isContainer(value)) return value;
+    const visit = visits.get(path) ?? { value, keys: new Set<string>() };
+    visits.set(path, visit);
+    const isField = (key: string | symbol): key is string =>
+      typeof key === 'string' && (Array.isArray(value) ? /^\d+$/.test(key) : !(key in Object.prototype));
+    // A proxy must return the original properties of a frozen target.
+    const target = Object.isFrozen(value) ? Object.assign(Array.isArray(value) ? [] : {}, value) : value;
+    return new Proxy(target, {
+      get(_, key) {
+        const inner: unknown = Reflect.get(target, key);
+        if (!isField(key)) return inner;
+        visit.keys.add(key);
+        return observe(inner, childPath(value, path, key));
+      },
+      getOwnPropertyDescriptor(_, key) {
+        if (isField(key) && !Object.hasOwn(target, key)) visit.keys.add(key);
+        return Reflect.getOwnPropertyDescriptor(target, key);
+      },
+    });
+  };
+  const observed = Object.entries(variables).map(([name, value]) => [name, observe(value, name)]);
+  evaluateCel(expression, Object.fromEntries(observed));
+  return visits;
+}
+
+/** Removes the name of the variable, which means nothing to the user. */
+const displayPath = (path: string): string => path.replace(/^\w+(\[\d+\])?\.?/, '');
+
+const isSimilarKey = (found: string, wanted: string): boolean =>
+  isSimilarName(found.toLowerCase(), wanted.toLowerCase()) ||
+  found.endsWith(`/${wanted}`) ||
+  wanted.endsWith(`/${found}`);
+
+/** The API server rejects a misspelled field, so only the keys of these maps can be misspelled. */
+const freeFormMap =
+  /^value|\.(labels|annotations|data|hard|limits|requests|matchLabels|nodeSelector|selector|parameters|flags)$/;
+
+function* findSimilarKeys(visits: ReadonlyMap<string, Visit>): Generator<string> {
+  for (const [path, { value, keys }] of visits) {
+    if (Array.isArray(value) || !freeFormMap.test(path)) continue;
+    for (const wanted of keys) {
+      const similar =
+        !Object.hasOwn(value, wanted) && Object.keys(value).find((key) => !keys.has(key) && isSimilarKey(key, wanted));
+      if (similar) yield `${displayPath(path) || 'the file'} has the key ${similar} instead of ${wanted}`;
+    }
+  }
+}
+
+/** A search in a list has failed if it read the same field of every item, and nothing else. */
+function* findFailedSearches(visits: ReadonlyMap<string, Visit>): Generator<string> {
+  for (const [path, { value }] of visits) {
+    if (!Array.isArray(value) || displayPath(path) === '' || /\.status\b/.test(path)) continue;
+    const [key, ...others] = new Set(value.flatMap((_, i) => [...(visits.get(appendPath(path, i))?.keys ?? [])]));
+    if (key === undefined || others.length > 0 || !value.every((item) => typeof item?.[key] === 'string')) continue;
+    yield `${displayPath(path)} has only the ${key}${value.length > 1 ? 's' : ''} ${value.map((item) => item[key]).join(', ')}`;
+  }
+}
+
+const systemFields = ['status', 'managedFields', 'ownerReferences'];
+
+function* listFields(value: Json, path: string): Generator<{ path: string; key: string; value: Json }> {
+  for (const [key, inner] of isContainer(value) ? Object.entries(value) : []) {
+    if (systemFields.includes(key)) continue;
+    const innerPath = childPath(value, path, key);
+    if (!Array.isArray(value)) yield { path: innerPath, key, value: inner };
+    yield* listFields(inner, innerPath);
+  }
+}
+
+/** Finds a field that the expression looked for in vain, elsewhere in the object, with a value that it mentions. */
+function* findMisplacedFields(expression: string, visits: ReadonlyMap<string, Visit>): Generator<string> {
+  const found = new Set([...visits.values()].flatMap(({ value, keys }) => [...keys].filter((key) => key in value)));
+  const strings = [...expression.matchAll(/"([^"]*)"|'([^']*)'/g)].map(([, double, single]) => double ?? single);
+  const literals = new Set([...strings, ...(expression.match(/\b([1-9]\d*|true)\b/g) ?? [])]);
+  const isMissing = (key: string): boolean =>
+    key !== 'name' && !found.has(key) && (listCelWords(expression).has(key) || literals.has(key));
+  const isMentioned = (value: Json): boolean =>
+    isContainer(value) ? Object.values(value).some(isMentioned) : value !== '' && literals.has(String(value));
+  for (const { path, key, value } of listFields(visits.get('object')?.value, '')) {
+    const text = isMissing(key) && isMentioned(value) && formatFieldValue(value);
+    if (text && !text.endsWith('...')) yield `${path} is ${text}`;
+  }
+}
+
+/** Returns a clause such as `spec.hard has the key count/deployments instead of count/deployments.apps`. */
+export function describeNearMiss(expression: string, variables: Variables): string | undefined {
+  const visits = traceReads(expression, variables);
+  const [first] = [
+    ...findSimilarKeys(visits),
+    ...findFailedSearches(visits),
+    ...findMisplacedFields(expression, visits),
+  ];
+  return first;
+}
