@@ -387,6 +387,7 @@ check:
   found: 'Found:'
   why: 'Why:'
   output: 'Output:'
+  likelyMistake: 'Likely mistake:'
   more: 'and {count} more'
   deferred: 'This condition is met. It is scored once another check passes.'
   deferredTitle: '{title} (scored once another check passes)'
@@ -409,7 +410,7 @@ check:
 alternatives:
   mistakes: Common mistakes
   solutions: Other solutions
-  sameChecks: (Fails the same checks as your attempt.)
+  sameChecks: (This matches your attempt.)
 
 review:
   examTitle: '{exam}, task {task}: {title}'

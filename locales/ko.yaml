@@ -358,6 +358,7 @@ check:
   why: '이유:'
   output: '출력:'
   more: '외 {count}개'
+  likelyMistake: '추정되는 실수:'
   deferred: '조건을 충족했습니다. 다른 채점 항목을 통과하면 점수에 반영됩니다.'
   deferredTitle: '{title} (다른 항목을 통과하면 반영)'
   points: '100점 중 {points}점'
@@ -377,7 +378,7 @@ check:
 alternatives:
   mistakes: 흔한 실수
   solutions: 다른 풀이
-  sameChecks: (이번 시도와 같은 검사에서 실패합니다.)
+  sameChecks: (이번 시도와 일치합니다.)
 
 review:
   examTitle: '{exam}, 문제 {task}: {title}'

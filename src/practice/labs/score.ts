@@ -34,6 +34,8 @@ export interface LabScore {
   points: number;
   passed: boolean;
   results: readonly CheckResult[];
+  /** The sentence of the one known mistake that has the same findings. */
+  likelyMistake?: string;
   /** The checks that could not be graded on this cluster. Undefined if all were graded. */
   left?: readonly Pick<CheckResult, 'title' | 'weight'>[];
 }

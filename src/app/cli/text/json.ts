@@ -63,6 +63,7 @@ export function scoreJson(score: LabScore, open: OpenLab, after = open): string 
     passed: score.passed,
     time: timeUsed,
     checks,
+    likelyMistake: score.likelyMistake,
     notGraded: score.left ?? [],
     ...stepFields(open),
     finished: after.steps?.isFinished,

@@ -1,6 +1,6 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
 import { maxPointsOf, type OpenLab, type LabCheck, type LabScore } from '#practice/session/labs/index.ts';
-import { renderCheckResult } from '../../ui/screens/pager/checks.ts';
+import { renderCheckResult, renderLikelyMistake } from '../../ui/screens/pager/checks.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
 import { withLocalFindings } from './localPaths.ts';
@@ -31,6 +31,7 @@ export function formatLabScore(score: LabCheck, { lab, timeUsed }: OpenLab, { th
     theme.title(lab.title),
     ...checks,
     '',
+    ...renderLikelyMistake(score, inEnglish({ theme, width })),
     `${theme.strong(verdict)} (time ${formatClockDuration(timeUsed)}, target ${lab.minutes}:00)`,
     ungradedText(score),
   ].join('\n');

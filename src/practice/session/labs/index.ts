@@ -274,9 +274,10 @@ export class Session {
   }
 
   private graded(lab: Lab, { before }: Opened): LabScore {
-    return this.store.withCluster((cluster) =>
+    const score = this.store.withCluster((cluster) =>
       scoreLab(lab, cluster, before, (path) => this.store.readFile(lab.id, path)),
     );
+    return this.reviews.addLikelyMistake(lab, score);
   }
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */

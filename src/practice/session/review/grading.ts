@@ -27,6 +27,8 @@ export interface AttemptSnapshot {
 export interface GradingTarget {
   index: number;
   script?: string;
+  /** Limits the grade of a script to these checks. */
+  checkIds?: readonly string[];
 }
 
 const listCheckGrades = ({ results }: LabScore): StateGrade['checks'] =>
@@ -44,6 +46,8 @@ export class RecordedAttempt {
   private readonly checkpointKeys: readonly string[];
   /** The value is undefined for a state that turned out to be damaged. */
   private readonly grades: Map<string, StateGrade | undefined>;
+  /** The checks of one script may be graded in several parts. */
+  private lastRun: { checkpoint: Checkpoint; script: string; cluster: Cluster } | undefined;
 
   /** With a `snapshot`, no lock is taken. */
   constructor(
@@ -110,8 +114,8 @@ export class RecordedAttempt {
     );
   }
 
-  private keyOf({ index, script }: GradingTarget): string {
-    return `${this.checkpointKeys[index]}${script === undefined ? '' : `\n${script}`}`;
+  private keyOf({ index, script, checkIds }: GradingTarget): string {
+    return [this.checkpointKeys[index], script, checkIds].filter((part) => part !== undefined).join('\n');
   }
 
   /** Returns undefined if the target has not been graded, or cannot be. */
@@ -139,12 +143,12 @@ export class RecordedAttempt {
 
   /** Slow. The grade is saved with the record, unless it depends on the cluster in use. */
   computeGrade(target: GradingTarget): StateGrade | undefined {
-    const { index, script } = target;
+    const { index, script, checkIds } = target;
     const checkpoint = this.checkpoints[index];
     const known = this.gradeOf(target);
     if (known || !checkpoint) return known;
     const grade = runCancelable(() =>
-      script === undefined ? this.gradeCheckpoint(checkpoint) : this.gradeScript(checkpoint, script),
+      script === undefined ? this.gradeCheckpoint(checkpoint) : this.gradeScript(checkpoint, script, checkIds),
     );
     // Another process may have saved grades in the meantime.
     if (grade && checkpoint.cluster !== 'live')
@@ -162,7 +166,8 @@ export class RecordedAttempt {
     return this.gradeSeries;
   }
 
-  private gradeScript(checkpoint: Checkpoint, script: string): StateGrade | undefined {
+  private runScriptAt(checkpoint: Checkpoint, script: string): Cluster | undefined {
+    if (this.lastRun?.checkpoint === checkpoint && this.lastRun.script === script) return this.lastRun.cluster;
     const state = this.loadState(checkpoint);
     if (!state) return undefined;
     const cluster = new Cluster(state, false);
@@ -171,8 +176,16 @@ export class RecordedAttempt {
     } catch (error) {
       if (!(error instanceof EndlessWait)) throw error;
     }
+    this.lastRun = { checkpoint, script, cluster };
+    return cluster;
+  }
+
+  private gradeScript(checkpoint: Checkpoint, script: string, checkIds?: readonly string[]): StateGrade | undefined {
+    const cluster = this.runScriptAt(checkpoint, script);
+    if (!cluster) return undefined;
     const files = givenFilesOf(this.lab);
-    const score = scoreLab(this.lab, cluster, this.record.setup.before, (path) => files[path]);
+    const checks = this.lab.checks.filter(({ id }) => checkIds?.includes(id) ?? true);
+    const score = scoreLab({ ...this.lab, checks }, cluster, this.record.setup.before, (path) => files[path]);
     return { points: score.points, checks: listCheckGrades(score) };
   }
 

@@ -2,8 +2,9 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { recordSolution } from '../labs/results.ts';
-import { findReservingExam, type Lab } from '../../labs/index.ts';
+import { findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
 import { RecordedAttempt } from './grading.ts';
+import { findLikelyMistake } from './knownMistakes.ts';
 import type { AttemptHeader, AttemptStore } from './record.ts';
 import { retryFrom } from './retry.ts';
 import { completeStagedResult, stageAlternatives, type StagedResult, StagedReview } from './staged.ts';
@@ -86,6 +87,14 @@ export class AttemptReviews {
 
   private isReserved({ id }: Lab): boolean {
     return findReservingExam(id, this.store.exams(), this.store.readProgress()) !== undefined;
+  }
+
+  /** Adds to a score of the open lab the known mistake that explains it, if there is exactly one. */
+  addLikelyMistake(lab: Lab, score: LabScore): LabScore {
+    const id = score.passed || Object.keys(lab.wrong).length === 0 ? undefined : this.findCurrent();
+    if (id === undefined) return score;
+    const likelyMistake = findLikelyMistake(new RecordedAttempt(this.store, this.attemptStore, id), score.results);
+    return likelyMistake === undefined ? score : { ...score, likelyMistake };
   }
 
   /** Returns the common mistakes and other solutions of the open lab. Call it only after the solution was revealed. */

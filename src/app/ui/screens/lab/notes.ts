@@ -4,6 +4,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { wrapSpans } from '../../text/wrap.ts';
+import { renderLikelyMistake } from '../pager/checks.ts';
 import { type NotePart, optionalRank, type TaskNote } from '../work/fit.ts';
 
 /** In a small pane, the titles of all failed checks take precedence over their findings. */
@@ -35,7 +36,8 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
 }
 
 /** Failed checks come first. */
-export function scoreNote({ points, passed, results }: LabScore, summary: string, style: TextStyle): TaskNote {
+export function scoreNote(score: LabScore, summary: string, style: TextStyle): TaskNote {
+  const { points, passed, results } = score;
   const { width, theme, translations } = style;
   const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
   const ordered = [...results.filter(isFailed), ...results.filter((result) => !isFailed(result))];
@@ -44,6 +46,7 @@ export function scoreNote({ points, passed, results }: LabScore, summary: string
     title: passed ? theme.strong(theme.success(title)) : theme.warning(title),
     parts: [
       ...(summary ? [{ lines: wrapSpans([{ text: summary, style: theme.strong }], width), rank: ranks.summary }] : []),
+      { lines: renderLikelyMistake(score, style), rank: ranks.finding },
       ...ordered.flatMap((result) => renderResult(result, style)),
     ],
   };

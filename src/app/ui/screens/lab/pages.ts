@@ -7,7 +7,7 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
-import { renderCheckResult } from '../pager/checks.ts';
+import { renderCheckResult, renderLikelyMistake } from '../pager/checks.ts';
 import { completeInBackground } from '../review/complete.ts';
 
 /** Renders the titles of related documentation pages. */
@@ -20,7 +20,8 @@ export function scorePage(app: App, { lab, record, timeUsed }: OpenLab, score: L
   const { theme } = app;
   const { points, results } = score;
   const pages = score.passed ? [] : app.session.pages.for(lab);
-  const counts = { passed: results.filter(({ passed }) => passed).length, count: results.length };
+  const count = results.filter(({ notScored }) => !notScored).length;
+  const counts = { passed: results.filter(({ passed }) => passed).length, count };
   const facts = { time: formatClockDuration(timeUsed), minutes: lab.minutes, best: record.best, count: record.checks };
   return {
     title: app.translate('check.title', { title: lab.title }),
@@ -28,6 +29,7 @@ export function scorePage(app: App, { lab, record, timeUsed }: OpenLab, score: L
       '',
       theme.title(app.translate('check.total', { points })),
       ...wrapText(app.translate(score.passed ? 'check.allPassed' : 'check.somePassed', counts), width),
+      ...renderLikelyMistake(score, app.textStyle(width)),
       '',
       ...results.flatMap((result) => renderCheckResult(result, app.textStyle(width))),
       theme.quiet(app.translate('check.record', facts)),

@@ -1,7 +1,8 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
-import { type CheckResult, checkStatusOf, printable } from '#practice/session/labs/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, printable } from '#practice/session/labs/index.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
+import { wrapSpans } from '../../text/wrap.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */
 const maxFindings = 3;
@@ -46,11 +47,18 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
   }[checkStatusOf(result)];
   return [
     ...hangIndent(
-      `${`${points}/${weight}`.padStart(7)} ${mark} `,
+      `${`${result.notScored ? '-' : points}/${weight}`.padStart(7)} ${mark} `,
       wrapText(title, width - titleIndent).map(theme.strong),
     ),
     ...renderDetails(result, style),
     ...(result.output ? renderDetail(result.output, style, 'check.output') : []),
     '',
   ];
+}
+
+/** Returns no lines if no known mistake matches. */
+export function renderLikelyMistake({ likelyMistake }: LabScore, { width, theme, translations }: TextStyle): string[] {
+  if (likelyMistake === undefined) return [];
+  const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.warning };
+  return wrapSpans([label, { text: printable(likelyMistake) }], width);
 }
