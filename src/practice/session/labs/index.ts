@@ -274,9 +274,8 @@ export class Session {
   }
 
   private graded(lab: Lab, { before }: Opened): LabScore {
-    const score = this.store.withCluster((cluster) =>
-      scoreLab(lab, cluster, before, (path) => this.store.readFile(lab.id, path)),
-    );
+    const readFile = (path: string): string | undefined => this.store.readFile(lab.id, path);
+    const score = this.store.withCluster((cluster) => scoreLab(lab, cluster, before, readFile));
     return this.reviews.addLikelyMistake(lab, score);
   }
 
