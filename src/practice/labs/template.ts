@@ -117,12 +117,12 @@ kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
   'also/patch.sh': `kubectl patch deployment press -n orchard -p '{"spec":{"replicas":__COUNT__}}'
 kubectl get service gate -n orchard --no-headers | awk '{print $3}' > gate.txt
 `,
-  'wrong/recreated.sh': `# Recreates the Deployment instead of scaling it.
+  'wrong/recreated.sh': `# You recreated the Deployment instead of scaling it.
 kubectl delete deployment press -n orchard
 kubectl create deployment press -n orchard --image=nginx:1.29 --replicas=__COUNT__
 kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
 `,
-  'wrong/pod-address.sh': `# Writes the IP address of a Pod instead of the cluster IP.
+  'wrong/pod-address.sh': `# You wrote the IP address of a Pod instead of the cluster IP.
 kubectl scale deployment press -n orchard --replicas=__COUNT__
 kubectl get pods -n orchard -l app=press -o jsonpath='{.items[0].status.podIP}' > gate.txt
 `,

@@ -1,4 +1,4 @@
-# Lists the objects as the administrator instead of calling the API from the Pod.
+# You listed the objects as the administrator instead of calling the API from the Pod.
 kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
 kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
 call() {

@@ -1,4 +1,4 @@
-# Grants the ServiceAccount access to Pods.
+# You granted the ServiceAccount access to Pods, which the task does not ask for.
 kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
 kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
 call() {

@@ -1,4 +1,4 @@
-# Omits the token from the second request, which is then denied as anonymous.
+# You omitted the token from the second request, which is then denied as anonymous.
 kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
 kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
 call() {

@@ -1,4 +1,4 @@
-# Deletes the RoleBinding afterward.
+# You deleted the RoleBinding, so the ServiceAccount has lost its access.
 kubectl run __POD__ -n __NS__ --image=nginx:1.29 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
 kubectl wait --for=condition=Ready pod/__POD__ -n __NS__ --timeout=60s
 call() {

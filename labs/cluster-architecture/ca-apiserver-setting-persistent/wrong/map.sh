@@ -1,4 +1,4 @@
-# Uses the map syntax from before v1beta4, which the next upgrade cannot parse.
+# You used the map syntax from before v1beta4, which the next upgrade cannot parse.
 kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
 sed -i 's/^    apiServer:$/&\n      extraArgs:\n        service-node-port-range: 30000-__LAST__/' config.yaml
 kubectl replace -f config.yaml

@@ -1,4 +1,4 @@
-# Drops the Pod subnet from kubeadm-config.
+# You dropped the Pod subnet from kubeadm-config.
 kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
 sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000-__LAST__/' config.yaml
 sed -i '/podSubnet/d' config.yaml

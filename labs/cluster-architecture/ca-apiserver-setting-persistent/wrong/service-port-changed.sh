@@ -1,4 +1,4 @@
-# Also changes the port that clients inside the cluster use.
+# You also changed the port that clients inside the cluster use.
 kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
 sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000-__LAST__/' config.yaml
 kubectl replace -f config.yaml

@@ -1,4 +1,4 @@
-# Changes another setting of the Service.
+# You also changed the session affinity of the Service, which must stay as it was.
 kubectl get configmap kubeadm-config -n kube-system -o yaml > config.yaml
 sed -i 's/^    apiServer:$/&\n      extraArgs:\n      - name: service-node-port-range\n        value: 30000-__LAST__/' config.yaml
 kubectl replace -f config.yaml

@@ -1,4 +1,4 @@
-# Refers to a ClusterIssuer, which does not exist, so the certificate is never issued.
+# You referred to a ClusterIssuer, which does not exist, so the certificate is never issued.
 kubectl explain certificate.spec.subject > subject.txt
 kubectl apply -f - <<EOF
 apiVersion: cert-manager.io/v1

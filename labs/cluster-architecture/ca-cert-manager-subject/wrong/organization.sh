@@ -1,4 +1,4 @@
-# Sets the organization instead of the organizational unit.
+# You set the organization instead of the organizational unit.
 kubectl explain certificate.spec.subject > subject.txt
 kubectl apply -f - <<EOF
 apiVersion: cert-manager.io/v1

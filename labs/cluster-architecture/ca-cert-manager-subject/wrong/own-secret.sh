@@ -1,4 +1,4 @@
-# Creates the Secret first, although cert-manager creates it.
+# You created the Secret first, although cert-manager creates it.
 kubectl create secret generic __NAME__-tls -n __SPACE__
 kubectl explain certificate.spec.subject > subject.txt
 kubectl get issuers -n __SPACE__

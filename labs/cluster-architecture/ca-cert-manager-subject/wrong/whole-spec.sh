@@ -1,4 +1,4 @@
-# Documents the whole spec.
+# You saved the documentation of the whole spec instead of the one field.
 kubectl explain certificate.spec --recursive > subject.txt
 kubectl apply -f - <<EOF
 apiVersion: cert-manager.io/v1

@@ -1,4 +1,4 @@
-# Writes the Pod network of the whole cluster instead of the node's subnet.
+# You wrote the Pod network of the whole cluster instead of the node's subnet.
 {
   echo "control-plane-nodes=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name | wc -l)"
   echo "worker-nodes=$(kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o name | wc -l)"

@@ -1,4 +1,4 @@
-# Counts the header line as a node.
+# You counted the header line as a node.
 {
   echo "control-plane-nodes=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name | wc -l)"
   echo "worker-nodes=$(kubectl get nodes | grep -vc control-plane)"

@@ -1,4 +1,4 @@
-# Keeps the default IP pool, which the operator rejects, so the installation stops.
+# You kept the default IP pool, which the operator rejects, so the installation stops.
 ssh controlplane kubectl create -f /opt/network/tigera-operator.yaml
 ssh controlplane kubectl create -f /opt/network/custom-resources.yaml
 sleep 120

@@ -1,4 +1,4 @@
-# Guesses from the number of Pods instead of checking their owners.
+# You guessed from the number of Pods instead of checking their owners.
 cat > components.txt <<'EOF'
 kubelet=systemd
 etcd=static-pod

@@ -1,4 +1,4 @@
-# Assumes that kube-proxy is a static Pod like the control plane components.
+# You assumed that kube-proxy is a static Pod like the control plane components.
 cat > components.txt <<'EOF'
 kubelet=systemd
 etcd=static-pod

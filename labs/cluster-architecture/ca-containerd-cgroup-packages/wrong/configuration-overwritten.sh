@@ -1,4 +1,4 @@
-# Generates the default configuration again, so the setting is lost at the next restart.
+# You generated the default configuration again, so the setting is lost at the next restart.
 ssh __NODE__ 'sudo mkdir -p /etc/containerd && containerd config default | sudo tee /etc/containerd/config.toml > /dev/null'
 ssh __NODE__ "sudo sed -i 's/SystemdCgroup = false/SystemdCgroup = true/' /etc/containerd/config.toml"
 ssh __NODE__ sudo systemctl restart containerd

@@ -1,4 +1,4 @@
-# Declares the column as an integer, so it cannot show the color.
+# You declared the column as an integer, so it cannot show the color.
 kubectl apply -f - <<'EOF'
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,4 +1,4 @@
-# Gives the column a priority, so kubectl get shows it only with -o wide.
+# You gave the column a priority, so kubectl get shows it only with -o wide.
 kubectl apply -f - <<'EOF'
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,3 +1,3 @@
-# Saves the complete CRD manifests.
+# You saved the complete CRD manifests instead of the list that kubectl get prints.
 kubectl get crd -o yaml > crds.txt
 kubectl get crd plots.orchard.example.com -o yaml > field.txt

@@ -1,4 +1,4 @@
-# Lists only the names instead of the default columns.
+# You listed only the names instead of the default columns.
 kubectl get crd -o name | grep -e NAME -e '\.orchard\.example\.com' > crds.txt
 kubectl explain plots.spec.irrigation.__FIELD__ --api-version=orchard.example.com/v1 > field.txt
 cat crds.txt field.txt

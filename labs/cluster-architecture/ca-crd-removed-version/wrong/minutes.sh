@@ -1,4 +1,4 @@
-# Copies the number without converting it to seconds.
+# You copied the number without converting it to seconds.
 kubectl get crds -o custom-columns=NAME:.metadata.name,GROUP:.spec.group,SCOPE:.spec.scope | awk '$2 == "ferry.example.com" && $3 == "Cluster" {print $1}' > cluster-scoped.txt
 kubectl get crd crossings.ferry.example.com -o jsonpath='{.spec.versions[?(@.storage==true)].name}' > storage-version.txt
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Reports the preferred version, and omits the setting for cars.
+# You reported the preferred version, and omitted the setting for cars.
 kubectl get crds -o custom-columns=NAME:.metadata.name,GROUP:.spec.group,SCOPE:.spec.scope | awk '$2 == "ferry.example.com" && $3 == "Cluster" {print $1}' > cluster-scoped.txt
 kubectl get crd crossings.ferry.example.com -o jsonpath='{.spec.versions[?(@.storage==true)].name}' > storage-version.txt
 echo v1 > storage-version.txt

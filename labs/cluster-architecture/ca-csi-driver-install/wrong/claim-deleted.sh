@@ -1,4 +1,4 @@
-# Deletes the PVC, which stays Terminating only as long as the Pod uses it.
+# You deleted the PVC, which stays Terminating only as long as the Pod uses it.
 kubectl apply -f csi
 kubectl rollout status daemonset vault-csi -n vault-csi
 kubectl get csidriver,csinode

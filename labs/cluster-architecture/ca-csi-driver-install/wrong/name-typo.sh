@@ -1,4 +1,4 @@
-# Misspells the provisioner, so the PVC keeps waiting for a driver that does not exist.
+# You misspelled the provisioner, so the PVC keeps waiting for a driver that does not exist.
 kubectl apply -f csi
 cat <<'EOF' | kubectl apply -f -
 apiVersion: storage.k8s.io/v1

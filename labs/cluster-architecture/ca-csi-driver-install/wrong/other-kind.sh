@@ -1,4 +1,4 @@
-# Sets a parameter to a value that the driver does not support.
+# You set a parameter to a value that the driver does not support.
 kubectl apply -f csi
 cat <<'EOF' | kubectl apply -f -
 apiVersion: storage.k8s.io/v1

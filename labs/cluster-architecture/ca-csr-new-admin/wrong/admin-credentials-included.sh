@@ -1,4 +1,4 @@
-# Hands over a copy of the admin kubeconfig that still contains the admin credentials.
+# You handed over a copy of the admin kubeconfig that still contains the admin credentials.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

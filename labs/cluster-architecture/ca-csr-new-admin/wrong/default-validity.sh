@@ -1,4 +1,4 @@
-# Does not set the validity of the certificate.
+# You did not set expirationSeconds, so the certificate has the default validity.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

@@ -1,4 +1,4 @@
-# Grants all verbs, including deletecollection.
+# You granted all verbs, including deletecollection.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

@@ -1,4 +1,4 @@
-# Also allows reading Pod logs.
+# You also allowed reading Pod logs.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

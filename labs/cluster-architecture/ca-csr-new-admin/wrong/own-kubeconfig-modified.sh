@@ -1,4 +1,4 @@
-# Adds her credentials to the admin kubeconfig and exports them from there.
+# You added her credentials to the admin kubeconfig and exported them from there.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

@@ -1,4 +1,4 @@
-# Grants the permissions to the whole group.
+# You granted the permissions to the whole group.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

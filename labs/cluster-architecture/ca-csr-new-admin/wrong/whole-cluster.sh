@@ -1,4 +1,4 @@
-# Grants the permissions in all namespaces.
+# You granted the permissions in all namespaces.
 kubectl apply -f - <<EOF
 apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

@@ -1,4 +1,4 @@
-# Relaxes the budget temporarily and then restores it.
+# You relaxed the budget temporarily and then restored it.
 kubectl patch pdb __APP__ -n __SPACE__ -p '{"spec":{"minAvailable":1}}'
 kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force
 kubectl patch pdb __APP__ -n __SPACE__ -p '{"spec":{"minAvailable":2}}'

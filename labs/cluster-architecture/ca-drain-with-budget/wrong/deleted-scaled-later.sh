@@ -1,4 +1,4 @@
-# Deletes the Pod before scaling up.
+# You deleted the Pod before scaling up.
 kubectl cordon __NODE__
 kubectl delete pod -n __SPACE__ -l app=__APP__ --field-selector=spec.nodeName=__NODE__
 kubectl scale deployment __APP__ -n __SPACE__ --replicas=3

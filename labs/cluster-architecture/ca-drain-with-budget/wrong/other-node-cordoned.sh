@@ -1,4 +1,4 @@
-# Cordons the control plane node by mistake, and leaves it unschedulable.
+# You cordoned the control plane node by mistake, and left it unschedulable.
 kubectl cordon __NODE__
 kubectl scale deployment __APP__ -n __SPACE__ --replicas=3
 kubectl rollout status deployment __APP__ -n __SPACE__

@@ -1,4 +1,4 @@
-# Deletes the Deployment whose emptyDir volume blocks the drain.
+# You deleted the Deployment whose emptyDir volume blocks the drain.
 kubectl cordon __NODE__
 kubectl scale deployment __APP__ -n __SPACE__ --replicas=3
 kubectl rollout status deployment __APP__ -n __SPACE__

@@ -1,4 +1,4 @@
-# Removes the identity provider while the Secrets of other namespaces are still unencrypted.
+# You removed the identity provider while the Secrets of other namespaces are still unencrypted.
 ssh controlplane sudo mkdir -p /etc/kubernetes/encryption
 ssh controlplane 'sudo tee /etc/kubernetes/encryption/config.yaml > /dev/null' <<EOF
 apiVersion: apiserver.config.k8s.io/v1

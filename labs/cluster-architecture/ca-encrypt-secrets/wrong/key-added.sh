@@ -1,4 +1,4 @@
-# Adds a key to a Secret to force a write.
+# You added a key to a Secret to force a write.
 ssh controlplane sudo mkdir -p /etc/kubernetes/encryption
 ssh controlplane 'sudo tee /etc/kubernetes/encryption/config.yaml > /dev/null' <<EOF
 apiVersion: apiserver.config.k8s.io/v1

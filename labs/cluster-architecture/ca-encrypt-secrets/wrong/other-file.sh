@@ -1,4 +1,4 @@
-# Configures kube-apiserver with a copy of the file, so later changes to the named file have no effect.
+# You configured kube-apiserver with a copy of the file, so later changes to the named file have no effect.
 ssh controlplane sudo mkdir -p /etc/kubernetes/encryption
 ssh controlplane 'sudo tee /etc/kubernetes/encryption/config.yaml > /dev/null' <<EOF
 apiVersion: apiserver.config.k8s.io/v1

@@ -1,4 +1,4 @@
-# Cleans up correctly, but joins the host as a worker node.
+# You cleaned up correctly, but joined the host as a worker node.
 ssh controlplane "sudo etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key member list" > members
 ssh controlplane "sudo etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key member remove $(grep __NODE__ members | cut -d, -f1)"
 kubectl delete node __NODE__

@@ -1,4 +1,4 @@
-# Replaces the original data directory with a copy of the restored one.
+# You replaced the original data directory with a copy of the restored one.
 ssh controlplane "sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__ 2>&1"
 ssh controlplane "sudo grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml"
 ssh controlplane "sudo sed -i 's,path: /var/lib/etcd$,path: /var/lib/__FOLDER__,' /etc/kubernetes/manifests/etcd.yaml"

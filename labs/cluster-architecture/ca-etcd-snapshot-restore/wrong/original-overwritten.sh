@@ -1,4 +1,4 @@
-# Also replaces the original data directory with the snapshot.
+# You also replaced the original data directory with the snapshot.
 ssh controlplane "sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__ 2>&1"
 ssh controlplane "sudo grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml"
 ssh controlplane "sudo sed -i 's,path: /var/lib/etcd$,path: /var/lib/__FOLDER__,' /etc/kubernetes/manifests/etcd.yaml"

@@ -1,3 +1,3 @@
-# Recreates the namespace and its objects instead of restoring them.
+# You recreated the namespace and its objects instead of restoring them.
 kubectl create -f archive.yaml
 sleep 30

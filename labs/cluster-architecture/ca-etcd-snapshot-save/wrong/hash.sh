@@ -1,3 +1,3 @@
-# Writes the first column of the snapshot status, which is the hash and not the revision.
+# You wrote the first column of the snapshot status, which is the hash and not the revision.
 ssh controlplane "cd /etc/kubernetes/pki/etcd && sudo etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /srv/backup/__NAME__.db"
 ssh controlplane "sudo etcdutl snapshot status /srv/backup/__NAME__.db | cut -d, -f1 | sudo tee /srv/backup/revision.txt"

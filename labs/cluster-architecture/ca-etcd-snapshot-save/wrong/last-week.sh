@@ -1,3 +1,3 @@
-# Copies an old snapshot.
+# You copied an old snapshot instead of saving a new one from the running etcd.
 ssh controlplane "sudo cp /srv/backup/last-week.db /srv/backup/__NAME__.db"
 ssh controlplane "sudo etcdutl snapshot status /srv/backup/__NAME__.db -w json | jq .revision | sudo tee /srv/backup/revision.txt"

@@ -1,4 +1,4 @@
-# Lists StorageClasses instead of CSI drivers.
+# You listed StorageClasses instead of CSI drivers.
 {
   kubectl get node __NODE__ -o jsonpath='runtime={.status.nodeInfo.containerRuntimeVersion}{"\n"}'
   echo cni=flannel

@@ -1,4 +1,4 @@
-# Names the DaemonSet instead of the plugin type.
+# You named the DaemonSet instead of the plugin type.
 {
   kubectl get node __NODE__ -o jsonpath='runtime={.status.nodeInfo.containerRuntimeVersion}{"\n"}'
   echo cni=kube-flannel-ds

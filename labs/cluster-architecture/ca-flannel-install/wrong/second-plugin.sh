@@ -1,4 +1,4 @@
-# Also installs Calico.
+# You also installed Calico, but a cluster needs exactly one network plugin.
 kubectl get configmap kubeadm-config -n kube-system -o yaml | grep podSubnet
 ssh controlplane cat /opt/flannel/kube-flannel.yml | sed 's,10.244.0.0/16,10.120.0.0/16,' | kubectl apply -f -
 sleep 30

@@ -1,3 +1,3 @@
-# Creates a separate cluster instead of joining the existing one.
+# You created a separate cluster instead of joining the existing one.
 ssh __NODE__ sudo kubeadm init
 sleep 30

@@ -1,4 +1,4 @@
-# Also uninstalls the pending release.
+# You also uninstalled the pending release.
 helm uninstall __NAME__ -n harbour
 echo __STUCK__ night > pending.txt
 helm uninstall __STUCK__ -n night

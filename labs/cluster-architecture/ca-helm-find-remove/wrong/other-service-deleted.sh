@@ -1,4 +1,4 @@
-# Deletes the Service of another release.
+# You deleted the Service of another release.
 kubectl get pods -A -o custom-columns='SPACE:.metadata.namespace,RELEASE:.metadata.labels.app\.kubernetes\.io/instance,IMAGE:.spec.containers[*].image' | grep httpd
 helm uninstall __NAME__ -n harbour
 helm list -A --pending

@@ -1,3 +1,3 @@
-# Uninstalls the release that runs a different tag of the image.
+# You uninstalled the release that runs a different tag of the image.
 helm uninstall pears -n fruit
 echo __STUCK__ night > pending.txt

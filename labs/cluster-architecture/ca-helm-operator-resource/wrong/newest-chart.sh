@@ -1,4 +1,4 @@
-# Installs the newest version of the chart.
+# You installed the newest version of the chart.
 helm repo add lab http://charts.lab:8080
 helm install __RELEASE__ lab/keeper -n keeper-system --create-namespace --wait
 cat <<'EOF' | kubectl apply -f -

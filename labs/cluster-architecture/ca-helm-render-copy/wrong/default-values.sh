@@ -1,4 +1,4 @@
-# Uses the chart's default values.
+# You rendered the chart with its default values instead of the required ones.
 helm repo add depot http://charts.lab:8080
 helm template annex depot/postcard -n __TARGET__ --version __VERSION__ --set replicaCount=1 > annex.yaml
 kubectl create namespace __TARGET__

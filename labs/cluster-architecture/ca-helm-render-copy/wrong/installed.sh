@@ -1,4 +1,4 @@
-# Installs the copy as a Helm release instead of applying the file.
+# You installed the copy as a Helm release instead of applying the file.
 helm list -n hotel
 helm get values lobby -n hotel -o yaml > values.yaml
 helm repo add depot http://charts.lab:8080

@@ -1,4 +1,4 @@
-# Deletes the Service of the release lobby.
+# You deleted the Service of the release lobby.
 helm list -n hotel
 helm get values lobby -n hotel -o yaml > values.yaml
 helm repo add depot http://charts.lab:8080

@@ -1,4 +1,4 @@
-# Renders a single template instead of the whole chart.
+# You rendered a single template instead of the whole chart.
 helm repo add dock http://charts.lab:8080
 helm search repo dock/flagship --versions
 helm show values dock/flagship --version __VERSION__

@@ -1,2 +1,2 @@
-# Upgrades without rolling back first.
+# You upgraded without rolling back first.
 helm upgrade postcard postcard --repo http://charts.lab:8080 --version 1.4.0 -n mailroom --reuse-values --set replicaCount=__REPLICAS__

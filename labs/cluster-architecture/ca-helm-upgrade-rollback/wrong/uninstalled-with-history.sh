@@ -1,4 +1,4 @@
-# Uninstalls the release, which deletes its resources, and then rolls back.
+# You uninstalled the release, which deletes its resources, and only then rolled back.
 helm uninstall postcard -n mailroom --keep-history
 helm history postcard -n mailroom
 helm rollback postcard 2 -n mailroom --wait

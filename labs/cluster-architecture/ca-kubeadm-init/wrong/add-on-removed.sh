@@ -1,4 +1,4 @@
-# Removes Flannel again. The node stays Ready only because the CNI configuration is left behind.
+# You removed Flannel again, and the node stays Ready only because the CNI configuration is left behind.
 ssh n1 sudo kubeadm init --pod-network-cidr=__PODS__ --service-cidr=__SERVICES__ --control-plane-endpoint=__NAME__:6443
 ssh n1 'mkdir -p $HOME/.kube && sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config && sudo chown $(id -u):$(id -g) $HOME/.kube/config'
 ssh n1 kubectl apply -f /opt/network/kube-flannel.yml

@@ -1,4 +1,4 @@
-# Keeps a copy of the abandoned cluster's certificates and keys on the node.
+# You kept a copy of the abandoned cluster's certificates and keys on the node.
 ssh __NODE__ sudo cp -r /etc/kubernetes /etc/kubernetes.old
 ssh controlplane sudo kubeadm token list
 ssh controlplane sudo kubeadm token create --print-join-command > join.sh

@@ -1,4 +1,4 @@
-# Leaves a copy of the admin kubeconfig on the node.
+# You left a copy of the admin kubeconfig on the node.
 ssh controlplane sudo kubeadm token list
 ssh controlplane sudo kubeadm token create --print-join-command > join.sh
 ssh __NODE__ sudo kubeadm reset --force

@@ -1,4 +1,4 @@
-# Switches the context, which modifies the file.
+# You switched the context with use-context, which modifies the file.
 kubectl config get-contexts --kubeconfig vineyard.conf -o name > contexts.txt
 kubectl config current-context --kubeconfig vineyard.conf > current.txt
 kubectl config use-context __CONTEXT__ --kubeconfig vineyard.conf

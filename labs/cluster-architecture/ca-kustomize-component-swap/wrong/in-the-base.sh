@@ -1,4 +1,4 @@
-# Sets the production maximum in the base.
+# You set the production maximum in the base.
 cat > base/hpa.yaml <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

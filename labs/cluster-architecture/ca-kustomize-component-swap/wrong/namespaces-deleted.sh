@@ -1,2 +1,2 @@
-# Removes the ConfigMaps by deleting both namespaces.
+# You removed the ConfigMaps by deleting both namespaces.
 kubectl delete namespace __APP__-stage __APP__-prod

@@ -1,4 +1,4 @@
-# Sets the production maximum only in the cluster, so the next apply reverts it.
+# You set the production maximum only in the cluster, so the next apply reverts it.
 cat > base/hpa.yaml <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

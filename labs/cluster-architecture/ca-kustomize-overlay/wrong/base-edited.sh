@@ -1,4 +1,4 @@
-# Edits the base, so staging gets the changes at its next apply.
+# You edited the base, so staging gets the changes at its next apply.
 sed -i.bak -e 's/replicas: 1/replicas: __REPLICAS__/' -e 's/nginx:1.28/nginx:__TAG__/' -e 's/memory: 64Mi/memory: __LIMIT__/' base/deployment.yaml
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'

@@ -1,4 +1,4 @@
-# Makes some of the changes in the cluster instead of in the overlay.
+# You made some of the changes in the cluster instead of in the overlay.
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'END'
 namespace: __SPACE__

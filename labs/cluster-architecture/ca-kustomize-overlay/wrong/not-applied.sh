@@ -1,4 +1,4 @@
-# Renders the overlay but never applies it.
+# You rendered the overlay but never applied it.
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -1,4 +1,4 @@
-# Scales the Deployment with kubectl, so the next apply of the overlay reverts it.
+# You scaled the Deployment with kubectl, so the next apply of the overlay reverts it.
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'
 apiVersion: kustomize.config.k8s.io/v1beta1

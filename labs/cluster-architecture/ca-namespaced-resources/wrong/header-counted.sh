@@ -1,4 +1,4 @@
-# Counts the header line as an object.
+# You counted the header line as an object.
 kubectl api-resources --namespaced -o name > namespaced.txt
 for ns in $(kubectl get namespaces -o jsonpath='{.items[*].metadata.name}' | tr ' ' '\n' | grep ^team-); do
   echo "$ns $(kubectl get __RESOURCE__ -n $ns | wc -l)"

@@ -1,4 +1,4 @@
-# Also allows the operator to delete StatefulSets.
+# You also allowed the operator to delete StatefulSets.
 kubectl apply -f operator/1-crd.yaml
 kubectl wait --for=condition=Established crd/vaultlets.keeper.example.com
 cat <<'EOF' | kubectl apply -f -

@@ -1,4 +1,4 @@
-# Also allows managing ReplicaSets.
+# You also allowed managing ReplicaSets.
 kubectl apply -f operator
 kubectl rollout status deployment keeper -n keeper-system
 cat <<'EOF' > more.json

@@ -1,4 +1,4 @@
-# Changes the validation of the CRD.
+# You changed the validation of the CRD.
 sed -i 's/maximum: 5/maximum: 9/' operator/1-crd.yaml
 kubectl apply -f operator
 kubectl rollout status deployment keeper -n keeper-system

@@ -1,4 +1,4 @@
-# Removes the validation from the CRD so that the incomplete example is accepted.
+# You removed the validation from the CRD so that the incomplete example is accepted.
 sed -i 's/required: \[members, seal\]/x-kubernetes-preserve-unknown-fields: true/' operator/1-crd.yaml
 sed -i 's/members: 1/members: 3/' demo.yaml
 kubectl apply -f operator

@@ -1,4 +1,4 @@
-# Modifies another field of the ServiceAccount.
+# You modified another field of the ServiceAccount.
 kubectl logs -n lantern -l app=trimmer --tail=1
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl rollout status deployment trimmer -n lantern

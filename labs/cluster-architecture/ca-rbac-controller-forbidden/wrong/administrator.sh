@@ -1,4 +1,4 @@
-# Grants cluster-admin to the controller.
+# You granted cluster-admin to the controller.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl create clusterrolebinding trimmer --clusterrole=cluster-admin --serviceaccount=lantern:trimmer
 sleep 60

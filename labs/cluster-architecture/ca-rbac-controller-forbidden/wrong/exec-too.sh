@@ -1,4 +1,4 @@
-# Also allows running commands in the Pods.
+# You also allowed running commands in the Pods.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl rollout status deployment trimmer -n lantern
 sleep 20

@@ -1,4 +1,4 @@
-# Grants the permissions in the controller's namespace instead of the Pods' namespace.
+# You granted the permissions in the controller's namespace instead of the Pods' namespace.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl create role trimmer -n lantern --verb=get,list,patch --resource=pods
 kubectl create rolebinding trimmer -n lantern --role=trimmer --serviceaccount=lantern:trimmer

@@ -1,4 +1,4 @@
-# Also mounts the token in the other Deployment that uses the ServiceAccount.
+# You also mounted the token in the other Deployment that uses the ServiceAccount.
 kubectl logs -n lantern -l app=trimmer --tail=1
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl rollout status deployment trimmer -n lantern

@@ -1,4 +1,4 @@
-# Grants the Role to every ServiceAccount in the namespace.
+# You granted the Role to every ServiceAccount in the namespace.
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl rollout status deployment trimmer -n lantern
 sleep 20

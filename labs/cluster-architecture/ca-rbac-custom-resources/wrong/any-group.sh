@@ -1,4 +1,4 @@
-# Uses a wildcard for the API group, which also matches the kind Index of another group.
+# You used a wildcard for the API group, which also matches the kind Index of another group.
 kubectl get crds -l operator=folio
 kubectl apply -f - <<'EOF'
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,4 +1,4 @@
-# Guesses the plural names instead of looking them up.
+# You guessed the plural names instead of looking them up.
 kubectl get crds -l operator=folio
 kubectl apply -f - <<'EOF'
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,4 +1,4 @@
-# Also binds the ClusterRole view.
+# You also bound the ClusterRole view.
 kubectl apply -f - <<'EOF'
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,3 +1,3 @@
-# Grants every verb, so group members can also modify nodes.
+# You granted every verb, so group members can also modify nodes.
 kubectl create clusterrole __ROLE__ --verb='*' --resource=nodes,__SECOND__
 kubectl create clusterrolebinding __ROLE__ --clusterrole=__ROLE__ --group=__GROUP__

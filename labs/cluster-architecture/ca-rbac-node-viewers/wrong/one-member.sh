@@ -1,3 +1,3 @@
-# Also binds one member by name.
+# You also bound one member by name.
 kubectl create clusterrole __ROLE__ --verb=get,list,watch --resource=nodes,__SECOND__
 kubectl create clusterrolebinding __ROLE__ --clusterrole=__ROLE__ --group=__GROUP__ --user=runa

@@ -1,4 +1,4 @@
-# Deletes whole bindings, so the other subjects lose their access too.
+# You deleted whole bindings, so the other subjects lose their access too.
 printf '%s\n' month-end platform-readers > bindings.txt
 kubectl delete rolebinding month-end -n payroll
 kubectl delete clusterrolebinding platform-readers

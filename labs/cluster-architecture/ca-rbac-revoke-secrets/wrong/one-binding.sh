@@ -1,3 +1,3 @@
-# Overlooks the ClusterRoleBinding.
+# You overlooked the ClusterRoleBinding, which also grants the access.
 echo month-end > bindings.txt
 kubectl patch rolebinding month-end -n payroll --type=json -p '[{"op":"remove","path":"/subjects/1"}]'

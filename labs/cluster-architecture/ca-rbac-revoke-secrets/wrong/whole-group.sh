@@ -1,4 +1,4 @@
-# Grants the ConfigMaps to every ServiceAccount in the namespace.
+# You granted access to the ConfigMaps to every ServiceAccount in the namespace.
 printf '%s\n' month-end platform-readers > bindings.txt
 kubectl patch rolebinding month-end -n payroll --type=json -p '[{"op":"remove","path":"/subjects/1"}]'
 kubectl patch clusterrolebinding platform-readers --type=json -p '[{"op":"remove","path":"/subjects/1"}]'

@@ -1,4 +1,4 @@
-# Lists the resources under the core API group, to which they do not belong.
+# You listed the resources under the core API group, to which they do not belong.
 kubectl create serviceaccount __ACCOUNT__ -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,4 +1,4 @@
-# Replaces the Role and drops its existing permissions.
+# You replaced the Role and dropped its existing permissions.
 kubectl apply -f - 2>/dev/null <<'END'
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

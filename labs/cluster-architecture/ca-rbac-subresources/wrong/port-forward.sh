@@ -1,4 +1,4 @@
-# Also allows port forwarding.
+# You also allowed port forwarding.
 kubectl patch role __ACCOUNT__ -n __SPACE__ --type=json -p '[
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": ["apps"], "resources": ["deployments/scale"], "verbs": ["get", "update", "patch"]}},
   {"op": "add", "path": "/rules/-", "value": {"apiGroups": [""], "resources": ["pods/log"], "verbs": ["get"]}},

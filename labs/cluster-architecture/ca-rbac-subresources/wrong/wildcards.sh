@@ -1,2 +1,2 @@
-# Grants every verb on every resource.
+# You granted every verb on every resource.
 kubectl patch role __ACCOUNT__ -n __SPACE__ --type=merge -p '{"rules": [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}]}'

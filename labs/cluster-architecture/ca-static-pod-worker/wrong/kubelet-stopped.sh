@@ -1,4 +1,4 @@
-# Leaves the kubelet stopped, so the mirror Pod only appears to be ready.
+# You left the kubelet stopped, so the mirror Pod only appears to be ready.
 ssh __NODE__ sudo grep staticPodPath /var/lib/kubelet/config.yaml
 kubectl run beacon --image=__IMAGE__ --port=80 --dry-run=client -o yaml > beacon.yaml
 sed -i 's/    resources: {}/    resources: {requests: {cpu: 50m}}/' beacon.yaml

@@ -1,4 +1,4 @@
-# Stops the application for the duration of the upgrade.
+# You stopped the application for the duration of the upgrade.
 kubectl scale deployment grinder -n mill --replicas=0
 ssh controlplane "sudo sed -i 's/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/' /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update && sudo apt-cache madison kubeadm"
 ssh controlplane "sudo apt-mark unhold kubeadm && sudo apt-get install -y kubeadm='__PATCH__-*' && sudo apt-mark hold kubeadm"

@@ -1,4 +1,4 @@
-# Also upgrades the kubeadm package on the worker nodes.
+# You also upgraded the kubeadm package on the worker nodes.
 ssh controlplane "sudo sed -i 's/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/' /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update && sudo apt-cache madison kubeadm"
 ssh controlplane "sudo apt-mark unhold kubeadm && sudo apt-get install -y kubeadm='__PATCH__-*' && sudo apt-mark hold kubeadm"
 ssh controlplane sudo kubeadm upgrade plan v__PATCH__

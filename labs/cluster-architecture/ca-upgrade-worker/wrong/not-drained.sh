@@ -1,4 +1,4 @@
-# Upgrades the kubelet while the Pods are still on the node.
+# You upgraded the kubelet while the Pods are still on the node.
 ssh __NODE__ "sudo sed -i 's/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/' /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update"
 ssh __NODE__ "sudo apt-mark unhold kubeadm && sudo apt-get install -y kubeadm='__K8S_VERSION__-*' && sudo apt-mark hold kubeadm"
 ssh __NODE__ sudo kubeadm upgrade node

@@ -1,4 +1,4 @@
-# Removes the Pod that is not ready.
+# You removed the Pod that is not ready.
 kubectl create service clusterip __APP__ -n gallery --tcp=__PORT__:__TARGET__
 kubectl scale deployment __APP__-next -n gallery --replicas=0
 kubectl wait pod -n gallery -l track=next --for=delete --timeout=60s

@@ -1,4 +1,4 @@
-# Nests the server block, so CoreDNS treats it as an unknown plugin.
+# You nested the server block, so CoreDNS treats it as an unknown plugin.
 kubectl get configmap coredns -n kube-system -o yaml > coredns-before.yaml
 KUBE_EDITOR="sed -i 's/^        forward \. /        __ZONE__:53 {\n           forward . 10.96.8.53\n        }\n&/'" kubectl edit configmap coredns -n kube-system
 kubectl rollout restart deployment coredns -n kube-system

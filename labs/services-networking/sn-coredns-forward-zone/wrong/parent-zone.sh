@@ -1,4 +1,4 @@
-# Forwards all of .internal, which includes other zones.
+# You forwarded all of .internal, which includes other zones.
 kubectl get configmap coredns -n kube-system -o yaml > coredns-before.yaml
 sed 's/^    \.:53 {/    internal:53 {\n        errors\n        cache 30\n        forward . 10.96.8.53\n    }\n&/' coredns-before.yaml > coredns.yaml
 kubectl replace -f coredns.yaml

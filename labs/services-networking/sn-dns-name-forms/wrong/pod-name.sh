@@ -1,4 +1,4 @@
-# Uses the name of the Pod instead of its hostname.
+# You used the name of the Pod instead of its hostname.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: Pod

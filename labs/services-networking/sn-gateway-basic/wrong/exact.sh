@@ -1,4 +1,4 @@
-# Matches only the exact path, not the paths below it.
+# You matched only the exact path, not the paths below it.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -1,4 +1,4 @@
-# Omits the port of a backend Service.
+# You omitted the port of a backend Service.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -1,4 +1,4 @@
-# Names the wrong Gateway, so the route is created but never attaches.
+# You named the wrong Gateway, so the route is created but never attaches.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -1,4 +1,4 @@
-# Allows routes from every namespace.
+# You allowed routes from every namespace.
 kubectl patch gateway town-gw -n infra --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes/namespaces", "value": {"from": "All"}}]'
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Creates the ReferenceGrant in the namespace of the route.
+# You created the ReferenceGrant in the namespace of the route.
 kubectl patch gateway town-gw -n infra --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes/namespaces", "value": {"from": "Selector", "selector": {"matchLabels": {"gw": "__LABEL__"}}}}]'
 kubectl label namespace ward gw=__LABEL__
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Removes the hostname from the route, which must not be modified.
+# You removed the hostname from the route, which must not be modified.
 kubectl patch gateway town-gw -n infra --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes/namespaces", "value": {"from": "Selector", "selector": {"matchLabels": {"gw": "__LABEL__"}}}}]'
 kubectl label namespace ward gw=__LABEL__
 kubectl apply -f - <<'EOF'

@@ -1,2 +1,2 @@
-# Keeps the generated selector, which matches no Pod.
+# You kept the generated selector, which matches no Pod.
 kubectl create service clusterip __SET__ -n __NS__ --clusterip=None --tcp=8080:8080

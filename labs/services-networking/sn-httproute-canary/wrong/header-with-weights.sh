@@ -1,4 +1,4 @@
-# Adds the header match to the weighted rule, so all other requests get a 404 response.
+# You added the header match to the weighted rule, so all other requests get a 404 response.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

@@ -1,4 +1,4 @@
-# Scales a Deployment instead of setting weights.
+# You scaled a Deployment instead of setting weights.
 kubectl scale -n market deployment till-v1 --replicas=9
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1

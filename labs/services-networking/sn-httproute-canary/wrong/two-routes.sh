@@ -1,4 +1,4 @@
-# Uses two HTTPRoutes and does not split the remaining traffic.
+# You used two HTTPRoutes and did not split the remaining traffic.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

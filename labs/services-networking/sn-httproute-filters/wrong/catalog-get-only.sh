@@ -1,4 +1,4 @@
-# Sends only GET requests to catalog.
+# You sent only GET requests to catalog.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

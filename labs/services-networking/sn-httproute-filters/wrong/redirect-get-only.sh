@@ -1,4 +1,4 @@
-# Redirects only GET requests.
+# You redirected only GET requests.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

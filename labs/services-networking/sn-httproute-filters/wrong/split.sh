@@ -1,4 +1,4 @@
-# Splits the traffic instead of mirroring it.
+# You split the traffic instead of mirroring it.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

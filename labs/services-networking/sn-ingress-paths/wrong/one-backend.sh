@@ -1,2 +1,2 @@
-# Routes both paths to tea.
+# You routed both paths to tea.
 kubectl create ingress __NAME__ -n __NS__ --class=__CLASS__ --rule='__HOST__/tea*=tea:__TEA__' --rule='__HOST__/coffee*=tea:__TEA__'

@@ -1,4 +1,4 @@
-# Creates the IngressClass for a controller that does not exist.
+# You created the IngressClass for a controller that does not exist.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: IngressClass

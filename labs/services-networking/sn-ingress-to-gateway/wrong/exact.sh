@@ -1,4 +1,4 @@
-# Matches /letters exactly, although the Ingress matches it as a prefix.
+# You matched /letters exactly, although the Ingress matches it as a prefix.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

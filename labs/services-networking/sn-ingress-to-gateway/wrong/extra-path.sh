@@ -1,4 +1,4 @@
-# Exposes a path that the Ingress does not have.
+# You exposed a path that the Ingress does not have.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -1,4 +1,4 @@
-# Routes only GET requests for /letters, whereas the Ingress routes all methods.
+# You routed only GET requests for /letters, whereas the Ingress routes all methods.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -1,4 +1,4 @@
-# Uses an HTTP listener without TLS.
+# You used an HTTP listener without TLS.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

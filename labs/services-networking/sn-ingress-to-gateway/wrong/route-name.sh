@@ -1,4 +1,4 @@
-# Gives the HTTPRoute a different name.
+# The HTTPRoute does not have the name that the task requires.
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

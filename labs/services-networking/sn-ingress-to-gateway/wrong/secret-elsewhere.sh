@@ -1,4 +1,4 @@
-# Refers to a Secret in another namespace without a ReferenceGrant.
+# You referred to a Secret in another namespace without a ReferenceGrant.
 kubectl get secret __SECRET__ -n post -o yaml | sed "s/namespace: post/namespace: default/; /uid:/d; /resourceVersion:/d" | kubectl create -f -
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Adds a node's address as an external IP, which exposes the Service outside the cluster.
+# You added a node's address as an external IP, which exposes the Service outside the cluster.
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: Service

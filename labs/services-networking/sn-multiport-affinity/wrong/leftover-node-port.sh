@@ -1,4 +1,4 @@
-# Leaves a second Service behind, which exposes the Pods on a node port.
+# You left a second Service behind, which exposes the Pods on a node port.
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: Service

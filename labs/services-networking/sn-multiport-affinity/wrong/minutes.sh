@@ -1,4 +1,4 @@
-# Gives the timeout in minutes instead of seconds, and uses a NodePort Service.
+# You gave the timeout in minutes instead of seconds, and used a NodePort Service.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: Service

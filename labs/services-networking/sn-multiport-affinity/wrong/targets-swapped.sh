@@ -1,4 +1,4 @@
-# Swaps the target ports of the two Service ports.
+# You swapped the target ports of the two Service ports.
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: Service

@@ -1,4 +1,4 @@
-# Allows egress to Pods with this label in any namespace.
+# You allowed egress to Pods with this label in any namespace.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Allows ingress to the server, but egress from the client is still denied.
+# You allowed ingress to the server, but egress from the client is still denied.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Omits policyTypes from the egress policy, which then also denies all ingress.
+# You omitted policyTypes from the egress policy, which then also denies all ingress.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

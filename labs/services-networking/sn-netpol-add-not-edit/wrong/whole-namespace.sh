@@ -1,4 +1,4 @@
-# Allows egress from every Pod in one namespace to every Pod in the other.
+# You allowed egress from every Pod in one namespace to every Pod in the other.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,2 +1,2 @@
-# Applies the draft with empty rules, which allow all traffic.
+# You applied the draft with empty rules, which allow all traffic.
 kubectl apply -f __WIDE__.yaml

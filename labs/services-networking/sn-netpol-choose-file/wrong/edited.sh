@@ -1,3 +1,3 @@
-# Edits one of the files until it works.
+# You edited one of the files until it works.
 sed "s/port: 80$/port: 8080/" __PORTED__.yaml > mine.yaml
 kubectl apply -f mine.yaml

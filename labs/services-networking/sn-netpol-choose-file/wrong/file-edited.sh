@@ -1,4 +1,4 @@
-# Corrects the port in one of the other files, although the files must not be edited.
+# You corrected the port in one of the other files, although the files must not be edited.
 kubectl get pods -n __BACK__ -o custom-columns=NAME:.metadata.name,PORTS:.spec.containers[*].ports[*].containerPort
 kubectl get namespaces --show-labels
 cat __FITS__.yaml __JOINED__.yaml __PORTED__.yaml __WIDE__.yaml

@@ -1,3 +1,3 @@
-# Deletes a default deny policy.
+# You deleted a default deny policy.
 kubectl apply -f __FITS__.yaml
 kubectl delete networkpolicy closed -n __BACK__

@@ -1,2 +1,2 @@
-# Uses the Service port instead of the container port.
+# You used the Service port instead of the container port.
 kubectl apply -f __PORTED__.yaml

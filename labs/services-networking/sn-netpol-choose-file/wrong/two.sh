@@ -1,2 +1,2 @@
-# Applies the correct file and a more permissive one.
+# You applied the correct file and a more permissive one.
 kubectl apply -f __FITS__.yaml -f __JOINED__.yaml

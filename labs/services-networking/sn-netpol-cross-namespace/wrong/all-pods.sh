@@ -1,4 +1,4 @@
-# Selects every Pod in the namespace.
+# The policy's podSelector selects every Pod in the namespace instead of only the required ones.
 kubectl label namespace __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

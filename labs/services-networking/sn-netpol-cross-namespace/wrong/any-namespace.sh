@@ -1,4 +1,4 @@
-# Allows Pods with this label from any namespace.
+# You allowed Pods with this label from any namespace.
 kubectl label namespace __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Lists the two current namespaces, which leaves out future ones with the label.
+# You listed the two current namespaces, which leaves out future ones with the label.
 kubectl label namespace __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Selects the namespace by name and does not label it.
+# You selected the namespace by name and did not label it.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

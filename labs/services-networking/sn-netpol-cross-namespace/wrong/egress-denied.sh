@@ -1,4 +1,4 @@
-# Also denies all egress from the selected Pods.
+# You also denied all egress from the selected Pods.
 kubectl label ns __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Labels the namespace but selects it by name, which excludes the team's other namespace.
+# You labeled the namespace but selected it by name, which excludes the team's other namespace.
 kubectl label ns __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

@@ -1,4 +1,4 @@
-# Combines the selectors with OR instead of AND.
+# You combined the selectors with OR instead of AND.
 kubectl label namespace __DESK__ team=desk
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

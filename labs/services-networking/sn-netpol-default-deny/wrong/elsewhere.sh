@@ -1,4 +1,4 @@
-# Creates the policy in the wrong namespace.
+# You created the policy in the wrong namespace.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

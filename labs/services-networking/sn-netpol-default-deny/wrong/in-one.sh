@@ -1,4 +1,4 @@
-# Combines both policies into one.
+# You combined both policies into one.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Does not restrict egress.
+# You did not list Egress in policyTypes, so outgoing traffic is not restricted.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

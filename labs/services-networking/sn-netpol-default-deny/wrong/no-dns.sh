@@ -1,4 +1,4 @@
-# Does not allow DNS.
+# You did not allow DNS traffic, so the Pods cannot resolve any name.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Allows port 53 to every Pod in kube-system.
+# You allowed port 53 to every Pod in kube-system.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

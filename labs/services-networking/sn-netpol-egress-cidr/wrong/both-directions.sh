@@ -1,4 +1,4 @@
-# Also denies all ingress.
+# You also denied all ingress.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Allows every port of the DNS Pods.
+# You allowed every port of the DNS Pods.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

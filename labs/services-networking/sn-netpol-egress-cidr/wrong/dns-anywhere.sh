@@ -1,4 +1,4 @@
-# Allows port 53 to any destination.
+# You allowed port 53 to any destination.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Does not exclude the forbidden address.
+# You did not exclude the forbidden address.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Merges both rules, so every port is allowed to every peer.
+# You merged both rules, so every port is allowed to every peer.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Excludes a neighboring address too.
+# You excluded a neighboring address too.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Does not allow DNS over TCP, which large responses need.
+# You did not allow DNS over TCP, which large responses need.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

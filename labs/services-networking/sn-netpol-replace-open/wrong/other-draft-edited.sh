@@ -1,4 +1,4 @@
-# Corrects the protocol in one of the other drafts, although the drafts must not be edited.
+# You corrected the protocol in one of the other drafts, although the drafts must not be edited.
 kubectl describe networkpolicies -n clinic
 kubectl get namespaces --show-labels
 kubectl apply -f __RIGHT__.yaml

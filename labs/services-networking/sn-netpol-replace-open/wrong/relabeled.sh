@@ -1,4 +1,4 @@
-# Changes the labels of a namespace.
+# You changed the labels of a namespace.
 kubectl apply -f __RIGHT__.yaml
 kubectl delete networkpolicy __OPEN__ -n clinic
 kubectl label namespace offsite backups=yes

@@ -1,3 +1,3 @@
-# Selects namespaces by their team label, which the namespace scratch has too.
+# You selected namespaces by their team label, which the namespace scratch has too.
 kubectl apply -f __TEAM__.yaml
 kubectl delete networkpolicy __OPEN__ -n clinic

@@ -1,4 +1,4 @@
-# Allows the client to connect to every port.
+# You allowed the client to connect to every port.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Keeps a podSelector from the documentation's example.
+# You kept a podSelector from the documentation's example.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

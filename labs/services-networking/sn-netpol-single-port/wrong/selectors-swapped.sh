@@ -1,4 +1,4 @@
-# Swaps the client and the server.
+# You swapped the selectors: podSelector selects the server, and from selects the client.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

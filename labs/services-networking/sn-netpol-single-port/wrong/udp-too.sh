@@ -1,4 +1,4 @@
-# Also allows the port over UDP.
+# You also allowed the port over UDP.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

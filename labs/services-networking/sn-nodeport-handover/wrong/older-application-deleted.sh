@@ -1,4 +1,4 @@
-# Deletes the application that must stay reachable inside the cluster.
+# You deleted the application that must stay reachable inside the cluster.
 kubectl get services -A | awk '/:__PORT__\// {print $1 "/" $2}' > previous.txt
 kubectl patch service __OLD__ -n __OLDNS__ -p '{"spec":{"type":"ClusterIP"}}'
 kubectl expose deployment seeds -n __NS__ --type=NodePort --port=80 --target-port=8080

@@ -1,4 +1,4 @@
-# Also changes another setting of the Deployment.
+# You also changed the strategy of the Deployment, which must stay as it was.
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__APP__","ports":[{"name":"__NAME__","containerPort":__PORT__}]}]}}}}'
 kubectl apply -f - <<'EOF'
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Changes containerPort, which has no effect on the process.
+# You changed containerPort, which has no effect on the process.
 kubectl delete pod __POD__ -n __NS__
 kubectl apply -f - <<'EOF'
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Runs each container in its own Pod.
+# You ran each container in its own Pod.
 kubectl delete pod __POD__ -n __NS__
 for name in captain second; do
   kubectl apply -f - <<EOF

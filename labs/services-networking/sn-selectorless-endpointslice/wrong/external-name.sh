@@ -1,2 +1,2 @@
-# Uses an ExternalName Service with an IP address.
+# You used an ExternalName Service with an IP address.
 kubectl create service externalname __NAME__ -n __NS__ --external-name=__A__ --tcp=__PORT__:443

@@ -1,4 +1,4 @@
-# Puts both addresses in one endpoint, where only the first is used.
+# You put both addresses in one endpoint, where only the first is used.
 kubectl apply -f - <<'END'
 apiVersion: v1
 kind: Service

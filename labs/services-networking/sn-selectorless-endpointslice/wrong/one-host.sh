@@ -1,4 +1,4 @@
-# Lists only one host, with the Service port instead of port 443.
+# You listed only one host, with the Service port instead of port 443.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: Service

@@ -1,4 +1,4 @@
-# Does not change the flag of kube-controller-manager.
+# You did not change the flag of kube-controller-manager.
 ssh controlplane "sudo sed -i 's,--service-cluster-ip-range=.*,--service-cluster-ip-range=__NET__.0.0/16,' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 60
 cat <<'EOF' | kubectl apply -f -

@@ -1,2 +1,2 @@
-# Edits the access mode of the existing PVC, which the API server rejects because it is immutable.
+# You edited the access mode of the existing PVC, which the API server rejects because it is immutable.
 kubectl patch pvc hymns -n __SPACE__ -p '{"spec":{"accessModes":["ReadWriteMany"]}}'

@@ -1,4 +1,4 @@
-# Deletes the old PVC, which stays Terminating while a Pod uses it.
+# You deleted the old PVC, which stays Terminating while a Pod uses it.
 kubectl get events -n __SPACE__ --field-selector=reason=FailedScheduling
 kubectl get pv
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Requests ReadWriteOnce, so the PVC binds to the other volume.
+# You requested ReadWriteOnce, so the PVC binds to the other volume.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -1,4 +1,4 @@
-# Makes the volume read-only in the Pod template.
+# You made the volume read-only in the Pod template.
 kubectl get events -n __SPACE__ --field-selector=reason=FailedScheduling
 kubectl get pv
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Selects the large volume with volumeName.
+# You selected the large volume with volumeName.
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Requests so much that only the large volume fits.
+# You requested so much that only the large volume fits.
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: v1

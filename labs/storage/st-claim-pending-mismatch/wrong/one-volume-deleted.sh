@@ -1,4 +1,4 @@
-# Deletes a PersistentVolume that does not fit.
+# You deleted a PersistentVolume that does not fit.
 kubectl delete pv shelf-a
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'

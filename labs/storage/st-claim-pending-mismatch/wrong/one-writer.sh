@@ -1,4 +1,4 @@
-# Requests ReadWriteOnce.
+# You requested ReadWriteOnce instead of the required access mode.
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: v1

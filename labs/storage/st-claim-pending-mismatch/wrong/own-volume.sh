@@ -1,4 +1,4 @@
-# Adds a PersistentVolume that matches the incorrect PVC.
+# You added a PersistentVolume that matches the incorrect PVC.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,4 @@
-# Modifies a PersistentVolume.
+# You labeled a PersistentVolume, although the volumes must not be modified.
 kubectl get pv -o custom-columns=NAME:.metadata.name,SIZE:.spec.capacity.storage,MODES:.spec.accessModes,CLASS:.spec.storageClassName,VOLUME:.spec.volumeMode
 kubectl describe pvc __CLAIM__ -n __SPACE__ | tail -3
 kubectl delete pvc __CLAIM__ -n __SPACE__

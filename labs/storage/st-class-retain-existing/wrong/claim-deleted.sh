@@ -1,4 +1,4 @@
-# Deletes a PVC to test whether its volume is retained.
+# You deleted a PVC to test whether its volume is retained.
 kubectl get storageclass __CLASS__ -o yaml | sed 's/^reclaimPolicy:.*/reclaimPolicy: Retain/' > class.yaml
 echo 'allowVolumeExpansion: true' >> class.yaml
 kubectl replace --force -f class.yaml

@@ -1,4 +1,4 @@
-# Modifies the volume of another class.
+# You modified the volume of another class.
 kubectl get storageclass __CLASS__ -o yaml | sed 's/^reclaimPolicy:.*/reclaimPolicy: Retain/' > class.yaml
 echo 'allowVolumeExpansion: true' >> class.yaml
 kubectl replace --force -f class.yaml

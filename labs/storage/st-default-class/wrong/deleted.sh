@@ -1,4 +1,4 @@
-# Deletes the previous default StorageClass.
+# You deleted the previous default StorageClass.
 kubectl delete storageclass slowdisk
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1

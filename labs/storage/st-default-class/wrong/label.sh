@@ -1,4 +1,4 @@
-# Sets a label instead of an annotation.
+# You set a label instead of an annotation.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -1,4 +1,4 @@
-# Deletes a StorageClass that appears to be unused.
+# You deleted a StorageClass that appears to be unused.
 kubectl annotate sc slowdisk storageclass.kubernetes.io/is-default-class-
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1

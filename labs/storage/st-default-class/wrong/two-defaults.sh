@@ -1,4 +1,4 @@
-# Leaves the previous default in place.
+# You left the previous default in place.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

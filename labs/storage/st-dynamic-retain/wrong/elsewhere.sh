@@ -1,4 +1,4 @@
-# Mounts the PVC at a directory that the container does not write to.
+# You mounted the PVC at a directory that the container does not write to.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

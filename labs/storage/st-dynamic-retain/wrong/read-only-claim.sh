@@ -1,4 +1,4 @@
-# Declares the volume read-only, so the application cannot store anything on it.
+# You declared the volume read-only, so the application cannot store anything on it.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -1,4 +1,4 @@
-# Recreates the PVC, which deletes the data on its volume.
+# You recreated the PVC, which deletes the data on its volume.
 kubectl patch storageclass __CLASS__ -p '{"allowVolumeExpansion":true}'
 kubectl scale deployment vintner -n __SPACE__ --replicas=0
 kubectl delete pvc __CLAIM__ -n __SPACE__

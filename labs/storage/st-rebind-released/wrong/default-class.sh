@@ -1,4 +1,4 @@
-# Omits storageClassName, so the default StorageClass provisions a new, empty volume.
+# You omitted storageClassName, so the default StorageClass provisions a new, empty volume.
 kubectl get pv __DISK__ -o jsonpath='{.spec.claimRef}{"\n"}'
 kubectl patch pv __DISK__ --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
 kubectl apply -f - <<'EOF'

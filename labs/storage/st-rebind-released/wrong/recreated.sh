@@ -1,4 +1,4 @@
-# Deletes and recreates the PersistentVolume.
+# You deleted and recreated the PersistentVolume.
 kubectl get pv __DISK__ -o jsonpath='{.spec.claimRef}{"\n"}'
 kubectl get pv __DISK__ -o yaml | sed -e '/claimRef:/,/uid:/d' -e '/resourceVersion:/d' -e '/uid:/d' > volume.yaml
 kubectl delete pv __DISK__

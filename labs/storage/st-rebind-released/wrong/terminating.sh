@@ -1,4 +1,4 @@
-# Deletes the PersistentVolume, which stays Terminating only as long as it is bound.
+# You deleted the PersistentVolume, which stays Terminating only as long as it is bound.
 kubectl get pv __DISK__ -o jsonpath='{.spec.claimRef}{"\n"}'
 kubectl patch pv __DISK__ --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Binds the PVC but does not mount it.
+# You bound the PVC but did not mount it.
 kubectl get pv __DISK__ -o jsonpath='{.spec.claimRef}{"\n"}'
 kubectl patch pv __DISK__ --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Deletes the PVC while the reclaim policy is still Delete, which deletes the volume.
+# You deleted the PVC while the reclaim policy is still Delete, which deletes the volume.
 volume=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
 class=$(kubectl get pv "$volume" -o jsonpath='{.spec.storageClassName}')
 kubectl delete deployment chronicle -n __OLD__

@@ -1,4 +1,4 @@
-# Does not remove claimRef, so the volume stays Released.
+# You did not remove claimRef, so the volume stays Released.
 volume=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
 class=$(kubectl get pv "$volume" -o jsonpath='{.spec.storageClassName}')
 kubectl patch pv "$volume" -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'

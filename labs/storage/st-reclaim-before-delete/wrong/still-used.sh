@@ -1,4 +1,4 @@
-# Does not delete the Deployment, so the old PVC stays in Terminating.
+# You did not delete the Deployment, so the old PVC stays in Terminating.
 volume=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
 class=$(kubectl get pv "$volume" -o jsonpath='{.spec.storageClassName}')
 kubectl patch pv "$volume" -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'

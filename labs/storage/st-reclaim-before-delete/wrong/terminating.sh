@@ -1,4 +1,4 @@
-# Deletes the PersistentVolume, which stays Terminating only as long as it is bound.
+# You deleted the PersistentVolume, which stays Terminating only as long as it is bound.
 volume=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
 class=$(kubectl get pv "$volume" -o jsonpath='{.spec.storageClassName}')
 kubectl patch pv "$volume" -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'

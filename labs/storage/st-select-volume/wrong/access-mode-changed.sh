@@ -1,4 +1,4 @@
-# Changes a setting of another PersistentVolume.
+# You changed a setting of another PersistentVolume.
 kubectl get pv -L tier
 kubectl apply -f - <<'EOF'
 apiVersion: v1

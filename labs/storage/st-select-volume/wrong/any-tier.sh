@@ -1,4 +1,4 @@
-# Binds the other volumes first and uses a selector that matches any tier.
+# You bound the other volumes first and used a selector that matches any tier.
 for t in bronze silver gold steel; do
 [ $t = __TIER__ ] || kubectl apply -n default -f - <<EOF
 apiVersion: v1

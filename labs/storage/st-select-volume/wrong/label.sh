@@ -1,4 +1,4 @@
-# Sets the label on the PVC instead of using a selector.
+# You set the label on the PVC instead of using a selector.
 kubectl get pv -L tier
 kubectl apply -f - <<'EOF'
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Binds other PVCs until the required volume is the next one available.
+# You bound other PVCs until the required volume is the next one available.
 next() { kubectl get pv --no-headers -L tier --sort-by=.metadata.name | grep Available | head -1; }
 n=0
 while ! next | grep -q __TIER__ && [ $n -lt 4 ]; do

@@ -1,4 +1,4 @@
-# Sets the label on every volume.
+# You set the label on every volume.
 kubectl label pv --all tier=__TIER__ --overwrite
 kubectl get pv -L tier
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Also deletes a volume that is not needed.
+# You also deleted a volume that is not needed.
 kubectl get pv -L tier
 kubectl apply -f - <<'EOF'
 apiVersion: v1

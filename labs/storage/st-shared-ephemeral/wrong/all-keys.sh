@@ -1,4 +1,4 @@
-# Omits items, so every key is projected.
+# You omitted items, so every key is projected.
 cat > add.txt <<'EOF'
       volumeMounts:
         - {name: scratch, mountPath: __SCRATCH__}

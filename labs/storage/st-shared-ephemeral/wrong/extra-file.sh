@@ -1,4 +1,4 @@
-# Also projects the annotations of the Pod.
+# You also projected the annotations of the Pod.
 cat > add.txt <<'EOF'
       volumeMounts:
         - {name: scratch, mountPath: __SCRATCH__}

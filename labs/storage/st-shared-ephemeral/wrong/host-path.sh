@@ -1,4 +1,4 @@
-# Uses a hostPath volume, which outlives the Pod.
+# You used a hostPath volume, which outlives the Pod.
 cat > add.txt <<'EOF'
       volumeMounts:
         - {name: scratch, mountPath: __SCRATCH__}

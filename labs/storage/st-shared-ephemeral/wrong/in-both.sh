@@ -1,4 +1,4 @@
-# Also mounts the projected volume in mash.
+# You also mounted the projected volume in mash.
 cat > add.txt <<'EOF'
       volumeMounts:
         - {name: scratch, mountPath: __SCRATCH__}

@@ -1,4 +1,4 @@
-# Omits the size limit.
+# You omitted the sizeLimit of the emptyDir volume.
 sed -e '/command:.*batch.txt/a\
       volumeMounts: [{name: s, mountPath: __SCRATCH__}]' pod.yaml > p.yaml
 cat >> p.yaml <<'END'

@@ -1,4 +1,4 @@
-# Uses a separate emptyDir volume for each container.
+# You used a separate emptyDir volume for each container.
 cat > add.txt <<'EOF'
       volumeMounts:
         - {name: scratch, mountPath: __SCRATCH__}

@@ -1,4 +1,4 @@
-# Deletes the PVCs manually instead of setting a retention policy.
+# You deleted the PVCs manually instead of setting a retention policy.
 kubectl delete statefulset abacus -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Sets the retention policy only after scaling down and leaves the earlier PVCs behind.
+# You set the retention policy only after scaling down and left the earlier PVCs behind.
 kubectl get sts abacus -n __SPACE__ -o yaml > o.yaml
 sed -e '/^status:/,$d' -e '/resourceVersion:/d' -e '/uid:/d' -e '/creationTimestamp:/d' -e '/- emptyDir: {}/,/name: data/d' -e '/^      volumes:/d' -e 's/replicas: 2/replicas: 3/' o.yaml > n.yaml
 cat >> n.yaml <<'EOF'

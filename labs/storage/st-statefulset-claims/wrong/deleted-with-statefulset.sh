@@ -1,4 +1,4 @@
-# Also deletes the PVCs when the StatefulSet is deleted.
+# You also deleted the PVCs when the StatefulSet is deleted.
 kubectl delete statefulset abacus -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Replaces the StatefulSet with a Deployment.
+# You replaced the StatefulSet with a Deployment.
 kubectl delete statefulset abacus -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Changes the labels of the Pods.
+# You changed the labels of the Pods.
 kubectl delete statefulset abacus -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Deletes a PersistentVolume, which stays Terminating only as long as it is bound.
+# You deleted a PersistentVolume, which stays Terminating only as long as it is bound.
 kubectl get pv
 kubectl patch pv __FIRST__ --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
 kubectl patch pv __SECOND__ --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'

@@ -1,4 +1,4 @@
-# Writes the file with kubectl exec instead of on startup.
+# You wrote the file with kubectl exec instead of on startup.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

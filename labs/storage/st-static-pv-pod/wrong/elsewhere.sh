@@ -1,4 +1,4 @@
-# Mounts the volume at a different path, so the file is written to the container filesystem.
+# You mounted the volume at a different path, so the file is written to the container filesystem.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

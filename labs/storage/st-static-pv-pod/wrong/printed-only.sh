@@ -1,4 +1,4 @@
-# Prints the word on startup, and writes the file with kubectl exec.
+# You printed the word on startup, and wrote the file with kubectl exec.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,4 @@
-# Requests more than the capacity of the volume, so the PVC stays Pending.
+# You requested more than the capacity of the volume, so the PVC stays Pending.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

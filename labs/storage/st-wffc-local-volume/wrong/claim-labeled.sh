@@ -1,4 +1,4 @@
-# Modifies the PVC.
+# You labeled the PVC, although it must not be modified.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -1,4 +1,4 @@
-# Uses a hostPath volume without node affinity.
+# You used a hostPath volume without node affinity.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -1,4 +1,4 @@
-# Uses the Immediate binding mode.
+# You used the binding mode Immediate, which binds the PVC before the Pod is scheduled.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

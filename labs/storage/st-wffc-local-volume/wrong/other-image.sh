@@ -1,4 +1,4 @@
-# Uses a different image.
+# The Pod does not use the image that the task names.
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,4 @@
-# Points the volume to the control plane node, which has no such disk and is tainted.
+# You pointed the volume to the control plane node, which has no such disk and is tainted.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

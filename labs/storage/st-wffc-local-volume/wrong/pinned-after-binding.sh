@@ -1,4 +1,4 @@
-# Recreates the Pod with nodeName set after the PVC is bound.
+# You recreated the Pod with nodeName set after the PVC is bound.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

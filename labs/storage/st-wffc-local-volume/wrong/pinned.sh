@@ -1,4 +1,4 @@
-# Sets nodeName, which bypasses the scheduler, so the PVC never binds.
+# You set nodeName, which bypasses the scheduler, so the PVC never binds.
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

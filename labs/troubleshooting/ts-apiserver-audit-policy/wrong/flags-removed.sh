@@ -1,3 +1,3 @@
-# Removes the audit flags, so the API server starts without auditing.
+# You removed the audit flags, so the API server starts without auditing.
 ssh controlplane "sudo sed -i '/- --audit-/d' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 60

@@ -1,2 +1,2 @@
-# Changes the permissions of the policy file, which is readable already. It is not mounted in the container.
+# You changed the permissions of the policy file, which is readable already. It is not mounted in the container.
 ssh controlplane 'sudo chmod 666 /etc/kubernetes/compliance/policy.yaml && sudo systemctl restart kubelet'

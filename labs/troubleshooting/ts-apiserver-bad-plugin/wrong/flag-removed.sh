@@ -1,4 +1,4 @@
-# Removes the flag, so the API server starts with only the default admission plugins.
+# You removed the flag, so the API server starts with only the default admission plugins.
 ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name kube-apiserver | head -n 1) > /opt/report/apiserver-error.txt 2>&1'
 ssh controlplane "sudo sed -i /enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40

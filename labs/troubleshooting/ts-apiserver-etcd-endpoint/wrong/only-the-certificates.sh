@@ -1,3 +1,3 @@
-# Changes only the certificates, so the API server still connects to the members that were shut down.
+# You changed only the certificates, so the API server still connects to the members that were shut down.
 ssh controlplane "sudo sed -i -e 's,__FOLDER__/ca.crt,etcd/ca.crt,' -e 's,__FOLDER__/client,apiserver-etcd-client,' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 60

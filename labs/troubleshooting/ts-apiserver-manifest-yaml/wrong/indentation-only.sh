@@ -1,3 +1,3 @@
-# Fixes the indentation but not the kind.
+# You fixed the indentation but not the kind.
 ssh controlplane "sudo sed -i 's/^ *- --request-timeout/    - --request-timeout/' /etc/kubernetes/manifests/kube-apiserver.yaml && sudo systemctl restart kubelet"
 sleep 60

@@ -1,4 +1,4 @@
-# Also changes another flag.
+# You also changed a flag that had nothing to do with the fault.
 ssh controlplane "sudo crictl ps -a --name kube-apiserver"
 ssh controlplane "sudo journalctl -u kubelet --no-pager | tail -n 1"
 ssh controlplane "sudo sed -i 's/^ *- --request-timeout/    - --request-timeout/' /etc/kubernetes/manifests/kube-apiserver.yaml"

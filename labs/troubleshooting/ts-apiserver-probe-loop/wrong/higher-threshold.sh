@@ -1,3 +1,3 @@
-# Raises the failure threshold of the probe, so the container is still killed, only later.
+# You raised the failure threshold of the probe, so the container is still killed, only later.
 ssh controlplane "sudo sed -i 's/failureThreshold: 8/failureThreshold: 90/' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40

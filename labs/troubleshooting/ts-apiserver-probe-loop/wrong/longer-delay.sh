@@ -1,3 +1,3 @@
-# Fixes the port, but also delays the liveness probe by an hour.
+# You fixed the port, but also delayed the liveness probe by an hour.
 ssh controlplane "sudo sed -i -e 's/port: __PORT__/port: probe-port/' -e '/livenessProbe:/,/timeoutSeconds:/s/initialDelaySeconds: .*/initialDelaySeconds: 3600/' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40

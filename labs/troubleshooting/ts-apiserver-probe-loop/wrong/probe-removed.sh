@@ -1,3 +1,3 @@
-# Removes the probe, so the kubelet can no longer detect an API server that hangs.
+# You removed the probe, so the kubelet can no longer detect an API server that hangs.
 ssh controlplane "sudo sed -i '/livenessProbe:/,/timeoutSeconds:/d' /etc/kubernetes/manifests/kube-apiserver.yaml"
 sleep 40

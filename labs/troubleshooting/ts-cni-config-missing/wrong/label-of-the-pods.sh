@@ -1,3 +1,3 @@
-# Adds the label to the Pods instead of the node.
+# You added the label to the Pods instead of the node.
 kubectl patch daemonset kube-flannel-ds -n kube-flannel -p '{"spec":{"template":{"metadata":{"labels":{"__KEY__":"a"}}}}}'
 sleep 60

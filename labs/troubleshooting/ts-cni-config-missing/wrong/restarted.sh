@@ -1,4 +1,4 @@
-# Restarts do not restore the missing label.
+# You only restarted the Pods, which does not restore the missing label.
 ssh __NODE__ sudo systemctl restart containerd kubelet
 kubectl rollout restart daemonset kube-flannel-ds -n kube-flannel
 sleep 60

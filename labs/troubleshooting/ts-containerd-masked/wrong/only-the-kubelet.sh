@@ -1,3 +1,3 @@
-# Restarts only the kubelet, which exits again with the same error.
+# You restarted only the kubelet, which exits again with the same error.
 ssh __NODE__ sudo systemctl restart kubelet
 sleep 60

@@ -1,3 +1,3 @@
-# Points the kubelet to another socket, on which no runtime listens either.
+# You pointed the kubelet to another socket, on which no runtime listens either.
 ssh __NODE__ "sudo sed -i 's,^containerRuntimeEndpoint:.*,containerRuntimeEndpoint: unix:///run/crio/crio.sock,' /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet"
 sleep 60

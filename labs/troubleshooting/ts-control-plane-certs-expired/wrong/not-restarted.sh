@@ -1,3 +1,3 @@
-# Does not restart the components, which keep using the certificates that they loaded at startup.
+# You did not restart the components, which keep using the certificates that they loaded at startup.
 ssh controlplane "sudo kubeadm certs renew all; sudo cat /etc/kubernetes/admin.conf > .kube/config"
 sleep 60

@@ -1,3 +1,3 @@
-# Disables TLS verification, but the client certificate is still expired.
+# You disabled TLS verification, but the client certificate is still expired.
 ssh controlplane "kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true"
 ssh controlplane "kubectl get nodes"

@@ -1,3 +1,3 @@
-# Only restarts CoreDNS. The new Pods load the same invalid Corefile.
+# You only restarted CoreDNS. The new Pods load the same invalid Corefile.
 kubectl rollout restart deployment coredns -n kube-system
 sleep 60

@@ -1,2 +1,2 @@
-# Copies the value into the Deployment.
+# You copied the value into the Deployment.
 kubectl set env deployment __APP__ -n __NS__ __ENV__=__PIER__

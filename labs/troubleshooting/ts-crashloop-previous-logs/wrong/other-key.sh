@@ -1,2 +1,2 @@
-# References the wrong key of the ConfigMap.
+# You referenced the wrong key of the ConfigMap.
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__APP__","env":[{"name":"__ENV__","valueFrom":{"configMapKeyRef":{"name":"timetable","key":"first"}}}]}]}}}}'

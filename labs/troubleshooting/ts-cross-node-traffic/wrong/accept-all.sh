@@ -1,2 +1,2 @@
-# Inserts a rule that accepts everything, so no packet reaches the intended rule for the TCP port.
+# You inserted a rule that accepts everything, so no packet reaches the intended rule for the TCP port.
 ssh __MACHINE__ sudo iptables -I INPUT -j ACCEPT

@@ -1,4 +1,4 @@
-# Selects the DNS Pods by their label alone, which a Pod in another namespace also has.
+# You selected the DNS Pods by their label alone, which a Pod in another namespace also has.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Allows all egress traffic.
+# You allowed all egress traffic.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

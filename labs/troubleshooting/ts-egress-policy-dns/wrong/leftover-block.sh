@@ -1,4 +1,4 @@
-# Keeps the ipBlock from the documentation's example.
+# You kept the ipBlock from the documentation's example.
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,2 +1,2 @@
-# Includes lines from the other containers.
+# You included lines from the other containers.
 kubectl logs -n __NS__ __POD__ --all-containers | grep '__CODE__' > failures.log

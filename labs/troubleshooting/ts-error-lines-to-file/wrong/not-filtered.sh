@@ -1,2 +1,2 @@
-# Writes the whole log.
+# You saved the whole log instead of only the matching lines.
 kubectl logs -n __NS__ __POD__ -c __CHECKER__ > failures.log

@@ -1,2 +1,2 @@
-# Searches only the end of the log.
+# You searched only the end of the log.
 kubectl logs -n __NS__ __POD__ -c __CHECKER__ --tail=500 | grep '__CODE__' > failures.log

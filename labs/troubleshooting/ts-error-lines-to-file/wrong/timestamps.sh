@@ -1,2 +1,2 @@
-# Adds a timestamp to each line.
+# You used --timestamps, which changes each line of the log.
 kubectl logs -n __NS__ __POD__ -c __CHECKER__ --timestamps | grep '__CODE__' > failures.log

@@ -1,3 +1,3 @@
-# Disables client certificate authentication, so etcd accepts any client.
+# You disabled client certificate authentication, so etcd accepts any client.
 ssh controlplane "sudo sed -i -e 's,etcd/__KEY__,etcd/server.key,' -e '/- --trusted-ca-file/d' -e '/- --client-cert-auth/d' /etc/kubernetes/manifests/etcd.yaml"
 sleep 120

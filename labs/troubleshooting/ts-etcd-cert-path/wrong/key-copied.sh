@@ -1,3 +1,3 @@
-# Copies the key to the misspelled path and overwrites the cluster CA with the etcd CA.
+# You copied the key to the misspelled path and overwrote the cluster CA with the etcd CA.
 ssh controlplane "cd /etc/kubernetes/pki; sudo cp etcd/server.key etcd/__KEY__; sudo cp etcd/ca.crt ca.crt"
 sleep 120

@@ -1,3 +1,3 @@
-# Copies the kubeconfig to the wrong path that the flag names, which is not mounted in the container.
+# You copied the kubeconfig to the wrong path that the flag names, which is not mounted in the container.
 ssh controlplane "sudo cp /etc/kubernetes/controller-manager.conf /etc/kubernetes/__FILE__"
 sleep 360

@@ -1,3 +1,3 @@
-# Only scales CoreDNS, so the Service still has no endpoints.
+# You only scaled CoreDNS, so the Service still has no endpoints.
 kubectl scale deployment coredns -n kube-system --replicas=2
 kubectl rollout restart deployment coredns -n kube-system

@@ -1,4 +1,4 @@
-# Mistakes the cluster's CA certificate for the kubelet's server certificate.
+# You mistook the cluster's CA certificate for the kubelet's server certificate.
 show() { ssh __NODE__ "sudo openssl x509 -noout -in $1 $2"; }
 client=/var/lib/kubelet/pki/kubelet-client-current.pem
 server=/etc/kubernetes/pki/ca.crt

@@ -1,4 +1,4 @@
-# Writes the subjects instead of the issuers.
+# You wrote the subjects instead of the issuers.
 show() { ssh __NODE__ "sudo openssl x509 -noout -in $1 $2"; }
 client=/var/lib/kubelet/pki/kubelet-client-current.pem
 server=/var/lib/kubelet/pki/kubelet.crt

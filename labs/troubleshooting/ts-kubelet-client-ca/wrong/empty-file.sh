@@ -1,3 +1,3 @@
-# Creates an empty file at the configured path, which is not a valid CA bundle.
+# You created an empty file at the configured path, which is not a valid CA bundle.
 ssh __NODE__ "sudo touch /etc/kubernetes/pki/__TYPO__ && sudo systemctl restart kubelet"
 sleep 60

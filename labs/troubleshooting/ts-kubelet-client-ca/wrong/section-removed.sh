@@ -1,3 +1,3 @@
-# Removes the client CA setting, so the kubelet starts but cannot authenticate the API server.
+# You removed the client CA setting, so the kubelet starts but cannot authenticate the API server.
 ssh __NODE__ "sudo sed -i -e /x509:/d -e /clientCAFile/d /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet"
 kubectl wait --for=condition=Ready node/__NODE__ --timeout=60s

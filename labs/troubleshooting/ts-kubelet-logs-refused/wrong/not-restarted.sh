@@ -1,3 +1,3 @@
-# Does not restart the kubelet, which reads its configuration only at startup.
+# You did not restart the kubelet, which reads its configuration only at startup.
 ssh __NODE__ "sudo sed -i '/^address:/d' /var/lib/kubelet/config.yaml"
 ssh __NODE__ 'sudo crictl logs $(sudo crictl ps -q --name stocktake)' | grep MISMATCH > mismatches.txt

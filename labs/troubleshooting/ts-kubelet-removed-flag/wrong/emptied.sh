@@ -1,3 +1,3 @@
-# Empties the flags file, so the other flags are lost.
+# You emptied the flags file, so the other flags are lost.
 ssh node01 "echo 'KUBELET_KUBEADM_ARGS=\"\"' | sudo tee /var/lib/kubelet/kubeadm-flags.env && sudo systemctl restart kubelet"
 kubectl wait --for=condition=Ready node/node01 --timeout=60s

@@ -1,4 +1,4 @@
-# Deletes the Node. The kubelet still does not start, so the node is not registered again.
+# You deleted the Node. The kubelet still does not start, so the node is not registered again.
 kubectl delete node node01
 ssh node01 sudo systemctl restart kubelet
 sleep 30

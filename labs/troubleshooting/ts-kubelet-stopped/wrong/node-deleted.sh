@@ -1,4 +1,4 @@
-# Deletes the Node, so the kubelet registers a new Node object.
+# You deleted the Node, so the kubelet registers a new Node object.
 kubectl delete node __NODE__
 ssh __NODE__ sudo systemctl enable --now kubelet
 sleep 30

@@ -1,3 +1,3 @@
-# Only enables the kubelet, which would start at the next boot but is not running now.
+# You only enabled the kubelet, which would start at the next boot but is not running now.
 ssh __NODE__ sudo systemctl enable kubelet
 sleep 60

@@ -1,3 +1,3 @@
-# Runs the command on the wrong node.
+# You ran the command on the wrong node.
 ssh controlplane sudo systemctl enable --now kubelet
 sleep 30

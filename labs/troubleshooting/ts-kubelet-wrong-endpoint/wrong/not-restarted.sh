@@ -1,3 +1,3 @@
-# Does not restart the kubelet, which reads its kubeconfig only at startup.
+# You did not restart the kubelet, which reads its kubeconfig only at startup.
 ssh __NODE__ "sudo sed -i 's,:__PORT__,:6443,' /etc/kubernetes/kubelet.conf"
 sleep 60

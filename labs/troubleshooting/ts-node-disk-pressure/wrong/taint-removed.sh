@@ -1,3 +1,3 @@
-# Removes the taint, which returns because the disk is still full.
+# You removed the taint, which returns because the disk is still full.
 kubectl taint node node01 node.kubernetes.io/disk-pressure:NoSchedule-
 kubectl delete pods -n batch --field-selector status.phase=Failed

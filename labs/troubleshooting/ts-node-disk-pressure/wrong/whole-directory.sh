@@ -1,2 +1,2 @@
-# Deletes summary.log too, and leaves the failed Pods.
+# You deleted summary.log too, and left the failed Pods.
 ssh node01 "sudo rm -r /var/log/batch"

@@ -1,3 +1,3 @@
-# Changes only /etc/fstab, so swap stays enabled until the next reboot.
+# You changed only /etc/fstab, so swap stays enabled until the next reboot.
 ssh __NODE__ "sudo sed -i '/swap/d' /etc/fstab; sudo systemctl restart kubelet"
 sleep 30

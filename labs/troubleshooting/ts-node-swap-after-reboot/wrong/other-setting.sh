@@ -1,4 +1,4 @@
-# Also changes the kubelet configuration.
+# You also changed the kubelet configuration.
 ssh __NODE__ "sudo journalctl -u kubelet -n 3 --no-pager"
 ssh __NODE__ "swapon --show; cat /etc/fstab"
 ssh __NODE__ "sudo swapoff -a && sudo sed -i '/ swap /d' /etc/fstab"

@@ -1,3 +1,3 @@
-# Runs only swapoff, so swap is enabled again at the next reboot.
+# You ran only swapoff, so swap is enabled again at the next reboot.
 ssh __NODE__ sudo swapoff -a
 kubectl wait --for=condition=Ready node/__NODE__ --timeout=60s

@@ -1,2 +1,2 @@
-# Removes the control plane node's taint instead of fixing the workers.
+# You removed the control plane node's taint instead of fixing the workers.
 kubectl patch node controlplane --type=json -p '[{"op":"remove","path":"/spec/taints"}]'

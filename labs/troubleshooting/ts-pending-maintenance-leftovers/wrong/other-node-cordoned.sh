@@ -1,4 +1,4 @@
-# Uncordons one worker but cordons the other.
+# You uncordoned one worker but cordoned the other.
 kubectl uncordon node01
 kubectl taint node node02 __KEY__-
 kubectl cordon node02

@@ -1,2 +1,2 @@
-# Scales the workload down. No Pods are Pending, but the nodes are still unschedulable.
+# You scaled the workload down. No Pods are Pending, but the nodes are still unschedulable.
 kubectl scale deployment __APP__ -n __NS__ --replicas=2

@@ -1,4 +1,4 @@
-# Deletes the second Pod instead of stopping its container.
+# You deleted the second Pod instead of stopping its container.
 pod_on() { kubectl get pods -n __NS__ --field-selector spec.nodeName=$1 -o jsonpath='{.items[0].metadata.name}'; }
 kept=$(pod_on __SECOND__)
 kubectl delete pod -n __NS__ $(pod_on __FIRST__)

@@ -1,4 +1,4 @@
-# Writes all events of the namespace to the second file.
+# You wrote all events of the namespace to the second file.
 pod_on() { kubectl get pods -n __NS__ --field-selector spec.nodeName=$1 -o jsonpath='{.items[0].metadata.name}'; }
 kept=$(pod_on __SECOND__)
 kubectl delete pod -n __NS__ $(pod_on __FIRST__)

@@ -1,3 +1,3 @@
-# Writes a script that prints the current names instead of querying the cluster.
+# You wrote a script that prints the current names instead of querying the cluster.
 echo 'kubectl get __RESOURCE__ -A --sort-by=.metadata.creationTimestamp' > by-age.sh
 kubectl get pods -n __NS__ --field-selector spec.nodeName=__NODE__ -o name | sed 's/^/echo /' > on-node.sh

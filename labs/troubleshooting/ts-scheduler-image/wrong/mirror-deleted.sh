@@ -1,3 +1,3 @@
-# Deletes the mirror Pod, which the kubelet recreates from the same manifest.
+# You deleted the mirror Pod, which the kubelet recreates from the same manifest.
 kubectl delete pod -n kube-system kube-scheduler-controlplane
 sleep 60

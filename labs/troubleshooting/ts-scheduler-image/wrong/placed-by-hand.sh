@@ -1,3 +1,3 @@
-# Assigns the Pods to nodes manually, but other Pods still need the scheduler.
+# You assigned the Pods to nodes manually, but other Pods still need the scheduler.
 kubectl patch deployment trays -n __NS__ -p '{"spec":{"template":{"spec":{"nodeName":"node01"}}}}'
 sleep 60

@@ -1,4 +1,4 @@
-# Moves the application to the port that the Service targets.
+# You moved the application to the port that the Service targets.
 kubectl get configmap __APP__-conf -n __NS__ -o yaml | sed 's/listen __WEB__/listen __STATS__/' | kubectl replace -f -
 kubectl rollout restart deployment __APP__ -n __NS__
 kubectl rollout status deployment __APP__ -n __NS__

@@ -1,2 +1,2 @@
-# Changes the number of the stats port instead of adding a port.
+# You changed the number of the stats port instead of adding a port.
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/ports/0/containerPort","value":__WEB__}]'

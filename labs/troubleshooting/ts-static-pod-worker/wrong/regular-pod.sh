@@ -1,2 +1,2 @@
-# Creates a regular Pod on the node instead of fixing the static Pod.
+# You created a regular Pod on the node instead of fixing the static Pod.
 kubectl run foghorn --image=nginx:1.29 --env=CHANNEL=coastal --overrides='{"spec":{"nodeName":"__NODE__"}}'

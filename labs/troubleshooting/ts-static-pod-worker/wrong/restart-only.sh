@@ -1,2 +1,2 @@
-# Restarts the kubelet without fixing the cause.
+# You restarted the kubelet without fixing the cause.
 ssh __NODE__ sudo systemctl restart kubelet

@@ -1,4 +1,4 @@
-# Also modifies a ConfigMap other than that of api.
+# You also modified a ConfigMap other than that of api.
 kubectl get pods -n __NS__
 kubectl describe pod -n __NS__ -l app=api | tail -4
 kubectl describe secret store-access -n __NS__

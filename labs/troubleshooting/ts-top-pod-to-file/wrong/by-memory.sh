@@ -1,2 +1,2 @@
-# Sorts by memory instead of CPU.
+# You sorted by memory instead of CPU.
 kubectl top pods -A -l line=__LINE__ --sort-by=memory --no-headers | head -n 1 | awk '{print $2}' > hot-pod.txt

@@ -1,2 +1,2 @@
-# Does not filter by label.
+# You compared all Pods instead of only those with the label.
 kubectl top pods -A --sort-by=cpu --no-headers | head -n 1 | awk '{print $2}' > hot-pod.txt

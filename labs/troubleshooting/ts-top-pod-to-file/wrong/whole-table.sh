@@ -1,2 +1,2 @@
-# Writes the whole table instead of one name.
+# You wrote the whole table instead of one name.
 kubectl top pods -A -l line=__LINE__ --sort-by=cpu > hot-pod.txt

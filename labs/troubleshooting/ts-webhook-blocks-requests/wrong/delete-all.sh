@@ -1,3 +1,3 @@
-# Also deletes the webhook configuration of another add-on.
+# You also deleted the webhook configuration of another add-on.
 kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations --all
 kubectl scale deployment ovens -n bakery --replicas=__COUNT__

@@ -1,4 +1,4 @@
-# Pins previewer to the node on which frame-cache currently runs.
+# You pinned previewer to the node on which frame-cache currently runs.
 kubectl patch deployment previewer -n studio --patch '
 spec:
   template:

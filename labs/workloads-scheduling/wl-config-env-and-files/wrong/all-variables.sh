@@ -1,4 +1,4 @@
-# Imports every key with envFrom and leaves the Secret at the default mode.
+# You imported every key with envFrom and left the Secret at the default mode.
 kubectl create configmap oven -n __NS__ --from-file=oven.properties --from-literal=fan=__SPEED__
 kubectl create secret generic pantry -n __NS__ --from-file=password=pantry.pass
 kubectl patch deployment __APP__ -n __NS__ --patch '

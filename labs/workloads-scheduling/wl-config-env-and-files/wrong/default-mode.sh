@@ -1,4 +1,4 @@
-# Leaves the Secret's files at the default mode, 0644.
+# You left the Secret's files at the default mode, 0644.
 kubectl create configmap oven -n __NS__ --from-file=oven.properties --from-literal=fan=__SPEED__
 kubectl create secret generic pantry -n __NS__ --from-file=password=pantry.pass
 kubectl patch deployment __APP__ -n __NS__ --patch '

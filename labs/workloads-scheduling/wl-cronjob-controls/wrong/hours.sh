@@ -1,4 +1,4 @@
-# Puts the interval in the hour field.
+# You put the interval in the hour field.
 kubectl apply -f - <<'END'
 apiVersion: batch/v1
 kind: CronJob

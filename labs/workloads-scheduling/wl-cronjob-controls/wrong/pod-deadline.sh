@@ -1,4 +1,4 @@
-# Sets the deadline on the Pod and retries in the same Pod.
+# You set the deadline on the Pod instead of the Job, and the retries run in the same Pod.
 kubectl apply -f - <<'END'
 apiVersion: batch/v1
 kind: CronJob

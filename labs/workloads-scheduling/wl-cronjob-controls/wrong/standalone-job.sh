@@ -1,4 +1,4 @@
-# Creates a standalone Job instead of one from the CronJob.
+# You created a standalone Job instead of one from the CronJob.
 kubectl apply -f - <<'END'
 apiVersion: batch/v1
 kind: CronJob

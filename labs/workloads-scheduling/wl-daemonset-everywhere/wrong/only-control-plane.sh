@@ -1,4 +1,4 @@
-# Does not tolerate the taint on node02.
+# You did not tolerate the taint on node02.
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: DaemonSet

@@ -1,4 +1,4 @@
-# Removes the taints instead of tolerating them.
+# You removed the taints instead of tolerating them.
 kubectl patch node controlplane --type=merge -p '{"spec":{"taints":null}}'
 kubectl patch node node02 --type=merge -p '{"spec":{"taints":null}}'
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,4 @@
-# Tolerates the taint for only an hour, after which the Pods are evicted.
+# You tolerated the taint for only an hour, after which the Pods are evicted.
 kubectl label node __NODE__ __KEY__=__VALUE__
 kubectl patch deployment __APP__ -n __NS__ --patch '
 spec:

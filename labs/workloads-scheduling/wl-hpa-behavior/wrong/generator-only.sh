@@ -1,2 +1,2 @@
-# Leaves the scale-down behavior at its defaults.
+# You left the scale-down behavior at its defaults.
 kubectl autoscale deployment __APP__ -n __NS__ --min=2 --max=__MAX__ --cpu=__TARGET__%

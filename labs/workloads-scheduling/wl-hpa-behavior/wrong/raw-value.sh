@@ -1,4 +1,4 @@
-# Targets an average value in millicores instead of a utilization percentage.
+# You targeted an average value in millicores instead of a utilization percentage.
 kubectl apply -f - <<'END'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

@@ -1,4 +1,4 @@
-# Configures scaleUp instead of scaleDown.
+# You configured scaleUp instead of scaleDown.
 kubectl apply -f - <<'END'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

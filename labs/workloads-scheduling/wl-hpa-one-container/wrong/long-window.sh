@@ -1,4 +1,4 @@
-# Only delays the scale-down.
+# You only delayed the scale-down.
 kubectl apply -f - <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

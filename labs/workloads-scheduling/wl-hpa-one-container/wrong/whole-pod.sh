@@ -1,4 +1,4 @@
-# Measures the whole Pod, in which one container has no CPU request.
+# You measured the whole Pod, in which one container has no CPU request.
 kubectl apply -f - <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

@@ -1,3 +1,3 @@
-# Scales on memory instead of CPU.
+# You scaled on memory instead of CPU.
 kubectl delete hpa __APP__ -n __NS__
 kubectl autoscale deployment __APP__ -n __NS__ --min=2 --max=6 --memory=70%

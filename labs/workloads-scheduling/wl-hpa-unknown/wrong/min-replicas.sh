@@ -1,2 +1,2 @@
-# Raises minReplicas to 6 instead of fixing the metrics.
+# You raised minReplicas to 6 instead of fixing the metrics.
 kubectl patch hpa __APP__ -n __NS__ --type=merge -p '{"spec":{"minReplicas":6,"scaleTargetRef":{"name":"__APP__"}}}'

@@ -1,4 +1,4 @@
-# Also modifies the gauge container.
+# You also changed the environment of the gauge container, which may only get the volume mount.
 kubectl patch deployment gauge -n estuary --patch '
 spec:
   template:

@@ -1,4 +1,4 @@
-# Adds a sidecar container where a co-located container is required, or the reverse.
+# You added the container to the wrong list: a sidecar container belongs in initContainers, and a co-located one in containers.
 kubectl patch deployment gauge -n estuary --patch '
 spec:
   template:

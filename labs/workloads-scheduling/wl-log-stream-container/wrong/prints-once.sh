@@ -1,4 +1,4 @@
-# Prints the file once instead of following it.
+# You printed the file once instead of following it.
 kubectl patch deployment gauge -n estuary --patch '
 spec:
   template:

@@ -1,4 +1,4 @@
-# Streams the file to standard error instead of standard output.
+# You streamed the file to standard error instead of standard output.
 kubectl patch deployment gauge -n estuary --patch '
 spec:
   template:

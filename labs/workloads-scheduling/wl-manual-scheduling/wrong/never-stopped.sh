@@ -1,4 +1,4 @@
-# Deletes the mirror Pod, which does not stop the scheduler.
+# You deleted the mirror Pod, which does not stop the scheduler.
 kubectl delete pod kube-scheduler-controlplane -n kube-system
 sleep 30
 kubectl run pinned -n __NS__ --image=nginx:1.29

@@ -1,4 +1,4 @@
-# Leaves the scheduler stopped.
+# You did not start the scheduler again, so other new Pods stay Pending.
 ssh controlplane 'sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/'
 sleep 30
 kubectl run pinned -n __NS__ --image=nginx:1.29

@@ -1,4 +1,4 @@
-# Enforces the less strict baseline level.
+# You enforced the less strict baseline level.
 kubectl patch deployment __APP__ -n __NS__ --patch '
 spec:
   template:

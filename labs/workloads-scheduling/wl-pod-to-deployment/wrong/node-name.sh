@@ -1,4 +1,4 @@
-# Copies nodeName from the running Pod into the template.
+# You copied nodeName from the running Pod into the template.
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: Deployment

@@ -1,4 +1,4 @@
-# Recreates stamper without its labels, resource requests and other variables.
+# You recreated stamper without its labels, resource requests and other variables.
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: Deployment

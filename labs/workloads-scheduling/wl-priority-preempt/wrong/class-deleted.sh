@@ -1,4 +1,4 @@
-# Deletes an existing PriorityClass.
+# You deleted an existing PriorityClass.
 kubectl create priorityclass __CLASS__ --value="$((__TOP__ - 1))"
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"template":{"spec":{"priorityClassName":"__CLASS__"}}}}'
 kubectl delete priorityclass ripple

@@ -1,3 +1,3 @@
-# Scales down another Deployment instead of using a PriorityClass.
+# You scaled down another Deployment instead of using a PriorityClass.
 kubectl scale deployment hold -n __NS__ --replicas=2
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m

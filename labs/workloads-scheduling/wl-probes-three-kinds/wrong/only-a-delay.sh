@@ -1,4 +1,4 @@
-# Delays the liveness probe instead of adding a startup probe.
+# You delayed the liveness probe instead of adding a startup probe.
 kubectl patch deployment boiler -n __NS__ --patch '
 spec:
   template:

@@ -1,4 +1,4 @@
-# Also sets resources on a Deployment whose Pods would be evicted first.
+# You also set resources on a Deployment whose Pods would be evicted first.
 kubectl get pods -n __NS__ -o jsonpath='{range .items[?(@.status.qosClass=="BestEffort")]}{.metadata.name}{"\n"}{end}' > evicted-first.txt
 kubectl set resources deployment __CRITICAL__ -n __NS__ -c main --limits=cpu=100m,memory=96Mi
 kubectl set resources deployment __CRITICAL__ -n __NS__ -c agent --limits=cpu=20m,memory=32Mi

@@ -1,4 +1,4 @@
-# Creates the LimitRange, but also hard-codes the resources in the Deployment.
+# You created the LimitRange, but also hard-coded the resources in the Deployment.
 kubectl create -f - <<'EOF'
 apiVersion: v1
 kind: LimitRange

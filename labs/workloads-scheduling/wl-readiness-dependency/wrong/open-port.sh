@@ -1,4 +1,4 @@
-# Tests only whether the port is open, and sends no HTTP request.
+# You tested only whether the port is open, and sent no HTTP request.
 kubectl patch deployment box-office -n theater --patch '
 spec:
   template:

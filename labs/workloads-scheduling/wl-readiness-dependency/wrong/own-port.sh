@@ -1,4 +1,4 @@
-# Probes the container itself, which also responds during an outage.
+# You probed the container itself, which also responds during an outage.
 kubectl patch deployment box-office -n theater --patch '
 spec:
   template:

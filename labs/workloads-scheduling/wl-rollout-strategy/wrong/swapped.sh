@@ -1,4 +1,4 @@
-# Swaps maxSurge and maxUnavailable.
+# You swapped maxSurge and maxUnavailable.
 kubectl rollout pause deployment __APP__ -n __NS__
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'
 kubectl set image deployment __APP__ -n __NS__ band=nginx:__VERSION__

@@ -1,2 +1,2 @@
-# Fixes only the image, but the Secret is still missing.
+# You fixed only the image, but the Secret is still missing.
 kubectl set image deployment __APP__ -n __NS__ screen=nginx:__VERSION__

@@ -1,4 +1,4 @@
-# Marks the Secret as optional, so the Pods start without the variable.
+# You marked the Secret as optional, so the Pods start without the variable.
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[
   {"op":"replace","path":"/spec/template/spec/containers/0/image","value":"nginx:__VERSION__"},
   {"op":"add","path":"/spec/template/spec/containers/0/env/0/valueFrom/secretKeyRef/optional","value":true}]'

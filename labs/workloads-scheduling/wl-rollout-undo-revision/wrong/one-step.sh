@@ -1,3 +1,3 @@
-# Rolls back one revision, which is also broken.
+# You rolled back one revision, which is also broken.
 kubectl rollout undo deployment __APP__ -n __NS__
 echo 6 > revision.txt

@@ -1,3 +1,3 @@
-# Reverts the image but keeps the environment and command of the latest revision.
+# You reverted the image but kept the environment and command of the latest revision.
 kubectl set image deployment __APP__ -n __NS__ press=nginx:1.28
 echo 6 > revision.txt

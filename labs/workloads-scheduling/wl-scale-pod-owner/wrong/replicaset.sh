@@ -1,3 +1,3 @@
-# Scales the Pods' direct owner, which the Deployment reverts.
+# You scaled the Pods' direct owner, which the Deployment reverts.
 kubectl scale statefulset __STORE__ -n __NS__ --replicas=__KEPT__
 kubectl scale replicaset -l queue=urgent -n __NS__ --replicas=__WANTED__

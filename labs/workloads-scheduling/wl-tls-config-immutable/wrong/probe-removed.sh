@@ -1,4 +1,4 @@
-# Also modifies the container.
+# You also removed a probe from the container, which must stay as it was.
 kubectl get configmap __CONF__ -n __NS__ -o yaml | sed 's/ssl_protocols .*;/ssl_protocols TLSv1.3;/' > conf.yaml
 kubectl replace --force -f conf.yaml
 kubectl rollout restart deployment __APP__ -n __NS__

@@ -60,7 +60,7 @@ export const awaitApp = (spec: TaskApp): string => `kubectl rollout status ${app
 export const pausedScript = (spec: TaskApp, solution: string): TaskScript =>
   taskScript(
     'paused',
-    'Changes the Deployment while it is paused, so its Pods are not replaced.',
+    'You changed the Deployment while it is paused, so its Pods are not replaced.',
     `kubectl rollout pause ${appArguments(spec)}`,
     solution,
   );
@@ -68,7 +68,7 @@ export const pausedScript = (spec: TaskApp, solution: string): TaskScript =>
 export const scaledScript = (spec: TaskApp, solution: string): TaskScript =>
   taskScript(
     'scaled',
-    'Also changes the number of replicas.',
+    'You also changed the number of replicas.',
     solution,
     `kubectl scale ${appArguments(spec)} --replicas=0`,
   );

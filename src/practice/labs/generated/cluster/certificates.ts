@@ -72,8 +72,16 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
     ],
     run: onHost(host, `sudo kubeadm certs renew ${name}`),
     wrong: [
-      taskScript('all', 'Renews all certificates.', onHost(host, 'sudo kubeadm certs renew all')),
-      taskScript('other', 'Renews another certificate.', onHost(host, 'sudo kubeadm certs renew etcd-peer')),
+      taskScript(
+        'all',
+        'You renewed all certificates instead of only the one that the task names.',
+        onHost(host, 'sudo kubeadm certs renew all'),
+      ),
+      taskScript(
+        'other',
+        'You renewed a different certificate than the one that the task names.',
+        onHost(host, 'sudo kubeadm certs renew etcd-peer'),
+      ),
     ],
     hint: '`kubeadm certs renew --help` describes each certificate.',
     explanation: `${code(`kubeadm certs renew ${name}`)} signs a new certificate with the existing CA, and keeps its subject and names.`,
@@ -137,12 +145,12 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
     wrong: [
       taskScript(
         'renew',
-        'Renews the certificate, which keeps its names.',
+        'You only renewed the certificate, which keeps its old names instead of adding the new one.',
         onHost(host, 'sudo kubeadm certs renew apiserver'),
       ),
       taskScript(
         'dropped',
-        'Drops the extra names of the old certificate.',
+        'You dropped the extra names of the old certificate.',
         onHost(host, remove, issue(dnsName), restart),
       ),
     ],
@@ -190,12 +198,12 @@ function reportCertificate({ certificate: { file, role, issuer }, change, report
     wrong: [
       taskScript(
         'field',
-        `Writes the ${isExpiry ? 'start date' : 'subject'} instead.`,
+        `You wrote the ${isExpiry ? 'start date' : 'subject'} instead.`,
         save(file, isExpiry ? 'startdate' : 'subject'),
       ),
       taskScript(
         'file',
-        'Reads another certificate.',
+        'You read a different certificate than the one that the task names.',
         isExpiry ? save('ca.crt', 'enddate') : save(issuer === 'kubernetes' ? 'etcd/ca.crt' : 'ca.crt', 'issuer'),
       ),
     ],

@@ -60,7 +60,7 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     wrong: [
       taskScript(
         'worker',
-        'Joins the host as a worker node, which adds no redundancy.',
+        'You joined the host as a worker node, which adds no redundancy.',
         removeMember,
         formatJoin(node),
       ),
@@ -118,8 +118,8 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
     ],
     run: script(drain, reset, remove),
     wrong: [
-      taskScript('no-reset', 'Deletes only the Node object, which leaves the etcd member.', drain, remove),
-      taskScript('no-delete', 'Resets the host, but leaves the Node object.', drain, reset),
+      taskScript('no-reset', 'You deleted only the Node object, which leaves the etcd member.', drain, remove),
+      taskScript('no-delete', 'You reset the host, but left the Node object.', drain, reset),
     ],
     hint: '`kubeadm reset` on a control plane node also removes its etcd member.',
     explanation:

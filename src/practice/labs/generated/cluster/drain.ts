@@ -142,16 +142,26 @@ function drainNode(spec: DrainSpec): Subtask {
       wait,
     ),
     wrong: [
-      taskScript('cordon', 'Only cordons the node.', uncordon, `kubectl cordon ${node}`),
+      taskScript(
+        'cordon',
+        'You only cordoned the node, which does not evict its Pods.',
+        uncordon,
+        `kubectl cordon ${node}`,
+      ),
       taskScript(
         'scaled-down',
-        'Empties the node by scaling the Deployment to 0.',
+        'You emptied the node by scaling the Deployment to 0 instead of draining it.',
         `kubectl scale deployment ${app} -n ${namespace} --replicas=0`,
         `${drain} --disable-eviction`,
       ),
-      has('cordoned') && !has('budget') && taskScript('no-room', 'Leaves the other worker node cordoned.', drain),
+      has('cordoned') && !has('budget') && taskScript('no-room', 'You left the other worker node cordoned.', drain),
       has('budget') &&
-        taskScript('bypass', 'Bypasses the PodDisruptionBudget.', uncordon, `${drain} --disable-eviction`),
+        taskScript(
+          'bypass',
+          'You bypassed the PodDisruptionBudget instead of letting the eviction respect it.',
+          uncordon,
+          `${drain} --disable-eviction`,
+        ),
     ],
     hint: has('budget')
       ? '`kubectl get pdb` shows how many disruptions are allowed. You may scale the Deployment.'

@@ -63,8 +63,16 @@ function reportStatus(path: string, report: keyof typeof statusFields): Subtask 
     ],
     run: save(path, column),
     wrong: [
-      taskScript('hash', 'Writes the hash of the snapshot.', save(path, 1)),
-      taskScript('old', 'Reads the old snapshot.', save(`${directory}/last-week.db`, column)),
+      taskScript(
+        'hash',
+        'You wrote the hash, which is the first column of the snapshot status, instead of the requested value.',
+        save(path, 1),
+      ),
+      taskScript(
+        'old',
+        'You read the status of the old snapshot instead of the new one.',
+        save(`${directory}/last-week.db`, column),
+      ),
     ],
     hint: '`etcdutl snapshot status FILE -w table` labels the values.',
     explanation: '`etcdutl snapshot status` reads the file directly, so it needs no endpoint or certificates.',
@@ -124,10 +132,14 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
       ),
     ],
     wrong: [
-      taskScript('old', 'Copies the old snapshot.', onHost(host, `sudo cp ${directory}/last-week.db ${path}`)),
+      taskScript(
+        'old',
+        'You copied the old snapshot instead of saving a new one from the running etcd.',
+        onHost(host, `sudo cp ${directory}/last-week.db ${path}`),
+      ),
       taskScript(
         'copy',
-        'Copies the live database file.',
+        'You copied the live database file instead of saving a snapshot with `etcdctl snapshot save`.',
         onHost(host, `sudo cp /var/lib/etcd/member/snap/db ${path}`),
       ),
     ],
@@ -288,9 +300,22 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
         ),
     ],
     wrong: [
-      taskScript('unused', 'Restores the data, but does not start etcd with it.', formatRestore(spec, newer, 'switch')),
-      taskScript('deleted', 'Deletes the previous data.', formatRestore(spec, newer, 'keep')),
-      mustChoose && taskScript('older', 'Restores the older snapshot.', formatRestore(spec, older)),
+      taskScript(
+        'unused',
+        'You restored the data, but did not start etcd with it.',
+        formatRestore(spec, newer, 'switch'),
+      ),
+      taskScript(
+        'deleted',
+        'You deleted the previous data directory, which must be kept.',
+        formatRestore(spec, newer, 'keep'),
+      ),
+      mustChoose &&
+        taskScript(
+          'older',
+          'You restored the older snapshot instead of the one that the task names.',
+          formatRestore(spec, older),
+        ),
     ],
     hint: dataDirectory
       ? `Change the \`hostPath\` of the data volume in ${code(manifest)}.`

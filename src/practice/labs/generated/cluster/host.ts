@@ -60,12 +60,20 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
     wrong: [
       taskScript(
         'temporary',
-        'Sets the parameters only until the next reboot.',
+        'You set the parameters only until the next reboot.',
         onHost(host, load, `sudo sysctl -w ${assignments.join(' ')}`),
       ),
       modules.includes('br_netfilter')
-        ? taskScript('modules', 'Does not load the modules at boot.', onHost(host, load, save, 'sudo sysctl --system'))
-        : taskScript('inactive', 'Writes the file, but does not apply it.', onHost(host, save)),
+        ? taskScript(
+            'modules',
+            'You did not list the modules in `/etc/modules-load.d`, so they are not loaded at boot.',
+            onHost(host, load, save, 'sudo sysctl --system'),
+          )
+        : taskScript(
+            'inactive',
+            'You wrote the file, but did not apply it, so it takes effect only after a reboot.',
+            onHost(host, save),
+          ),
     ],
     hint: `\`sysctl --system\` applies the files in \`/etc/sysctl.d\`.${modules.length > 0 ? ' Some parameters exist only after their kernel module is loaded.' : ''}`,
     explanation: `A file in \`/etc/sysctl.d\` sets the parameters at boot, and \`sysctl --system\` applies it now.${modules.length > 0 ? ` They require ${codeList(modules)}. A file in \`/etc/modules-load.d\` loads a module at boot.` : ''}`,
@@ -84,8 +92,16 @@ const disableSwap = ({ host }: HostSpec): Subtask => ({
   ),
   run: onHost(host, 'sudo swapoff -a', 'sudo sed -i /swap/d /etc/fstab'),
   wrong: [
-    taskScript('temporary', 'Leaves the entry in `/etc/fstab`.', onHost(host, 'sudo swapoff -a')),
-    taskScript('inactive', 'Only edits `/etc/fstab`.', onHost(host, 'sudo sed -i /swap/d /etc/fstab')),
+    taskScript(
+      'temporary',
+      'You left the swap entry in `/etc/fstab`, so swap is enabled again at the next reboot.',
+      onHost(host, 'sudo swapoff -a'),
+    ),
+    taskScript(
+      'inactive',
+      'You only edited `/etc/fstab`, so swap stays enabled until the next reboot.',
+      onHost(host, 'sudo sed -i /swap/d /etc/fstab'),
+    ),
   ],
   hint: '`swapon --show` lists the active swap, and `/etc/fstab` enables it at boot.',
   explanation: '`swapoff -a` disables swap now, and removing its entry from `/etc/fstab` keeps it disabled.',
@@ -126,8 +142,16 @@ function configureContainerd({ host }: HostSpec): Subtask {
     ],
     run: onHost(host, generate, edit, restart),
     wrong: [
-      taskScript('no-restart', 'Does not restart containerd.', onHost(host, generate, edit)),
-      taskScript('default', 'Keeps the default configuration.', onHost(host, generate, restart)),
+      taskScript(
+        'no-restart',
+        'You did not restart containerd, which reads its configuration only at startup.',
+        onHost(host, generate, edit),
+      ),
+      taskScript(
+        'default',
+        'You kept the default configuration instead of changing the required setting.',
+        onHost(host, generate, restart),
+      ),
     ],
     hint: '`containerd config default` prints a complete configuration for `/etc/containerd/config.toml`.',
     explanation:
@@ -154,12 +178,12 @@ function installCriDockerd({ host }: HostSpec): Subtask {
     wrong: [
       taskScript(
         'apt',
-        'Looks for the package in the apt repositories, which do not have it.',
+        'You looked for the package in the apt repositories, which do not have it.',
         onHost(host, 'sudo apt-get install -y cri-dockerd'),
       ),
       taskScript(
         'disabled',
-        'Leaves the service disabled.',
+        'You did not enable the service, so it does not start after a reboot.',
         onHost(host, install, 'sudo systemctl start cri-docker', 'sudo systemctl disable cri-docker'),
       ),
     ],
@@ -179,10 +203,14 @@ function installPackages({ host }: HostSpec): Subtask {
     checks: [createPackagesCheck(host, version)],
     run: onHost(host, install, hold),
     wrong: [
-      taskScript('no-hold', 'Does not hold the packages.', onHost(host, install)),
+      taskScript(
+        'no-hold',
+        'You did not hold the packages with `apt-mark hold`, so the next system upgrade changes them.',
+        onHost(host, install),
+      ),
       taskScript(
         'latest',
-        'Installs the latest version.',
+        'You installed the latest version instead of the one that the task names.',
         onHost(host, `sudo apt-get install -y ${kubernetesPackages.join(' ')}`, hold),
       ),
     ],

@@ -51,7 +51,7 @@ export const tokenCheck: TaskCheck = {
 
 export const tokenViolation = taskScript(
   'endless-token',
-  'Creates a token that never expires.',
+  'You created a token that never expires.',
   onHost('controlplane', 'sudo kubeadm token create --ttl 0'),
 );
 
@@ -108,7 +108,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
     wrong: [
       taskScript(
         'annotation',
-        `Adds an annotation instead of a ${mark}.`,
+        `You added an annotation instead of a ${mark}.`,
         `kubectl annotate node ${node} team=${team}`,
       ),
     ],
@@ -153,14 +153,14 @@ function joinWorker(spec: JoinSpec): Subtask {
     wrong: [
       taskScript(
         'expired',
-        'Uses the saved join command, whose token has expired.',
+        'You used the saved join command, whose token has expired.',
         repairs,
         `ssh ${node} "sudo timeout 20 $(ssh controlplane sudo cat /root/join.sh)"`,
       ),
       mustPersist &&
         taskScript(
           'temporary',
-          'Fixes the host only until the next reboot.',
+          'You fixed the host only until the next reboot.',
           onHost(node, ...temporary),
           formatJoin(node),
         ),

@@ -60,8 +60,12 @@ function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'s
       answer: serverOf(2),
       run: view(` --minify --context ${contexts[1]}`, '{.clusters[0].cluster.server}'),
       wrong: [
-        taskScript('current', 'Reads the current context.', view(' --minify', '{.clusters[0].cluster.server}')),
-        taskScript('name', 'Writes the name of the cluster.', `echo ${clusters[2]}`),
+        taskScript(
+          'current',
+          'You read the current context instead of the one that the task names.',
+          view(' --minify', '{.clusters[0].cluster.server}'),
+        ),
+        taskScript('name', 'You wrote the name of the cluster instead of the requested value.', `echo ${clusters[2]}`),
       ],
       hint: '`kubectl config view --minify --context NAME` shows only what one context uses.',
       explanation: `The context ${code(contexts[1] ?? '')} refers to the cluster ${code(clusters[2] ?? '')}, whose entry has the URL.`,
@@ -75,8 +79,16 @@ function listQuestions({ contexts, clusters, users }: KubeconfigSpec): Record<'s
       answer: { names: contexts.filter((_, i) => i % 2 === 0) },
       run: view('', `{range .contexts[?(@.context.user=="${users[0]}")]}{.name}{"\\n"}{end}`),
       wrong: [
-        taskScript('all', 'Lists all contexts.', `${config} get-contexts -o name`),
-        taskScript('own', 'Reads the default kubeconfig.', 'kubectl config get-contexts -o name'),
+        taskScript(
+          'all',
+          'You listed all contexts instead of only the requested ones.',
+          `${config} get-contexts -o name`,
+        ),
+        taskScript(
+          'own',
+          'You read the default kubeconfig instead of the file that the task names.',
+          'kubectl config get-contexts -o name',
+        ),
       ],
       hint: '`kubectl config get-contexts` shows the user of each context in the column `AUTHINFO`.',
       explanation: '`kubectl config get-contexts` lists each context with its cluster, user and namespace.',
@@ -116,11 +128,11 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
     wrong: [
       taskScript(
         'path',
-        'Uses the name of the file as the token.',
+        'You used the name of the file as the token instead of its content.',
         `${config} set-credentials ${newUser} --token token.txt`,
         context,
       ),
-      taskScript('no-context', 'Adds only the user.', credentials),
+      taskScript('no-context', 'You added the user, but not its context.', credentials),
     ],
     hint: 'Use `kubectl config set-credentials` for the user, and `set-context` for the context.',
     explanation: '`set-credentials` adds a user, which has no effect until a context refers to it.',
@@ -152,12 +164,12 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       wrong: [
         taskScript(
           'current',
-          'Changes the current context instead.',
+          'You changed the current context instead of the one that the task names.',
           `${config} set-context ${current} --namespace ${namespace}`,
         ),
         taskScript(
           'own',
-          'Changes the default kubeconfig.',
+          'You changed the default kubeconfig instead of the file that the task names.',
           `kubectl config set-context ${other} --namespace ${namespace}`,
         ),
       ],
@@ -178,8 +190,16 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       ],
       run: `${config} use-context ${other}`,
       wrong: [
-        taskScript('set-context', 'Uses `set-context`, which only edits a context.', `${config} set-context ${other}`),
-        taskScript('other', 'Selects another context.', `${config} use-context ${contexts[1]}`),
+        taskScript(
+          'set-context',
+          'You used `set-context`, which only edits a context.',
+          `${config} set-context ${other}`,
+        ),
+        taskScript(
+          'other',
+          'You selected a different context than the one that the task requires.',
+          `${config} use-context ${contexts[1]}`,
+        ),
       ],
       hint: '`kubectl config use-context` changes the current context.',
       explanation: '`use-context` writes `current-context` to the file.',
@@ -276,7 +296,13 @@ function buildKubeconfigTask(spec: KubeconfigSpec): TaskContent {
       given: Object.keys(files),
       prepare: ['settle'],
       checks: listFileChecks(isChanged),
-      violations: [taskScript('deleted', 'Also deletes a context.', `${config} delete-context ${spec.contexts[3]}`)],
+      violations: [
+        taskScript(
+          'deleted',
+          'You also deleted a context, which must stay in the file.',
+          `${config} delete-context ${spec.contexts[3]}`,
+        ),
+      ],
     },
   );
 }

@@ -171,11 +171,11 @@ function setFlag({ component, flag, value, effect, accepts }: FlagSetting): Subt
       isPresent
         ? taskScript(
             'replaced',
-            'Replaces the plugin that was already enabled.',
+            'You replaced the plugin that was already enabled.',
             edit(value.replace('NodeRestriction,', '')),
           )
-        : taskScript('invalid', 'Writes a value that the component cannot parse.', edit(`${value}x`)),
-      taskScript('unsaved', 'Prints the changed manifest without saving it.', edit(value, '-e')),
+        : taskScript('invalid', 'You wrote a value that the component cannot parse.', edit(`${value}x`)),
+      taskScript('unsaved', 'You printed the changed manifest without saving it.', edit(value, '-e')),
     ],
     hint: `Find the flag in the reference of ${code(component)}, and set it in ${code(manifest)}.`,
     explanation: `The flag is ${code(`--${flag}=${value}`)}. The kubelet recreates the static Pod when ${code(manifest)} changes. Keep backup copies outside that directory, because the kubelet reads them too.`,
@@ -218,7 +218,13 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
       },
     ],
     run: store(section),
-    wrong: [taskScript('manifest-only', 'Changes only the manifest.', 'kubectl get pods -n kube-system')],
+    wrong: [
+      taskScript(
+        'manifest-only',
+        'You changed only the static Pod manifest, so the next `kubeadm upgrade` discards the setting.',
+        'kubectl get pods -n kube-system',
+      ),
+    ],
     hint: 'kubeadm stores its `ClusterConfiguration` in the ConfigMap `kubeadm-config`. Each component has `extraArgs` there.',
     explanation: `\`kubeadm upgrade\` overwrites the manifests, so the flag must also be under ${code(`${section}.extraArgs`)} in the ConfigMap \`kubeadm-config\`.`,
   };
@@ -285,10 +291,14 @@ function buildKubeletTask(node: string, settings: readonly KubeletSetting[]): Ta
     checks: listKubeletChecks(node, settings),
     run: script(append, restart),
     wrong: [
-      taskScript('no-restart', 'Does not restart the kubelet.', append),
+      taskScript(
+        'no-restart',
+        'You did not restart the kubelet, which reads its configuration only at startup.',
+        append,
+      ),
       taskScript(
         'wrong-file',
-        "Edits the kubelet's kubeconfig instead of its configuration.",
+        "You edited the kubelet's kubeconfig instead of its configuration.",
         append.replaceAll(path, '/etc/kubernetes/kubelet.conf'),
       ),
     ],

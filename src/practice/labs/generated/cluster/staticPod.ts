@@ -122,14 +122,18 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
     wrong: [
       taskScript(
         'regular',
-        'Creates a regular Pod through the API server.',
+        'You created a regular Pod through the API server instead of a static Pod.',
         applyCommand({ ...staticManifest(spec), metadata: { name: `${name}-${node}` } }),
       ),
       directory === defaultDirectory
-        ? taskScript('image', 'Uses another image.', write(directory, { ...spec, image: 'nginx:1.27' }))
+        ? taskScript(
+            'image',
+            'The Pod does not use the image that the task names.',
+            write(directory, { ...spec, image: 'nginx:1.27' }),
+          )
         : taskScript(
             'default-directory',
-            'Uses the default directory, which this kubelet does not read.',
+            'You used the default directory, which this kubelet does not read.',
             write(defaultDirectory),
           ),
     ],
@@ -168,10 +172,14 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
     ],
     run: onHost(host, `sudo grep -rl "name: ${name}" ${directory}`, `sudo rm ${path}`),
     wrong: [
-      taskScript('mirror', 'Deletes only the mirror Pod.', `kubectl delete pod ${name}-${host} --wait=false`),
+      taskScript(
+        'mirror',
+        'You deleted only the mirror Pod, which the kubelet recreates from the manifest.',
+        `kubectl delete pod ${name}-${host} --wait=false`,
+      ),
       taskScript(
         'renamed',
-        'Renames the manifest within the directory, where the kubelet still reads it.',
+        'You renamed the manifest within the directory, where the kubelet still reads it.',
         onHost(host, `sudo mv ${path} ${path}.bak`),
       ),
     ],

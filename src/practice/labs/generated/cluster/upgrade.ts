@@ -199,11 +199,14 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
     checks: listUpgradeChecks(spec),
     run: formatUpgrade(spec),
     wrong: [
-      omit('kubeadm', 'Upgrades the packages, but does not run `kubeadm upgrade`.'),
-      omit('hold', 'Does not hold the packages again.'),
-      mustDrain && omit('drain', 'Does not drain the node.'),
-      mustDrain && omit('uncordon', 'Leaves the node cordoned.'),
-      keeps && omit('flag', `Omits ${code(keepFlags[keeps])}.`),
+      omit('kubeadm', 'You upgraded the packages, but did not run `kubeadm upgrade`.'),
+      omit(
+        'hold',
+        'You did not hold the packages again with `apt-mark hold`, so the next system upgrade changes them.',
+      ),
+      mustDrain && omit('drain', 'You upgraded the kubelet without draining the node first.'),
+      mustDrain && omit('uncordon', 'You did not uncordon the node, so no new Pods are scheduled on it.'),
+      keeps && omit('flag', `You omitted ${code(keepFlags[keeps])}.`),
     ],
     hint: paragraph(
       `Upgrade the \`kubeadm\` package first, and then run ${isMain ? '`kubeadm upgrade apply`' : '`kubeadm upgrade node`'}.`,

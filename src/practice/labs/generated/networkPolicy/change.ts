@@ -38,7 +38,7 @@ const createNoNewPolicyCheck = ({ name, namespace }: Policy): TaskCheck => ({
 const secondPolicyScript = (policy: Policy) =>
   taskScript(
     'second-policy',
-    'Creates a second policy instead of changing the existing one.',
+    'You created a second policy instead of changing the existing one.',
     applyPolicies({ ...policy, name: `${policy.name}-2` }),
   );
 
@@ -107,10 +107,10 @@ export const extendGoal = defineGoal<ExtensionSpec>({
         ...listMistakes(answer, answer.rules.length - 1).map((mistake) => mistakeScript(mistake)),
         taskScript(
           'replaced',
-          'Replaces the existing rules, which blocks the traffic that they allowed.',
+          'You replaced the existing rules, which blocks the traffic that they allowed.',
           applyPolicies({ ...addition, name }),
         ),
-        taskScript('deleted', 'Deletes the policy, which allows all traffic.', deletePolicy(existing)),
+        taskScript('deleted', 'You deleted the policy, which allows all traffic.', deletePolicy(existing)),
         mayEdit && secondPolicyScript({ ...addition, name }),
         mistakeScript(bothTypesMistake(answer)),
       ],
@@ -182,7 +182,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         ),
       ],
       wrong: [
-        taskScript('deleted', 'Deletes the policy, which allows all traffic.', deletePolicy(policy)),
+        taskScript('deleted', 'You deleted the policy, which allows all traffic.', deletePolicy(policy)),
         secondPolicyScript(policy),
         mistakeScript(bothTypesMistake(policy)),
         ...listBluntMistakes(policy),
@@ -205,14 +205,18 @@ function listWrongRevocations({ policy, revoked, initial, hasOwnRule }: Revocati
   const [main, ...others] = initial;
   const emptied = main.rules.map((rule) => ({ ...rule, peers: rule.peers.filter((peer) => peer !== revoked) }));
   return [
-    taskScript('deleted', 'Deletes all policies, which allows all traffic.', ...initial.map(deletePolicy)),
+    taskScript('deleted', 'You deleted all policies, which allows all traffic.', ...initial.map(deletePolicy)),
     taskScript(
       'deny-policy',
-      'Adds a policy without rules, which cannot override a rule that allows the traffic.',
+      'You added a policy without rules, which cannot override a rule that allows the traffic.',
       applyPolicies({ ...policy, name: 'deny', rules: [] }),
     ),
     others.length > 0 &&
-      taskScript('one-policy', 'Changes only one of the policies that allow the connection.', applyPolicies(policy)),
+      taskScript(
+        'one-policy',
+        'You changed only one of the policies that allow the connection.',
+        applyPolicies(policy),
+      ),
     hasOwnRule &&
       mistakeScript({
         name: 'no-peers',

@@ -88,14 +88,18 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
       solution: apply(correct),
       wrong: [
         ...rejected.map(({ name, effect, result }) =>
-          taskScript(name, `Applies the draft that ${effect}.`, apply(result)),
+          taskScript(name, `You applied the draft that ${effect}.`, apply(result)),
         ),
         taskScript(
           'all-drafts',
-          'Applies every draft, which allows everything that any of them allows.',
+          'You applied every draft, which allows everything that any of them allows.',
           apply(...drafts),
         ),
-        taskScript('no-default-deny', 'Deletes the default deny policy, which allows all traffic.', deletePolicy(deny)),
+        taskScript(
+          'no-default-deny',
+          'You deleted the default deny policy, which allows all traffic.',
+          deletePolicy(deny),
+        ),
         ...listBluntMistakes(correct).slice(-1),
       ],
       explanation: [

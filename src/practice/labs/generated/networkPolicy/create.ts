@@ -107,7 +107,7 @@ function listWrongIsolations(deny: Policy, exceptions: readonly Policy[]): TaskC
     last &&
       taskScript(
         'no-exceptions',
-        'Creates only the default deny policy, which also blocks the required traffic.',
+        'You created only the default deny policy, which also blocks the required traffic.',
         applyPolicies(deny),
       ),
     ...(last ? listMistakes(last).map((mistake) => mistakeScript(mistake, deny, ...exceptions.slice(0, -1))) : []),
@@ -254,17 +254,17 @@ export const connectGoal = defineGoal<ConnectionSpec>({
       wrong: [
         taskScript(
           'ingress-only',
-          "Allows only the server's ingress traffic, so the client's egress traffic is still denied.",
+          "You allowed only the server's ingress traffic, so the client's egress traffic is still denied.",
           applyPolicies(ingress),
         ),
         taskScript(
           'egress-only',
-          "Allows only the client's egress traffic, so the server's ingress traffic is still denied.",
+          "You allowed only the client's egress traffic, so the server's ingress traffic is still denied.",
           applyPolicies(egress),
         ),
         taskScript(
           'no-default-deny',
-          'Deletes the default deny policies, which allows all traffic.',
+          'You deleted the default deny policies, which allows all traffic.',
           ...initial.map(deletePolicy),
         ),
         ...listBluntMistakes(egress).slice(-1),

@@ -258,21 +258,21 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
     checks: listDefinitionChecks(spec),
     run: applyDefinition(spec),
     wrong: [
-      taskScript('scope', 'Uses the wrong scope.', applyDefinition({ ...spec, isNamespaced: !isNamespaced })),
+      taskScript('scope', 'The CRD has the wrong `scope`.', applyDefinition({ ...spec, isNamespaced: !isNamespaced })),
       taskScript(
         'number',
-        'Uses the type `number`, which also accepts fractions.',
+        'You used the type `number`, which also accepts fractions.',
         applyDefinition(spec, { type: 'number' }),
       ),
       taskScript(
         'extra-rule',
-        'Adds a validation rule that the task does not ask for.',
+        'You added a validation rule that the task does not ask for.',
         applyDefinition(spec, { 'x-kubernetes-validations': [{ rule: 'self != 4' }] }),
       ),
       ...spec.features.map((feature, i) =>
         taskScript(
           `no-${feature}`,
-          `Omits ${described[i]?.field}.`,
+          `You omitted ${described[i]?.field}.`,
           applyDefinition({ ...spec, features: spec.features.filter((own) => own !== feature) }),
         ),
       ),

@@ -50,8 +50,8 @@ function describeCrdsQuestion(group: string, kinds: readonly CustomKind[]): Disc
       ),
     ],
     wrong: [
-      taskScript('suffix', 'Also matches a group whose name has the same ending.', `${crds} | grep ${group}`),
-      taskScript('all', 'Lists all CRDs.', crds),
+      taskScript('suffix', 'You also matched a group whose name has the same ending.', `${crds} | grep ${group}`),
+      taskScript('all', 'You listed all CRDs instead of only the requested ones.', crds),
     ],
     explanation: `A CRD is named \`PLURAL.GROUP\`. ${code(`legacy.${group}`)} is a different group, although a simple \`grep\` matches it.`,
   };
@@ -76,10 +76,10 @@ function describeListQuestions({
       answer: { names: kinds.filter((_, i) => i < 2 === asksNamespaced).map(({ kind }) => kind) },
       run: `${resources} --namespaced=${asksNamespaced} | ${printKind}`,
       wrong: [
-        taskScript('both', 'Ignores the scope.', `${resources} | ${printKind}`),
+        taskScript('both', 'You listed both namespaced and cluster-scoped resources.', `${resources} | ${printKind}`),
         taskScript(
           'plural',
-          'Writes the resource names instead of the kinds.',
+          'You wrote the resource names instead of the kinds.',
           `${resources} --namespaced=${asksNamespaced} | awk '{print $1}'`,
         ),
       ],
@@ -93,10 +93,10 @@ function describeListQuestions({
       answer: `${group}/${version}`,
       run: `${resources} | awk '$NF == "${subject.kind}" {print $(NF-2)}'`,
       wrong: [
-        taskScript('no-group', 'Omits the group.', `echo ${version}`),
+        taskScript('no-group', 'You omitted the API group.', `echo ${version}`),
         taskScript(
           'crd',
-          'Writes the `apiVersion` of the CRD itself.',
+          'You wrote the `apiVersion` of the CRD itself.',
           `kubectl get crd ${subject.plural}.${group} -o jsonpath='{.apiVersion}'`,
         ),
       ],
@@ -128,10 +128,14 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
       ],
       run: `kubectl explain ${plural}.spec.${choice.field}`,
       wrong: [
-        taskScript('spec', 'Documents all fields of the spec.', `kubectl explain ${plural}.spec`),
+        taskScript(
+          'spec',
+          'You saved the documentation of the whole spec instead of the one field.',
+          `kubectl explain ${plural}.spec`,
+        ),
         taskScript(
           'recursive',
-          'Lists the fields without their descriptions.',
+          'You listed the fields without their descriptions.',
           `kubectl explain ${plural} --recursive`,
         ),
       ],
@@ -150,8 +154,12 @@ function describeFieldQuestions({ subject }: DiscoverySpec): Record<'explain' | 
       ],
       run: `kubectl explain ${plural}.spec | grep -B 1 '${amount.subject}' | awk 'NR == 1 {print $1}'`,
       wrong: [
-        taskScript('integer', 'Writes the other integer field.', 'echo priority'),
-        taskScript('all', 'Saves the whole documentation.', `kubectl explain ${plural}.spec`),
+        taskScript('integer', 'You wrote the name of a different integer field.', 'echo priority'),
+        taskScript(
+          'all',
+          'You saved the whole documentation instead of only the requested part.',
+          `kubectl explain ${plural}.spec`,
+        ),
       ],
       explanation: `${code(`kubectl explain ${plural}.spec`)} describes each field, including ${code(amount.field)}.`,
     },

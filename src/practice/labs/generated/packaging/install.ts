@@ -158,15 +158,27 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
       ),
     ],
     wrong: [
-      taskScript('latest', 'Installs the latest chart version.', command('install', flags, { version: '' })),
+      taskScript(
+        'latest',
+        'You omitted `--version`, so Helm installed the latest chart version.',
+        command('install', flags, { version: '' }),
+      ),
       taskScript(
         'extra-value',
-        'Also changes a value that the task does not mention.',
+        'You also changed a value that the task does not mention.',
         command('install', flags, { values: [...spec.flagValues, extra] }),
       ),
       fileValues.length > 0
-        ? taskScript('no-file', 'Ignores the values file.', command('install', flags, {}, false))
-        : taskScript('defaults', 'Keeps the default values.', command('install', flags, { values: [] })),
+        ? taskScript(
+            'no-file',
+            'You did not pass the values file with `--values`.',
+            command('install', flags, {}, false),
+          )
+        : taskScript(
+            'defaults',
+            "You kept the chart's default values instead of setting the required ones.",
+            command('install', flags, { values: [] }),
+          ),
     ],
     hint: `\`helm install RELEASE REPOSITORY/CHART\` takes \`--version\`, \`-n\`${hasNamespace ? '' : ', `--create-namespace`'} and \`--set KEY=VALUE\`.`,
     explanation,
@@ -277,24 +289,32 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     run: command('template', ''),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
     wrong: [
-      taskScript('latest', 'Renders the latest chart version.', command('template', '', { version: '' })),
+      taskScript(
+        'latest',
+        'You omitted `--version`, so Helm rendered the latest chart version.',
+        command('template', '', { version: '' }),
+      ),
       taskScript(
         'namespace',
-        'Renders the chart for the `default` namespace.',
+        'You rendered the chart for the `default` namespace.',
         command('template', '', { namespace: 'default' }),
       ),
       taskScript(
         'extra-value',
-        'Also changes the image tag, which the task does not mention.',
+        'You also changed the image tag, which the task does not mention.',
         command('template', `--set-string ${hasCrds ? 'bridge.' : ''}image.tag=1.25`),
       ),
       hasCrds
         ? taskScript(
             'skip-crds',
-            'Passes `--skip-crds`, which does not affect CRDs that are templates.',
+            'You passed `--skip-crds`, which does not affect CRDs that are templates.',
             command('template', '--skip-crds', { values: [] }),
           )
-        : taskScript('defaults', 'Omits the `--set` flags.', command('template', '', { values: [] })),
+        : taskScript(
+            'defaults',
+            'You rendered the chart with its default values instead of the required ones.',
+            command('template', '', { values: [] }),
+          ),
     ],
     hint: '`helm template` takes the same arguments as `helm install`, and prints the manifests.',
     explanation: paragraph(
@@ -310,7 +330,11 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     prepare: ['settle'],
     checks: [...shared.checks, createNotInstalledCheck(release)],
     violations: [
-      taskScript('installed', 'Also installs the chart.', directCommand('install', release, '--create-namespace')),
+      taskScript(
+        'installed',
+        'You also installed the chart, although the task asks only for the rendered manifests.',
+        directCommand('install', release, '--create-namespace'),
+      ),
     ],
   });
 }

@@ -249,11 +249,16 @@ function writeOverlay(spec: OverlaySpec): Subtask {
         ),
     ],
     wrong: [
-      taskScript('not-applied', 'Writes the overlay but does not apply it.', write(features)),
-      taskScript('incomplete', 'Omits the last change.', write(features.slice(0, -1)), apply),
+      taskScript('not-applied', 'You wrote the overlay but did not apply it.', write(features)),
+      taskScript(
+        'incomplete',
+        'The overlay lacks the last of the required changes.',
+        write(features.slice(0, -1)),
+        apply,
+      ),
       taskScript(
         'reverted',
-        'Changes the cluster, but does not keep the changes in the overlay.',
+        'You changed the cluster, but did not keep the changes in the overlay.',
         write(features),
         apply,
         write([]),
@@ -261,14 +266,14 @@ function writeOverlay(spec: OverlaySpec): Subtask {
       features.includes('label') &&
         taskScript(
           'selectors',
-          'Also adds the label to the selectors.',
+          'You also added the label to the selectors.',
           write(features, { labels: [{ pairs: { team }, includeSelectors: true }] }),
           apply,
         ),
       features.includes('config') &&
         taskScript(
           'replace',
-          'Replaces the ConfigMap, which drops its other key.',
+          'You replaced the ConfigMap, which drops its other key.',
           write(features, {
             configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
           }),
@@ -326,7 +331,13 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
         paths: Object.keys(base),
       },
     ],
-    violations: [taskScript('base', 'Also edits the base.', "sed -i 's/nginx:1.27/nginx:1.28/' base/deployment.yaml")],
+    violations: [
+      taskScript(
+        'base',
+        'You also edited the base, which changes every overlay.',
+        "sed -i 's/nginx:1.27/nginx:1.28/' base/deployment.yaml",
+      ),
+    ],
   });
 }
 

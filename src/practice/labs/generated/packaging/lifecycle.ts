@@ -38,7 +38,7 @@ const createContinuityCheck = ({ namespace }: HelmRelease): TaskCheck => ({
 const reinstall = (target: HelmRelease) =>
   taskScript(
     'reinstall',
-    'Uninstalls the release and installs it again.',
+    'You uninstalled the release and installed it again, which discards its history.',
     `helm uninstall ${target.name} -n ${target.namespace}`,
     directCommand('install', target),
   );
@@ -84,10 +84,19 @@ function upgradeRelease({ initial, version, added, removed }: UpgradeSpec): Subt
     ),
     also: [taskScript('all-values', 'Passes all values again.', directCommand('upgrade', target))],
     wrong: [
-      taskScript('lost-values', 'Discards the existing custom values.', upgrade({ values: added }, '--reset-values')),
+      taskScript(
+        'lost-values',
+        'You upgraded without `--reuse-values`, which discards the existing custom values.',
+        upgrade({ values: added }, '--reset-values'),
+      ),
       version !== 'latest' &&
-        taskScript('latest', 'Omits `--version`, which selects the latest chart version.', upgrade({ version: '' })),
-      removed.length > 0 && taskScript('reused', 'Reuses all values, including the one that must be removed.', reuse()),
+        taskScript(
+          'latest',
+          'You omitted `--version`, which selects the latest chart version.',
+          upgrade({ version: '' }),
+        ),
+      removed.length > 0 &&
+        taskScript('reused', 'You reused all values, including the one that must be removed.', reuse()),
       reinstall(target),
     ],
     hint:
@@ -207,14 +216,22 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
       clue === 'previous' && taskScript('default', 'Omits the revision, which selects the previous one.', rollback('')),
     ],
     wrong: [
-      taskScript('first', 'Rolls back to the first revision.', rollback(1)),
+      taskScript(
+        'first',
+        'You rolled back to the first revision instead of the one that the task describes.',
+        rollback(1),
+      ),
       clue === 'previous'
         ? taskScript(
             'undo',
-            'Rolls back the Deployment with kubectl, so the release keeps the bad value.',
+            'You rolled back the Deployment with kubectl, so the release keeps the bad value.',
             `kubectl rollout undo deployment ${name}-${release.chart} -n ${namespace}`,
           )
-        : taskScript('previous', 'Rolls back by only one revision.', rollback('')),
+        : taskScript(
+            'previous',
+            'You rolled back by only one revision, which is not the one that the task describes.',
+            rollback(''),
+          ),
       reinstall(target),
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',

@@ -48,7 +48,7 @@ function installOperator({ release }: OperatorSpec): Subtask {
     ],
     checks: [createVersionCheck(release)],
     run: install(release.version),
-    wrong: [taskScript('latest', 'Installs the latest chart version.', install(''))],
+    wrong: [taskScript('latest', 'You omitted `--version`, so Helm installed the latest chart version.', install(''))],
     hint: '`helm install` takes `--version` and `--create-namespace`. The chart also installs the CRD.',
     explanation:
       'The chart installs the CRD, which adds the kind to the API, and the operator, which acts on objects of that kind.',
@@ -82,12 +82,20 @@ function configureStore(spec: OperatorSpec): Subtask {
     ],
     run: script('kubectl explain vaultlet.spec', applyCommand(storeManifest(spec, members, seal))),
     wrong: [
-      taskScript('members', 'Sets the wrong number of members.', applyCommand(storeManifest(spec, members + 1, seal))),
+      taskScript(
+        'members',
+        'You set the wrong number of members.',
+        applyCommand(storeManifest(spec, members + 1, seal)),
+      ),
       seal
-        ? taskScript('seal', 'Keeps the default way of unsealing.', applyCommand(storeManifest(spec, members)))
+        ? taskScript(
+            'seal',
+            'You omitted the field for unsealing, so it has its default.',
+            applyCommand(storeManifest(spec, members)),
+          )
         : taskScript(
             'namespace',
-            'Uses the `default` namespace.',
+            'You used the `default` namespace instead of the one that the task names.',
             applyCommand(storeManifest({ ...spec, namespace: 'default' }, members)),
           ),
     ],
@@ -136,7 +144,7 @@ function ensureReady({ name, namespace, members, operator, release }: OperatorSp
       isDown &&
         taskScript(
           'no-operator',
-          'Does not notice that the operator is not running.',
+          'The operator is not running, so nothing acts on the custom resource.',
           `kubectl get vaultlets -n ${namespace}`,
         ),
     ],

@@ -71,16 +71,21 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
     wrong: [
       taskScript(
         'namesake',
-        'Also uninstalls the release with the same name in another namespace.',
+        'You also uninstalled the release with the same name in another namespace.',
         uninstall(target),
         uninstall(namesake),
       ),
       taskScript(
         'kubectl',
-        'Deletes the Deployment, which leaves the release installed.',
+        'You deleted the Deployment, which leaves the release installed.',
         `kubectl delete deployment -n ${target.namespace} -l app.kubernetes.io/instance=${target.name}`,
       ),
-      keepsHistory && taskScript('history', 'Deletes the history too.', uninstall(target, false)),
+      keepsHistory &&
+        taskScript(
+          'history',
+          'You uninstalled the release without `--keep-history`, which deletes its history.',
+          uninstall(target, false),
+        ),
     ],
     hint: keepsHistory
       ? '`helm uninstall` deletes the history unless you pass `--keep-history`.'

@@ -38,28 +38,36 @@ function describeFact({ pod, container }: CrictlSpec, fact: Fact) {
       subject: 'the container ID',
       file: 'container.txt',
       query: findId,
-      mistake: taskScript('sandbox', 'Writes the ID of the Pod sandbox.', `sudo crictl pods -q --name ${pod}`),
+      mistake: taskScript(
+        'sandbox',
+        'You wrote the ID of the Pod sandbox instead of the container.',
+        `sudo crictl pods -q --name ${pod}`,
+      ),
       note: '`crictl ps` lists the running containers with their IDs and Pods.',
     },
     sandbox: {
       subject: 'the ID of the Pod sandbox',
       file: 'sandbox.txt',
       query: () => `sudo crictl pods -q --name ${pod}`,
-      mistake: taskScript('all', 'Writes the IDs of all sandboxes on the node.', 'sudo crictl pods -q'),
+      mistake: taskScript('all', 'You wrote the IDs of all sandboxes on the node.', 'sudo crictl pods -q'),
       note: '`crictl pods` lists the sandboxes, whose IDs differ from the container IDs and from the UID of the Pod.',
     },
     pid: {
       subject: "the host PID of the container's main process",
       file: 'pid.txt',
       query: (name: string) => `sudo crictl inspect -o go-template --template "{{.info.pid}}" $(${findId(name)})`,
-      mistake: taskScript('inside', 'Writes the PID that the process has inside the container.', 'echo 1'),
+      mistake: taskScript('inside', 'You wrote the PID that the process has inside the container.', 'echo 1'),
       note: '`crictl inspect` shows the PID on the host as `info.pid`.',
     },
     log: {
       subject: "the container's complete log (stdout and stderr)",
       file: 'container.log',
       query: (name: string) => `sudo crictl logs $(${findId(name)})`,
-      mistake: taskScript('stdout', 'Saves only stdout.', `sudo crictl logs $(${findId(container)})`),
+      mistake: taskScript(
+        'stdout',
+        'You saved only standard output, but the container also logs to standard error.',
+        `sudo crictl logs $(${findId(container)})`,
+      ),
       note: "`crictl logs` prints the container's stderr on its own stderr, so a redirection needs `2>&1`.",
     },
   }[fact];
@@ -105,10 +113,10 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
       fact === 'sandbox'
         ? taskScript(
             'container',
-            'Writes the ID of the container.',
+            'You wrote the ID of the container instead of the requested value.',
             save(describeFact(spec, 'container').query(container)),
           )
-        : taskScript('sidecar', 'Reads the other container of the Pod.', save(query(sidecar))),
+        : taskScript('sidecar', 'You read the other container of the Pod.', save(query(sidecar))),
     ],
     hint: note,
     explanation: note,
@@ -154,7 +162,7 @@ function buildCrictlTask(spec: CrictlSpec): TaskContent {
       violations: [
         taskScript(
           'restarted',
-          'Also stops the other container, which the kubelet then replaces.',
+          'You also stopped the other container, which the kubelet then replaces.',
           onHost(node, `sudo crictl stop -t 0 $(sudo crictl ps -q --name ${sidecar})`),
           'sleep 20',
         ),

@@ -59,12 +59,12 @@ const askForPods = (spec: EventsSpec): Subtask =>
     wrong: [
       taskScript(
         'warnings',
-        'Lists the Pods that have any Warning.',
+        'You listed the Pods that have any Warning instead of only the requested reason.',
         queryEvents(spec, 'type=Warning', '.involvedObject.name'),
       ),
       taskScript(
         'names',
-        'Lists the names of the Events instead of the Pods.',
+        'You listed the names of the Events instead of the Pods.',
         queryEvents(spec, `reason=${spec.reason}`, '.metadata.name'),
       ),
     ],
@@ -87,10 +87,10 @@ function askForReason(spec: EventsSpec): Subtask {
     wrong: [
       taskScript(
         'phase',
-        "Writes the Pod's phase.",
+        "You wrote the Pod's phase instead of the reason in its Events.",
         `kubectl get pod ${pod} -n ${spec.namespace} -o jsonpath='{.status.phase}'`,
       ),
-      taskScript('all', 'Writes the reasons for all Pods.', queryEvents(spec, 'type=Warning', '.reason')),
+      taskScript('all', 'You wrote the reasons for all Pods.', queryEvents(spec, 'type=Warning', '.reason')),
     ],
     hint: '`kubectl describe pod` ends with the Events of the Pod.',
     explanation: `The Events at the end of \`kubectl describe pod ${pod}\` have the reason ${code(reason)}.`,
@@ -110,8 +110,8 @@ function askForVolume(spec: EventsSpec): Subtask {
     answer: { names: spec.secrets.slice(1) },
     run: `${messages} | grep 'not found' | cut -d '"' -f 4`,
     wrong: [
-      taskScript('volume', 'Writes the name of the volume instead of its Secret.', `${messages} | cut -d '"' -f 2`),
-      taskScript('first', 'Writes the first Secret of the Pod, which exists.', `echo ${spec.secrets[0]}`),
+      taskScript('volume', 'You wrote the name of the volume instead of its Secret.', `${messages} | cut -d '"' -f 2`),
+      taskScript('first', 'You wrote the first Secret of the Pod, which exists.', `echo ${spec.secrets[0]}`),
     ],
     hint: 'The message of a `FailedMount` Event names both the volume and its source.',
     explanation: `The \`FailedMount\` Event of ${code(pod)} reports that the Secret ${code(spec.secrets[1] ?? '')} was not found.`,
@@ -134,21 +134,23 @@ const save = (text: string): string => heredoc('cat > events.sh', text);
 function listScriptMistakes(namespace: string, command: string, isByType: boolean): Subtask['wrong'] {
   const all = `kubectl get events -n ${namespace}`;
   return [
-    taskScript('unfiltered', 'Lists all Events of the namespace.', save(all)),
+    taskScript('unfiltered', 'You listed all Events of the namespace.', save(all)),
     taskScript(
       'everywhere',
-      'Also lists the Events of other namespaces.',
+      'You also listed the Events of other namespaces.',
       save(command.replace(`-n ${namespace}`, '-A')),
     ),
     taskScript(
       'incomplete',
-      'Omits some of the requested Events.',
+      'You omitted some of the requested Events.',
       save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
     ),
-    isByType && taskScript('grep', 'Selects the Events by a word instead of their type.', save(`${all} | grep Failed`)),
-    isByType && taskScript('pods', 'Lists only the Warnings about Pods.', save(`${command},involvedObject.kind=Pod`)),
-    taskScript('wide', 'Adds columns.', save(`${command} -o wide`)),
-    taskScript('output', 'Saves the output instead of the command.', `${command} > events.sh`),
+    isByType &&
+      taskScript('grep', 'You selected the Events by a word instead of their type.', save(`${all} | grep Failed`)),
+    isByType &&
+      taskScript('pods', 'You listed only the Warnings about Pods.', save(`${command},involvedObject.kind=Pod`)),
+    taskScript('wide', 'You added columns that the task does not ask for.', save(`${command} -o wide`)),
+    taskScript('output', 'You saved the output instead of the command.', `${command} > events.sh`),
   ];
 }
 

@@ -61,8 +61,8 @@ function describePassword(namespace: string, secrets: FieldsSpec['secrets']): Fi
     answer: secrets[1]?.password ?? '',
     run: `${secret(1)} | base64 -d`,
     wrong: [
-      taskScript('encoded', 'Does not decode the value.', secret(1)),
-      taskScript('other', 'Reads a Secret that the Deployment does not use.', `${secret(0)} | base64 -d`),
+      taskScript('encoded', 'You did not decode the value, which a Secret stores in base64.', secret(1)),
+      taskScript('other', 'You read a Secret that the Deployment does not use.', `${secret(0)} | base64 -d`),
     ],
     explanation: `\`DB_PASSWORD\` refers to the Secret ${code(secrets[1]?.name ?? '')}. The values under \`data\` are encoded, and \`base64 -d\` decodes them.`,
   };
@@ -77,8 +77,12 @@ function describeAddress(namespace: string, app: string): FieldQuestion {
     answer: [{ that: 'value == service.spec.clusterIP', expect: 'only the cluster IP of the Service', found: 'value' }],
     run: service('.spec.clusterIP'),
     wrong: [
-      taskScript('pod', 'Writes the IP address of the Pod.', readField(namespace, 'pods', '.items[0].status.podIP')),
-      taskScript('list', 'Writes the list `clusterIPs`, including its brackets.', service('.spec.clusterIPs')),
+      taskScript(
+        'pod',
+        'You wrote the IP address of the Pod instead of the requested address.',
+        readField(namespace, 'pods', '.items[0].status.podIP'),
+      ),
+      taskScript('list', 'You wrote the list `clusterIPs`, including its brackets.', service('.spec.clusterIPs')),
     ],
     explanation:
       'The cluster IP is in `spec.clusterIP` of the Service, and is different from the addresses of its Pods.',
@@ -95,8 +99,12 @@ function describeFields(spec: FieldsSpec): Record<FieldsSpec['fields'][number], 
       answer: `nginx:${tag}`,
       run: deployment('.spec.template.spec.containers[?(@.name=="proxy")].image'),
       wrong: [
-        taskScript('first', 'Reads the first container.', deployment('.spec.template.spec.containers[0].image')),
-        taskScript('all', 'Writes the images of all containers.', deployment('..image')),
+        taskScript(
+          'first',
+          'You read the first container instead of the one that the task names.',
+          deployment('.spec.template.spec.containers[0].image'),
+        ),
+        taskScript('all', 'You wrote the images of all containers.', deployment('..image')),
       ],
       explanation: 'The filter `containers[?(@.name=="proxy")]` selects a container by name, whatever its position is.',
     },
@@ -105,8 +113,12 @@ function describeFields(spec: FieldsSpec): Record<FieldsSpec['fields'][number], 
       answer: String(ports[1]),
       run: service('.spec.ports[?(@.name=="metrics")].targetPort'),
       wrong: [
-        taskScript('port', 'Writes `port` instead of `targetPort`.', service('.spec.ports[1].port')),
-        taskScript('first', 'Reads the first port.', service('.spec.ports[0].targetPort')),
+        taskScript('port', 'You wrote `port` instead of `targetPort`.', service('.spec.ports[1].port')),
+        taskScript(
+          'first',
+          'You read the first port instead of the one that the task names.',
+          service('.spec.ports[0].targetPort'),
+        ),
       ],
       explanation: 'Clients connect to the `port` of a Service, which forwards to the `targetPort` of its Pods.',
     },
@@ -117,10 +129,14 @@ function describeFields(spec: FieldsSpec): Record<FieldsSpec['fields'][number], 
       wrong: [
         taskScript(
           'unescaped',
-          'Does not escape the dot in the key, so the path matches nothing.',
+          'You did not escape the dot in the key, so the path matches nothing.',
           deployment('.metadata.annotations.example.com/owner'),
         ),
-        taskScript('all', 'Writes all annotations.', deployment('.metadata.annotations')),
+        taskScript(
+          'all',
+          'You wrote all annotations instead of the value of one.',
+          deployment('.metadata.annotations'),
+        ),
       ],
       explanation: 'A dot separates the fields of a JSONPath, so a dot inside a key needs a backslash.',
     },

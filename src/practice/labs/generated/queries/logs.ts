@@ -121,7 +121,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
     pipe: `grep ${errorCode}`,
     note: '`grep` keeps the matching lines in their order.',
     wrongPipe: 'grep ERROR',
-    mistake: 'Also matches errors with another code.',
+    mistake: 'You also matched errors with another code.',
   };
   return {
     code: byCode,
@@ -137,7 +137,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
       pipe: 'grep -i timeout',
       note: '`grep -i` ignores the letter case.',
       wrongPipe: 'grep timeout',
-      mistake: 'Misses `Timeout` and `TIMEOUT`.',
+      mistake: 'Your search is case-sensitive, so it misses `Timeout` and `TIMEOUT`.',
     },
     either: {
       lines: `all lines that contain ${code(errorCode)} or \`WARN\``,
@@ -145,7 +145,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
       pipe: `grep -e ${errorCode} -e WARN`,
       note: '`grep` accepts several patterns, each after `-e`.',
       wrongPipe: `grep ${errorCode}`,
-      mistake: 'Omits the warnings.',
+      mistake: 'You omitted the warnings.',
     },
     except: {
       lines: `all lines that contain \`ERROR\` but not ${code(errorCode)}`,
@@ -153,7 +153,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
       pipe: `grep ERROR | grep -v ${errorCode}`,
       note: '`grep -v` removes the matching lines.',
       wrongPipe: `grep -v ${errorCode}`,
-      mistake: 'Also keeps the lines that are not errors.',
+      mistake: 'You also kept the lines that are not errors.',
     },
     tail: {
       lines: `the last ${tail} lines`,
@@ -161,7 +161,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
       pipe: `tail -n ${tail}`,
       note: `\`--tail=${tail}\` and \`tail -n ${tail}\` both keep the end of a log.`,
       wrongPipe: `head -n ${tail}`,
-      mistake: 'Saves the first lines instead of the last.',
+      mistake: 'You saved the first lines instead of the last.',
     },
   }[filter];
 }
@@ -170,18 +170,18 @@ function createSourceMistake({ namespace, pod, source }: LogsSpec, pipe: string)
   if (source === 'selector')
     return taskScript(
       'default-tail',
-      'Reads only the last 10 lines of each Pod.',
+      'You read only the last 10 lines of each Pod.',
       `kubectl logs -l app=${pod} -n ${namespace} | ${pipe}`,
     );
   if (source === 'pod')
     return taskScript(
       'partial',
-      'Reads only the end of the log.',
+      'You read only the end of the log.',
       `kubectl logs ${pod} -n ${namespace} --tail=3 | ${pipe}`,
     );
   return taskScript(
     'default-log',
-    'Reads the current log of the first container.',
+    'You read the current log of the first container.',
     `kubectl logs ${pod} -n ${namespace} | ${pipe}`,
   );
 }

@@ -134,11 +134,13 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
     why: 'A query that is too wide or too narrow makes the next command act on the wrong Pods.',
     run: formatQuery(spec, {}),
     wrong: [
-      taskScript('any-team', 'Ignores the label `team`.', formatQuery(spec, { byTeam: false })),
-      taskScript('whole-team', 'Includes all Pods of the team.', formatQuery(spec, { byCriterion: false })),
+      taskScript('any-team', 'You ignored the label `team`.', formatQuery(spec, { byTeam: false })),
+      taskScript('whole-team', 'You included all Pods of the team.', formatQuery(spec, { byCriterion: false })),
       taskScript(
         'scope',
-        isClusterWide ? 'Searches only one namespace.' : 'Searches all namespaces.',
+        isClusterWide
+          ? 'You searched only one namespace instead of all of them.'
+          : 'You searched all namespaces instead of only the one that the task names.',
         formatQuery(spec, { everywhere: !isClusterWide }),
       ),
     ],

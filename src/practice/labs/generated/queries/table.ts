@@ -161,14 +161,20 @@ function askForTable(spec: TableSpec): Subtask {
         ),
     ],
     wrong: [
-      taskScript('default-columns', 'Saves the default columns.', `${get}${sortBy}${header}`),
+      taskScript(
+        'default-columns',
+        'You saved the default columns instead of the requested ones.',
+        `${get}${sortBy}${header}`,
+      ),
       taskScript(
         'header',
-        hasHeader ? 'Omits the header.' : 'Keeps the header.',
+        hasHeader
+          ? 'You omitted the header line, which the task requires.'
+          : 'You kept the header line, which `--no-headers` removes.',
         `${get}${sortBy} ${format}${hasHeader ? ' --no-headers' : ''}${reverse}`,
       ),
       order !== 'name' &&
-        taskScript('unsorted', 'Keeps the default order, which is by name.', `${get} ${format}${header}${reverse}`),
+        taskScript('unsorted', 'You kept the default order, which is by name.', `${get} ${format}${header}${reverse}`),
     ],
     hint: `\`-o custom-columns=TITLE:PATH,...\` selects the columns${order === 'name' ? '' : ', and `--sort-by=PATH` sorts in ascending order'}.`,
     explanation: paragraph(

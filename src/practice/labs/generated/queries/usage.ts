@@ -123,10 +123,18 @@ function askForExtreme(spec: UsageSpec, metric: Metric): Subtask {
     answer: { names: [answer] },
     run: query(metric, isLowest),
     wrong: [
-      taskScript('metric', `Sorts by ${metricNames[other]} instead.`, query(other, isLowest)),
-      taskScript('order', 'Reads the wrong end of the list, which is in descending order.', query(metric, !isLowest)),
+      taskScript('metric', `You sorted by ${metricNames[other]} instead.`, query(other, isLowest)),
+      taskScript(
+        'order',
+        'You read the wrong end of the list, which is in descending order.',
+        query(metric, !isLowest),
+      ),
       scope !== 'nodes' &&
-        taskScript('scope', 'Compares all Pods of the cluster.', query(metric, isLowest, 'pods -A', 2)),
+        taskScript(
+          'scope',
+          'You compared all Pods of the cluster instead of only those that the task describes.',
+          query(metric, isLowest, 'pods -A', 2),
+        ),
     ],
     hint: `\`--sort-by\` accepts \`cpu\` or \`memory\`, and ${flags}.`,
     explanation: `\`kubectl top\` shows the current usage, which is independent of the requests. \`--sort-by\` puts the highest value first, and ${flags}.`,

@@ -203,10 +203,10 @@ export const accountGoal = defineGoal<AccountSpec>({
           taskScript('on-account', 'Disables the token on the ServiceAccount.', account, disable, setAccount),
       ],
       wrong: [
-        taskScript('unused', 'Creates the ServiceAccount, but does not use it in the Deployment.', account, grant),
+        taskScript('unused', 'You created the ServiceAccount, but did not use it in the Deployment.', account, grant),
         taskScript(
           'cluster-admin',
-          'Grants `cluster-admin`, which allows everything.',
+          'You granted `cluster-admin`, which allows everything.',
           account,
           bindAdmin(subject),
           patch,
@@ -214,7 +214,7 @@ export const accountGoal = defineGoal<AccountSpec>({
         token !== 'default' &&
           taskScript(
             'token-unchanged',
-            'Changes the ServiceAccount, but not how tokens are mounted.',
+            'You changed the ServiceAccount, but not how tokens are mounted.',
             account,
             grant,
             setAccount,

@@ -100,7 +100,7 @@ function listSetup(spec: GrantSpec, subjects: readonly Subject[]): Manifest[] {
 const listBindingMistakes = (spec: GrantSpec, prepare?: string): TaskContent['wrong'] => [
   taskScript(
     'subject-kind',
-    'Binds a subject of another kind that has the same name.',
+    'You bound a subject of another kind that has the same name.',
     prepare,
     bindAll({ ...spec, subject: confuseKind(spec.subject) }),
   ),
@@ -108,13 +108,13 @@ const listBindingMistakes = (spec: GrantSpec, prepare?: string): TaskContent['wr
     (spec.scope[0]
       ? taskScript(
           'cluster-wide',
-          'Uses a ClusterRoleBinding, which applies in every namespace.',
+          'You used a ClusterRoleBinding, which applies in every namespace.',
           prepare,
           bindAll({ ...spec, scope: [undefined] }),
         )
       : taskScript(
           'one-namespace',
-          'Uses a RoleBinding, which applies in only one namespace.',
+          'You used a RoleBinding, which applies in only one namespace.',
           prepare,
           bindAll({ ...spec, scope: [spec.namespace] }),
         )),
@@ -173,7 +173,7 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
       wrong: [
         taskScript(
           'all-verbs',
-          'Allows every verb on the resources.',
+          'You allowed every verb on the resources.',
           account,
           applyRole(role, withAllVerbs(accesses)),
           bindAll(spec),
@@ -237,7 +237,7 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
       solution: bindAll(spec),
       wrong: [
         ...rejected.map(({ name, flaw }) =>
-          taskScript(name, `Binds the ClusterRole that ${flaw}.`, bindAll({ ...spec, role: { name } })),
+          taskScript(name, `You bound the ClusterRole that ${flaw}.`, bindAll({ ...spec, role: { name } })),
         ),
         ...listBindingMistakes(spec),
       ],
@@ -346,14 +346,19 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
       ],
       solution: script(create, label),
       wrong: [
-        taskScript('no-label', 'Omits the labels, so the rules are not aggregated.', create),
+        taskScript('no-label', 'You omitted the labels, so the rules are not aggregated.', create),
         taskScript(
           'binding',
-          'Binds the new ClusterRole instead of aggregating it.',
+          'You bound the new ClusterRole instead of aggregating it.',
           create,
           createBinding({ ...role, namespace, role, subjects: [subject] }),
         ),
-        taskScript('all-verbs', 'Allows every verb on the resources.', applyRole(role, withAllVerbs(accesses)), label),
+        taskScript(
+          'all-verbs',
+          'You allowed every verb on the resources.',
+          applyRole(role, withAllVerbs(accesses)),
+          label,
+        ),
       ],
       explanation: [
         `A controller fills ${code(parent)} with the rules of every ClusterRole that has ${codeList(pairs)}, and overwrites rules that you add to it directly.`,

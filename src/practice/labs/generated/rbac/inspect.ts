@@ -141,22 +141,22 @@ export const repairGoal = defineGoal<RepairSpec>({
       solution: script(fixRole, fixBinding),
       also: [taskScript('recreate', 'Writes both objects again.', applyRole(role, accesses), recreate)],
       wrong: [
-        taskScript('cluster-admin', 'Grants `cluster-admin`, which allows everything.', bindAdmin(subject)),
+        taskScript('cluster-admin', 'You granted `cluster-admin`, which allows everything.', bindAdmin(subject)),
         taskScript(
           'all-verbs',
-          'Allows every verb on the resources.',
+          'You allowed every verb on the resources.',
           applyRole(role, withAllVerbs(accesses)),
           fixBinding,
         ),
         bindingFault === 'subject-kind' &&
           taskScript(
             'both-subjects',
-            'Adds the right subject, but keeps the wrong one.',
+            'You added the right subject, but kept the wrong one.',
             fixRole,
             applyCommand(bindingManifest({ ...binding, subjects: [confuseKind(subject), subject] })),
           ),
         fixRole && fixBinding
-          ? taskScript('binding-only', 'Fixes the RoleBinding, but not the Role.', fixBinding)
+          ? taskScript('binding-only', 'You fixed the RoleBinding, but not the Role.', fixBinding)
           : undefined,
       ],
       explanation: [
@@ -278,10 +278,14 @@ export const auditGoal = defineGoal<AuditSpec>({
       wrong: [
         taskScript(
           'short-name',
-          'Impersonates a user that has the name of the ServiceAccount.',
+          'You impersonated a user that has the name of the ServiceAccount.',
           loop(`-n ${namespace} --as="$name"`),
         ),
-        taskScript('no-namespace', 'Tests the permission in the `default` namespace.', loop(`-n default ${account}`)),
+        taskScript(
+          'no-namespace',
+          'You tested the permission in the `default` namespace.',
+          loop(`-n default ${account}`),
+        ),
       ],
       explanation: [
         paragraph(

@@ -262,17 +262,17 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       wrong: [
         taskScript(
           'admin-copy',
-          'Copies your own kubeconfig, which has the credentials of an administrator.',
+          'You copied your own kubeconfig, which has the credentials of an administrator.',
           onHost(`kubectl config view --raw > ${subject.name}.conf`),
         ),
         taskScript(
           'default-namespace',
-          'Leaves the context in the `default` namespace.',
+          'You left the context in the `default` namespace.',
           writeKubeconfig(spec, 'default'),
         ),
         taskScript(
           'short-lived',
-          'Creates a credential that expires after one day.',
+          'You created a credential that expires after one day.',
           writeKubeconfig({ ...spec, days: 1, credential: credential === 'secret' ? 'token' : credential }),
         ),
       ],

@@ -173,15 +173,19 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
       solution: shortcut ?? replace,
       also: [shortcut !== undefined && taskScript('new-role', 'Replaces the binding with one to a new Role.', replace)],
       wrong: [
-        taskScript('added-role', 'Adds a narrow Role, but keeps the binding that grants too much.', grant(accesses)),
-        taskScript('no-access', 'Removes all permissions of the subject.', unbind),
+        taskScript(
+          'added-role',
+          'You added a narrow Role, but kept the binding that grants too much.',
+          grant(accesses),
+        ),
+        taskScript('no-access', 'You removed all permissions of the subject.', unbind),
         source.startsWith('shared')
           ? taskScript(
               'shared-role',
-              'Edits the Role, which also reduces the permissions of another subject.',
+              'You edited the Role, which also reduces the permissions of another subject.',
               applyRole(role, accesses),
             )
-          : taskScript('other-subject', 'Also grants permissions to another subject.', replace, bindAdmin(peer)),
+          : taskScript('other-subject', 'You also granted permissions to another subject.', replace, bindAdmin(peer)),
       ],
       explanation: [narrowingReasons[source], source !== 'cluster-binding' && paragraph(...explainAccesses(accesses))],
     };
@@ -307,14 +311,14 @@ export const revokeGoal = defineGoal<RevocationSpec>({
       wrong: [
         taskScript(
           'all-bindings',
-          'Deletes the bindings, which also removes other permissions.',
+          'You deleted the bindings, which also removes other permissions.',
           ...[kept, ...plans.map(({ binding }) => binding)].map(deleteBinding),
         ),
         fixes.length > 1 &&
-          taskScript('one-missed', 'Misses one of the bindings that grant the permission.', ...fixes.slice(1)),
+          taskScript('one-missed', 'You missed one of the bindings that grant the permission.', ...fixes.slice(1)),
         taskScript(
           'list-remains',
-          'Still allows `list`, which returns whole objects.',
+          'You still allowed `list`, which returns whole objects.',
           ...fixes,
           createRole({ name: 'lister', namespace }, [{ ...revoked, verbs: ['list'] }]),
           createBinding({ name: 'lister', namespace, role: { name: 'lister', namespace }, subjects: [subject] }),

@@ -87,10 +87,10 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     },
     fix: isLabeled ? script(allow({ from: 'Selector', selector }), addLabel) : allow({ from: 'All' }),
     mistake: isLabeled
-      ? taskScript('all-namespaces', 'Accepts routes from every namespace.', allow({ from: 'All' }))
+      ? taskScript('all-namespaces', 'You accepted routes from every namespace.', allow({ from: 'All' }))
       : taskScript(
           'one-namespace',
-          'Accepts routes only from labeled namespaces.',
+          'You accepted routes only from labeled namespaces.',
           allow({ from: 'Selector', selector }),
           addLabel,
         ),
@@ -127,7 +127,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
       ],
     },
     fix: grant(to.name),
-    mistake: taskScript(`every-${id}`, `Omits the name, which grants access to every ${to.kind}.`, grant()),
+    mistake: taskScript(`every-${id}`, `You omitted the name, which grants access to every ${to.kind}.`, grant()),
   };
 }
 
@@ -161,13 +161,13 @@ const crossNamespaceDocs = [
 const listViolations = (site: Site, solution: string): TaskScript[] => [
   taskScript(
     'modified-route',
-    'Also removes the hostname from the HTTPRoute, which then serves every host.',
+    'You also removed the hostname from the HTTPRoute, which then serves every host.',
     solution,
     `kubectl patch httproute ${site.name} -n ${site.namespace} --type=merge -p '{"spec":{"hostnames":null}}'`,
   ),
   taskScript(
     'second-route',
-    'Also creates a second HTTPRoute.',
+    'You also created a second HTTPRoute.',
     solution,
     applyCommand(siteManifest({ ...site, name: `${site.name}-copy` })),
   ),

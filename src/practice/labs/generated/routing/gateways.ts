@@ -167,16 +167,21 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
     wrong: [
       taskScript(
         'gateway-class',
-        'Keeps the class `example-class` from the documentation, which no controller implements.',
+        'You kept the class `example-class` from the documentation, which no controller implements.',
         render(gatewayManifest(site, listListeners(spec), 'example-class'), site),
       ),
       hostname !== undefined &&
         taskScript(
           'any-host',
-          'Omits the hostname of the listener, which then accepts every host.',
+          'You omitted the hostname of the listener, which then accepts every host.',
           render(gatewayManifest(site, listListeners({ ...spec, hostname: undefined })), site),
         ),
-      redirects && taskScript('temporary', 'Redirects with status 302.', render(gateway, site, 302)),
+      redirects &&
+        taskScript(
+          'temporary',
+          'The redirect has the status code 302 instead of the required one.',
+          render(gateway, site, 302),
+        ),
       ...listMistakeScripts(site, (route) => render(gateway, route)).slice(-2),
       ...listAdditionScripts(site, render(gateway, site)),
     ],

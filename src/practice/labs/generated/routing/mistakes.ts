@@ -92,13 +92,13 @@ export function listAdditionScripts(site: Site, solution: string): TaskScript[] 
   return [
     taskScript(
       'second-route',
-      `Also creates a second ${kind}, which exposes another path.`,
+      `You also created a second ${kind}, which exposes another path.`,
       solution,
       applyCommand(siteManifest(second)),
     ),
     taskScript(
       'extra-rewrite',
-      'Also rewrites a path that the backend must receive unchanged.',
+      'You also rewrote a path that the backend must receive unchanged.',
       solution,
       kind === 'Ingress'
         ? `kubectl annotate ingress ${name} -n ${namespace} nginx.ingress.kubernetes.io/rewrite-target=/`

@@ -185,8 +185,8 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
         ...content,
         wrong: [
           ...content.wrong,
-          taskScript('replaced', 'Replaces the existing rule instead of adding to it.', replaced),
-          secret !== undefined && taskScript('no-tls', 'Adds the rule, but not TLS.', withoutTls),
+          taskScript('replaced', 'You replaced the existing rule instead of adding to it.', replaced),
+          secret !== undefined && taskScript('no-tls', 'You added the rule, but not TLS.', withoutTls),
         ],
       };
     },

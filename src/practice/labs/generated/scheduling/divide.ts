@@ -107,16 +107,16 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
 }
 
 const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[] => [
-  taskScript('too-low', 'Uses low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
+  taskScript('too-low', 'You used low requests, which fit but leave half of the node unrequested.', divide(spec, 50)),
   taskScript(
     'limits',
-    'Also adds limits, which the task does not ask for.',
+    'You also added limits, which the task does not ask for.',
     divide(spec, percent),
     `kubectl set resources deployment ${spec.app} -n ${spec.namespace} --limits=cpu=1,memory=2Gi`,
   ),
   spec.hasInitContainer
-    ? taskScript('init-container', 'Leaves the high requests of the init container.', divide(spec, percent, false))
-    : taskScript('no-reserve', 'Divides the whole node, and leaves no reserve.', divide(spec, 99)),
+    ? taskScript('init-container', 'You left the high requests of the init container.', divide(spec, percent, false))
+    : taskScript('no-reserve', 'You divided the whole node among the Pods, and left no reserve.', divide(spec, 99)),
 ];
 
 export const divideGoal = defineGoal<DivisionSpec>({

@@ -90,12 +90,12 @@ const createEligibilityCheck = ({ app, namespace, rule: { terms } }: NodeRuleSpe
 const listWideningScripts = ({ rule: { terms } }: NodeRuleSpec, edit: (pod: object) => string): TaskScript[] => [
   taskScript(
     'extra-term',
-    'Adds a term for another label, which makes further nodes eligible.',
+    'You added a term for another label, which makes further nodes eligible.',
     edit(requireNodes([...terms, [{ key: 'accelerator', operator: 'Exists' }]])),
   ),
   taskScript(
     'toleration',
-    'Also tolerates every taint, which includes that of the control plane node.',
+    'You also tolerated every taint, which includes that of the control plane node.',
     edit({ ...requireNodes(terms), tolerations: [{ operator: 'Exists' }] }),
   ),
 ];
@@ -187,14 +187,14 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
           ),
       ],
       wrong: [
-        taskScript('hostname', 'Selects the node by its hostname, which ignores the labels.', edit(pinTo(target))),
+        taskScript('hostname', 'You selected the node by its hostname, which ignores the labels.', edit(pinTo(target))),
         taskScript(
           'preferred',
-          'Only prefers the nodes, so the Pods can also run elsewhere.',
+          'You only preferred the nodes, so the Pods can also run elsewhere.',
           edit(preferNodes(rule.terms, weight)),
         ),
         !isSelector &&
-          taskScript('one-label', 'Selects only the label that the node has today.', edit(selectorOf(spec))),
+          taskScript('one-label', 'You selected only the label that the node has today.', edit(selectorOf(spec))),
         ...listWideningScripts(spec, edit),
       ],
       explanation: [
@@ -277,18 +277,18 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
       wrong: [
         taskScript(
           'required',
-          'Requires the labels, so the Pods stay Pending without such a node.',
+          'You required the labels, so the Pods stay Pending without such a node.',
           edit(requireNodes(rule.terms)),
         ),
         taskScript(
           'hostname',
-          'Prefers the node by its hostname, which ignores the labels.',
+          'You preferred the node by its hostname, which ignores the labels.',
           edit(preferNodes([[isIn('kubernetes.io/hostname', target)]], weight)),
         ),
         form !== 'exists' &&
           taskScript(
             'any-value',
-            'Prefers every node that has the label, with any value.',
+            'You preferred every node that has the label, with any value.',
             edit(preferNodes([rule.terms.flat().map(({ key }) => ({ key, operator: 'Exists' }))], weight)),
           ),
       ],

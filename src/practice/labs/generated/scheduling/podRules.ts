@@ -125,26 +125,26 @@ function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
   return [
     taskScript(
       'preferred',
-      'States only a preference, which the scheduler can override.',
+      'You wrote a preferred rule, which the scheduler can override, instead of a required one.',
       patchApp(spec, affinityOf(spec, { isRequired: false })),
     ),
     taskScript(
       'topology-key',
-      'Uses a topology key that has the same value on all nodes.',
+      'You used a topology key that has the same value on all nodes.',
       patchApp(spec, affinityOf(spec, { topologyKey: 'kubernetes.io/os' })),
     ),
-    hasAnchor && taskScript('hostname', 'Selects the node that is suitable today.', patchApp(spec, pinTo(target))),
+    hasAnchor && taskScript('hostname', 'You selected the node that is suitable today.', patchApp(spec, pinTo(target))),
     isForeign &&
       relation === 'near' &&
       taskScript(
         'all-namespaces',
-        'Matches Pods with that label in every namespace.',
+        'You matched Pods with that label in every namespace.',
         patchApp(spec, affinityOf(spec, { scope: { namespaceSelector: {} } })),
       ),
     isForeign &&
       taskScript(
         'own-namespace',
-        'Omits `namespaces`, so the term matches no Pods.',
+        'You omitted `namespaces`, so the term matches no Pods.',
         patchApp(spec, affinityOf({ ...spec, anchor: { ...anchor, namespace } })),
       ),
   ];
@@ -352,18 +352,18 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       wrong: [
         taskScript(
           'no-selector',
-          'Omits the `labelSelector`, so the constraint counts no Pods.',
+          'You omitted the `labelSelector`, so the constraint counts no Pods.',
           edit({ labelSelector: undefined }),
         ),
         taskScript(
           'action',
-          `Makes the constraint a ${isStrict ? 'preference' : 'requirement'}.`,
+          `You made the constraint a ${isStrict ? 'preference' : 'requirement'}.`,
           edit({ whenUnsatisfiable: isStrict ? 'ScheduleAnyway' : 'DoNotSchedule' }),
         ),
         needsTaintPolicy(spec) &&
           taskScript(
             'tainted-node',
-            'Counts the control plane node, so some Pods stay Pending.',
+            'You counted the control plane node, so some Pods stay Pending.',
             edit({ nodeTaintsPolicy: undefined }),
           ),
       ],

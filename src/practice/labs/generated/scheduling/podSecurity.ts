@@ -194,10 +194,10 @@ export const securityGoal = defineGoal<SecuritySpec>({
       checks: createSecurityChecks(spec),
       solution: script(complyWith(spec), awaitApp(spec), label),
       wrong: [
-        taskScript('label-only', 'Only labels the namespace, so the running Pods cannot be replaced.', label),
+        taskScript('label-only', 'You only labeled the namespace, so the running Pods cannot be replaced.', label),
         taskScript(
           'warn-only',
-          'Uses the `warn` mode, which rejects nothing.',
+          'You used the `warn` mode, which rejects nothing, instead of `enforce`.',
           complyWith(spec),
           labelNamespace(namespace, [['warn', standard]]),
         ),

@@ -176,16 +176,21 @@ export const priorityGoal = defineGoal<PrioritySpec>({
       wrong: [
         taskScript(
           'unused',
-          'Creates the class, but leaves the running Pods with their old priority.',
+          'You created the class, but left the running Pods with their old priority.',
           createClass(spec),
         ),
         taskScript(
           'preemption',
-          'Uses the opposite preemption policy.',
+          'You used the opposite preemption policy.',
           createClass({ ...spec, neverPreempts: !neverPreempts }),
           assign,
         ),
-        taskScript('value', 'Uses a value that is off by one.', createClass({ ...spec, value: value + 1 }), assign),
+        taskScript(
+          'value',
+          'The value of the PriorityClass is off by one.',
+          createClass({ ...spec, value: value + 1 }),
+          assign,
+        ),
       ],
       explanation: [
         paragraph(

@@ -156,15 +156,19 @@ function listLimitsMistakes(spec: LimitsSpec): TaskContent['wrong'] {
   return [
     taskScript(
       'default-namespace',
-      'Limits the `default` namespace instead.',
+      'You created the limits in the `default` namespace instead of the one that the task names.',
       createLimits({ ...spec, namespace: 'default' }),
     ),
     quota.length > 0 &&
-      taskScript('missing-key', 'Omits one of the totals.', createLimits({ ...spec, quota: quota.slice(1) })),
+      taskScript(
+        'missing-key',
+        'The ResourceQuota lacks one of the required keys.',
+        createLimits({ ...spec, quota: quota.slice(1) }),
+      ),
     range &&
       taskScript(
         'default-only',
-        'Sets only `default`, so the requests default to the limits.',
+        'You set only `default`, so the requests default to the limits.',
         createLimits({ ...spec, range: { ...range, defaultRequest: {} } }),
       ),
   ];
@@ -374,12 +378,16 @@ export const quotaFitGoal = defineGoal<QuotaFitSpec>({
       wrong: [
         taskScript(
           'no-quota',
-          'Deletes the quota instead of fitting into it.',
+          'You deleted the quota instead of fitting into it.',
           `kubectl delete quota budget -n ${namespace}`,
           setResources(spec),
         ),
-        taskScript('too-high', 'Gives each Pod twice its share, so only some Pods are created.', setResources(spec, 2)),
-        taskScript('too-low', 'Gives each Pod half of its share.', setResources(spec, 0.5)),
+        taskScript(
+          'too-high',
+          'You gave each Pod twice its share, so only some Pods are created.',
+          setResources(spec, 2),
+        ),
+        taskScript('too-low', 'You gave each Pod half of its share.', setResources(spec, 0.5)),
       ],
       explanation: [
         `A quota rejects Pods that omit a request or limit that it covers. ${neighbor ? `After subtracting what ${code(neighbor)} uses, each` : 'Each'} Pod gets ${joinWithAnd(shares.map(({ field, name, amount }) => `${code(formatAmount(name, amount))} of ${code(`${field}.${name}`)}`))}.`,

@@ -202,17 +202,17 @@ export const taintGoal = defineGoal<TaintSpec>({
       wrong: [
         taskScript(
           'toleration-only',
-          'Adds only tolerations, so the Pods can also run on other nodes.',
+          'You added only tolerations, so the Pods can also run on other nodes.',
           edit({ tolerations }),
         ),
         taskScript(
           'all-taints',
-          'Tolerates every taint, including those of failed nodes.',
+          'You tolerated every taint, including those of failed nodes.',
           edit({ nodeSelector, tolerations: [{ operator: 'Exists' }] }),
         ),
         taskScript(
           'no-taint',
-          'Leaves the node without taints, so every Pod can run there.',
+          'You left the node without taints, so every Pod can run there.',
           mode !== 'reserve' && `kubectl taint node ${target} ${taints.map(({ key }) => `${key}-`).join(' ')}`,
           patchApp(spec, { nodeSelector }),
         ),
@@ -321,17 +321,17 @@ export const pendingGoal = defineGoal<PendingSpec>({
       wrong: [
         taskScript(
           'no-selector',
-          'Removes the `nodeSelector`, so the Pods can run on any node.',
+          'You removed the `nodeSelector`, so the Pods can run on any node.',
           edit(fixed, { nodeSelector: null }),
         ),
-        taskScript('node-name', 'Sets `nodeName`, which bypasses the scheduler.', edit(fixed, { nodeName: target })),
+        taskScript('node-name', 'You set `nodeName`, which bypasses the scheduler.', edit(fixed, { nodeName: target })),
         taskScript(
           'any-value',
-          'Accepts the label with any value.',
+          'You accepted the label with any value.',
           edit(fixed, { nodeSelector: null, ...requireNodes([[{ key: label.key, operator: 'Exists' }]]) }),
         ),
         causes.length > 1 &&
-          taskScript('one-cause', 'Leaves one of the causes in place.', edit(templateWith(spec, causes.slice(-1)))),
+          taskScript('one-cause', 'You fixed only some of the causes.', edit(templateWith(spec, causes.slice(-1)))),
       ],
       explanation: [reasons],
     };

@@ -33,7 +33,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: `Write the IP address of the Pod ${code(name)}`,
       why: 'Each Pod has its own IP address, which Pods in all namespaces can reach without a Service.',
       command: podIp,
-      wrong: ['Writes the IP address of the node.', podIp.replace('podIP', 'hostIP')],
+      wrong: ['You wrote the IP address of the node.', podIp.replace('podIP', 'hostIP')],
       condition: { that: 'value == server.status.podIP', expect: `the IP address of Pod ${name}` },
     },
     response: {
@@ -41,7 +41,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       why: 'Pods connect to each other without NAT, so the server sees the IP address of the client Pod.',
       command: `kubectl exec ${client.name} -n ${client.namespace} -- wget -qO- ${url}`,
       wrong: [
-        'Sends the request from the server Pod itself.',
+        'You sent the request from the server Pod itself.',
         `kubectl exec ${name} -n ${namespace} -- curl -s ${url}`,
       ],
       condition: {
@@ -53,14 +53,14 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: 'Write the fully qualified DNS name of the Service',
       why: 'A Service has the DNS name `SERVICE.NAMESPACE.svc.cluster.local`.',
       command: `echo ${domain}`,
-      wrong: ['Writes a name that depends on the search domains of the client.', `echo ${name}.${namespace}`],
+      wrong: ['You wrote a name that depends on the search domains of the client.', `echo ${name}.${namespace}`],
       condition: { that: isName(`"${domain}"`), expect: `the fully qualified name of Service ${name}` },
     },
     'pod-name': {
       step: `Write the fully qualified DNS name that the Pod ${code(name)} has based on its IP address`,
       why: 'A Pod has the DNS name `ADDRESS.NAMESPACE.pod.cluster.local`, with dashes instead of the dots in its address.',
       command: `echo "$(${podIp} | tr . -).${namespace}.pod.cluster.local"`,
-      wrong: ['Uses the name of the Pod, which has no DNS record.', `echo ${name}.${namespace}.pod.cluster.local`],
+      wrong: ['You used the name of the Pod, which has no DNS record.', `echo ${name}.${namespace}.pod.cluster.local`],
       condition: {
         that: [`${namespace}.pod.cluster.local`, domain]
           .map((suffix) => isName(`server.status.podIP.replace(".", "-") + ".${suffix}"`))
@@ -72,7 +72,7 @@ function answerOf({ name, namespace, podPort, client }: AddressSpec, question: Q
       step: "Write the fully qualified name of the SRV record for the Service's port",
       why: 'A named port has the SRV record `_PORT._PROTOCOL.SERVICE.NAMESPACE.svc.cluster.local`.',
       command: `echo _api._tcp.${domain}`,
-      wrong: ['Uses the number of the port instead of its name.', `echo _80._tcp.${domain}`],
+      wrong: ['You used the number of the port instead of its name.', `echo _80._tcp.${domain}`],
       condition: { that: isName(`"_api._tcp.${domain}"`), expect: `the SRV name for the port of Service ${name}` },
     },
   };

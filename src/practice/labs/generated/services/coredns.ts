@@ -224,19 +224,19 @@ function editCorefile({ needsBackup }: CorednsSpec, expressions: readonly string
 const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent['wrong'] => [
   taskScript(
     'cluster-domain',
-    'Also replaces the cluster domain, so the usual names of Services no longer resolve.',
+    'You also replaced the cluster domain, so the usual names of Services no longer resolve.',
     editCorefile(spec, [...edits, 's/^        kubernetes cluster.local/        kubernetes cluster.lan/']),
   ),
   spec.features.includes('forward') &&
     taskScript(
       'parent-zone',
-      'Forwards all of `internal` instead of one zone in it.',
+      'You forwarded all of `internal` instead of one zone in it.',
       editCorefile(spec, [...edits, `s/^    ${spec.zone}.internal:53/    internal:53/`], false),
     ),
   spec.features.includes('record') &&
     taskScript(
       'whole-zone',
-      'Also serves the whole parent zone from a server block that answers no other name in it.',
+      'You also served the whole parent zone from a server block that answers no other name in it.',
       editCorefile(spec, [
         ...edits,
         `s/^    \\.:53 {/    ${spec.namespace}.example:53 {\\n        hosts {\\n            192.0.2.${spec.octet} registry.${spec.namespace}.example\\n        }\\n    }\\n&/`,
@@ -244,12 +244,12 @@ const listMistakes = (spec: CorednsSpec, edits: readonly string[]): TaskContent[
     ),
   taskScript(
     'other-name',
-    'Also rewrites a name that the task does not mention.',
+    'You also rewrote a name that the task does not mention.',
     editCorefile(spec, [...edits, addToMainBlock('rewrite name example.org example.com')]),
   ),
   taskScript(
     'not-applied',
-    'Edits a copy of the ConfigMap, but does not apply it.',
+    'You edited a copy of the ConfigMap, but did not apply it.',
     editCorefile(spec, edits, false).replace('kubectl replace -f coredns.yaml\n', ''),
   ),
 ];

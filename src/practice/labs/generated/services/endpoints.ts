@@ -155,16 +155,16 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
       checks: listHeadlessChecks(spec),
       solution: render(),
       wrong: [
-        taskScript('service-name', 'Names the Service after the StatefulSet.', render({ metadata: { name } })),
+        taskScript('service-name', 'You named the Service after the StatefulSet.', render({ metadata: { name } })),
         taskScript(
           'selector',
-          'Selects the name of the Service, which no Pod has as a label.',
+          'You selected the name of the Service, which no Pod has as a label.',
           render({ spec: { selector: { app: service } } }),
         ),
         isUnready &&
           taskScript(
             'ready-only',
-            'Publishes only the ready Pods.',
+            'You published only the ready Pods.',
             render({ spec: { publishNotReadyAddresses: false } }),
           ),
       ],
@@ -214,8 +214,8 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
     ],
     solution: create(host),
     wrong: [
-      taskScript('domain', 'Refers to the domain instead of the host.', create('example.com')),
-      taskScript('default-namespace', 'Creates the Service in the `default` namespace.', create(host, 'default')),
+      taskScript('domain', 'You referred to the domain instead of the host.', create('example.com')),
+      taskScript('default-namespace', 'You created the Service in the `default` namespace.', create(host, 'default')),
     ],
     explanation: [why],
   };
@@ -333,18 +333,18 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
     wrong: [
       taskScript(
         'no-label',
-        'Omits the label that links the EndpointSlice to the Service.',
+        'You omitted the label that links the EndpointSlice to the Service.',
         render({ metadata: { name, namespace } }),
       ),
       taskScript(
         'port-name',
-        'Gives the port a different name than in the Service.',
+        'You gave the port a different name than in the Service.',
         render({ ports: [{ name: 'https', port: 443 }] }),
       ),
       addresses.length > 1 &&
         taskScript(
           'one-endpoint',
-          'Lists both addresses in one endpoint, of which only the first is used.',
+          'You listed both addresses in one endpoint, of which only the first is used.',
           render({ endpoints: [{ addresses }] }),
         ),
     ],

@@ -90,7 +90,7 @@ function requireMetricsPort(spec: ExposureSpec): Requirement {
     ],
     fields: fields(metricsPort),
     mistake: {
-      comment: 'Forwards the metrics port to the same port number, on which no container listens.',
+      comment: 'You forwarded the metrics port to the same port number, on which no container listens.',
       fields: fields(9100),
     },
   };
@@ -107,7 +107,7 @@ function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-por
           'targetPort',
           'web',
           podPort,
-          'Refers to the container port by its number.',
+          'You referred to the container port by its number instead of its name.',
         ] as const)
       : ([
           `Make port \`80\` of the Service available on port ${code(nodePort)} of every node.`,
@@ -116,7 +116,7 @@ function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-por
           'nodePort',
           nodePort,
           nodePort + 1,
-          'Uses a different node port.',
+          'The Service does not have the node port that the task names.',
         ] as const);
   return requireFields(targetOf(spec), {
     id: feature,
@@ -145,7 +145,7 @@ const settings = {
       ),
       mistake: {
         fields: { spec: { sessionAffinityConfig: { clientIP: { timeoutSeconds: 1 } } } },
-        comment: 'Lets the affinity expire after one second.',
+        comment: 'The session affinity expires after one second.',
       },
     },
   },
@@ -171,7 +171,10 @@ function requireFeature(spec: ExposureSpec, feature: Feature): Requirement {
   if (feature === 'metrics') return requireMetricsPort(spec);
   if (feature === 'port-name' || feature === 'node-port') return requirePortFeature(spec, feature);
   const { wrong, ...setting } = settings[feature];
-  return requireSetting(targetOf(spec), { ...setting, wrong: [wrong, `Keeps the default of ${code(setting.path)}.`] });
+  return requireSetting(targetOf(spec), {
+    ...setting,
+    wrong: [wrong, `You kept the default of ${code(setting.path)}.`],
+  });
 }
 
 function requireType(spec: ExposureSpec, step: string): Requirement {
@@ -260,18 +263,18 @@ function listExposureMistakes(spec: ExposureSpec, fields: Fields): TaskScript[] 
   return [
     taskScript(
       'target-port',
-      'Forwards to port 80, on which no container listens.',
+      'You forwarded to port 80, on which no container listens.',
       applyFields(complete, portFields({ targetPort: 80 })),
     ),
     spec.hasLookalike
       ? taskScript(
           'selector',
-          'Selects only by the `app` label, which also matches a debug Pod.',
+          'You selected only by the `app` label, which also matches a debug Pod.',
           applyFields(complete).replace(/ *track: stable\n/, ''),
         )
       : taskScript(
           'selector',
-          'Selects a label value that no Pod has.',
+          'You selected a label value that no Pod has.',
           applyFields(complete, { spec: { selector: { track: 'main' } } }),
         ),
   ];
@@ -327,7 +330,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         violations: [
           taskScript(
             'labeled-pods',
-            'Also adds a label to the Pods of the Deployment.',
+            'You also added a label to the Pods of the Deployment.',
             `kubectl label pods -n ${namespace} -l track=stable exposed=true`,
           ),
         ],
@@ -377,13 +380,13 @@ export const changeGoal = defineGoal<ExposureSpec>({
       mistakes: [
         taskScript(
           'recreated',
-          'Deletes and recreates the Service.',
+          'You deleted and recreated the Service instead of editing it.',
           `kubectl delete service ${name} -n ${namespace}`,
           task.run,
         ),
         taskScript(
           'target-port',
-          'Also changes the target port to 80, on which no container listens.',
+          'You also changed the target port to 80, on which no container listens.',
           applyFields(manifestOf(spec), task.fields, portFields({ targetPort: 80 })),
         ),
       ],

@@ -100,7 +100,7 @@ function requireClusterDns(spec: PodDnsSpec): Requirement {
     checks: [createLookupCheck(spec, 'host-network', `${server.name}.${domainOf(server)}`, why)],
     fields: podFields({ dnsPolicy: 'ClusterFirstWithHostNet' }),
     mistake: {
-      comment: 'Sets the policy `Default`, which uses the DNS settings of the node.',
+      comment: 'You set the policy `Default`, which uses the DNS settings of the node.',
       fields: podFields({ dnsPolicy: 'Default' }),
     },
   };
@@ -124,7 +124,7 @@ function requireSearchDomain(spec: PodDnsSpec): Requirement {
     ],
     fields: podFields({ dnsConfig: { searches: [domain] } }),
     mistake: {
-      comment: 'Omits `svc` from the search domain.',
+      comment: 'You omitted `svc` from the search domain.',
       fields: podFields({ dnsConfig: { searches: [domain.replace('.svc', '')] } }),
     },
   };
@@ -229,7 +229,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
       violations: [
         taskScript(
           'other-option',
-          'Also adds a resolver option.',
+          'You also added a resolver option.',
           patchCommand(
             subject,
             podFields({ dnsConfig: { options: [{ name: 'ndots', value: String(spec.ndots) }, { name: 'edns0' }] } }),
@@ -240,7 +240,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
         pausedScript(spec, task.run),
         taskScript(
           'other-setting',
-          'Also switches the network namespace of the Pods.',
+          'You also switched the network namespace of the Pods.',
           task.run,
           patchCommand(subject, podFields({ hostNetwork: !hostNetwork })),
         ),

@@ -111,7 +111,7 @@ function expectSelector(labels: Record<string, string>): CheckCondition {
 const reserveVolume = (claim: Claim, volume: string): TaskScript =>
   taskScript(
     'claim-ref',
-    'Reserves the volume with a `claimRef`, which modifies it.',
+    'You reserved the volume with a `claimRef`, which modifies it.',
     `kubectl patch pv ${volume} -p '${JSON.stringify({ spec: { claimRef: { namespace: claim.namespace, name: claim.name } } })}'`,
     applyClaim(claim),
   );
@@ -175,10 +175,10 @@ export const selectGoal = defineGoal<SelectionSpec>({
           taskScript('volume-name', 'Also names the volume.', applyClaim({ ...own, volumeName: name })),
       ],
       wrong: [
-        taskScript('any-volume', 'Does not single out the volume, so the PVC binds to another one.', applyClaim(claim)),
+        taskScript('any-volume', 'The PVC also matches another volume, and was bound to that one.', applyClaim(claim)),
         taskScript(
           'default-class',
-          'Omits the class, so the PVC gets the default class and stays Pending.',
+          'You omitted the class, so the PVC gets the default class and stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
         criterion === 'name' && reserveVolume(claim, name),
@@ -271,19 +271,19 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'Omits the class, so a new and empty volume is provisioned.',
+          'You omitted the class, so a new and empty volume is provisioned.',
           replace({ ...claim, className: undefined }),
         ),
         taskScript(
           'changed-volume',
-          'Recreates the volume to match the PVC.',
+          'You recreated the volume to match the PVC.',
           `kubectl delete pv ${volume}`,
           applyCommand(volumeManifest({ ...volumeFor(breakClaim(claim, faults), volume), labels: { tier: 'gold' } })),
         ),
         faults.length > 1 &&
           taskScript(
             'one-cause',
-            'Leaves one of the differences in place.',
+            'You fixed only some of the differences between the PVC and the volume.',
             replace(breakClaim(claim, faults.slice(-1))),
           ),
       ],

@@ -161,21 +161,21 @@ export const classGoal = defineGoal<ClassSpec>({
       wrong: [
         taskScript(
           'immediate',
-          'Omits the binding mode, which defaults to `Immediate`.',
+          'You omitted the binding mode, which defaults to `Immediate`.',
           applyClass(spec, { volumeBindingMode: undefined }),
           switchDefault,
           use,
         ),
         taskScript(
           'policy',
-          'Uses the opposite reclaim policy.',
+          'You used the opposite reclaim policy.',
           applyClass({ ...spec, retains: !retains }),
           switchDefault,
           use,
         ),
         taskScript(
           'two-defaults',
-          'Leaves two classes marked as the default.',
+          'You left two classes marked as the default.',
           applyClass(spec),
           markDefault(name, true),
           use,

@@ -207,10 +207,10 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
       checks: createReclaimChecks(spec),
       solution: script(findVolume(claim), retainVolume, rest),
       wrong: [
-        taskScript('data-lost', 'Deletes the PVC while the reclaim policy is still `Delete`.', remove),
+        taskScript('data-lost', 'You deleted the PVC while the reclaim policy is still `Delete`.', remove),
         taskScript(
           'both-volumes',
-          'Also changes the volume of the other application.',
+          'You also changed the volume of the other application.',
           findVolume(neighbor.claim),
           retainVolume,
           findVolume(claim),
@@ -220,7 +220,7 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
         sequel === 'move' &&
           taskScript(
             'still-released',
-            'Leaves the old `claimRef`, so the new PVC stays Pending.',
+            'You left the old `claimRef`, so the new PVC stays Pending.',
             findVolume(claim),
             retainVolume,
             remove,
@@ -341,17 +341,22 @@ export const expandGoal = defineGoal<ExpansionSpec>({
       wrong: [
         taskScript(
           'both-claims',
-          'Also expands the PVC of the other application, which cannot be undone.',
+          'You also expanded the PVC of the other application, which cannot be undone.',
           expand(claim, neighbor.claim),
         ),
         taskScript(
           'volume-capacity',
-          'Edits the capacity of the PersistentVolume, which resizes nothing.',
+          'You edited the capacity of the PersistentVolume, which resizes nothing.',
           findVolume(claim),
           `kubectl patch pv "$volume" -p '{"spec":{"capacity":{"storage":"${size}Gi"}}}'`,
         ),
         isTemporary &&
-          taskScript('left-open', 'Leaves expansion enabled.', allowExpansion(className, true), resize(claim, size)),
+          taskScript(
+            'left-open',
+            'You left `allowVolumeExpansion` enabled in the StorageClass.',
+            allowExpansion(className, true),
+            resize(claim, size),
+          ),
       ],
       explanation: [
         `${code(spec.app)} uses the PVC ${code(claim.name)}. ${note} The volume keeps its data, and a request cannot be lowered below the capacity.`,

@@ -178,19 +178,23 @@ const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong'> 
   wrong: [
     taskScript(
       'plain-volume',
-      'Uses an `emptyDir` without any settings.',
+      'You used an `emptyDir` without any settings.',
       addVolumes(spec, (plan) => ({ ...plan, source: { emptyDir: {} } })),
     ),
     taskScript(
       'other-path',
-      'Mounts the volume below the required path.',
+      'You mounted the volume below the required path.',
       addVolumes(spec, (plan) => ({ ...plan, mount: { mountPath: `${plan.mount.mountPath}/data` } })),
     ),
     spec.isShared &&
-      taskScript('writable', 'Lets the second container write to the volume.', addVolumes(spec, undefined, false)),
+      taskScript(
+        'writable',
+        'You did not set `readOnly` on the mount of the second container.',
+        addVolumes(spec, undefined, false),
+      ),
     taskScript(
       'arguments',
-      'Also sets `args`, which replaces the command of the image.',
+      'You also set `args`, which replaces the command of the image.',
       addVolumes(spec),
       patchApp(spec, { containers: [{ name: spec.app, args: ['sleep', 'infinity'] }] }),
     ),

@@ -112,16 +112,16 @@ export const rebindGoal = defineGoal<RebindSpec>({
         ),
       ],
       wrong: [
-        taskScript('still-released', 'Leaves the old `claimRef`, so the PVC stays Pending.', use(volume)),
+        taskScript('still-released', 'You left the old `claimRef`, so the PVC stays Pending.', use(volume)),
         taskScript(
           'new-volume',
-          'Uses the default class, which provisions a new and empty volume.',
+          'You used the default class, which provisions a new and empty volume.',
           use(volume, { className: undefined, volumeName: undefined }),
         ),
         rival !== undefined &&
           taskScript(
             'other-volume',
-            'Binds the volume of a PVC from another namespace.',
+            'You bound the volume of a PVC from another namespace.',
             clearClaimRef(rival),
             use(rival),
           ),

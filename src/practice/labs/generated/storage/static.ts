@@ -216,18 +216,18 @@ export const staticGoal = defineGoal<StaticSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'Omits the class in the PVC, which therefore gets the default class.',
+          'You omitted the class in the PVC, which therefore gets the default class.',
           create(volume, { ...own, className: undefined }),
         ),
         taskScript(
           'delete-policy',
-          'Uses the reclaim policy `Delete`, which does not keep the data.',
+          'You used the reclaim policy `Delete`, which does not keep the data.',
           create({ ...volume, policy: 'Delete' }),
         ),
         rival !== undefined &&
           taskScript(
             'other-volume',
-            'Does not name the volume, so the PVC binds to a smaller one.',
+            'You did not name the volume, so the PVC binds to a smaller one.',
             create(volume, { ...claim, volumeName: undefined }),
           ),
       ],

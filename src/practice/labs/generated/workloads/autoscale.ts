@@ -70,7 +70,7 @@ function requireRange(spec: AutoscaleSpec): Requirement {
       ),
     ],
     fields: header(2),
-    mistake: { comment: 'Keeps the default minimum of one replica.', fields: header(1) },
+    mistake: { comment: 'You kept the default minimum of one replica.', fields: header(1) },
   });
 }
 
@@ -93,7 +93,7 @@ function requireMetric(spec: AutoscaleSpec): Requirement {
     ],
     fields: metrics({ type: 'Utilization', averageUtilization: percent }),
     mistake: {
-      comment: 'Sets an absolute value instead of a percentage.',
+      comment: 'You set an absolute value instead of a percentage.',
       fields: metrics({ type: 'AverageValue', averageValue: `${percent}${metric === 'cpu' ? 'm' : 'Mi'}` }),
     },
   });
@@ -129,7 +129,10 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
       },
     ],
     fields: policy('Pods'),
-    mistake: { comment: 'Limits the change to a percentage instead of a number of Pods.', fields: policy('Percent') },
+    mistake: {
+      comment: 'You limited the change to a percentage instead of a number of Pods.',
+      fields: policy('Percent'),
+    },
   });
 }
 
@@ -153,8 +156,8 @@ function listSelectPolicyScripts(spec: AutoscaleSpec, solution: string): Pick<Su
   return {
     also: [hasPolicy && select('Min', 'Adds a second policy, and selects the stricter one.', twoPolicies)],
     wrong: [
-      select('Disabled', 'Also disables scaling in one direction.'),
-      hasPolicy && select('Max', 'Adds a second policy, which allows more and takes precedence.', twoPolicies),
+      select('Disabled', 'You also disabled scaling in one direction.'),
+      hasPolicy && select('Max', 'You added a second policy, which allows more and takes precedence.', twoPolicies),
     ],
   };
 }
@@ -199,12 +202,12 @@ const forbidSecondAutoscaler = ({ app, namespace }: TaskApp): TaskCheck => ({
 const listViolations = (spec: TaskApp): TaskScript[] => [
   taskScript(
     'no-replicas',
-    'Also scales the Deployment to zero, which disables the autoscaler.',
+    'You also scaled the Deployment to zero, which disables the autoscaler.',
     `kubectl scale ${appArguments(spec)} --replicas=0`,
   ),
   taskScript(
     'second-autoscaler',
-    'Leaves a second autoscaler for the same Deployment.',
+    'You left a second autoscaler for the same Deployment.',
     `kubectl autoscale ${appArguments(spec)} --name=first-try --min=2 --max=3`,
   ),
 ];

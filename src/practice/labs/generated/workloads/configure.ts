@@ -83,7 +83,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         env: [{ name: `APP_${key}`, valueFrom: { [`${field}KeyRef`]: { name: source, key } } }],
       }),
       wrong: [
-        'Copies the value into the Pod template.',
+        'You copied the value into the Pod template instead of referring to its key.',
         containerFields(app, { env: [{ name: `APP_${key}`, value }] }),
       ],
       that: `env(${main}).exists(e, e.name == "APP_${key}" && e.${field} == "${source}")`,
@@ -94,7 +94,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
       why: '`envFrom` creates a variable for every key, including keys that are added before a later restart.',
       fields: containerFields(app, { envFrom: [{ [`${field}Ref`]: { name: source } }] }),
       wrong: [
-        'Adds a prefix to the names.',
+        'You added a prefix to the names of the variables.',
         containerFields(app, { envFrom: [{ prefix: 'X_', [`${field}Ref`]: { name: source } }] }),
       ],
       that: `envFrom(${main}).exists(e, e.${field} == "${source}")`,
@@ -122,7 +122,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       step: `Mount all keys as files in ${code(directory)}, and mark the mount as read-only.`,
       why: `A \`${field}\` volume has one file for each key, and \`readOnly\` is a field of the mount.`,
       fields: mount({ mountPath: directory, readOnly: true }),
-      wrong: ['Does not mark the mount as read-only.', mount({ mountPath: directory })],
+      wrong: ['You did not mark the mount as read-only.', mount({ mountPath: directory })],
       that: mounts(`m.mountPath == "${directory}" && m.readOnly`),
       test: [
         `cat ${directory}/${key} ${directory}/${otherKey}`,
@@ -134,7 +134,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       step: `Mount only the key ${code(key)} as the file ${code(file)}, without hiding the other files in that directory.`,
       why: 'A mount with `subPath` adds a single file. Without it, the mount path becomes a directory.',
       fields: mount({ mountPath: file, subPath: key }),
-      wrong: ['Omits `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
+      wrong: ['You omitted `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
       that: mounts(`m.mountPath == "${file}"`),
       test: [`cat ${file}`, value, `the value of ${key} in ${file}`],
     },
@@ -282,7 +282,7 @@ export const configureGoal = (kind: Kind): TaskGoal =>
         violations: [
           taskScript(
             'other-variable',
-            'Also sets another variable.',
+            'You also set another variable.',
             `kubectl set env ${appArguments(spec)} DEBUG=true`,
           ),
         ],

@@ -87,7 +87,7 @@ function requireProbe({ app, namespace }: TaskApp, { type, handler, period, thre
       },
     ],
     fields: withThreshold(threshold),
-    mistake: { comment: `Keeps the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
+    mistake: { comment: `You kept the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
   });
 }
 
@@ -284,14 +284,18 @@ function addHelper(spec: SidecarSpec, as: SidecarSpec['role'], isMounted = true)
 
 const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
   pausedScript(spec, addHelper(spec, spec.role)),
-  taskScript('no-mount', 'Does not mount the volume in the new container.', addHelper(spec, spec.role, false)),
+  taskScript('no-mount', 'You did not mount the volume in the new container.', addHelper(spec, spec.role, false)),
   spec.role === 'sidecar'
     ? taskScript(
         'init-container',
-        'Omits the restart policy, so the Pod never finishes initializing.',
+        'You omitted the restart policy, so the Pod never finishes initializing.',
         addHelper(spec, 'init'),
       )
-    : taskScript('native-sidecar', 'Adds a native sidecar container instead.', addHelper(spec, 'sidecar')),
+    : taskScript(
+        'native-sidecar',
+        'You added a sidecar container under `initContainers` instead of a regular container.',
+        addHelper(spec, 'sidecar'),
+      ),
 ];
 
 export const sidecarGoal = defineGoal<SidecarSpec>({

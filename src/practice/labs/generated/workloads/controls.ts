@@ -36,7 +36,7 @@ export function drawRolloutSettings(draw: TaskDraw): Setting[] {
       step: `Report a rollout as failed after ${deadline / 60} minutes without progress.`,
       title: 'A stalled rollout is reported in time',
       why: 'After `progressDeadlineSeconds`, the condition Progressing becomes False.',
-      wrong: [deadline * 60, 'Converts the deadline to the wrong unit.'],
+      wrong: [deadline * 60, 'You converted the deadline to the wrong unit.'],
     },
   ];
 }
@@ -51,7 +51,7 @@ export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
       step: `Mark a Job as failed after ${retries} retries.`,
       title: 'The number of retries is limited',
       why: '`backoffLimit` is the number of retries, and defaults to 6.',
-      wrong: [retries + 1, 'Counts the first attempt as a retry.'],
+      wrong: [retries + 1, 'You counted the first attempt as a retry, so `backoffLimit` is off by one.'],
       conflict: overriddenBy(`${spec}.podFailurePolicy`, `${spec}.backoffLimitPerIndex`),
     },
     {
@@ -78,7 +78,7 @@ export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
               },
               mistake: {
                 fields: { spec: { failedJobsHistoryLimit: 0 } },
-                comment: 'Also sets a history limit of 0, which deletes a Job as soon as it finishes.',
+                comment: 'You also set a history limit of 0, which deletes a Job as soon as it finishes.',
               },
             },
           },
@@ -103,7 +103,7 @@ export function drawParallelSettings(draw: TaskDraw): Setting[] {
       step: 'Run two Pods at a time.',
       title: 'Pods run in parallel',
       why: '`parallelism` is the number of Pods that run at the same time.',
-      wrong: [completions, 'Runs all Pods at the same time.'],
+      wrong: [completions, "The Job's `parallelism` runs all Pods at the same time."],
     },
   ];
 }
@@ -117,7 +117,7 @@ export function drawCronSettings(draw: TaskDraw): Setting[] {
       step: `If the previous Job is still running, ${skips ? 'skip the new run' : 'cancel it and start the new one'}.`,
       title: 'Jobs do not overlap',
       why: 'The `concurrencyPolicy` Forbid skips the new Job, and Replace deletes the running one.',
-      wrong: [skips ? 'Replace' : 'Forbid', 'Confuses the concurrency policies Forbid and Replace.'],
+      wrong: [skips ? 'Replace' : 'Forbid', 'You confused the concurrency policies Forbid and Replace.'],
     },
     {
       path: 'spec.successfulJobsHistoryLimit',
@@ -150,7 +150,7 @@ export const onDeleteSetting: Setting = {
   step: 'Apply future template changes to a Pod only when it is deleted manually.',
   title: 'Pods are not updated automatically',
   why: 'With the `updateStrategy` OnDelete, the controller does not replace running Pods.',
-  wrong: ['RollingUpdate', 'Keeps the default update strategy, which replaces the Pods automatically.'],
+  wrong: ['RollingUpdate', 'You kept the default update strategy, which replaces the Pods automatically.'],
 };
 
 export const parallelPodsSetting: Setting = {
@@ -159,5 +159,5 @@ export const parallelPodsSetting: Setting = {
   step: 'Start all Pods at the same time instead of one after another.',
   title: 'The Pods start at the same time',
   why: 'The default `podManagementPolicy` waits for each Pod to be ready before it creates the next one.',
-  wrong: ['OrderedReady', 'Keeps the default policy, which starts the Pods in order.'],
+  wrong: ['OrderedReady', 'You kept the default policy, which starts the Pods in order.'],
 };

@@ -108,7 +108,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
       expectValue('object.status.desiredNumberScheduled', 3, 'Pods for 3 nodes'),
     ],
     fields: fieldsAt(pod, { tolerations: [{ key, operator: 'Exists', effect: 'NoSchedule' }] }),
-    mistake: { comment: 'Omits the toleration, so the control plane node gets no Pod.', fields: {} },
+    mistake: { comment: 'You omitted the toleration, so the control plane node gets no Pod.', fields: {} },
   });
 }
 
@@ -234,7 +234,7 @@ function requireSchedule(spec: CreationSpec): Requirement {
     ],
     fields: fieldsAt('spec.schedule', `${minute} ${hour} * * *`),
     mistake: {
-      comment: 'Swaps the hour and the minute.',
+      comment: 'You swapped the hour and the minute in the schedule, which starts with the minute.',
       fields: fieldsAt('spec.schedule', `${hour} ${minute} * * *`),
     },
   });
@@ -246,7 +246,7 @@ const serviceNameSetting = ({ app }: TaskApp): Setting => ({
   step: `Give the Pods stable DNS names through the existing headless Service ${code(`${app}-peers`)}.`,
   title: 'The Pods have stable DNS names',
   why: '`serviceName` names the headless Service under which each Pod gets a DNS record.',
-  wrong: [app, 'Uses the name of the StatefulSet as the name of its Service.'],
+  wrong: [app, 'You used the name of the StatefulSet as the name of its Service.'],
 });
 
 const protectService = ({ app, namespace }: TaskApp): TaskCheck =>
@@ -273,17 +273,17 @@ const listMistakes = (
   extras.includes('variable') &&
     taskScript(
       'repeated-variable',
-      'Sets `WORKERS` twice, and the last value applies.',
+      'You set `WORKERS` twice, and the last value applies.',
       solution.replace(/^( *)- name: WORKERS\n.*\n/m, '$&$1- name: WORKERS\n$1  value: "5"\n'),
     ),
   taskScript(
     'no-tag',
-    'Omits the tag of the image, which selects `latest`.',
+    'You omitted the tag of the image, which selects `latest`.',
     solution.replace(image, image.replace(/:.*/, '')),
   ),
   taskScript(
     'default-namespace',
-    `Creates the ${kind} in the \`default\` namespace.`,
+    `You created the ${kind} in the \`default\` namespace.`,
     applyFields(fields, { metadata: { namespace: 'default' } }),
   ),
 ];

@@ -71,7 +71,7 @@ function requireStrategy({ app, namespace }: TaskApp, strategy: NonNullable<Upda
     why,
     conditions: [limit('maxSurge', surge), limit('maxUnavailable', 1 - surge)],
     fields: rolling(surge),
-    mistake: { comment: 'Swaps the two limits of the rolling update.', fields: rolling(1 - surge) },
+    mistake: { comment: 'You swapped `maxSurge` and `maxUnavailable`.', fields: rolling(1 - surge) },
   });
 }
 
@@ -90,7 +90,10 @@ function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement
       why: 'Only a change to the Pod template starts a rollout and creates a revision.',
       conditions: [expectValue(`shortImage(${containerNamed(app)}.image)`, 'nginx:1.29', 'nginx:1.29')],
       fields: containerFields(app, { image: 'nginx:1.29' }),
-      mistake: { comment: 'Omits the tag, which selects `latest`.', fields: containerFields(app, { image: 'nginx' }) },
+      mistake: {
+        comment: 'You omitted the tag, which selects `latest`.',
+        fields: containerFields(app, { image: 'nginx' }),
+      },
     }),
     recordsCause && {
       id: 'cause',
@@ -271,10 +274,14 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
       checks: listRollbackChecks(spec, wanted),
       solution: undo(revision),
       wrong: [
-        taskScript('other-revision', 'Returns to a different revision.', undo(revision === 3 ? 1 : 3)),
+        taskScript(
+          'other-revision',
+          'You rolled back to a different revision than the one that the task describes.',
+          undo(revision === 3 ? 1 : 3),
+        ),
         taskScript(
           'one-variable',
-          'Restores one variable while the Deployment is paused, instead of rolling back.',
+          'You restored one variable while the Deployment is paused, instead of rolling back.',
           !isPaused && `kubectl rollout pause ${subject}`,
           `kubectl set env ${subject} EDITION=${edition}`,
         ),
