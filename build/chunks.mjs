@@ -162,6 +162,8 @@ export const appChunks = {
   real: ['src/practice/session/real/', 'src/app/remote/connection.ts'],
   /** The families of generated tasks. */
   families: ['src/practice/labs/generated/families.ts'],
+  /** The explainers of `why`. */
+  why: ['src/practice/session/why/explain.ts', 'src/practice/session/why/context.ts', 'src/app/shell/whyCaller.ts'],
   /** The importer of Killercoda scenarios. */
   scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */

@@ -363,6 +363,7 @@ lab:
     hint: 'show the next hint'
     task: 'show the whole task'
     next: 'start the recommended lab'
+    why: 'explain a failure: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: 'Press Ctrl-G for more actions. Other commands run outside the app.'
     unknown: '"{name}" is not available in the app'
     noArguments: '{name} takes no arguments in the app'
@@ -604,6 +605,9 @@ actions:
   describe:
     label: Describe
     help: 'Run `kubectl describe` on the selection'
+  why:
+    label: Why
+    help: Explain the last command that failed, or what is unhealthy
   components:
     label: Components
     help: Watch the cluster components respond to your commands

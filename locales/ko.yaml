@@ -309,6 +309,7 @@ lab:
     hint: '다음 힌트 보기'
     task: '과제 전체 보기'
     next: '추천 랩 시작'
+    why: '장애 원인 설명: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: '다른 동작은 Ctrl-G 키를 누르세요. 그 밖의 명령은 앱 밖에서 실행합니다.'
     unknown: '앱에서는 "{name}" 명령을 사용할 수 없습니다'
     noArguments: '앱에서는 {name} 명령에 인수를 줄 수 없습니다'
@@ -564,6 +565,9 @@ actions:
   describe:
     label: 상세 정보
     help: '선택한 항목에 `kubectl describe` 실행'
+  why:
+    label: 원인
+    help: 마지막으로 실패한 명령이나 비정상 오브젝트의 원인 설명
   components:
     label: 컴포넌트
     help: 명령에 반응하는 클러스터 컴포넌트 보기

@@ -104,6 +104,12 @@ export function connectThroughLease(lease: LabLease): (origin: string) => Transp
   };
 }
 
+/** Like `connectThroughLease`, for a copy of the cluster. */
+export const connectToCopy =
+  (directory: string, copy: Cluster) =>
+  (address: string): Transport | undefined =>
+    connectToApiServer(copy, canonicalOrigin(directory, address));
+
 function connectOrThrow(lease: LabLease, origin: string): Transport {
   const transport = connectToApiServer(lease.cluster, origin);
   if (!transport) throw new ConnectionRefusedError();

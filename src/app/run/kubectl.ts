@@ -16,7 +16,8 @@ import { connectThroughLease, type LabLease, openLab, type LabProfile } from '..
 import { BufferedOutput } from './output.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
 import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from '../system/stdio.ts';
-import { selectedReleaseOf } from '#cluster/state.ts';
+import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
+import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
 
 const userName = (): string =>
@@ -32,6 +33,48 @@ function withoutLease<Result>(lease: LabLease, action: () => Result): Result {
   }
 }
 
+/** The part of a command's environment that has no effects. */
+export const describeUserComputer = (state: ClusterState, cwd: string) =>
+  ({
+    cwd: cwd.replaceAll(sep, '/'),
+    home: userHomeDirectory().replaceAll(sep, '/'),
+    windows: process.platform === 'win32',
+    user: userName(),
+    version: selectedReleaseOf(state).kubectlBuild.gitVersion,
+    ...(process.argv[1] ? { program: process.argv[1] } : {}),
+    fetch: download,
+  }) satisfies Partial<KubectlEnvironment>;
+
+/** Keeps what `cka-lab why` needs to explain the command if it fails. */
+function* recordFailure(
+  lease: LabLease,
+  argv: readonly string[],
+  environment: KubectlEnvironment,
+  start: () => Program<number>,
+): Program<number> {
+  const { stderr } = environment;
+  let output = '';
+  let input: string | undefined;
+  environment.stderr = (text) => {
+    output = (output + text).slice(-maxFailureOutput);
+    stderr(text);
+  };
+  const program = start();
+  try {
+    let step = program.next();
+    while (!step.done) {
+      const result = yield step.value;
+      if (step.value.for === 'input' && typeof result === 'string') input = result;
+      step = program.next(result);
+    }
+    const command = { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input };
+    recordOutcome(lease, argv.join(' '), step.value, () => ({ command, output }));
+    return step.value;
+  } finally {
+    program.return(0);
+  }
+}
+
 function createUserEnvironment(lease: LabLease): KubectlEnvironment {
   const output = new BufferedOutput(() => withoutLease(lease, () => {}));
   lease.whenSaved = () => output.show();
@@ -41,19 +84,14 @@ function createUserEnvironment(lease: LabLease): KubectlEnvironment {
   const restrict = (text: string, isTerminal: () => boolean): string =>
     lease.cluster.state.isUntrusted && isTerminal() ? restrictEscapes(text) : text;
   return {
+    ...describeUserComputer(lease.cluster.state, cwd),
+    env: process.env,
     stdout: (text) => output.out(restrict(text, () => terminal)),
     stderr: (text) => output.error(restrict(text, isStderrTerminal)),
     // A pipe may be fed by another kubectl, which needs the lease to produce its output.
     files: createRealFileSystem(cwd, createLabPathRedirect(home, lease.directory, process.env), (read) =>
       withoutLease(lease, read),
     ),
-    env: process.env,
-    cwd: cwd.replaceAll(sep, '/'),
-    home: home.replaceAll(sep, '/'),
-    windows: process.platform === 'win32',
-    user: userName(),
-    version: selectedReleaseOf(lease.cluster.state).kubectlBuild.gitVersion,
-    ...(process.argv[1] ? { program: process.argv[1] } : {}),
     terminal,
     ...(terminal ? { width: process.stdout.columns } : {}),
     connect(server) {
@@ -104,7 +142,9 @@ export function runUserCommand(
   try {
     const environment = createUserEnvironment(lease);
     if (recorder) recordEnvironment(environment, argv, recorder);
-    const program = recorder ? recordWaits(run(argv, environment), recorder) : run(argv, environment);
+    const start = (): Program<number> => run(argv, environment);
+    const own = isCompletion ? start() : recordFailure(lease, [name, ...argv], environment, start);
+    const program = recorder ? recordWaits(own, recorder) : own;
     const status = driveProgram(program, lease, () => brokenPipeExitStatus() !== undefined);
     if (typeof status === 'object') return listen(program, status.listens, lease).then(statusOf);
     reportInternalErrors(lease.cluster);

@@ -1,5 +1,6 @@
 // The `cka-lab` program on the simulated hosts. It passes its arguments to the app, which owns the current lab.
 import type { ShellCommand } from '#linux/shell/index.ts';
+import type { SavedShell, TerminalState } from '#practice/session/terminal/index.ts';
 
 export interface LabCommandResult {
   status: number;
@@ -8,11 +9,14 @@ export interface LabCommandResult {
 }
 
 /** `isTerminal` is false if the output is redirected. The handler runs while the lease is released. */
-export type LabCommandHandler = (args: readonly string[], isTerminal: boolean) => LabCommandResult;
+export type LabCommandHandler = (args: readonly string[], isTerminal: boolean, shell?: SavedShell) => LabCommandResult;
 
-export const createLabCommand = (handle: LabCommandHandler): ShellCommand =>
+export const createLabCommand = (handle: LabCommandHandler, state: () => TerminalState): ShellCommand =>
   function* ({ args, out, err }) {
-    const result: LabCommandResult = yield { for: 'callback', run: () => handle(args, out.terminal === true) };
+    const result: LabCommandResult = yield {
+      for: 'callback',
+      run: () => handle(args, out.terminal === true, state().shells.at(-1)),
+    };
     if (result.stdout) out.push(result.stdout);
     if (result.stderr) err.push(result.stderr);
     return result.status;

@@ -5,12 +5,15 @@ import { isReadOnlyLine } from '#practice/session/review/commandText.ts';
 import type { StepOrigin } from '#practice/session/review/record.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
+import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
 
 /** A line to record. A local one was typed in the user's own shell, such as `ssh node01 ls`. */
 export interface RecordedLine {
   line: string;
   isLocal?: boolean;
+  /** The line that runs on the base host for a local one. */
+  simulatedLine?: string;
   /** Called if the line is recorded, before it runs. */
   onRecord?(recorder: StepRecorder): void;
 }
@@ -65,9 +68,13 @@ const recordBackgroundStep = (lease: RecordedLease, { machine }: UserTerminal): 
 export const recordBackgroundJobs = (lease: RecordedLease, terminal: UserTerminal): DriverProgram<void> =>
   trackProgram(terminal.rest(), recordBackgroundStep(lease, terminal));
 
+/** Whether `cka-lab why` can explain the line's failure. That of `grep` or `ls` would only hide the one before it. */
+const usesCluster = (line: string): boolean =>
+  !/\bcka-lab\b/.test(line) && /(^|[\s;|&('])(kubectl|k|helm|ssh|curl|wget|nc|nslookup|dig|ping)['\s]/.test(line);
+
 /** `begin` creates the line's program, which passes its output to `show`. The lease is held whenever the program runs. */
 export function* recordLine(
-  lease: RecordedLease,
+  lease: RecordedLease & { readonly clusterId: string },
   terminal: UserTerminal,
   recorded: RecordedLine,
   begin: (show: (text: string) => void) => DriverProgram<number>,
@@ -78,7 +85,12 @@ export function* recordLine(
   // A script on standard input can do anything, whatever the line says.
   const mayChange = (isWork && !isReadOnlyLine(recorded.line)) || (recorded.isLocal && /^ssh \S+$/.test(recorded.line));
   const background = terminal.hasBackground && !mayChange ? recordBackgroundStep(lease, terminal) : undefined;
-  const program = begin((text) => recorder?.addOutput(text));
+  const [shell] = terminal.state.shells.slice(-1);
+  let output = '';
+  const program = begin((text) => {
+    output = (output + text).slice(-maxFailureOutput);
+    recorder?.addOutput(text);
+  });
   const status = yield* trackProgram(program, mayChange ? recorder : background, (wait) => {
     if (!recorder) return () => {};
     if (lease.cluster.state.attempt?.evidence) recorder.addOutput(textShownBy(wait));
@@ -90,5 +102,11 @@ export function* recordLine(
     };
   });
   recorder?.end(status);
+  const line = recorded.isLocal ? recorded.simulatedLine : recorded.line;
+  if (shell && line && usesCluster(line))
+    recordOutcome(lease, line, status, () => ({
+      command: { shell: { ...shell, history: [] }, line, shown: recorded.line },
+      output,
+    }));
   return status;
 }

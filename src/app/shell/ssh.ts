@@ -73,7 +73,7 @@ export function ssh(args: readonly string[]): Promise<number> {
   const base = openBaseShell();
   const terminal = openLabTerminal(args, base);
   const line = terminal ? parseSshArguments(args).command.join(' ') || 'bash' : buildSshCommand(args, base);
-  return run(terminal ?? base, line, describeSsh(args));
+  return run(terminal ?? base, line, { ...describeSsh(args), simulatedLine: line });
 }
 
 /** Copies files between the user's computer and the lab's hosts. */

@@ -103,7 +103,7 @@ export class InteractiveShell {
             connect: connectThroughLease(lease),
             window: () => this.window,
             files,
-            programs: labCommand && { 'cka-lab': createLabCommand(labCommand) },
+            programs: labCommand && { 'cka-lab': createLabCommand(labCommand, () => this.terminal.state) },
             follow: (task) => this.deferTaskSwitch(task),
           },
           state,

@@ -1,4 +1,6 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
+import type { SavedShell } from '#practice/session/terminal/index.ts';
+import type { WhyFunction } from './text/why.ts';
 import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/labs/index.ts';
 import type {
   LabCommandHandler,
@@ -81,6 +83,8 @@ export interface AppDeps {
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
   /** Returns an observer for the cluster in use. */
+  /** `shell` is the one in which the user has typed `cka-lab why`. */
+  openWhy(shell?: SavedShell): WhyFunction;
   observeCluster(): AppClusterObserver;
   /** Returns the terminal tabs of the current lab, task or sandbox in their saved state. */
   openTabs(options?: ShellOptions): TabShells;

@@ -47,7 +47,10 @@ function pluginsFor({ multiPoint, filter, score }: PluginsConfig = {}): Schedule
 const profileCache = new Map<string, readonly SchedulerProfile[]>();
 
 /** Without a configuration file, there is one profile with all plugins. */
-export function getSchedulerProfiles(context: ComponentContext, name: string): readonly SchedulerProfile[] {
+export function getSchedulerProfiles(
+  context: Pick<ComponentContext, 'flags'>,
+  name: string,
+): readonly SchedulerProfile[] {
   const text = commandLineOf(context).file('config') ?? '';
   const key = `${name}\n${text}`;
   const known = profileCache.get(key);

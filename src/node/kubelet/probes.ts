@@ -173,7 +173,7 @@ interface ProbeResult {
   isRemote?: boolean;
 }
 
-function runProbe(
+export function runProbe(
   sync: PodSyncContext,
   container: Container,
   probe: Probe,

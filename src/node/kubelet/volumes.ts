@@ -105,7 +105,7 @@ function cacheImmutableSources({ context, pod, spec, record, host }: PodSyncCont
   }
 }
 
-function findMountBlocker(sync: PodSyncContext, volume: Volume): MountBlocker | undefined {
+export function findMountBlocker(sync: PodSyncContext, volume: Volume): MountBlocker | undefined {
   const reason =
     configSourcesOf(volume)
       .map((source) => missingSourceError(sync, source))
@@ -194,7 +194,7 @@ export function configSourcesOf(volume: Volume): Source[] {
   return [...of(volume), ...(volume.projected?.sources ?? []).flatMap(of)];
 }
 
-function missingSourceError(
+export function missingSourceError(
   { context, pod, record }: PodSyncContext,
   { resource, name, optional, items }: Source,
 ): string | undefined {

@@ -93,6 +93,8 @@ export interface Opened {
   hints: number;
   /** The hints shown for an incident, which depend on the state of the cluster at the time. */
   incidentHints?: string[];
+  /** In troubleshooting, how many links of each chain `why` has shown. */
+  whyShown?: Record<string, number>;
   /** The solution has been shown in this attempt. */
   helped?: true;
   /** When full points were first reached, on the clock that `shownAt` was read from. */

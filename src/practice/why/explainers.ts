@@ -1,21 +1,52 @@
 // The registries of `why`: an explainer for each kind of question, and the ways to find the first question.
+import { explainAccess } from './access.ts';
+import { explainPod } from './pods/index.ts';
+import { explainOutput, explainRequest, findFailedRequest } from './requests.ts';
+import { explainScheduling } from './scheduling.ts';
+import { explainClaim } from './storage.ts';
+import { listUnhealthyWorkloads } from './subjects.ts';
+import { explainAutoscaler } from './workloads/autoscaling.ts';
+import { explainWorkload } from './workloads/index.ts';
 import type { CommandTrace, Explainer, Question, QuestionKind, Symptom, WhyContext } from './types.ts';
 
 export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } = {
   // Commands, workloads, storage and access
+  command: ({ trace }, context) => {
+    const next = findCommandFailure(trace, context);
+    return next ? { steps: [], next } : explainOutput(trace);
+  },
+  request: explainRequest,
+  workload: explainWorkload,
+  autoscaler: explainAutoscaler,
+  pod: explainPod,
+  scheduling: explainScheduling,
+  claim: explainClaim,
+  access: explainAccess,
   // The network
   // Hosts and the control plane
 };
 
 /** Each returns the question for a command's failure, if it recognizes one. The first result is used. */
-export const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Question | undefined)[] = [
+const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Question | undefined)[] = [
   // API requests
+  findFailedRequest,
   // Connections
 ];
 
 /** Each lists what is unhealthy in one layer. The lowest layer comes first, because it can cause the others. */
-export const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
+const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   // Hosts and the control plane
   // Workloads and storage
+  listUnhealthyWorkloads,
   // Services and routes
 ];
+
+export function findCommandFailure(trace: CommandTrace, context: WhyContext): Question | undefined {
+  for (const find of failureFinders) {
+    const question = find(trace, context);
+    if (question) return question;
+  }
+  return undefined;
+}
+
+export const listSymptoms = (context: WhyContext): Symptom[] => symptomFinders.flatMap((find) => find(context));

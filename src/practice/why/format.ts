@@ -1,4 +1,5 @@
 // Translates the sentences and locations of a chain.
+import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '../i18n/index.ts';
 import { namespaceFlag, resourceArgument } from './steps.ts';
 import type { Location, Sentence } from './types.ts';
@@ -11,14 +12,20 @@ export function formatSentence({ key, params }: Sentence, words: Translations): 
   return words.format(`why.${key}`, Object.fromEntries(values));
 }
 
-function formatLocation(location: Location, words: Translations): string {
+function formatSubject(location: Location, words: Translations): string {
   if ('text' in location) return formatSentence(location.text, words);
-  const subject =
-    'host' in location
-      ? `${location.host}:${location.path}`
-      : `${resourceArgument(location.kind)}/${location.name}${namespaceFlag(location.namespace)}`;
-  return location.field ? `${subject}, ${location.field}` : subject;
+  return 'host' in location
+    ? `${location.host}:${location.path}`
+    : `${resourceArgument(location.kind)}/${location.name}${namespaceFlag(location.namespace)}`;
 }
 
-export const formatWhere = (where: readonly Location[], words: Translations): string =>
-  where.map((location) => formatLocation(location, words)).join(`; ${words.format('why.output.or')} `);
+/** Names each object once, with all of its fields. */
+export function formatWhere(where: readonly Location[], words: Translations): string {
+  const or = words.format('why.output.or');
+  const subjects = groupBy(where, (location) => formatSubject(location, words));
+  const parts = [...subjects].map(([subject, locations]) => {
+    const fields = new Set(locations.flatMap((location) => ('field' in location && location.field) || []));
+    return fields.size > 0 ? `${subject}, ${[...fields].join(` ${or} `)}` : subject;
+  });
+  return parts.join(`; ${or} `);
+}

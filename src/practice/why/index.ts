@@ -27,9 +27,10 @@ export function followChain(first: Question, context: WhyContext): Chain {
     asked.add(keyOf(question));
     const { steps: found, cause, next, state }: Answer = answer(question, context);
     steps.push(...found);
+    if (state === 'healthy' && question === first) return { steps, cause: undefined, state };
     if (cause) return { steps, cause, state: 'failing' };
     // A healthy subject further down the chain does not explain the symptom.
-    if (state === 'starting' || (state && question === first)) return { steps, cause: undefined, state };
+    if (state === 'starting') return { steps, cause: undefined, state };
     question = next;
   }
   return { steps, cause: undefined, state: 'failing' };

@@ -49,6 +49,10 @@ export interface CommandTrace {
   flows: readonly NetworkFlow[];
   /** The requests of its API clients, oldest first. */
   requests: readonly { request: ApiRequest; response: ApiResponse }[];
+  /** What the authorizers have denied during these requests. */
+  denials: readonly AuthorizationAttributes[];
+  /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
+  kubeconfig?: { path: string; text: string | undefined } | undefined;
 }
 
 /** The subject of each kind of question. */
@@ -65,8 +69,10 @@ interface Subjects {
   scheduling: { pod: Pod };
   /** Why is this PersistentVolumeClaim not bound? `pod` is a Pod that waits for it. */
   claim: { claim: PersistentVolumeClaim; pod?: Pod };
-  /** Why is this request forbidden? */
-  access: { attributes: AuthorizationAttributes };
+  /** Why is this request forbidden? `pod` has sent it. */
+  access: { attributes: AuthorizationAttributes; pod?: Pod };
+  /** Why does the API server respond to this request with an error? */
+  request: { exchange: CommandTrace['requests'][number] };
   /** Why does this connection fail, or get an HTTP status of 400 or above? `flows` has those around it. `pod` is the client, which may no longer exist. */
   connection: { flow: NetworkFlow; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
   /** Why does this name not resolve for the client with this IP address? */

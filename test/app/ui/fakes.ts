@@ -272,6 +272,7 @@ export function fakeMachine(): AppDeps & {
     session,
     background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
     observeCluster: lookOn,
+    openWhy: () => () => ({ steps: [], cause: undefined, state: 'healthy', subject: 'pod/web', base: 'base' }),
     shell,
     clock,
     openTabs: () => {

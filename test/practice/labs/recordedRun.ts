@@ -78,7 +78,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   let stderr = '';
   for (const line of splitScript(script, (text) => terminal.wantsMore(text))) {
     statesBefore.push(packCluster(state));
-    const program = recordLine({ directory: home, cluster }, terminal, { line }, (show) =>
+    const program = recordLine({ directory: home, cluster, clusterId: lab.id }, terminal, { line }, (show) =>
       terminal.script(line, {
         out: show,
         err: (text) => {

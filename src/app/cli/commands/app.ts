@@ -21,6 +21,8 @@ import { newTerminal, Session } from '#practice/session/labs/index.ts';
 import type { AppDeps } from '../../ui/appDeps.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
+import { explainForUser } from '#practice/session/why/index.ts';
+import { createWhyCaller } from '../../shell/whyCaller.ts';
 import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
 import { removeTree } from '../../system/remove.ts';
@@ -97,6 +99,7 @@ export function createAppEnvironment(language?: string): AppDeps {
       });
     },
     openTabs: createTabsOpener(lease, session),
+    openWhy: (shell) => (target, all) => explainForUser(store, target, createWhyCaller(lease, shell), all),
     readPreferences,
     savePreferences,
     listLanguages: () => new Map(availableLanguages().map((code) => [code, loadTranslations(code).format('language')])),

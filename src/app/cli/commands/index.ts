@@ -39,6 +39,7 @@ import { status } from './status.ts';
 import { stop } from './stop.ts';
 import { task } from './task.ts';
 import { tutorial } from './tutorial.ts';
+import { why } from './why.ts';
 import type { AddCommand } from './types.ts';
 
 export const commands: readonly AddCommand[] = [
@@ -51,6 +52,7 @@ export const commands: readonly AddCommand[] = [
   task,
   check,
   skip,
+  why,
   hint,
   solution,
   review,

@@ -39,7 +39,7 @@ const coversPath = (rule: RbacRule, path: string): boolean =>
   );
 
 /** Whether a rule allows the request. */
-function ruleAllows(rule: RbacRule, requestAttributes: Omit<AuthorizationAttributes, 'user'>): boolean {
+export function ruleAllows(rule: RbacRule, requestAttributes: Omit<AuthorizationAttributes, 'user'>): boolean {
   if (!has(rule.verbs, requestAttributes.verb)) return false;
   if (!requestAttributes.isResource) return coversPath(rule, requestAttributes.path);
   if (
@@ -50,7 +50,7 @@ function ruleAllows(rule: RbacRule, requestAttributes: Omit<AuthorizationAttribu
   return !rule.resourceNames?.length || rule.resourceNames.includes(requestAttributes.name ?? '');
 }
 
-function describeMatchingSubject(
+export function describeMatchingSubject(
   subjects: readonly Json[],
   user: AuthenticatedUser,
   namespace: string,

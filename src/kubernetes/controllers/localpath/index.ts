@@ -15,6 +15,7 @@ import {
 import { tryRecordEvent } from '../shared/events.ts';
 
 const provisioner = 'rancher.io/local-path';
+export { provisioner as localPathProvisionerName };
 const root = '/opt/local-path-provisioner';
 const account = 'system:serviceaccount:local-path-storage:local-path-provisioner-service-account';
 
@@ -67,7 +68,7 @@ function provision(namespace: string | undefined, name: string, context: Compone
   const recordEvent = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void =>
     tryRecordEvent(context, provisioner, { involvedObject: claim, type, reason, message });
   recordEvent('Provisioning', `External provisioner is provisioning volume for claim "${namespace}/${name}"`);
-  const cause = validateClaim(claim) ?? (node ? undefined : 'configuration error, no node was specified');
+  const cause = findProvisioningError(claim)?.message;
   if (cause || !node) {
     const message = `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${cause}`;
     recordEvent('ProvisioningFailed', message, 'Warning');
@@ -82,14 +83,22 @@ function provision(namespace: string | undefined, name: string, context: Compone
 const singleNodeAccessModes = ['ReadWriteOnce', 'ReadWriteOncePod'];
 
 /**
- * Returns why a PVC is unsupported: a node-local directory cannot be shared between nodes, and a new volume cannot
- * match a selector.
+ * Returns why a PVC cannot be provisioned, with the PVC's field if one is at fault. A node-local directory cannot be
+ * shared between nodes, and a new volume cannot match a selector.
  */
-function validateClaim({ spec }: PersistentVolumeClaim): string | undefined {
-  if (spec.selector) return 'claim.Spec.Selector is not supported';
+export function findProvisioningError({
+  metadata,
+  spec,
+}: PersistentVolumeClaim): { message: string; field?: string } | undefined {
+  if (spec.selector) return { message: 'claim.Spec.Selector is not supported', field: 'spec.selector' };
   if (!spec.accessModes!.every((mode) => singleNodeAccessModes.includes(mode)))
-    return 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes';
-  return undefined;
+    return {
+      message: 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes',
+      field: 'spec.accessModes',
+    };
+  return metadata.annotations?.[selectedNodeAnnotation]
+    ? undefined
+    : { message: 'configuration error, no node was specified' };
 }
 
 function buildVolume(

@@ -50,27 +50,47 @@ function groupByAccessModes(volumes: readonly PersistentVolume[], desired: reado
   return [...groups].sort(([a], [b]) => length(a) - length(b) || (a < b ? -1 : 1)).map(([, group]) => group);
 }
 
+/** The field of a PersistentVolume or a PVC that keeps the two from being bound. */
+export type VolumeMismatch =
+  | 'claimRef'
+  | 'accessModes'
+  | 'capacity'
+  | 'volumeMode'
+  | 'volumeAttributesClassName'
+  | 'deletionTimestamp'
+  | 'phase'
+  | 'selector'
+  | 'storageClassName';
+
+/** Lists why a PVC cannot choose a volume. A volume that is pre-bound to the PVC has to meet fewer conditions. */
+export function listVolumeMismatches(volume: PersistentVolume, claim: PersistentVolumeClaim): VolumeMismatch[] {
+  const { claimRef } = volume.spec;
+  const { selector } = claim.spec;
+  const isPrebound = claimRef !== undefined && isBoundTo(volume, claim);
+  const found: VolumeMismatch[] = [];
+  if (claimRef && !isPrebound) found.push('claimRef');
+  if (!hasModes(volume, claim)) found.push('accessModes');
+  if (capacityOf(volume) < requestOf(claim)) found.push('capacity');
+  if (modeOf(volume) !== modeOf(claim)) found.push('volumeMode');
+  if (attributesOf(volume) !== attributesOf(claim)) found.push('volumeAttributesClassName');
+  if (volume.metadata.deletionTimestamp) found.push('deletionTimestamp');
+  if (isPrebound) return found;
+  if (volume.status?.phase !== 'Available') found.push('phase');
+  if (selector && !fromLabelSelector(selector).matches(volume.metadata.labels)) found.push('selector');
+  if (classOf(volume) !== classOf(claim)) found.push('storageClassName');
+  return found;
+}
+
 function findSmallestMatch(
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,
   delayBinding: boolean,
 ): PersistentVolume | undefined {
-  const selector = claim.spec.selector ? fromLabelSelector(claim.spec.selector) : undefined;
   let best: PersistentVolume | undefined;
   for (const volume of [...volumes].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))) {
-    if (volume.spec.claimRef && !isBoundTo(volume, claim)) continue;
-    if (
-      capacityOf(volume) < requestOf(claim) ||
-      modeOf(volume) !== modeOf(claim) ||
-      attributesOf(volume) !== attributesOf(claim) ||
-      volume.metadata.deletionTimestamp
-    )
-      continue;
+    if (listVolumeMismatches(volume, claim).length > 0) continue;
     if (volume.spec.claimRef) return volume;
-    if (delayBinding || volume.status?.phase !== 'Available') continue;
-    if (selector && !selector.matches(volume.metadata.labels)) continue;
-    if (classOf(volume) !== classOf(claim)) continue;
-    if (!best || capacityOf(volume) < capacityOf(best)) best = volume;
+    if (!delayBinding && (!best || capacityOf(volume) < capacityOf(best))) best = volume;
   }
   return best;
 }

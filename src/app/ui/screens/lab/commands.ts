@@ -1,9 +1,10 @@
-// `cka-lab check`, `hint`, `task` and `next` at the app's prompt.
+// `cka-lab check`, `why`, `hint`, `task` and `next` at the app's prompt.
 import { errorMessage } from '#lib/errors.ts';
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
 import { describeItem } from '../home/itemText.ts';
 import { startLab } from './start.ts';
+import { whyCommand } from './why.ts';
 import { translateSentence } from '../../text/titles.ts';
 
 const commandNames = ['check', 'hint', 'task', 'next'] as const;
@@ -14,7 +15,7 @@ export type LabCommands = Readonly<Record<CommandName, (isTerminal: boolean) => 
 
 const formatUsage = (app: App): string => `${app.translate('lab.commands.usage')}
 
-${commandNames.map((name) => `  ${name.padEnd(7)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
+${[...commandNames, 'why'].map((name) => `  ${name.padEnd(7)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
 ${app.translate('lab.commands.more')}
 `;
 
@@ -22,21 +23,25 @@ const isCommandName = (name: string): name is CommandName => commandNames.some((
 
 export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
-  (args, isTerminal) => {
+  (args, isTerminal, shell) => {
     const [name = 'help', extra] = args;
     const usage = formatUsage(app);
     const fail = (key: string, more = ''): LabCommandResult => ({
       status: 1,
       stderr: `cka-lab: ${app.translate(key, { name })}\n${more}`,
     });
+    const attempt = (action: () => LabCommandResult): LabCommandResult => {
+      try {
+        return app.runAction(action);
+      } catch (error) {
+        return { status: 1, stderr: `cka-lab: ${translateSentence(app.deps.translations, errorMessage(error))}\n` };
+      }
+    };
+    if (name === 'why') return attempt(() => whyCommand(app, args.slice(1), isTerminal, shell));
     if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
     if (!isCommandName(name)) return fail('lab.commands.unknown', usage);
     if (extra !== undefined) return fail('lab.commands.noArguments');
-    try {
-      return app.runAction(() => commands[name](isTerminal));
-    } catch (error) {
-      return { status: 1, stderr: `cka-lab: ${translateSentence(app.deps.translations, errorMessage(error))}\n` };
-    }
+    return attempt(() => commands[name](isTerminal));
   };
 
 /** The commands in the sandbox and the tutorial, where no lab is open. */

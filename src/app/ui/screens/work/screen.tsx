@@ -5,6 +5,7 @@ import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { createTheme } from '../../text/theme.ts';
+import { whyAction } from '../lab/why.ts';
 import { createEditorReference } from '../pages/editorReference.ts';
 import type { WorkScreenState } from './state.ts';
 import { SideBySide, Stacked } from './view.tsx';
@@ -49,6 +50,7 @@ function workActions(app: App, work: WorkScreenState): Action[] {
   };
   return [
     ...work.assignment.actions(),
+    ...(work.assignment.commands ? [whyAction(app)] : []),
     docsAction(() => app.docs.open(work)),
     { name: 'work.wholeTask', letter: 'a', keys: ['ctrl-t'], run: toggleTask },
     { name: 'work.insertName', letter: 'i', keys: ['shift-tab'], run: () => work.insertName(1) },

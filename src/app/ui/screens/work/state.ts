@@ -40,7 +40,7 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   readonly status?: string;
   /** Text for the right end of the header. */
   readonly clock?: string;
-  /** The work screen adds its own actions, which use the letters `a`, `i`, `o`, `t`, `w` and the digits. */
+  /** The work screen adds its own actions, which use the letters `a`, `i`, `o`, `t`, `w`, `y` and the digits. */
   actions(): readonly Action[];
   /** Returns the subcommands of `cka-lab` at the prompt. Without it, the program does not exist. */
   commands?(): LabCommands;

@@ -1,0 +1,6 @@
+# Why a HorizontalPodAutoscaler does not scale.
+inactive: 'HorizontalPodAutoscaler {name} cannot scale: {message}'
+atMaximum: HorizontalPodAutoscaler {name} works, but has reached its maxReplicas of {replicas}.
+noKind: The scale target has the kind {kind} in {apiVersion}, which the API server does not serve.
+noRequest: Container {container} of {object} has no {resource} request.
+needsRequest: A utilization target is a percentage of the request, and container {container} of {object} has no {resource} request.

@@ -1,0 +1,165 @@
+// Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
+// or that is in backoff after a repair, has no cause.
+import type { ClusterState } from '#cluster/index.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { deepEqual } from '#lib/json.ts';
+import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
+import { followChain } from '../../why/index.ts';
+import { findSimilarName, subjectOf } from '../../why/objects.ts';
+import { namespaceFlag, sentence } from '../../why/steps.ts';
+import { askAbout } from '../../why/subjects.ts';
+import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
+import { copyCluster, createWhyContext, traceCommand, type UserCommand } from './context.ts';
+
+export interface Explanation extends Chain {
+  /** The object or the command line that the chain is about. */
+  subject?: string | undefined;
+  /** The arguments of `why` for the other unhealthy objects. */
+  others?: readonly string[];
+  /** Replaces the default closing sentence if there is no cause. */
+  verdict?: Sentence | undefined;
+  /** Within how many seconds the subject recovers, or the evidence of the cause appears. */
+  seconds?: number;
+}
+
+export interface ObjectName {
+  /** A resource name as kubectl accepts it. */
+  type: string;
+  name: string;
+  namespace: string;
+}
+
+/** In seconds from now. The last is later than the longest backoff of a container. */
+const lookaheads = [45, 120, 330];
+
+const isHealthy = ({ state }: Chain): boolean => state === 'healthy';
+
+/** `ask` returns undefined if its subject no longer exists. */
+function explainOverTime(
+  state: ClusterState,
+  first: Explanation,
+  ask: (state: ClusterState) => Explanation | undefined,
+): Explanation {
+  const future = copyCluster(state);
+  const start = future.now;
+  let latest = first;
+  let recoversIn: number | undefined;
+  for (const seconds of lookaheads) {
+    const { revision } = future.state.etcd;
+    future.advance(start + seconds * 1000);
+    const later = future.state.etcd.revision === revision ? latest : ask(future.state);
+    if (!later) return first.cause ? first : { ...first, verdict: sentence('output.disappears') };
+    if (later.cause)
+      return deepEqual(later.cause.where, first.cause?.where)
+        ? { ...first, others: later.others ?? [] }
+        : { ...later, seconds };
+    if (!isHealthy(later) && first.cause) return first;
+    if (isHealthy(later) && isHealthy(latest)) break;
+    recoversIn = isHealthy(later) ? seconds : undefined;
+    latest = later;
+  }
+  if (isHealthy(first)) return latest;
+  if (recoversIn === undefined) return latest.steps.length > first.steps.length ? latest : first;
+  return { steps: [], cause: undefined, state: 'starting', subject: first.subject, seconds: recoversIn };
+}
+
+const noApiServer = (context: WhyContext): Chain => followChain({ about: 'apiServer', host: 'base' }, context);
+
+/** Returns the sentence for an error if there is no such object. */
+function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectName): Explanation | Sentence {
+  const context = createWhyContext(state);
+  const { cluster, client } = context;
+  if (!cluster.transport) return noApiServer(context);
+  const wanted = type.toLowerCase();
+  const definition = cluster.server
+    .resources()
+    .find(({ resource, singular, shortNames, group }) =>
+      [resource, singular, ...shortNames].some((each) => wanted === each || wanted === `${each}.${group}`),
+    );
+  if (!definition?.verbs.includes('list')) return sentence('output.unknownType', { type });
+  const all = client.list(formatGroupResource(definition));
+  const local = all.filter(({ metadata }) => !definition.namespaced || metadata.namespace === namespace);
+  const object = local.find(({ metadata }) => metadata.name === name);
+  if (!object) {
+    const similar = findSimilarName(
+      name,
+      local.map(({ metadata }) => metadata.name),
+    );
+    const meant =
+      all.find(({ metadata }) => metadata.name === name) ?? local.find(({ metadata }) => metadata.name === similar);
+    const subject = `${type}/${name}${namespaceFlag(definition.namespaced ? namespace : undefined)}`;
+    return meant
+      ? sentence('output.didYouMean', { subject, meant: subjectOf(meant) })
+      : sentence('output.notFound', { subject });
+  }
+  const question = askAbout(object);
+  const subject = subjectOf(object);
+  if (question) return { ...followChain(question, context), subject };
+  return {
+    steps: [],
+    cause: undefined,
+    state: 'healthy',
+    subject,
+    verdict: sentence('output.passiveKind', { kind: object.kind }),
+  };
+}
+
+export function explainObject(state: ClusterState, name: ObjectName): Explanation | Sentence {
+  const first = askAboutObject(state, name);
+  if ('key' in first) return first;
+  return explainOverTime(state, first, (later) => {
+    const found = askAboutObject(later, name);
+    return 'key' in found ? undefined : found;
+  });
+}
+
+function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
+  const cluster = copyCluster(state);
+  const trace = traceCommand(cluster, command);
+  // The objects that the command has created may be what fails.
+  const context = createWhyContext(cluster.state);
+  const question = findCommandFailure(trace, context);
+  const subject = command.line;
+  const isOver = trace.status !== undefined;
+  if (!question && !trace.status)
+    return {
+      steps: [],
+      cause: undefined,
+      state: 'healthy',
+      subject,
+      verdict: sentence(isOver ? 'output.succeeds' : 'output.neverEnds'),
+    };
+  const output = question ? trace.output : command.recordedOutput || trace.output;
+  return { ...followChain({ about: 'command', trace: { ...trace, output } }, context), subject };
+}
+
+export function explainCommand(state: ClusterState, command: UserCommand): Explanation {
+  const first = askAboutCommand(state, command);
+  return isHealthy(first) ? first : explainOverTime(state, first, (later) => askAboutCommand(later, command));
+}
+
+function askAboutSymptoms(state: ClusterState): Explanation {
+  const context = createWhyContext(state);
+  const [first, ...others] = listSymptoms(context);
+  if (!first) return { steps: [], cause: undefined, state: 'healthy', verdict: sentence('output.allHealthy') };
+  const chain = followChain(first.question, context);
+  return {
+    ...chain,
+    state: chain.cause ? 'failing' : chain.state,
+    subject: first.subject,
+    others: others.map(({ subject }) => subject),
+  };
+}
+
+/** Explains the lowest layer that is unhealthy. */
+export const explainSymptoms = (state: ClusterState): Explanation =>
+  explainOverTime(state, askAboutSymptoms(state), askAboutSymptoms);
+
+/** Returns the default namespace of the kubectl that `command` runs with these arguments. */
+export function readDefaultNamespace(state: ClusterState, command: (argv: readonly string[]) => UserCommand): string {
+  const { status, output } = traceCommand(
+    copyCluster(state),
+    command(['kubectl', 'config', 'view', '--minify', '-o', 'jsonpath={..namespace}']),
+  );
+  return (status === 0 && output.trim()) || 'default';
+}

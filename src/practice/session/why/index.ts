@@ -1,0 +1,99 @@
+// `cka-lab why`: chooses what to explain, and how much of the chain to show.
+import type { ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
+import { runCancelable } from '#lib/sim/index.ts';
+import type { Lab } from '../../labs/index.ts';
+import type { Sentence } from '../../why/types.ts';
+import { refuseHelp } from '../labs/enter.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import type { UserCommand } from './context.ts';
+import { type Explanation, explainCommand, explainObject, explainSymptoms, readDefaultNamespace } from './explain.ts';
+
+export type WhyTarget =
+  | { type: string; name: string; namespace: string | undefined }
+  | { argv: readonly string[] }
+  | undefined;
+
+export interface RecordedFailure {
+  command: UserCommand;
+  /** False if another command has succeeded since. */
+  isLatest: boolean;
+}
+
+/** The shell from which `why` is called. */
+export interface WhyCaller {
+  command(argv: readonly string[]): UserCommand;
+  /** Called while the cluster is held. */
+  readFailure(): RecordedFailure | undefined;
+}
+
+export interface WhyReport extends Explanation {
+  /** What a `why` without arguments has chosen to explain. */
+  origin?: 'failure' | 'symptom';
+  /** The name of the host that the steps call `base`. */
+  base: string;
+  /** Set if only this many links are shown, and no cause. */
+  shownLinks?: number;
+  /** The user is meant to find the cause, so each command comes before its conclusion. */
+  isStepwise?: boolean;
+}
+
+/** Where the cause is the solution. */
+export const isTroubleshooting = ({ domain, incident, source }: Lab): boolean =>
+  incident !== undefined || (domain === 'troubleshooting' && !source);
+
+/** A mistake in an earlier command is history, but a failure of the cluster that it has shown is not. */
+function isStillRelevant({ state, cause, steps }: Explanation, isLatest: boolean, symptoms: Explanation): boolean {
+  if (state === 'healthy') return false;
+  if (!isLatest)
+    return (
+      cause?.where.every((location) => !('text' in location) || location.text.key !== 'requests.command') === true &&
+      steps.length > 0
+    );
+  return cause !== undefined || steps.length > 1 || state === 'starting' || symptoms.state === 'healthy';
+}
+
+function explainWithoutTarget(
+  state: ClusterState,
+  failure: RecordedFailure | undefined,
+): Explanation & Pick<WhyReport, 'origin'> {
+  const symptoms = explainSymptoms(state);
+  const failed = failure && explainCommand(state, failure.command);
+  if (!failed || !isStillRelevant(failed, failure.isLatest, symptoms)) return { ...symptoms, origin: 'symptom' };
+  const others = symptoms.state === 'failing' && symptoms.subject ? [symptoms.subject, ...(symptoms.others ?? [])] : [];
+  return { ...failed, others, origin: 'failure' };
+}
+
+function explainTarget(state: ClusterState, target: WhyTarget, caller: WhyCaller): Explanation | Sentence {
+  if (!target) return explainWithoutTarget(state, caller.readFailure());
+  if ('argv' in target) return explainCommand(state, caller.command(target.argv));
+  return explainObject(state, {
+    ...target,
+    namespace: target.namespace ?? readDefaultNamespace(state, caller.command),
+  });
+}
+
+/** Returns a sentence if the target does not exist. In troubleshooting, each call shows one more link, unless `showsAll`. */
+export function explainForUser(
+  store: SessionStore,
+  target: WhyTarget,
+  caller: WhyCaller,
+  showsAll: boolean,
+): WhyReport | Sentence {
+  refuseHelp(store, 'why');
+  const report = store.withCluster(({ state }) => {
+    const found = runCancelable(() => explainTarget(state, target, caller));
+    return 'key' in found ? found : { ...found, base: workHostOf(state).name };
+  });
+  const { opened } = store.readProgress();
+  const lab = opened?.solvedAt === undefined && opened && store.labInUse(opened.lab);
+  if ('key' in report || showsAll || !lab || !isTroubleshooting(lab) || report.state !== 'failing') return report;
+  // Names of Pods change, so a chain is recognized by its sentences and its cause.
+  const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);
+  const links = (opened.whyShown?.[chain] ?? 0) + 1;
+  store.changeProgress((draft) => {
+    if (draft.opened) draft.opened.whyShown = { ...draft.opened.whyShown, [chain]: links };
+  });
+  const isComplete = links >= report.steps.length + (report.cause ? 1 : 0);
+  return { ...report, isStepwise: true, ...(isComplete ? {} : { shownLinks: links }) };
+}

@@ -1,0 +1,195 @@
+// Why the API server has answered a request of the user's command with an error.
+import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
+import { formatForbiddenMessage } from '#kubernetes/apiserver/authorization/index.ts';
+import { parseRequestInfo, queryValue } from '#kubernetes/apiserver/route.ts';
+import { findDeniedRequest } from './access.ts';
+import { explainRefusal } from './admission.ts';
+import { explainMissingObject, nameOf, quoteMessage, withSteps } from './objects.ts';
+import { isPodHealthy } from './pods/index.ts';
+import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';
+import { askAbout, isObjectHealthy } from './subjects.ts';
+import type { Answer, CommandTrace, Explainer, Location, Question, Sentence, WhyContext } from './types.ts';
+
+type Exchange = CommandTrace['requests'][number];
+
+/** Clients handle some errors themselves, as `kubectl apply` does with a 404. Only those that they print count. */
+function isPrinted({ response: { code, body } }: Exchange, output: string): boolean {
+  if (code < 400 || typeof body?.message !== 'string') return false;
+  const parts: string[] = [body.message, body.details?.causes?.[0]?.message ?? body.message];
+  const printed = output.replaceAll('\\"', '"');
+  return parts.some((part) => printed.includes(part.replaceAll('\\"', '"').slice(0, 200)));
+}
+
+export function findFailedRequest(trace: CommandTrace, context: WhyContext): Question | undefined {
+  const { requests, output, denials, status } = trace;
+  if (status === 0 || !context.cluster.transport) return undefined;
+  const attributes =
+    denials.find((each) => output.includes(formatForbiddenMessage(each))) ??
+    (/^no\b/m.test(output) ? denials.at(-1) : undefined);
+  const inPod = findDeniedRequest(output, findExecPod(trace, context));
+  if (inPod?.pod) return inPod;
+  if (attributes) return { about: 'access', attributes };
+  // A failure to authenticate is a matter of the kubeconfig.
+  const exchange = requests.find((each) => each.response.code !== 401 && isPrinted(each, output));
+  return exchange ? { about: 'request', exchange } : (inPod ?? findAwaitedObject(trace, context));
+}
+
+function findExecPod({ requests }: CommandTrace, { client }: WhyContext): Pod | undefined {
+  const info = requests
+    .map(({ request }) => parseRequestInfo(request))
+    .find(({ subresource }) => subresource === 'exec');
+  return info?.name === undefined ? undefined : client.find('pods', info.name, info.namespace);
+}
+
+/** Finds the unhealthy object that a command such as `kubectl wait` or `kubectl rollout status` has waited for. */
+function findAwaitedObject({ requests, output, status }: CommandTrace, context: WhyContext): Question | undefined {
+  if (
+    status !== undefined &&
+    !/timed out waiting|progress deadline|deadline exceeded|not running|completed pod|Current status=/.test(output)
+  )
+    return undefined;
+  for (const { request, response } of [...requests].reverse()) {
+    const { group, version, resource, namespace, subresource } = parseRequestInfo(request);
+    const definition = subresource ? undefined : context.cluster.server.resourceAt(group, version, resource);
+    if (!definition) continue;
+    for (const { metadata } of response.body?.items ?? [response.body ?? {}]) {
+      const object =
+        metadata?.name &&
+        context.client.find(formatGroupResource(definition), metadata.name, metadata.namespace ?? namespace);
+      if (object && !isObjectHealthy(object, context)) return askAbout(object);
+    }
+  }
+  return undefined;
+}
+
+const theCommand: Location = { text: sentence('requests.command') };
+
+export const explainRequest: Explainer<'request'> = ({ exchange }, context) => {
+  const { request, response } = exchange;
+  const status = response.body;
+  const { group, version, resource, subresource, namespace, name } = parseRequestInfo(request);
+  const blame = (key: string, params: Sentence['params'], ...where: Location[]): Answer => ({
+    steps: [],
+    cause: { text: sentence(`requests.${key}`, params), where },
+  });
+  if (status.reason === 'NotFound' && status.details?.name) return explainNotFound(exchange, context);
+  const pod = resource === 'pods' && subresource && name ? context.client.find('pods', name, namespace) : undefined;
+  if (pod && subresource === 'eviction') return explainEviction(pod, context);
+  if (pod && ['exec', 'attach', 'log', 'portforward'].includes(subresource))
+    return explainPodAccess(pod, exchange, context);
+  if (response.code === 503 && group) return { steps: [], next: { about: 'apiService', name: `${version}.${group}` } };
+  const kind = context.cluster.server.resourceAt(group, version, resource)?.kind ?? resource;
+  const object = { kind, name: name ?? request.body?.metadata?.name ?? '', namespace };
+  const locateField = (field: string): Location => ({ ...object, field: `spec.${field}` });
+  const refusal = explainRefusal({ status, namespace, isFromTemplate: false, locateField }, context);
+  if (refusal) return refusal;
+  const params = { kind, name: object.name, message: quoteMessage(status.message.replace(/^.*? is invalid: /, '')) };
+  if (status.reason === 'AlreadyExists') return blame('exists', params, theCommand, object);
+  const field = status.details?.causes?.[0]?.field;
+  if (status.reason === 'Invalid')
+    return blame(/immutable|may not change fields/.test(status.message) ? 'immutable' : 'invalid', params, {
+      ...object,
+      field,
+    });
+  const unknown = /unknown field "(.+?)"/.exec(status.message)?.[1];
+  if (unknown) return blame('unknownField', { ...params, field: unknown }, { ...object, field: unknown });
+  return /cannot unmarshal/.test(status.message) ? blame('invalid', params, object) : { steps: [] };
+};
+
+function explainNotFound({ request, response }: Exchange, context: WhyContext): Answer {
+  const { client, cluster } = context;
+  const { namespace } = parseRequestInfo(request);
+  const { kind: resource, group, name } = response.body.details;
+  if (namespace && !client.find('namespaces', namespace))
+    return explainMissingObject(
+      { kind: 'Namespace', resource: 'namespaces', name: namespace, namespace: undefined },
+      theCommand,
+      context,
+    );
+  const definition = cluster.server.resourceNamed(group ? `${resource}.${group}` : resource);
+  if (!definition?.verbs.includes('list')) return { steps: [] };
+  const missing = {
+    kind: definition.kind,
+    resource: formatGroupResource(definition),
+    name,
+    namespace: definition.namespaced ? namespace : undefined,
+  };
+  return client.find(missing.resource, name, missing.namespace)
+    ? { steps: [] }
+    : explainMissingObject(missing, theCommand, context);
+}
+
+/** Explains a failed `kubectl exec`, `logs`, `attach` or `port-forward`. */
+function explainPodAccess(pod: Pod, { request, response }: Exchange, context: WhyContext): Answer {
+  const { message } = response.body;
+  const { containers = [], initContainers = [], ephemeralContainers = [], nodeName } = pod.spec;
+  const names = [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name);
+  const container = queryValue(request, 'container');
+  const blame = (key: string, params: Sentence['params']): Answer => ({
+    steps: [],
+    cause: { text: sentence(`requests.${key}`, { name: pod.metadata.name, ...params }), where: [theCommand] },
+  });
+  if (container && !names.includes(container)) return blame('noContainer', { container, containers: names.join(', ') });
+  const program = /exec: "(.+?)": (?:executable file not found|stat )/.exec(message)?.[1];
+  if (program) return blame('noProgram', { program });
+  const isAboutKubelet = /dial|10250|tls|x509|nodes\/proxy|Unauthorized/.test(message);
+  if (nodeName && isAboutKubelet) return { steps: [], next: { about: 'kubeletApi', node: nodeName, pod } };
+  return { steps: [], next: isPodHealthy(pod, context) ? undefined : { about: 'pod', pod } };
+}
+
+function explainEviction(pod: Pod, context: WhyContext): Answer {
+  const { client } = context;
+  const { name, namespace, labels } = pod.metadata;
+  const budgets = client
+    .list('poddisruptionbudgets.policy', { namespace })
+    .filter(({ spec }) => fromLabelSelector(spec?.selector).matches(labels ?? {}));
+  const [budget, other] = budgets;
+  if (!budget) return { steps: [] };
+  if (other) {
+    const text = sentence('requests.twoBudgets', {
+      name,
+      budgets: budgets.map(({ metadata }) => metadata.name).join(', '),
+    });
+    return {
+      steps: [step(text, `kubectl describe pdb${namespaceFlag(namespace)}`, other.metadata.name)],
+      cause: { text, where: budgets.map((each) => locate(each, 'spec.selector')) },
+    };
+  }
+  const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
+  const params = { name, budget: nameOf(budget), healthy: currentHealthy, desired: desiredHealthy };
+  const first = step(sentence('requests.budget', params), kubectlCommand('get', budget), 'ALLOWED DISRUPTIONS');
+  const selector = fromLabelSelector(budget.spec?.selector);
+  const failing = client
+    .list('pods', { namespace })
+    .find((each) => selector.matches(each.metadata.labels ?? {}) && !isPodHealthy(each, context));
+  const field = budget.spec?.minAvailable === undefined ? 'spec.maxUnavailable' : 'spec.minAvailable';
+  const cause = { text: sentence('requests.noDisruptions', params), where: [locate(budget, field)] };
+  return withSteps(
+    [first],
+    failing && desiredHealthy < (budget.status?.expectedPods ?? 0)
+      ? { steps: [], next: { about: 'pod', pod: failing } }
+      : { steps: [], cause },
+  );
+}
+
+/** Errors that kubectl finds by itself, with the sentence for each. */
+const clientErrors = [
+  [/no matches for kind "(?<kind>.+?)" in version "(?<version>.+?)"/, 'noKind', 'kubectl api-resources'],
+  [/doesn't have a resource type "(?<type>.+?)"/, 'noType', 'kubectl api-resources'],
+] as const;
+
+/** Explains a failure that neither a response nor a connection accounts for. */
+export function explainOutput({ output, command, host, status }: CommandTrace): Answer {
+  for (const [pattern, key, list] of clientErrors) {
+    const match = pattern.exec(output);
+    if (!match) continue;
+    const text = sentence(`requests.${key}`, { ...match.groups });
+    return { steps: [step(text, list, 'APIVERSION')], cause: { text, where: [theCommand] } };
+  }
+  const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
+  const line = lines.find((each) => /^error\b/i.test(each)) ?? lines.at(-1);
+  if (!command || line === undefined || status === undefined) return { steps: [] };
+  return { steps: [step(sentence('requests.prints', { line: quoteMessage(line) }), command, line.slice(0, 40), host)] };
+}

@@ -1,0 +1,95 @@
+// Why a Job does not complete, and why a CronJob has no successful run.
+import { findNewest, type KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
+import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
+import { isActive } from '#kubernetes/controllers/shared/pods.ts';
+import {
+  containerField,
+  describeStep,
+  findCondition,
+  findTopOwner,
+  locatePodField,
+  nameOf,
+  withSteps,
+  yamlStep,
+} from '../objects.ts';
+import { isPodHealthy } from '../pods/index.ts';
+import { locate, namespaceFlag, sentence, step } from '../steps.ts';
+import type { Answer, WhyContext } from '../types.ts';
+import { explainMissingPods, listOwnedPods } from './replicas.ts';
+
+const hasCondition = (job: KubeObject, type: string): boolean => findCondition(job, type)?.status === 'True';
+
+/** A Job that is still running is healthy, unless a Pod of it has failed. */
+export function isJobHealthy(job: KubeObject, context: WhyContext): boolean {
+  if (hasCondition(job, 'Complete')) return true;
+  if (hasCondition(job, 'Failed') || job.spec.suspend) return false;
+  const pods = listOwnedPods(job, context);
+  return pods.length > 0 && pods.every((pod) => isPodHealthy(pod, context));
+}
+
+function findLatestRun(cronJob: KubeObject, context: WhyContext): KubeObject | undefined {
+  const jobs = context.client
+    .list('jobs.batch', { namespace: cronJob.metadata.namespace })
+    .filter((job) => isControlledBy(job, cronJob));
+  return findNewest(jobs);
+}
+
+export function isCronJobHealthy(cronJob: KubeObject, context: WhyContext): boolean {
+  const job = findLatestRun(cronJob, context);
+  return !cronJob.spec.suspend && (!job || isJobHealthy(job, context));
+}
+
+function explainSuspension(object: KubeObject): Answer {
+  const text = sentence('workloads.suspended', { object: nameOf(object) });
+  return { steps: [yamlStep(text, object, 'suspend: true')], cause: { text, where: [locate(object, 'spec.suspend')] } };
+}
+
+export function explainCronJob(cronJob: KubeObject, context: WhyContext): Answer {
+  if (cronJob.spec.suspend) return explainSuspension(cronJob);
+  const job = findLatestRun(cronJob, context);
+  if (!job || isJobHealthy(job, context)) return { steps: [], state: 'healthy' };
+  const text = sentence('workloads.latestJob', { object: nameOf(cronJob), job: job.metadata.name });
+  const command = `kubectl get jobs${namespaceFlag(job.metadata.namespace)}`;
+  return { steps: [step(text, command, job.metadata.name)], next: { about: 'workload', object: job } };
+}
+
+export function explainJob(job: KubeObject, context: WhyContext): Answer {
+  if (isJobHealthy(job, context)) return { steps: [], state: 'healthy' };
+  if (job.spec.suspend) return explainSuspension(job);
+  const object = nameOf(job);
+  const reason = findCondition(job, 'Failed')?.reason;
+  const first = reason
+    ? describeStep(sentence('workloads.jobFailed', { object, reason }), job, reason)
+    : describeStep(sentence('workloads.jobIncomplete', { object }), job, 'Pods Statuses');
+  const pods = listOwnedPods(job, context).filter((pod) => !isPodHealthy(pod, context));
+  const pod = pods.find(isActive) ?? pods.find(({ metadata }) => !metadata.deletionTimestamp);
+  const lingering = pod && explainLingeringContainer(pod, context);
+  if (pod) return withSteps([first], lingering ?? { steps: [], next: { about: 'pod', pod } });
+  const refusal = explainMissingPods(job, context);
+  if (refusal) return withSteps([first], refusal);
+  if (reason !== 'DeadlineExceeded')
+    return {
+      steps: [first],
+      next: reason ? undefined : { about: 'component', name: 'kube-controller-manager', controller: 'job-controller' },
+    };
+  // The deleted Pods may have been slow for any reason.
+  const owner = findTopOwner(job, context.client);
+  const text = sentence('workloads.deadline', { object, seconds: job.spec.activeDeadlineSeconds });
+  const field = `spec.${owner.spec.jobTemplate ? 'jobTemplate.spec.' : ''}activeDeadlineSeconds`;
+  return { steps: [first], cause: { text, where: [locate(owner, field), locatePodField(job, '*', context)] } };
+}
+
+/** One container has finished the work, and another one never exits. */
+function explainLingeringContainer(pod: Pod, context: WhyContext): Answer | undefined {
+  const statuses = pod.status?.containerStatuses ?? [];
+  const running = statuses.filter(({ state }) => state?.terminated?.exitCode !== 0);
+  const container = pod.spec.containers?.find(({ name }) => name === running[0]?.name);
+  if (!container || running.length === statuses.length || !running.every(({ state }) => state?.running))
+    return undefined;
+  const text = sentence('workloads.lingering', { container: container.name, name: pod.metadata.name });
+  return {
+    steps: [describeStep(text, pod, /State: +Running/)],
+    cause: { text, where: [locatePodField(pod, containerField(pod, container), context)] },
+  };
+}
