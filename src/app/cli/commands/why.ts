@@ -14,7 +14,7 @@ import type { AddCommand } from './types.ts';
 export const why: AddCommand = (program) => {
   program
     .command('why')
-    .description('explain why an object is not ready or a command fails')
+    .description('explain a failure, from its symptom to its cause')
     .usage('[options] [KIND/NAME | -- COMMAND...]')
     .argument(
       '[target...]',

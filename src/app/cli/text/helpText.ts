@@ -89,7 +89,7 @@ const formatCommandTerm = (command: Command): string =>
 
 /** The commands that `cka-lab --help` describes. It only names the others. */
 const mainCommands = new Set([
-  ...['labs', 'start', 'incident', 'task', 'check', 'hint', 'solution', 'review', 'reset', 'stop'],
+  ...['labs', 'start', 'incident', 'task', 'check', 'why', 'hint', 'solution', 'review', 'reset', 'stop'],
   ...['drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'kubectl', 'ssh'],
 ]);
 
