@@ -12,7 +12,9 @@ import { parseMessageCatalog } from '#practice/i18n/index.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const directory = join(root, 'src/app/ui');
-const messageKeys = Object.keys(parseMessageCatalog(readFileSync(join(root, 'locales/en.yaml'), 'utf8')));
+const readKeys = (path: string, prefix?: string): string[] =>
+  Object.keys(parseMessageCatalog(readFileSync(join(root, 'locales', path), 'utf8'), prefix));
+const messageKeys = [...readKeys('en.yaml'), ...readKeys('en/why/output.yaml', 'why.output')];
 
 /** These directories imitate bash and handle the terminal. Their text is that of the real programs. */
 const notScreens = /^(terminal|inline|screen)\//;
@@ -21,7 +23,7 @@ const notScreens = /^(terminal|inline|screen)\//;
 const untranslated = [
   /\b(Ctrl|Alt|Shift)-\S*/g,
   /\b(Tab|Enter|Esc|Space|Home|End|PgUp|PgDn|UTC|YYYY|SIG[A-Z]+)\b/g,
-  /\b(cka-lab|kubectl( describe)?|ssh|etcd)\b/g,
+  /\b(cka-lab( why)?|kubectl( describe)?|ssh|etcd)\b/g,
 ];
 
 /** These errors can only result from a defect. */
