@@ -77,6 +77,7 @@ home:
   incidentLevel: 'Level {level} incident'
   notEnoughTime: 'Not enough time: the remaining labs need {count} minutes a day.'
   nextMockExam: 'Your next mock exam is on {date}.'
+  mockExamToday: Your next mock exam is today.
   kinds:
     tutorial: Tutorial
     drill: Drills
@@ -84,12 +85,14 @@ home:
     incident: Incident
     exam: Exam
     page: Page
-    newTask: New task
+    test: Test
     summary: Summary
   states:
     in-progress: in progress
     copied: with the solution
     unsolved: not solved
+    lost-test: '{points} of 100'
+    withdrawn: withdrawn
     abandoned: not counted
   when:
     today: today
@@ -100,24 +103,29 @@ home:
     new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
     untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
     weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
-    failed-lab: You tried this lab {when} but did not solve it without help.
+    missing-domain: Your score estimate needs a test in {domain}.
+    failed-lab: You tried this task {when} but did not solve it on your own.
+    copied-lab: You solved this lab with the solution {when}. Now try it on your own.
+    practiced-skill: You practiced "{skill}" {when}. Full points in a test prove the skill.
     due-lab: You solved this lab {when}, and it is due for review.
-    failed-skill: You missed a task on "{skill}" {when}. A new task shows whether you have learned the skill.
-    due-skill: The skill "{skill}" was last tested {when}, and is due for a new task.
+    failed-skill: You lost points on "{skill}" {when}, and have practiced it since.
+    due-skill: The skill "{skill}" was proven {when}, and is due again.
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
     easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
     smaller-page: You did not solve your last two tasks on "{skill}". This page is a smaller step.
     smaller-drill: You did not solve your last two tasks on "{skill}". This drill is a smaller step.
-    early-review: You have tried every lab, and none is due. This one is due next.
+    early-review: No lab on your topics so far is new or due. This one is due next.
     new-drills: Short, timed tasks build the speed that the exam requires.
     due-drills: These drills are due for review.
     incident: As in the exam, you have to find the cause without knowing the topic.
     mock-exam: Take it in one sitting. Exam results count most toward your readiness.
-    placement: A few short tasks from different domains show where to start.
+    placement: One short task in each domain gives you a first estimate of your score.
     unfinished-drills: Skipped drills do not count. You have solved {solved} of the {needed} that complete this item.
     abandoned: You ended this exam at its start, so it does not count toward your readiness.
     done: Done.
-    unsolved: Not solved. It returns tomorrow.
+    unsolved: Not solved.
+    lost-test: You scored {points} of 100.
+    withdrawn: You have withdrawn this result.
     copied: Solved with the solution. It returns tomorrow.
     in-progress: In progress. Press Enter to continue.
   domains:
@@ -133,13 +141,12 @@ summary:
   titleSoFar: 'cka-lab: your day so far'
   done: Done today
   skills: Skills that moved
-  largest: 'the largest {count} of {total}'
+  some: '{count} of {total}'
   tomorrow: Tomorrow
   readiness: Readiness
-  noWeakest: 'Weakest skill: not known until you have done a lab that is new to you.'
   empty:
     done: Nothing yet.
-    skills: None today. Skills are tested in labs, incidents, and exams.
+    skills: None today. A tutorial, a solved lab or a test moves a skill.
     tomorrow: Nothing is planned.
 
 # The settings, and the questions of the first start.
@@ -170,20 +177,27 @@ settings:
 progress:
   title: 'cka-lab: progress'
   bySkill: Readiness by domain and skill
-  needsTasks: 'To get a score estimate, try {needed} tasks that are new to you ({count} so far).'
-  needsDomains: Your score is estimated once you have tried exam-level tasks, and a task in every domain.
-  expected: 'Expected score: {low} to {high} of 100. The pass mark is {pass}.'
+  needs:
+    all: Take one test in each domain, or the placement test, to get a score estimate.
+    domains: 'To get a score estimate, take a test in: {domains}.'
+    level: Your earlier tasks were easier than the exam. Take tests to get a score estimate.
+  expected: 'Expected score: {expected} of 100 (range {low} to {high}). The pass mark is {pass}.'
   verdicts:
     ready: You are likely to pass.
     borderline: The result could go either way.
     unconfirmed: A timed exam has not confirmed this yet.
     not-ready: You are not ready yet.
   weakest: 'Weakest skill: {skill} ({strength}%).'
-  weakestSoFar: 'Weakest skill: {skill} ({strength}%). Untested skills: {untested}.'
-  range: '{low} to {high} of {weight}'
-  noData: no estimate
+  speed: Speed costs you about {points} points, more than any skill. Drills build speed.
+  points: '{expected} of {weight}'
   untested: untested
-  skillLegend: '%: your expected score in a new task on the skill, cautious at first.'
+  states:
+    not-started: not started
+    learned: learned
+    practiced: practiced
+    proven: proven
+    due: due again
+  skillLegend: '%: your expected score in a test of the skill, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
   examDate: 'Exam: {date}'
@@ -194,27 +208,33 @@ progress:
   lostStreak: 'Streak: none (longest: {longest})'
   noStreak: 'Streak: none yet'
   unseen:
-    one: You average {average} of 100 in {count} unseen task, after help is deducted. Recent results and exams count most.
-    other: You average {average} of 100 in {count} unseen tasks, after help is deducted. Recent results and exams count most.
+    one: You average {average} of 100 in {count} test or unseen task. Recent results and exams count most.
+    other: You average {average} of 100 in {count} tests and unseen tasks. Recent results and exams count most.
   pace: You take {percent}% of the target time. At this pace, {reached}% of the exam fits in its 120 minutes.
   paceEnough: You take {percent}% of the target time. At this pace, all of the exam fits in its 120 minutes.
   uncalibrated: This estimate is not calibrated against real exam results.
   gaps:
     title: 'To be rated as likely to pass, you need:'
-    unseen-tasks: '{needed} results in tasks that you had not seen before. You have {count}.'
-    exam-level-tasks: '{needed} unseen tasks at exam level. You have {count}.'
-    domains: 'An unseen task in each of these domains: {domains}.'
+    exam-level-tasks: '{needed} tests or unseen tasks at exam level. You have {count}.'
+    domains: 'A test in each of these domains: {domains}.'
     score: A range that starts at {needed} or more. Yours starts at {low}.
-    exam-minutes: '{needed} minutes of timed exams with mostly unseen tasks in the last {days} days. You have {minutes}.'
-    exam-score: A score of {needed} in your latest timed exam, also in its unseen tasks and after help is deducted. You have {score}.
+    withdrawn: A range that starts at {needed} or more with your withdrawn results counted. That one starts at {low}.
+    exam-minutes: '{needed} minutes of timed exams, with mostly unseen tasks from several domains, in the last {days} days. You have {minutes}.'
+    exam-score: A score of {needed} in your latest timed exam, also in its unseen tasks. You have {score}.
   skill:
     title: 'cka-lab: practice "{title}"'
-    tested: Your readiness in this skill is {strength}%. Tutorials and drills teach it, and a task that you have not seen tests it.
-    untested: This skill is untested. Tutorials and drills teach it, and a task that you have not seen tests it.
+    tested: Your expected score in a test of it is {strength}%.
+    states:
+      not-started: You have not finished a tutorial or solved a task on this skill yet.
+      learned: You have learned this skill. Solve a lab without the solution to practice it.
+      practiced: You have practiced this skill. Full points in a test prove it.
+      proven: You have proven this skill.
+      due: You proved this skill at least two weeks ago, so it is due for another test.
+    next: next step
     drills:
       one: '{count} short, timed task'
       other: '{count} short, timed tasks'
-    newTask: A task that you have not seen
+    test: A task at exam level, without help
 
 # An exam's results, in the app and in `cka-lab report`.
 report:
@@ -224,7 +244,8 @@ report:
   time: time {time} of {duration}
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
-  allSeen: You had seen every task before, so this exam barely affects your readiness.
+  allSeen: You had seen every task before, so this exam does not affect your readiness.
+  estimate: 'Your expected exam score is now {expected} (range {low} to {high}). More tests narrow the range.'
   someSeen: You had seen {seen} of the {total} tasks before. On the rest, you scored {score} of 100 points.
   pointsOf: '{earned} of {weight}'
   task:

@@ -66,6 +66,7 @@ home:
   incidentLevel: '레벨 {level} 인시던트'
   notEnoughTime: '시간 부족: 남은 랩을 모두 풀려면 하루 {count}분이 필요합니다.'
   nextMockExam: '다음 모의고사는 {date}입니다.'
+  mockExamToday: 다음 모의고사는 오늘입니다.
   kinds:
     tutorial: 튜토리얼
     drill: 드릴
@@ -73,12 +74,14 @@ home:
     incident: 인시던트
     exam: 시험
     page: 문서
-    newTask: 새 과제
+    test: 테스트
     summary: 요약
   states:
     in-progress: 진행 중
     copied: 풀이 보고 해결
     unsolved: 미해결
+    lost-test: '{points}/100점'
+    withdrawn: 철회됨
     abandoned: 반영 안 됨
   when:
     today: 오늘
@@ -88,24 +91,29 @@ home:
     new-lab: '{domain} 영역은 시험의 {weight}%입니다. 아직 풀지 않은 랩입니다.'
     untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 기술은 아직 평가되지 않았습니다.'
     weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 기술의 준비도는 {strength}%입니다.'
-    failed-lab: '{when} 시도했지만 도움 없이 풀지는 못한 랩입니다.'
+    missing-domain: '예상 점수를 내려면 {domain} 영역의 테스트가 필요합니다.'
+    failed-lab: '{when} 시도했지만 스스로 풀지는 못한 과제입니다.'
+    copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
+    practiced-skill: '{when} "{skill}" 기술을 연습했습니다. 테스트에서 만점을 받으면 검증됩니다.'
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
-    failed-skill: '{when} "{skill}" 과제를 풀지 못했습니다. 새 과제로 이 기술을 익혔는지 확인합니다.'
-    due-skill: '"{skill}" 기술은 {when} 마지막으로 평가했습니다. 새 과제로 확인할 때가 되었습니다.'
+    failed-skill: '{when} "{skill}" 과제에서 감점된 뒤 연습했습니다. 다시 테스트할 차례입니다.'
+    due-skill: '"{skill}" 기술은 {when} 검증했으며, 다시 테스트할 때가 되었습니다.'
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
     easier-lab: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
     smaller-page: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
     smaller-drill: '"{skill}" 과제를 두 번 연속 풀지 못했습니다. 이 드릴부터 연습해 보세요.'
-    early-review: 모든 랩을 시도했고 복습할 랩이 없습니다. 다음 복습 차례인 랩입니다.
+    early-review: 지금까지 배운 주제에는 새 랩이나 복습할 랩이 없습니다. 다음 복습 차례인 랩입니다.
     new-drills: 짧은 시간제한 과제로 시험에 필요한 속도를 기릅니다.
     due-drills: 복습할 때가 된 드릴입니다.
     incident: 실제 시험처럼 주제를 모르는 상태에서 원인을 찾아야 합니다.
     mock-exam: 한 번에 끝까지 푸세요. 시험 결과가 준비도에 가장 크게 반영됩니다.
-    placement: 여러 영역의 짧은 과제로 어디서부터 시작할지 알아봅니다.
+    placement: 영역마다 짧은 과제를 하나씩 풀면 첫 예상 점수가 나옵니다.
     unfinished-drills: 건너뛴 드릴은 세지 않습니다. 이 항목을 마치는 데 필요한 {needed}개 중 {solved}개를 풀었습니다.
     abandoned: 시작하자마자 끝낸 시험이므로 준비도에 반영되지 않습니다.
     done: 완료했습니다.
-    unsolved: 해결하지 못했습니다. 내일 다시 나옵니다.
+    unsolved: 해결하지 못했습니다.
+    lost-test: 100점 중 {points}점을 받았습니다.
+    withdrawn: 이의를 제기해 철회한 결과입니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
     in-progress: 진행 중입니다. Enter를 눌러 계속하세요.
   domains:
@@ -120,13 +128,12 @@ summary:
   titleSoFar: 'cka-lab: 오늘의 중간 요약'
   done: 오늘 한 일
   skills: 달라진 기술
-  largest: '{total}개 중 변화가 큰 {count}개'
+  some: '{total}개 중 {count}개'
   tomorrow: 내일 할 일
   readiness: 시험 준비도
-  noWeakest: '가장 약한 기술: 처음 보는 랩을 풀어야 알 수 있습니다.'
   empty:
     done: 아직 없습니다.
-    skills: 오늘은 없습니다. 기술은 랩, 인시던트, 시험에서 평가됩니다.
+    skills: 오늘은 없습니다. 튜토리얼을 마치거나 랩, 테스트를 풀면 상태가 바뀝니다.
     tomorrow: 계획된 항목이 없습니다.
 
 settings:
@@ -155,20 +162,27 @@ settings:
 progress:
   title: 'cka-lab: 진행 상황'
   bySkill: 영역별, 기술별 준비도
-  needsTasks: '처음 보는 과제를 {needed}개 풀면 예상 점수가 나옵니다(현재 {count}개).'
-  needsDomains: 시험 수준의 과제와 모든 영역의 과제를 풀면 예상 점수가 나옵니다.
-  expected: '예상 점수: 100점 중 {low}~{high}점. 합격 점수는 {pass}점입니다.'
+  needs:
+    all: 영역마다 테스트를 하나씩 보거나 진단 테스트를 보면 예상 점수가 나옵니다.
+    domains: '다음 영역의 테스트를 보면 예상 점수가 나옵니다: {domains}'
+    level: 지금까지의 과제는 시험보다 쉬웠습니다. 테스트를 보면 예상 점수가 나옵니다.
+  expected: '예상 점수: 100점 중 {expected}점(범위 {low}~{high}점). 합격 점수는 {pass}점입니다.'
   verdicts:
     ready: 합격할 가능성이 높습니다.
     borderline: 합격선 근처입니다.
     unconfirmed: 아직 시간제한 시험으로 확인되지 않았습니다.
     not-ready: 아직 준비가 부족합니다.
   weakest: '가장 약한 기술: {skill}({strength}%).'
-  weakestSoFar: '가장 약한 기술: {skill}({strength}%). 미평가 기술: {untested}개.'
-  range: '{weight}점 중 {low}~{high}점'
-  noData: 데이터 부족
+  speed: 속도 때문에 약 {points}점을 잃습니다. 어떤 기술보다 큰 손실이니 드릴로 속도를 기르세요.
+  points: '{weight}점 중 {expected}점'
   untested: 미평가
-  skillLegend: '%: 그 기술의 새 과제에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
+  states:
+    not-started: 시작 전
+    learned: 학습함
+    practiced: 연습함
+    proven: 검증됨
+    due: 재검증 필요
+  skillLegend: '%: 그 기술의 테스트에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
   legend: '날짜별 예상 점수   ┄ 합격 점수({pass}점)'
   mockExams: '모의고사: {dates}'
   examDate: '시험: {date}'
@@ -176,24 +190,30 @@ progress:
   streak: '연속 학습: {count}일(최장 {longest}일)'
   lostStreak: '연속 학습: 없음(최장 {longest}일)'
   noStreak: '연속 학습: 아직 없음'
-  unseen: 처음 보는 과제 {count}개의 평균은 도움을 차감하고 100점 중 {average}점입니다. 최근 결과와 시험이 가장 크게 반영됩니다.
+  unseen: 테스트와 처음 보는 문제 {count}개의 평균은 100점 중 {average}점입니다. 최근 결과와 시험이 가장 크게 반영됩니다.
   pace: 목표 시간의 {percent}%를 사용합니다. 이 속도로는 120분 안에 시험의 {reached}%를 풀 수 있습니다.
   paceEnough: 목표 시간의 {percent}%를 사용합니다. 이 속도라면 120분 안에 모든 문제를 풀 수 있습니다.
   uncalibrated: 이 추정치는 실제 시험 결과로 보정되지 않았습니다.
   gaps:
     title: '합격 예상 판정에 필요한 것:'
-    unseen-tasks: 처음 보는 과제의 결과 {needed}개(현재 {count}개)
-    exam-level-tasks: 처음 보는 시험 수준의 과제 {needed}개(현재 {count}개)
-    domains: '다음 영역마다 처음 보는 과제 1개: {domains}'
+    exam-level-tasks: 테스트 또는 처음 보는 시험 수준의 문제 {needed}개(현재 {count}개)
+    domains: '다음 영역마다 테스트 1개: {domains}'
     score: 예상 점수의 하한 {needed}점 이상(현재 {low}점)
-    exam-minutes: 최근 {days}일 동안 대부분 처음 보는 문제로 치른 시간제한 시험 {needed}분(현재 {minutes}분)
-    exam-score: 최근 시간제한 시험에서 {needed}점 이상(현재 {score}점). 처음 보는 문제만 계산하고 도움을 차감해도 넘어야 합니다.
+    withdrawn: 철회한 결과를 포함해도 예상 점수의 하한 {needed}점 이상(현재 {low}점)
+    exam-minutes: 최근 {days}일 동안 여러 영역에 걸쳐 대부분 처음 보는 문제로 치른 시간제한 시험 {needed}분(현재 {minutes}분)
+    exam-score: 최근 시간제한 시험에서 {needed}점 이상(현재 {score}점). 처음 보는 문제만 계산해도 넘어야 합니다.
   skill:
     title: 'cka-lab: "{title}" 연습'
-    tested: 이 기술의 준비도는 {strength}%입니다. 튜토리얼과 드릴로 익히고, 처음 보는 과제로 평가합니다.
-    untested: 아직 평가되지 않은 기술입니다. 튜토리얼과 드릴로 익히고, 처음 보는 과제로 평가합니다.
+    tested: 테스트에서 예상되는 득점률은 {strength}%입니다.
+    states:
+      not-started: 아직 이 기술의 튜토리얼을 마치거나 과제를 해결하지 않았습니다.
+      learned: 학습한 기술입니다. 풀이를 보지 않고 랩을 풀어 연습하세요.
+      practiced: 연습한 기술입니다. 테스트에서 만점을 받으면 검증됩니다.
+      proven: 검증된 기술입니다.
+      due: 검증한 지 2주가 지나 다시 테스트할 때가 되었습니다.
+    next: 다음 단계
     drills: 짧은 시간제한 과제 {count}개
-    newTask: 처음 보는 과제
+    test: 도움 없이 푸는 시험 수준의 과제
 
 report:
   passed: '100점 중 {score}점: 합격(합격 점수 {pass}점)'
@@ -202,7 +222,8 @@ report:
   time: '{duration} 중 {time} 사용'
   change: 이전 시험 대비 {change}점
   started: '{at} 시작, 시드 {seed}'
-  allSeen: 모두 전에 본 문제여서 이 시험은 준비도에 거의 반영되지 않습니다.
+  allSeen: 모두 전에 본 문제여서 이 시험은 준비도에 반영되지 않습니다.
+  estimate: '현재 예상 점수는 {expected}점(범위 {low}~{high}점)입니다. 테스트를 더 보면 범위가 좁아집니다.'
   someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제의 점수는 100점 중 {score}점입니다.
   pointsOf: '{earned}/{weight}'
   task:

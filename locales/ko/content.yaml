@@ -3,6 +3,7 @@
 # src/practice/session/exams/. A missing entry is shown in English.
 advice:
   perfect-score: 모든 문제에서 만점을 받았습니다.
+  out-of-time: 속도 때문에 가장 많이 감점되었습니다. 시간이 없어 풀지 못한 문제에서 {unreached}점, 나머지에서 {other}점을 잃었습니다. 드릴로 속도를 기르세요.
   lost-most: '{weight}점 중 {lost}점을 잃은 {domain} 영역에서 감점이 가장 컸습니다.'
   took-too-long: >-
     {tasks}번 문제에서 목표 시간을 모두 {minutes}분 넘겼습니다. {n}번 문제는 {time}분(목표 {target}분)이 걸렸고 {weight}점 중
@@ -28,13 +29,7 @@ mistakes:
     변경 사항이 재부팅 후에 유지되지 않았습니다({tasks}번 문제, 이전 {before}회). 설정은 /etc 아래의 파일에 저장하고, 서비스는
     `systemctl enable`로 활성화하세요.
   allowed: 필요 이상의 권한을 부여했습니다({tasks}번 문제, 이전 {before}회). `kubectl auth can-i --as`로 다른 작업이 거부되는지 확인하세요.
-  check/authz: RBAC 권한에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/probe: 네트워크 연결에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/dns: DNS 조회에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/file: 출력 파일에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/host: 호스트 설정에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/reboot: 재부팅 후 설정 유지에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
-  check/history: 작업 내내 지켜야 하는 조건에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).
+  skill: '"{skill}" 기술에서 반복해서 감점되었습니다({tasks}번 문제, 이전 {before}회).'
 suggestions:
   recommended: 추천
   lost-points: '{weight}점 중 {lost}점 감점'

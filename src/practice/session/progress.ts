@@ -1,145 +1,43 @@
-// The user's progress statistics, and their export and import.
+// The user's readiness, plan and statistics, and the export and import of the progress.
+import { didYouMean } from '#lib/formats/editDistance.ts';
 import {
   chooseIncidentSeed,
   dailyMinutesRange,
   type Drill,
-  type LabOutline,
   type IncidentOptions,
-  type LabAttempt,
-  type ExamDomain,
-  domains,
   type ExamRecord,
-  type Lab,
-  type LabRecord,
   mergeProgress,
-  parseIncidentId,
+  type Skill,
   type StudyGoal,
-  type UserProgress,
-  domainWeights,
 } from '../labs/index.ts';
 import {
+  buildStudyCalendar,
   buildStudyPlan,
   buildTomorrowsPlan,
-  computeEarlierReadiness,
-  findNewTask,
-  computeDrillStanding,
+  chooseTest,
   computeReadiness,
-  type DrillStanding,
-  dueLabs,
+  estimateScoreAt,
+  findEndOfDay,
+  findNextStep,
   formatDay,
-  isAbandoned,
+  isFailure,
   isPending,
   type LabRecommendation,
+  listTestSubjects,
   parseDay,
   type Readiness,
+  type SkillState,
+  type SkillStep,
+  type StudyCalendar,
   StudyModel,
   type StudyPlan,
+  type TestChoice,
+  type TestRequest,
 } from '../study/index.ts';
 import { listSkillDrills } from './drills/skillRound.ts';
-import { isGeneratedLabId } from './generatedLabs.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
+import { buildProgressView, computeStreak, listPracticeDays, type ProgressView, type Streak } from './progressView.ts';
 import { type SessionStore, SessionError } from './sessionStore.ts';
-import { examDomains } from '../labs/lab.ts';
-
-interface ProgressTotals {
-  labs: number;
-  tried: number;
-  solved: number;
-  /** From 0 to 100: the last scores, which fade with time. Labs that were never attempted are included in the average. */
-  mastery: number;
-  attempts: number;
-  hints: number;
-  /** Milliseconds. */
-  time: number;
-}
-
-interface CompetencyProgress extends ProgressTotals {
-  competency: string;
-}
-
-export interface DomainProgress extends ProgressTotals {
-  domain: ExamDomain;
-  title: string;
-  /** The domain's share of the exam, in percent. */
-  weight: number;
-  competencies: readonly CompetencyProgress[];
-}
-
-/** Consecutive days of practice. */
-interface Streak {
-  /** The length of the current streak, which must end today or yesterday. */
-  days: number;
-  longest: number;
-  today: boolean;
-}
-
-/** A lab's best score and fastest time without help. */
-interface LabBest {
-  lab: string;
-  best: number;
-  fastest?: number;
-}
-
-interface DrillBest extends DrillStanding {
-  drill: string;
-  par: number;
-}
-
-export interface ProgressView {
-  total: ProgressTotals;
-  domains: readonly DomainProgress[];
-  streak: Streak;
-  bests: readonly LabBest[];
-  /** Newest first. */
-  attempts: readonly LabAttempt[];
-  exams: readonly ExamRecord[];
-  drills: readonly DrillBest[];
-  /** The number of generated incidents that were started and solved. */
-  incidents: { tried: number; solved: number };
-  /** The IDs of the labs that are due for review. */
-  due: readonly string[];
-  next?: LabRecommendation;
-}
-
-function computeTotals(labs: readonly Pick<Lab, 'id'>[], { progress, labStandings }: StudyModel): ProgressTotals {
-  const { attempts, labs: records } = progress;
-  const mastery = labs.reduce((sum, { id }) => sum + (labStandings.get(id)?.mastery ?? 0), 0);
-  const ids = new Set(labs.map(({ id }) => id));
-  const own = attempts.filter(({ lab }) => ids.has(lab));
-  const of = labs.flatMap(({ id }): LabRecord[] => (records[id] ? [records[id]] : []));
-  return {
-    labs: labs.length,
-    tried: of.length,
-    solved: of.filter(({ best }) => best === 100).length,
-    mastery: Math.round((mastery / Math.max(1, labs.length)) * 100),
-    attempts: of.reduce((sum, record) => sum + record.attempts, 0),
-    hints: of.reduce((sum, { hints }) => sum + hints, 0),
-    time: own.reduce((sum, { time }) => sum + time, 0),
-  };
-}
-
-/** The attempts, hints and time in all tasks, including incidents and generated tasks. */
-function sumEffort(labs: readonly Lab[], model: StudyModel): Pick<ProgressTotals, 'attempts' | 'hints' | 'time'> {
-  const drawn = Object.keys(model.progress.labs).filter(isGeneratedLabId);
-  const { attempts, hints, time } = computeTotals([...labs, ...drawn.map((id) => ({ id }))], model);
-  return { attempts, hints, time };
-}
-
-function countIncidents({ labs }: UserProgress): ProgressView['incidents'] {
-  const records = Object.entries(labs).filter(([id]) => parseIncidentId(id));
-  return { tried: records.length, solved: records.filter(([, { best }]) => best === 100).length };
-}
-
-function computeStreak(days: readonly number[], today: number): Streak {
-  const done = [...new Set(days)].sort((a, b) => a - b);
-  let [longest, run, last] = [0, 0, Number.NaN];
-  for (const day of done) {
-    run = day === last + 1 ? run + 1 : 1;
-    longest = Math.max(longest, run);
-    last = day;
-  }
-  return { days: last >= today - 1 ? run : 0, longest, today: last === today };
-}
 
 function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number): void {
   const { minimum, maximum } = dailyMinutesRange;
@@ -154,19 +52,18 @@ function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number):
   if (day < today) throw new SessionError(`The exam date ${examDate} is in the past. Today is ${formatDay(today)}.`);
 }
 
-/** A skill's strength, from 0 to 100, at the end of an earlier day and now. */
+/** A skill's state before today's results, and now. */
 export interface SkillChange {
   skill: string;
   title: string;
-  before: number;
-  after: number;
-  wasTested: boolean;
+  before: SkillState;
+  after: SkillState;
 }
 
 /** What the Progress screen shows. */
 export interface ProgressOverview {
   readiness: Readiness;
-  plan: StudyPlan;
+  plan: StudyCalendar;
   streak: Streak;
   /** The expected score at the end of some days since the first result, oldest first. The last one is today. */
   history: readonly { date: string; expected: number | null }[];
@@ -174,51 +71,13 @@ export interface ProgressOverview {
   exams: readonly ExamRecord[];
 }
 
-/** Each sample of the history goes through all results. */
 const maxHistory = { days: 84, samples: 14 };
-
-/** Skipping a drill or abandoning an exam is not practice. */
-function listPracticeDays({ progress, tutorialResults, sources, now }: StudyModel): number[] {
-  const drills = progress.drills.filter(({ done }) => done);
-  const exams = progress.exams.filter((exam) => !isAbandoned(exam));
-  return [...progress.attempts, ...drills, ...exams, ...tutorialResults].map(({ at }) =>
-    sources.day(Math.min(at, now)),
-  );
-}
 
 export class ProgressTracker {
   constructor(private readonly store: SessionStore) {}
 
   view(): ProgressView {
-    const { store } = this;
-    const labs = store.labs();
-    const model = new StudyModel(store);
-    const { progress, now } = model;
-    const { next } = buildStudyPlan(model);
-    return {
-      total: { ...computeTotals(labs, model), ...sumEffort(labs, model) },
-      domains: this.domains(labs, model),
-      streak: computeStreak(listPracticeDays(model), model.today),
-      bests: Object.entries(progress.labs).map(([lab, { best, fastest }]) => ({
-        lab,
-        best,
-        ...(fastest === undefined ? {} : { fastest }),
-      })),
-      attempts: [...progress.attempts].reverse(),
-      exams: [...progress.exams].reverse(),
-      drills: store.drills().map(({ id, par }) => ({
-        drill: id,
-        par,
-        ...computeDrillStanding(
-          progress.drills.filter(({ drill }) => drill === id),
-          par,
-          now,
-        ),
-      })),
-      incidents: countIncidents(progress),
-      due: dueLabs(labs, progress, now).map(({ id }) => id),
-      ...(next ? { next } : {}),
-    };
+    return buildProgressView(new StudyModel(this.store));
   }
 
   overview(): ProgressOverview {
@@ -230,11 +89,12 @@ export class ProgressTracker {
     const readiness = computeReadiness(model);
     const earlier = Array.from({ length: samples }, (_, i) => {
       const daysAgo = Math.round((span * (samples - i)) / samples);
-      return { date: formatDay(today - daysAgo), expected: this.readiness(daysAgo).expected };
+      const score = estimateScoreAt(model, findEndOfDay(this.store, daysAgo));
+      return { date: formatDay(today - daysAgo), expected: score?.expected ?? null };
     });
     return {
       readiness,
-      plan: buildStudyPlan(model),
+      plan: buildStudyCalendar(model),
       streak: computeStreak(days, today),
       history: [...earlier, { date: formatDay(today), expected: readiness.expected }],
       exams: model.progress.exams.toReversed(),
@@ -251,54 +111,49 @@ export class ProgressTracker {
     return listSkillDrills(this.store.drills(), skill);
   }
 
-  private domains(labs: readonly Lab[], model: StudyModel): DomainProgress[] {
-    return examDomains.map((domain) => {
-      const own = labs.filter((lab) => lab.domain === domain);
-      const names = [...new Set(own.map(({ competency }) => competency))].sort();
-      const competencies = names.map((competency) => ({
-        competency,
-        ...computeTotals(
-          own.filter((lab) => lab.competency === competency),
-          model,
-        ),
-      }));
-      return {
-        domain,
-        title: domains[domain],
-        weight: domainWeights[domain],
-        ...computeTotals(own, model),
-        competencies,
-      };
+  readiness(): Readiness {
+    return computeReadiness(new StudyModel(this.store));
+  }
+
+  /** The skills whose state today's results have changed. */
+  skillChanges(): SkillChange[] {
+    const model = new StudyModel(this.store);
+    return [...model.skills.values()].flatMap(({ id, title }) => {
+      const [before, after] = [model.progressOf(id, model.dayStart).state, model.progressOf(id).state];
+      return before === after ? [] : [{ skill: id, title, before, after }];
     });
   }
 
-  /** With `daysAgo`, the estimate as it was at the end of that day. Each call goes through all results. */
-  readiness(daysAgo = 0): Readiness {
-    return computeEarlierReadiness(this.store, daysAgo);
+  /** The tutorial, the lab or the test that takes a skill to its next state. */
+  nextStepFor(skill: string): SkillStep | undefined {
+    return findNextStep(new StudyModel(this.store), skill);
   }
 
-  /** The skills with a result since the end of an earlier day, by default yesterday. The largest change comes first. */
-  skillChanges(daysAgo = 1): SkillChange[] {
+  /** Chooses the task for `cka-lab test`. */
+  pickTest(request: TestRequest = {}): TestChoice {
     const model = new StudyModel(this.store);
-    const earlier = new Map(this.readiness(daysAgo).skills.map((skill) => [skill.id, skill]));
-    const isPracticed = (id: string): boolean =>
-      model.skills.get(id)?.tasks.some(({ at }) => model.daysSince(at) < daysAgo) ?? false;
-    return computeReadiness(model)
-      .skills.filter(({ tested }) => tested)
-      .map(({ id, title, strength }) => ({
-        skill: id,
-        title,
-        before: earlier.get(id)?.strength ?? 0,
-        after: strength,
-        wasTested: earlier.get(id)?.tested ?? false,
-      }))
-      .filter(({ skill, before, after, wasTested }) => (before !== after || !wasTested) && isPracticed(skill))
-      .sort((a, b) => Math.abs(b.after - b.before) - Math.abs(a.after - a.before));
+    const choice = chooseTest(model, request);
+    if (choice) return choice;
+    const [{ subject }, subjects] = [request, listTestSubjects(model)];
+    if (subject === undefined || subjects.includes(subject))
+      throw new SessionError(`No test is available${subject ? ` for ${subject}` : ''}.`);
+    throw new SessionError(
+      `No skill, family or domain is named ${JSON.stringify(subject)}.${didYouMean(subject, subjects)} Run \`cka-lab readiness --json\` to list the skills and domains, or \`cka-lab labs --generated\` to list the families.`,
+    );
   }
 
-  /** An unseen task that tests this skill, to open with `Session.start`. Undefined if none is left. */
-  newTaskFor(skill: string): LabOutline | undefined {
-    return findNewTask(new StudyModel(this.store), skill);
+  /** How the latest test of a task has counted. `proven` are the skills that it has proven. */
+  describeTest(id: string): { isEvidence: boolean; proven: Pick<Skill, 'id' | 'title'>[] } {
+    const model = new StudyModel(this.store);
+    const test = model.tasks.findLast((task) => task.id === id && task.kind === 'test');
+    const isEvidence = model.estimate.results.some((one) => one.id === id && one.startedAt === test?.startedAt);
+    const skills = test && !isFailure(test) ? test.skills : [];
+    return { isEvidence, proven: this.store.skills().filter((skill) => skills.includes(skill.id)) };
+  }
+
+  /** Whether tomorrow's list has this task as practice. Ask before promising that it returns. */
+  returnsTomorrow(id: string): boolean {
+    return this.tomorrow().items.some((item) => item.id === id && item.kind !== 'test');
   }
 
   /** Tomorrow's plan if the user stops now. */

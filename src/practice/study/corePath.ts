@@ -1,6 +1,7 @@
-// The core path: one lab for each skill. It is derived from the content, so it follows added and removed labs.
+// The core path: one lab for each skill that is not proven. It is derived from the content, so it follows added and removed labs.
 import type { Lab } from '../labs/index.ts';
 import type { StudyModel } from './model.ts';
+import { isProven } from './skillStates.ts';
 
 /**
  * Prefers a lab that has the skill as its main one, is at exam level, and is in no mock exam, which it would spoil. The
@@ -19,5 +20,5 @@ export function listCoreLabs(model: StudyModel): Set<string> {
       const cost = costOf(lab, position);
       if (cost < (best.get(skill)?.cost ?? Number.POSITIVE_INFINITY)) best.set(skill, { id: lab.id, cost });
     }
-  return new Set([...best.values()].map(({ id }) => id));
+  return new Set([...best].flatMap(([skill, { id }]) => (isProven(model.progressOf(skill)) ? [] : id)));
 }

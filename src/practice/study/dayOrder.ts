@@ -1,7 +1,7 @@
 // Keeps the items of today's list in place. No list is saved, so the one that the user is working through is planned
 // again from the results before it: those of earlier days, and today's up to the last exam.
 import type { Instant } from '#lib/sim/index.ts';
-import type { UserProgress } from '../labs/index.ts';
+import type { LabRecord, UserProgress } from '../labs/index.ts';
 import type { DoneItem } from './doneItems.ts';
 import { StudyModel } from './model.ts';
 import { isPending, type PlanItem } from './planItems.ts';
@@ -20,18 +20,18 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
   const attempts = progress.attempts.filter(isEarlier);
   const newLabs = new Set(progress.attempts.map(({ lab }) => lab));
   for (const { lab } of attempts) newLabs.delete(lab);
+  const records = Object.entries(progress.labs).filter(([id]) => !newLabs.has(id));
+  const forgetOpening = ({ lastOpenedAt: at, ...record }: LabRecord): LabRecord =>
+    at !== undefined && isEarlier({ at }) ? { ...record, lastOpenedAt: at } : record;
   const earlier: UserProgress = {
     ...progress,
     attempts,
-    labs: Object.fromEntries(Object.entries(progress.labs).filter(([id]) => !newLabs.has(id))),
+    labs: Object.fromEntries(records.map(([id, record]) => [id, forgetOpening(record)])),
     drills: progress.drills.filter(isEarlier),
     exams: progress.exams.filter(isEarlier),
     readPages: Object.fromEntries(reads.filter(isEarlier).map(({ id, at }) => [id, at])),
   };
-  return new StudyModel(
-    { ...sources, readProgress: () => earlier },
-    (result) => model.counts(result) && isEarlier(result),
-  );
+  return new StudyModel({ ...sources, readProgress: () => earlier }, isEarlier);
 }
 
 /**

@@ -1,12 +1,12 @@
 // The items of today's list that are done, under the titles with which they were planned.
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, drillGroups, type DrillRun, parseIncidentId } from '../labs/index.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import type { StudyModel } from './model.ts';
 import { pageMinutes, type PlanItem } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
-import { isAbandoned } from './scoring.ts';
+import { listDecidedTasks, type ScoredTask } from './scoring.ts';
 
 export interface DoneItem {
   item: PlanItem;
@@ -14,18 +14,20 @@ export interface DoneItem {
   at: Instant;
 }
 
-type ResultKind = 'done' | 'copied' | 'unsolved' | 'in-progress' | 'abandoned';
+type ResultCause = PlanExplanation['cause'];
 
 const toDoneItem = (
   item: Omit<PlanItem, 'reason' | keyof PlanExplanation>,
   at: Instant,
-  kind: ResultKind = 'done',
-): DoneItem => ({ at, item: { ...item, reason: kind === 'done' ? 'done' : 'failed', ...explain({ kind }) } });
+  cause: ResultCause = { kind: 'done' },
+): DoneItem => ({ at, item: { ...item, reason: cause.kind === 'done' ? 'done' : 'failed', ...explain(cause) } });
 
-function classifyResult({ progress: { opened } }: StudyModel, task: TaskResult): ResultKind {
-  if (!isFailure(task)) return 'done';
-  if (task.points === 100) return 'copied';
-  return opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved';
+function classifyResult({ progress: { opened } }: StudyModel, task: ScoredTask): ResultCause {
+  if (task.withdrawn) return { kind: 'withdrawn' };
+  if (!isFailure(task)) return { kind: 'done' };
+  if (task.kind === 'test') return { kind: 'lost-test', points: task.points };
+  if (task.points === 100) return { kind: 'copied' };
+  return { kind: opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved' };
 }
 
 /** `name` is a drill, a group, or `tutorial-ID`. */
@@ -76,16 +78,31 @@ function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneI
   return planned && solved >= needed ? [toDoneItem(planned, runs[0]?.at ?? 0), ...unplanned] : unplanned;
 }
 
-/** A lab that was attempted several times has the position of the first attempt, and the result of the last one. */
-function listDoneLabs(model: StudyModel): DoneItem[] {
-  const results = model.tasks.filter((task) => task.kind === 'lab' && model.wasDoneToday(task));
-  return [...new Map(results.map((task) => [task.id, task])).values()].map((task) => {
+/**
+ * A lab that was attempted several times has the position of the first attempt, and the result of the last one. The
+ * practice that continues a test is listed only if it used the solution, because the task then returns.
+ */
+function listDoneTasks(model: StudyModel): DoneItem[] {
+  const results = model.history.results.filter((task) => task.kind !== 'exam' && model.wasDoneToday(task));
+  const keyOf = ({ kind, id }: ScoredTask): string => `${kind} ${id}`;
+  return [...new Map(results.map((task) => [keyOf(task), task])).values()].flatMap((task) => {
     const { id, title, minutes, domain } = task.lab;
-    const { startedAt } = results.find((first) => first.id === id) ?? task;
-    const kind = parseIncidentId(id) ? 'incident' : 'lab';
-    const spent = Math.max(1, Math.round(sumOf(results, (one) => (one.id === id ? one.minutes : 0))));
-    const item = { kind, id, title, minutes: model.minutesFor(minutes), spent, domain } as const;
-    return toDoneItem(item, startedAt, classifyResult(model, task));
+    const cause = classifyResult(model, task);
+    const followsTest = task.kind === 'lab' && results.some((one) => one.kind === 'test' && one.id === id);
+    if (followsTest && cause.kind !== 'copied') return [];
+    const own = results.filter((one) => keyOf(one) === keyOf(task));
+    const kind = task.kind === 'test' ? 'test' : parseIncidentId(id) ? 'incident' : 'lab';
+    const spent = Math.max(1, Math.round(sumOf(own, (one) => one.minutes)));
+    const isTimed = own.some((one) => one.minutes > 0);
+    const item = {
+      kind,
+      id,
+      title,
+      minutes: followsTest ? 0 : model.minutesFor(minutes),
+      ...(isTimed && { spent }),
+      domain,
+    } as const;
+    return [toDoneItem(item, (own[0] ?? task).startedAt, cause)];
   });
 }
 
@@ -108,8 +125,10 @@ export function listDoneItems(model: StudyModel, plannedRound: PlanItem | undefi
     .map((record) => {
       const { exam: id, title, time, startedAt } = record;
       const minutes = Math.ceil(time / 60_000);
-      return toDoneItem({ kind: 'exam', id, title, minutes }, startedAt, isAbandoned(record) ? 'abandoned' : 'done');
+      return toDoneItem({ kind: 'exam', id, title, minutes }, startedAt, {
+        kind: listDecidedTasks(record).length === 0 ? 'abandoned' : 'done',
+      });
     });
-  const all = [...tutorials, ...pages, ...exams, ...listDoneRounds(model, plannedRound), ...listDoneLabs(model)];
+  const all = [...tutorials, ...pages, ...exams, ...listDoneRounds(model, plannedRound), ...listDoneTasks(model)];
   return all.sort((a, b) => a.at - b.at);
 }

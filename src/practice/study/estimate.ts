@@ -1,21 +1,23 @@
-// Estimates from the results in unseen tasks what a new task on each skill would earn, and the user's pace.
+// Estimates the exam score from the evidence alone, so that practice cannot move it.
 import type { Instant } from '#lib/sim/index.ts';
-import { domainWeights, type ExamDomain } from '../labs/index.ts';
+import { domainWeights, type ExamDomain, targetTimeShare } from '../labs/index.ts';
 import { examDomains } from '../labs/lab.ts';
-import type { UnseenResult } from './history.ts';
+import type { Evidence } from './history.ts';
 import { dayLength } from './memory.ts';
 import { secondaryShare, type SkillStanding, sumOf } from './practiceLevel.ts';
 import { isFailure, type PracticeResult } from './results.ts';
 
-export interface WeightedResult extends UnseenResult {
+export interface SkillEvidence extends Evidence {
   /** Main skill first. */
   skills: readonly string[];
 }
 
-/** Later unseen results of this total weight halve the weight of a result. */
-const halvingWeight = 160;
-/** The user learns in between, so each of these adds the same rate again. */
-const learning = { repeats: 25, days: 21 };
+type WeightedSkill = Pick<SkillStanding, 'id' | 'domain' | 'points'>;
+
+/** Later results of this total weight halve the weight of a result. */
+const halvingWeight = 100;
+/** The user learns in between, so this many days add the same rate again. */
+const learningDays = 14;
 
 /** Scores fade after the grace period, toward `floor`. */
 const fading = { graceDays: 14, halfLifeDays: 30, floor: 0.6 };
@@ -27,36 +29,27 @@ const cautionWeight = 0.5;
 /** A skill without a result at exam level is assumed to be at this share of its domain's level. */
 const untestedShare = 0.85;
 const easyTaskShare = 0.5;
-/** Repeats, drills and tutorials can close this share of the gap to full points. */
-const practiceShare = 0.04;
+/** The typical number of tasks in the exam. */
+const tasksPerExam = 17;
 
-/** Limits the effect of one task, such as a lab that was left open overnight. */
-const paceRange = { least: 0.5, most: 3 };
-
-/**
- * Lets later results outweigh earlier ones. Only an unseen result reduces the weight of others, so repeats alone change
- * nothing. Both lists must be sorted by time.
- */
-export function weighByRecency(unseen: readonly WeightedResult[], all: readonly PracticeResult[]): WeightedResult[] {
-  const latest = unseen.at(-1)?.at ?? 0;
-  const repeats = all.filter(({ isRepeat, at }) => isRepeat && at <= latest);
-  let [next, nextRepeat, laterWeight] = [0, 0, sumOf(unseen, ({ weight }) => weight)];
-  return unseen.map((result) => {
-    for (let one = unseen[next]; one && one.at <= result.at; one = unseen[++next]) laterWeight -= one.weight;
-    while ((repeats[nextRepeat]?.at ?? Number.POSITIVE_INFINITY) <= result.at) nextRepeat++;
-    const rate =
-      1 + (repeats.length - nextRepeat) / learning.repeats + (latest - result.at) / dayLength / learning.days;
+/** Lets later results outweigh earlier ones. `results` must be sorted by time. */
+function weighByRecency(results: readonly SkillEvidence[]): SkillEvidence[] {
+  const latest = results.at(-1)?.at ?? 0;
+  let [next, laterWeight] = [0, sumOf(results, ({ weight }) => weight)];
+  return results.map((result) => {
+    for (let one = results[next]; one && one.at <= result.at; one = results[++next]) laterWeight -= one.weight;
+    const rate = 1 + (latest - result.at) / dayLength / learningDays;
     return { ...result, weight: result.weight * 0.5 ** ((rate * laterWeight) / halvingWeight) };
   });
 }
 
-function fadeScore({ examScore, at }: UnseenResult, now: Instant): number {
+function fadeScore({ examScore, at }: Evidence, now: Instant): number {
   const days = Math.max(0, (now - at) / dayLength - fading.graceDays);
   return examScore * (fading.floor + (1 - fading.floor) * 0.5 ** (days / fading.halfLifeDays));
 }
 
 /** Each domain's mean at exam level, drawn toward the overall level. Many results in one domain do not dominate that. */
-function estimateDomainLevels(results: readonly WeightedResult[], now: Instant): Map<ExamDomain, number> {
+function estimateDomainLevels(results: readonly SkillEvidence[], now: Instant): Map<ExamDomain, number> {
   const sums = examDomains.map((domain) => {
     const own = results.filter(({ lab, isExamLevel }) => isExamLevel && lab.domain === domain);
     const weight = sumOf(own, (result) => result.weight);
@@ -72,10 +65,9 @@ function estimateDomainLevels(results: readonly WeightedResult[], now: Instant):
   );
 }
 
-/** By skill ID: the share of the points that an unseen task on the skill would earn today. */
-export function estimateStrengths(
-  skills: readonly SkillStanding[],
-  results: readonly WeightedResult[],
+function estimateStrengths(
+  skills: readonly WeightedSkill[],
+  results: readonly SkillEvidence[],
   now: Instant,
 ): Map<string, number> {
   const levels = estimateDomainLevels(results, now);
@@ -90,30 +82,74 @@ export function estimateStrengths(
       sum.isTested ||= result.isExamLevel;
     }
   return new Map(
-    skills.map(({ id, domain, level, last }) => {
+    skills.map(({ id, domain }) => {
       const { total = 0, weight = 0, isTested = false } = sums.get(id) ?? {};
       const assumed = (levels.get(domain) ?? 0) * (isTested ? 1 : untestedShare);
-      const shown = (total + priorWeights.skill * assumed) / (weight + priorWeights.skill);
-      const practiced = last && !isFailure(last) ? level : 0;
-      return [id, shown + practiceShare * practiced * (1 - shown)];
+      return [id, (total + priorWeights.skill * assumed) / (weight + priorWeights.skill)];
     }),
   );
 }
 
-/** Giving up early is not speed, and a time of 0 was not measured. */
+/** Giving up early is not speed, and a time of 0 is unknown. */
 export const isTimed = (task: PracticeResult): boolean => task.minutes > (isFailure(task) ? task.target : 0);
 
-/** The time used divided by the target time. It is 1 if there are no results. */
+/** The time used divided by the target time. It is 1 if no result is timed. */
 export function computePace(results: readonly PracticeResult[]): number {
   const timed = results.filter(isTimed);
-  const paceOf = ({ minutes, target }: PracticeResult): number =>
-    Math.min(paceRange.most, Math.max(paceRange.least, minutes / target));
-  return (1 + sumOf(timed, (task) => task.weight * paceOf(task))) / (1 + sumOf(timed, ({ weight }) => weight));
+  const target = sumOf(timed, (task) => task.weight * task.target);
+  return target === 0 ? 1 : sumOf(timed, (task) => task.weight * task.minutes) / target;
 }
 
-/** The number of equally weighted results that would be as informative as those at exam level. */
-export function countEffectiveTasks(results: readonly WeightedResult[]): number {
-  const own = results.filter(({ isExamLevel }) => isExamLevel);
-  const squares = sumOf(own, ({ weight }) => weight ** 2);
-  return squares === 0 ? 0 : sumOf(own, ({ weight }) => weight) ** 2 / squares;
+/** In exam points. */
+export type ScoreRange = Record<'expected' | 'low' | 'high', number>;
+
+export class Estimate {
+  /** The results in tasks that the user has opened, oldest first, with their weights. */
+  readonly results: readonly SkillEvidence[];
+  readonly pace: number;
+  /** The share of the exam's tasks that fit in its time limit. */
+  readonly reached: number;
+  private readonly strengths: ReadonlyMap<string, number>;
+  /** Counts skipped exam tasks as 0, because opening only the easy tasks of an exam would otherwise raise the score. */
+  private readonly expectedShares: ReadonlyMap<string, number>;
+
+  constructor(
+    private readonly skills: readonly WeightedSkill[],
+    evidence: readonly SkillEvidence[],
+    now: Instant,
+  ) {
+    this.results = weighByRecency(evidence.filter(({ isSkipped }) => !isSkipped));
+    this.strengths = estimateStrengths(skills, this.results, now);
+    this.expectedShares =
+      this.results.length < evidence.length ? estimateStrengths(skills, weighByRecency(evidence), now) : this.strengths;
+    this.pace = computePace(this.results);
+    this.reached = Math.min(1, 1 / (targetTimeShare.aim * this.pace));
+  }
+
+  /** The share of the points that a new task on this skill would earn, from 0 to 1. */
+  strengthOf(skill: string): number {
+    return this.strengths.get(skill) ?? 0;
+  }
+
+  /** The expected points with unlimited time, in one domain or in all. */
+  pointsWithoutTimeLimit(domain?: ExamDomain): number {
+    const own = this.skills.filter((skill) => skill.domain === (domain ?? skill.domain));
+    return sumOf(own, ({ id, points }) => points * (this.expectedShares.get(id) ?? 0));
+  }
+
+  /** The range is one binomial standard deviation, from the few tasks in an exam and the results so far. */
+  scoreOf(domain?: ExamDomain): ScoreRange {
+    const [points, weight] = [this.reached * this.pointsWithoutTimeLimit(domain), domain ? domainWeights[domain] : 100];
+    const own = this.results.filter(({ isExamLevel, lab }) => isExamLevel && lab.domain === (domain ?? lab.domain));
+    // The number of equally weighted results that would be as informative.
+    const tasks = sumOf(own, (one) => one.weight) ** 2 / sumOf(own, (one) => one.weight ** 2) || 1;
+    // The variance is kept above zero for shares near 0 and 1.
+    const variance = Math.max(0.05, (points / weight) * (1 - points / weight));
+    const spread = weight * Math.sqrt(variance * (100 / (tasksPerExam * weight) + 1 / tasks));
+    return {
+      expected: Math.round(points),
+      low: Math.round(Math.max(0, points - spread)),
+      high: Math.round(Math.min(weight, points + spread)),
+    };
+  }
 }

@@ -1,182 +1,158 @@
-// Goes through the user's attempts and exams in order, and finds the tasks that were unseen at the time.
+// Goes through the user's attempts and exams in order, and finds the results that are evidence for the estimate.
 import type { Instant } from '#lib/sim/index.ts';
-import { type ExamRecord, helpDuration, type LabAttempt, type TaskRecord, type UserProgress } from '../labs/index.ts';
-import { sumOf } from './practiceLevel.ts';
+import type { ExamRecord, LabAttempt, SavedResult, TaskRecord, UserProgress } from '../labs/index.ts';
+import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import {
-  addLaterPoints,
-  isAbandoned,
-  listDecidedTasks,
-  scoreAttempt,
-  type ScoredTask,
-  scoreExamTask,
-} from './scoring.ts';
+import { isAbandoned, listDecidedTasks, scoreAttempt, type ScoredTask, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 
-/** The first encounter with a task. Further attempts within a day can add to its `examScore`. */
-export interface UnseenResult extends ScoredTask {
-  lab: TaskOutline;
+/** A test, an unseen exam task, or a first attempt that an earlier release counted. */
+export interface Evidence extends ScoredTask {
+  /** The share of the points that counts, from 0 to 1. */
+  examScore: number;
   /** False for an easy task outside a full exam. */
   isExamLevel: boolean;
   /** An exam task that was never opened. */
   isSkipped: boolean;
-  /** The start of the last attempt that belongs to the encounter. */
-  lastStartedAt: Instant;
 }
 
-export interface TaskHistory {
-  /** Every attempt and every opened task of an exam that was not abandoned, oldest first. */
-  results: ScoredTask[];
-  unseen: UnseenResult[];
-  /** The exam tasks that the user had seen before the exam. */
-  seenInExams: Set<TaskRecord>;
-  /** The IDs of the tasks, the shapes and the faults that the user has met. */
-  met: Set<string>;
-}
+/** A test is evidence if the user has not met its task for this many days. A proven skill is then due again. */
+export const retentionDays = 14;
+
+export const never = Number.NEGATIVE_INFINITY;
 
 /** What makes a task new: the faults of an incident, the shape of a generated task, or else the lab itself. */
 const featuresOf = ({ id, faults, shape }: TaskOutline): readonly string[] =>
   faults?.map((fault) => `fault ${fault}`) ?? [shape ?? id];
 
-export function isNewTask(task: TaskOutline, met: ReadonlySet<string>): boolean {
-  const features = featuresOf(task);
-  return !met.has(task.id) && features.filter((feature) => !met.has(feature)).length > features.length / 2;
+/** A shape starts with its family and its goal. */
+const goalOf = (task: TaskOutline): string => task.shape?.split('/', 2).join('/') ?? featuresOf(task).join();
+
+/** An attempt starts this soon after its lab was opened, in milliseconds. */
+const openingDelay = 60_000;
+
+type Opening = { at: Instant; task: TaskOutline };
+
+/** The drawn tasks that the user has opened and left without a result. The open test has yet to count as unseen. */
+function listOpenings({ labs, attempts, opened }: UserProgress): Opening[] {
+  const starts = new Map(attempts.map(({ lab, startedAt }) => [lab, startedAt]));
+  return Object.entries(labs).flatMap(([id, { outline, lastOpenedAt: at }]) => {
+    if (!outline || at === undefined || (opened?.lab === id && opened.mode === 'test')) return [];
+    return (starts.get(id) ?? never) > at - openingDelay ? [] : [{ at, task: { id, ...outline } }];
+  });
 }
 
-/** The first versions saved only a lab's best result. It is known to be the first one only after a single check. */
-function listUndatedAttempts({ labs, attempts }: UserProgress, at: Instant): LabAttempt[] {
-  const attempted = new Set(attempts.map(({ lab }) => lab));
-  return Object.entries(labs)
-    .filter(([lab, { checks }]) => checks > 0 && !attempted.has(lab))
-    .map(([lab, { best, fastest = 0, checks, hints, solutionSeen }]) => ({
-      ...{ lab, startedAt: at, at, points: best, time: fastest, hints: 0 },
-      ...((checks > 1 || hints > 0 || solutionSeen) && { seen: true }),
-    }));
-}
+/** The first releases saved only a lab's best result. */
+const listUndatedAttempts = ({ labs }: UserProgress, at: Instant): LabAttempt[] =>
+  Object.entries(labs).flatMap(([lab, { undated, outline }]) => {
+    if (!undated) return [];
+    const { points, time, seen } = undated;
+    const legacy = { score: points / 100, at, points, time };
+    return [{ lab, startedAt: at, at, points, time, hints: 0, ...(outline && { outline }), ...(!seen && { legacy }) }];
+  });
 
-/** Older versions forgot help at a reset. The lab's record then has help, and a start, that no attempt accounts for. */
-function hasLostHelp({ labs, attempts }: UserProgress, lab: string): boolean {
-  const record = labs[lab];
-  if (!record || record.openedAt !== undefined || (record.hints === 0 && !record.solutionSeen)) return false;
-  const own = attempts.filter((attempt) => attempt.lab === lab);
-  const isSolutionLost = record.solutionSeen && !own.some(({ helped }) => helped);
-  return record.attempts > own.length && (isSolutionLost || record.hints > sumOf(own, ({ hints }) => hints));
-}
-
-class HistoryBuilder implements TaskHistory {
-  readonly results: ScoredTask[] = [];
-  readonly unseen: UnseenResult[] = [];
+export class TaskHistory {
+  /** Every attempt and every exam task that the user worked on, oldest first. Includes the withdrawn ones. */
+  readonly results: readonly ScoredTask[];
+  /** Oldest first. Includes the withdrawn results. */
+  readonly evidence: readonly Evidence[];
+  /** The exam tasks that the user had seen before the exam. */
   readonly seenInExams = new Set<TaskRecord>();
-  readonly met = new Set<string>();
-  /** By task ID: the first encounter, and whether it is still without a submission. */
-  private readonly encounters = new Map<string, { result: UnseenResult; isUnchecked: boolean }>();
+  /** When the user last met each task, shape and fault. */
+  private readonly met = new Map<string, Instant>();
+  private readonly goals = new Map<string, number>();
+  private readonly found = { results: new Set<ScoredTask>(), evidence: new Set<Evidence>() };
   /** By task ID: the result of its last attempt, if that got help but no check. */
   private readonly unchecked = new Map<string, ScoredTask>();
 
+  /** A result without a saved outline is ignored unless `findOutline` knows its task. */
   constructor(
     private readonly progress: UserProgress,
     private readonly findOutline: (id: string) => TaskOutline | undefined,
-  ) {}
-
-  /** The saved shape applies, because a later version can draw another task for the same ID. */
-  private outlineOf({ lab, shape }: { lab: string; shape?: string }): TaskOutline | undefined {
-    const outline = this.findOutline(lab);
-    return outline && shape !== undefined ? { ...outline, shape } : outline;
+    now: Instant,
+    undatedAt: Instant = now - undatedAge,
+  ) {
+    const { attempts, exams } = progress;
+    const records = [...listUndatedAttempts(progress, undatedAt), ...attempts, ...exams, ...listOpenings(progress)];
+    // Opening another task grades a test, but does not make it seen.
+    const timeOf = (record: LabAttempt | ExamRecord | Opening): Instant =>
+      'mode' in record ? record.startedAt : record.at;
+    for (const record of records.sort((a, b) => timeOf(a) - timeOf(b)))
+      if ('tasks' in record) this.addExam(record);
+      else if ('task' in record) this.meet(record.task, record.at);
+      else this.addAttempt(record);
+    this.results = discountRepeats([...this.found.results], now);
+    this.evidence = [...this.found.evidence].sort((a, b) => a.at - b.at).map((one) => treatFutureAsNow(one, now));
   }
 
-  /** Returns whether the task was new. */
-  private meet(task: TaskOutline): boolean {
-    const isNew = isNewTask(task, this.met);
-    for (const feature of [task.id, ...featuresOf(task)]) this.met.add(feature);
-    return isNew;
+  hasMet(id: string): boolean {
+    return this.met.has(id);
   }
 
-  addAttempt(attempt: LabAttempt): void {
+  /** `never` for a new task. An incident is new if most of its faults are. */
+  lastMet(task: TaskOutline): Instant {
+    const timeOf = (feature: string): Instant => this.met.get(feature) ?? never;
+    const times = featuresOf(task).map(timeOf);
+    return Math.max(timeOf(task.id), times.sort((a, b) => Number(a > b) - Number(a < b))[times.length >> 1] ?? never);
+  }
+
+  /** Whether a test of the task that starts at this time would be no evidence. */
+  isRecent(task: TaskOutline, at: Instant): boolean {
+    return at - this.lastMet(task) < retentionDays * dayLength;
+  }
+
+  /** The number of different tasks with the same goal that the user has met. */
+  countGoal(task: TaskOutline): number {
+    return this.goals.get(goalOf(task)) ?? 0;
+  }
+
+  private meet(task: TaskOutline, at: Instant): void {
+    if (!this.met.has(task.id)) this.goals.set(goalOf(task), this.countGoal(task) + 1);
+    for (const feature of [task.id, ...featuresOf(task)]) this.met.set(feature, at);
+  }
+
+  private outlineOf({ lab, outline, shape }: LabAttempt | TaskRecord): TaskOutline | undefined {
+    if (outline) return { id: lab, ...outline };
+    const current = this.findOutline(lab);
+    return current && shape !== undefined ? { ...current, shape } : current;
+  }
+
+  private addEvidence(result: ScoredTask, { legacy }: SavedResult, isFullExam = false, isSkipped = false): void {
+    const isExamLevel = isFullExam || result.lab.difficulty > 1 || result.lab.faults !== undefined;
+    this.found.evidence.add({ ...result, examScore: legacy?.score ?? result.points / 100, isExamLevel, isSkipped });
+  }
+
+  private addAttempt(attempt: LabAttempt): void {
     const lab = this.outlineOf(attempt);
+    if (!lab) return;
     const { opened } = this.progress;
-    const isUnchecked = attempt.unchecked === true;
-    const isInProgress = isUnchecked && !attempt.helped && opened?.lab === attempt.lab;
-    if (!lab || (isInProgress && opened.startedAt === attempt.startedAt)) return;
-    const scored = scoreAttempt(attempt, lab.minutes);
-    this.addResult(scored, isUnchecked);
-    const isExamLevel = lab.difficulty > 1 || lab.faults !== undefined;
-    const result = { ...scored, lab, isExamLevel, isSkipped: false, lastStartedAt: scored.startedAt };
-    if (this.meet(lab) && !attempt.seen && !hasLostHelp(this.progress, lab.id)) {
-      this.unseen.push(result);
-      this.encounters.set(lab.id, { result, isUnchecked });
-    } else this.continueEncounter(result, isUnchecked);
-  }
-
-  /** Reading the solution and then resetting is one try, not two failures. */
-  private addResult(result: ScoredTask, isUnchecked: boolean): void {
-    const earlier = this.unchecked.get(result.id);
-    if (earlier && result.startedAt - earlier.at < helpDuration) this.results.splice(this.results.indexOf(earlier), 1);
-    this.results.push(result);
-    if (isUnchecked) this.unchecked.set(result.id, result);
-    else this.unchecked.delete(result.id);
-  }
-
-  /** A reset or a restart within a day continues the first encounter, until the task is solved. */
-  private continueEncounter(later: UnseenResult, isUnchecked: boolean): void {
-    const encounter = this.encounters.get(later.id);
-    if (!encounter) return;
-    const { result: first } = encounter;
-    if (first.points === 100 || later.startedAt - first.at >= helpDuration) return;
-    const help = {
-      hints: Math.max(first.help.hints, later.help.hints),
-      solution: first.help.solution || later.help.solution,
-    };
-    if (encounter.isUnchecked) {
-      Object.assign(first, later, { at: first.at });
-      encounter.isUnchecked = isUnchecked;
-      return;
-    }
-    const examScore = Math.max(
-      first.examScore,
-      addLaterPoints(first.submitted, later.points - first.firstPoints, help),
-    );
-    Object.assign(first, {
-      help,
-      examScore,
-      points: Math.max(first.points, later.points),
-      lastStartedAt: later.startedAt,
-    });
+    const { legacy, unchecked, startedAt } = attempt;
+    const result = scoreAttempt(attempt, lab);
+    if (attempt.mode === 'test' && !this.isRecent(lab, startedAt)) this.addEvidence(result, attempt);
+    if (legacy && this.lastMet(lab) === never) this.addEvidence(scoreAttempt({ ...attempt, ...legacy }, lab), attempt);
+    this.meet(lab, attempt.at);
+    if (unchecked && !attempt.helped && opened?.lab === lab.id && opened.startedAt === startedAt) return;
+    // Reading the solution and then resetting is one try, not two failures.
+    const earlier = this.unchecked.get(lab.id);
+    if (earlier && startedAt - earlier.at < dayLength) this.found.results.delete(earlier);
+    this.found.results.add(result);
+    if (unchecked) this.unchecked.set(lab.id, result);
+    else this.unchecked.delete(lab.id);
   }
 
   /** The report shows the solution of every task, so even one that was never opened is seen afterward. */
-  addExam(exam: ExamRecord): void {
-    const decided = listDecidedTasks(exam);
+  private addExam(exam: ExamRecord): void {
+    const [decided, isLookOnly] = [listDecidedTasks(exam), isAbandoned(exam)];
     for (const task of exam.tasks) {
       const lab = this.outlineOf(task);
-      const isNew = (lab === undefined || this.meet(lab)) && !task.seen;
+      const isNew = !task.seen && (!lab || this.lastMet(lab) === never);
       if (!isNew) this.seenInExams.add(task);
       if (!lab) continue;
-      const scored = scoreExamTask(exam, task);
-      if (task.opened && !isAbandoned(exam)) this.results.push(scored);
-      if (!isNew || !decided.includes(task)) continue;
-      const isExamLevel = lab.difficulty > 1 || !exam.part || lab.faults !== undefined;
-      this.unseen.push({ ...scored, lab, isExamLevel, isSkipped: !task.opened, lastStartedAt: exam.startedAt });
+      this.meet(lab, exam.at);
+      const result = scoreExamTask(exam, task, lab);
+      const isDecided = decided.includes(task);
+      if (task.opened && (isDecided || !isLookOnly)) this.found.results.add(result);
+      if (isNew && isDecided) this.addEvidence(result, task, !exam.part, !task.opened);
     }
   }
-}
-
-/** Tasks that `findOutline` does not know, such as labs that no longer exist, are ignored. */
-export function listTaskHistory(
-  progress: UserProgress,
-  findOutline: (id: string) => TaskOutline | undefined,
-  now: Instant,
-  undatedAt: Instant = now - undatedAge,
-): TaskHistory {
-  const builder = new HistoryBuilder(progress, findOutline);
-  const records = [...listUndatedAttempts(progress, undatedAt), ...progress.attempts, ...progress.exams];
-  for (const record of records.sort((a, b) => a.at - b.at))
-    if ('tasks' in record) builder.addExam(record);
-    else builder.addAttempt(record);
-  const { results, unseen, seenInExams, met } = builder;
-  return {
-    results: discountRepeats(results, now),
-    unseen: unseen.map((result) => treatFutureAsNow(result, now)),
-    seenInExams,
-    met,
-  };
 }

@@ -1,31 +1,27 @@
-// Picks labs one after another, so that each domain gets its share of the time and repetition stays limited.
-import { domainWeights, type ExamDomain, type Lab, type LabOutline } from '../labs/index.ts';
+// Picks practice labs one after another, so that each domain gets its share of the time and repetition stays limited.
+import { domainWeights, type ExamDomain, type Lab, type LabOutline, type Tutorial } from '../labs/index.ts';
 import { examDomains } from '../labs/lab.ts';
 import { listCoreLabs } from './corePath.ts';
 import { grades } from './memory.ts';
-import { listHeldLabs, placementTest } from './mockExams.ts';
+import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
-import { drawNewTask, type DueSkill, listDueSkills } from './newTasks.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
-import { explain, type PlanExplanation } from './reasons.ts';
-import { passMark } from './requirements.ts';
+import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { placementTest } from './requirements.ts';
 import { isFailure } from './results.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
-import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
+import { isDrawn, type TaskOutline } from './sources.ts';
 
-const labReasons = ['new', 'due', 'retry', 'test', 'exam', 'smaller', 'early'] as const;
+const labReasons = ['new', 'due', 'retry', 'exam', 'smaller', 'early'] as const;
 
 export const isLabReason = (reason: string): reason is LabRecommendation['reason'] =>
   labReasons.some((known) => known === reason);
 
 export interface LabRecommendation extends PlanExplanation {
   lab: LabOutline;
-  /** `test` is an unseen task for a skill that is due. */
   reason: (typeof labReasons)[number];
 }
 
-/** The share of a day that tests of due skills can take while the core path has unseen labs. */
-const maxTestShare = 1 / 3;
 /** The share of a day that repetition can take while there are unseen labs. */
 const maxRepeatShare = 1 / 3;
 /** The number of recent labs over which the domains are balanced. */
@@ -54,16 +50,6 @@ export const findLabForSkill = (model: StudyModel, skill: string): Lab | undefin
       lab.difficulty / 10,
   );
 
-const findUnseenLab = (model: StudyModel, skill: string, labs: readonly Lab[]): Lab | undefined =>
-  maxBy(
-    labs.filter((lab) => model.skillsOf(lab)[0] === skill && model.isUnseen(lab)),
-    ({ difficulty }) => -Math.abs(difficulty - 2),
-  );
-
-/** An unseen task for a skill: a generated task, an incident, or else a lab. */
-export const findNewTask = (model: StudyModel, skill: string): LabOutline | undefined =>
-  drawNewTask(model, skill) ?? findUnseenLab(model, skill, listAssignableLabs(model));
-
 /** From 0 to 1: how far the last ten tasks in the domain were from a success. */
 function weaknessOf(model: StudyModel, domain: ExamDomain): number {
   const recent = model.tasksIn(domain).slice(-10);
@@ -72,44 +58,64 @@ function weaknessOf(model: StudyModel, domain: ExamDomain): number {
   );
 }
 
+function explainSkill({ estimate }: StudyModel, skill: SkillStanding): PlanExplanation {
+  const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
+  if (!estimate.results.some(({ skills }) => skills.includes(skill.id)))
+    return explain({ kind: 'untested-skill', ...about });
+  return explain({ kind: 'weak-skill', ...about, strength: Math.round(estimate.strengthOf(skill.id) * 100) });
+}
+
 export class LabPicker {
   readonly stuck: readonly StuckSkill[];
-  /** The IDs of the labs that a beginner's tutorials have prepared for. They come before other new labs. */
-  readonly taught = new Set<string>();
-  private readonly labs: readonly Lab[];
-  private readonly core: ReadonlySet<string>;
-  /** The labs that are due, and the failed incidents and generated tasks. */
-  private readonly repeats: readonly TaskOutline[];
-  private readonly dueSkills: readonly DueSkill[];
+  private labs: readonly Lab[];
+  /** The labs that come before other new ones. */
+  private path: ReadonlySet<string>;
+  private readonly failed: readonly TaskOutline[];
   private readonly history: LabOutline[];
   private readonly picked: TaskOutline[] = [];
   /** The planned minutes of today's tasks, both done and picked. */
-  private readonly minutes = { total: 0, repeated: 0, tested: 0 };
+  private readonly minutes = { total: 0, repeated: 0 };
   private readonly lostTasks: readonly LostTask[];
   /** The user has not done a lab since the last exam. */
   private readonly isAfterExam: boolean;
-  /** The results of `drawNewTask`, until another task is drawn. */
-  private readonly drawn = new Map<string, TaskOutline | undefined>();
 
   constructor(
     private readonly model: StudyModel,
     private readonly dailyMinutes: number,
   ) {
     const exam = model.pastExams.at(-1);
-    const labResults = model.tasks.filter(({ kind }) => kind === 'lab');
-    const sinceExam = labResults.filter(({ at }) => at > (exam?.at ?? 0));
+    const labResults = model.tasks.filter(({ kind }) => kind !== 'exam');
+    const sinceExam = labResults.filter(({ kind, at }) => kind === 'lab' && at > (exam?.at ?? 0));
     this.labs = listAssignableLabs(model);
-    this.core = listCoreLabs(model);
+    this.path = listCoreLabs(model);
     this.history = labResults.map(({ lab }) => lab);
-    for (const { kind, isRepeat, target, lab } of model.tasks.filter((task) => model.wasDoneToday(task)))
-      this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true, kind === 'lab' && isDrawn(lab));
+    for (const { kind, isRepeat, target } of model.tasks.filter((task) => model.wasDoneToday(task)))
+      this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
-    this.dueSkills = listDueSkills(model).filter((due) => !this.stuck.some(({ skill }) => skill === due.skill));
-    this.repeats = this.listRepeats();
+    this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
+      const task = isFailure(last) && last.at < model.dayStart ? model.findOutline(id) : undefined;
+      return task && this.isAssignable(task) ? [task] : [];
+    });
     this.isAfterExam = sinceExam.length === 0;
     this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
       ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
+  }
+
+  /** Whether the core path has a lab that the user has not tried. */
+  get isOnPath(): boolean {
+    return this.labs.some((lab) => this.path.has(lab.id) && !this.isTried(lab));
+  }
+
+  /** Limits the choice to the labs of a beginner's tutorials, and the easy labs on their skills. */
+  keepTo(course: readonly Tutorial[]): void {
+    const skills = course.flatMap((tutorial) => tutorial.skills);
+    const isTaught = (lab: Lab): boolean =>
+      course.some((tutorial) => tutorial.lab === lab.id) ||
+      (lab.difficulty === 1 && this.model.skillsOf(lab).every((id) => skills.includes(id)));
+    const taught = this.labs.filter(isTaught);
+    if (taught.length > 0) this.labs = taught;
+    this.path = new Set(this.labs.map(({ id }) => id));
   }
 
   /** Prefers labs that take at most `minutesLeft`. Undefined if every lab has been taken. */
@@ -120,58 +126,33 @@ export class LabPicker {
     return this.pickWithin(minutesLeft) ?? this.pickWithin(Number.POSITIVE_INFINITY) ?? this.pickAhead();
   }
 
-  /**
-   * The next task that the last exam's report recommends, or else a new task on the weakest skill whose last unseen task
-   * was below the pass mark. Without either, it is the usual choice.
-   */
+  /** The next task that the last exam's report recommends, or else a new lab on the weakest skill that lost points. */
   pickForWeakSkill(minutesLeft: number): LabRecommendation | undefined {
     const { model } = this;
-    const [lost] = this.lostTasks;
+    const lost = this.lostTasks.find(({ lab }) => !this.isPicked(lab));
     if (lost) return this.describeLostTask(lost);
-    const isWeak = ({ id }: SkillStanding): boolean =>
-      (model.unseen.findLast(({ skills }) => skills[0] === id)?.examScore ?? 1) * 100 < passMark;
-    for (const skill of this.skillsByStrength.filter(isWeak)) {
-      const lab = this.drawTask(skill) ?? findUnseenLab(model, skill.id, this.labs);
-      if (lab) return { lab, reason: 'test', ...this.explainSkill(skill) };
-    }
-    return this.pick(minutesLeft);
+    const mainSkillOf = (lab: Lab): string => model.skillsOf(lab)[0] ?? '';
+    const isWeak = (lab: Lab): boolean => {
+      const { lastTest } = model.progressOf(mainSkillOf(lab));
+      return lastTest !== undefined && isFailure(lastTest) && !this.isTried(lab);
+    };
+    const lab = maxBy(this.labs.filter(isWeak), (one) => -model.estimate.strengthOf(mainSkillOf(one)));
+    return lab ? this.describeLab(lab) : this.pick(minutesLeft);
   }
 
+  /** Call for every task on the list, including tests. */
   take(lab: LabOutline): void {
     this.picked.push(lab);
-    if (isDrawn(lab)) this.drawn.clear();
-    this.countMinutes(this.model.minutesFor(lab.minutes), this.isTried(lab), isDrawn(lab));
+    this.countMinutes(this.model.minutesFor(lab.minutes), this.isTried(lab));
   }
 
-  /** Counts repetition against today's limit. */
-  addRepetition(minutes: number): void {
-    this.countMinutes(minutes, true, false);
-  }
-
-  private countMinutes(minutes: number, isRepeat: boolean, isTest: boolean): void {
+  countMinutes(minutes: number, isRepeat: boolean): void {
     this.minutes.total += minutes;
     if (isRepeat) this.minutes.repeated += minutes;
-    else if (isTest) this.minutes.tested += minutes;
   }
 
   private isAssignable(task: TaskOutline): boolean {
     return isDrawn(task) || this.labs.some(({ id }) => id === task.id);
-  }
-
-  /** A solved lab is repeated only if no new task can test its skill. */
-  private listRepeats(): TaskOutline[] {
-    const { model } = this;
-    const { sources } = model;
-    const drawable = new Set([
-      ...generatedTasksOf(sources).skills,
-      ...sources.incidents().faults.flatMap(({ skills }) => skills),
-    ]);
-    return [...model.labStandings].flatMap(([id, { last, due }]) => {
-      const task = model.findOutline(id);
-      if (!task || model.daysSince(last.at) <= 0 || !this.isAssignable(task)) return [];
-      if (isFailure(last)) return [task];
-      return model.daysSince(due) >= 0 && !isDrawn(task) && !drawable.has(model.skillsOf(task)[0] ?? '') ? [task] : [];
-    });
   }
 
   /**
@@ -211,52 +192,19 @@ export class LabPicker {
     const isAfterPlacement = model.pastExams.at(-1)?.exam === placementTest.id;
     const lost = this.lostTasks.find(({ task, lab }) => (task.opened || isAfterPlacement) && isAllowed(lab));
     if (lost) return this.describeLostTask(lost);
-    const isOnPath = untried.some(({ id }) => this.core.has(id));
-    const taught = allowed.filter(({ id }) => this.taught.has(id));
-    const fresh = taught.length > 0 ? taught : allowed.filter(({ id }) => !isOnPath || this.core.has(id));
-    const repeats = this.repeats.filter(isAllowed);
-    const canTest = !isOnPath || minutes.tested < this.dailyMinutes * maxTestShare;
-    const dueSkills = canTest && this.taught.size === 0 ? this.dueSkills : [];
+    const isOnPath = untried.some(({ id }) => this.path.has(id));
+    const fresh = allowed.filter(({ id }) => !isOnPath || this.path.has(id));
+    const failed = this.failed.filter(isAllowed);
     for (const domain of this.rankDomains()) {
-      const pickBest = (labs: readonly LabOutline[]): LabRecommendation | undefined => {
-        const lab = maxBy(
-          labs.filter((one) => one.domain === domain),
-          (one) => this.priorityOf(one),
-        );
-        return lab && this.describeLab(lab);
-      };
-      const due = dueSkills.filter(({ skill }) => skill.domain === domain);
-      const choice = pickBest(repeats) ?? this.pickTest(due, allowed, isAllowed) ?? pickBest(fresh);
-      if (choice) return choice;
+      const own = [failed, fresh].map((labs) => labs.filter((one) => one.domain === domain));
+      const lab = maxBy(own.find(({ length }) => length > 0) ?? [], (one) => this.priorityOf(one));
+      if (lab) return this.describeLab(lab);
     }
     return undefined;
-  }
-
-  private drawTask({ id }: SkillStanding): TaskOutline | undefined {
-    if (!this.drawn.has(id)) this.drawn.set(id, drawNewTask(this.model, id, this.picked));
-    return this.drawn.get(id);
   }
 
   private isPlanned({ id }: SkillStanding): boolean {
     return this.picked.some((lab) => this.model.skillsOf(lab).includes(id));
-  }
-
-  /** Failed and weak skills come first. After a failure, an unseen lab serves if no task can be drawn. */
-  private pickTest(
-    dueSkills: readonly DueSkill[],
-    labs: readonly Lab[],
-    isAllowed: (lab: LabOutline) => boolean,
-  ): LabRecommendation | undefined {
-    const { model } = this;
-    const urgencyOf = ({ skill, isFailed }: DueSkill): number => Number(isFailed) - model.strengthOf(skill.id);
-    for (const { skill, isFailed, daysAgo } of dueSkills.toSorted((a, b) => urgencyOf(b) - urgencyOf(a))) {
-      if (this.isPlanned(skill)) continue;
-      const lab = this.drawTask(skill) ?? (isFailed ? findUnseenLab(model, skill.id, labs) : undefined);
-      if (!lab || !isAllowed(lab)) continue;
-      const kind = isFailed ? 'failed-skill' : 'due-skill';
-      return { lab, reason: 'test', ...explain({ kind, daysAgo, ...nameSkill(skill) }) };
-    }
-    return undefined;
   }
 
   private pickEasierLab(untried: readonly Lab[]): LabRecommendation | undefined {
@@ -281,7 +229,7 @@ export class LabPicker {
     return claims.sort((a, b) => b.claim - a.claim).map(({ domain }) => domain);
   }
 
-  /** Among new labs, untested and weak skills come first, and then easy and short labs. */
+  /** Among new labs, unpracticed and weak skills come first, and then easy and short labs. */
   private priorityOf(lab: LabOutline): number {
     const { model } = this;
     const skills = model.skillsOf(lab);
@@ -298,34 +246,22 @@ export class LabPicker {
     return this.model.pastExams.some(({ exam, score, pass }) => exam === placementTest.id && score >= pass);
   }
 
-  /** The weakest skill comes first. */
-  private get skillsByStrength(): SkillStanding[] {
-    const { model } = this;
-    return [...model.skills.values()].sort((a, b) => model.strengthOf(a.id) - model.strengthOf(b.id));
-  }
-
-  /** When nothing is new or due: a new task for the weakest skill, or else the lab that is due next. */
+  /** When no lab is new or failed: the lab whose review is due first. */
   private pickAhead(): LabRecommendation | undefined {
     const { model } = this;
-    for (const skill of this.skillsByStrength) {
-      const lab = this.isPlanned(skill) ? undefined : this.drawTask(skill);
-      if (lab) return { lab, reason: 'test', ...this.explainSkill(skill) };
-    }
+    const dueOf = ({ id }: Lab): number => model.labStandings.get(id)?.due ?? 0;
     const lab = maxBy(
       this.labs.filter((one) => !this.isPicked(one)),
-      ({ id }) => -(model.labStandings.get(id)?.due ?? 0),
+      (one) => -dueOf(one),
     );
-    return lab && { lab, reason: 'early', ...explain({ kind: 'early-review' }) };
+    if (!lab) return undefined;
+    return model.daysSince(dueOf(lab)) >= 0
+      ? this.describeLab(lab)
+      : { lab, reason: 'early', ...explain({ kind: 'early-review' }) };
   }
 
   private describeLostTask({ task: { weight }, lab, lost }: LostTask): LabRecommendation {
     return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost: Math.round(lost * 10) / 10, weight }) };
-  }
-
-  private explainSkill(skill: SkillStanding): PlanExplanation {
-    const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
-    if (!this.model.isTested(skill.id)) return explain({ kind: 'untested-skill', ...about });
-    return explain({ kind: 'weak-skill', ...about, strength: Math.round(this.model.strengthOf(skill.id) * 100) });
   }
 
   private describeLab(lab: LabOutline): LabRecommendation {
@@ -340,10 +276,8 @@ export class LabPicker {
     const skill = model.skills.get(model.skillsOf(lab)[0] ?? '');
     const { domain } = lab;
     const explanation = skill
-      ? this.explainSkill(skill)
+      ? explainSkill(model, skill)
       : explain({ kind: 'new-lab', domain, weight: domainWeights[domain] });
     return { lab, reason: 'new', ...explanation };
   }
 }
-
-export const nameSkill = ({ id, title }: SkillStanding): { skill: string; title: string } => ({ skill: id, title });

@@ -1,11 +1,9 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
 import { examMinutes, type ExamPlan } from '../labs/index.ts';
 import type { StudyModel } from './model.ts';
-import { countDifferentTasks, requiredTasks } from './requirements.ts';
+import { countDifferentTasks } from './requirements.ts';
 import { findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
-
-export const placementTest = { id: 'placement', title: 'Placement test', minutes: 20 };
 
 export interface MockExam {
   id: string;
@@ -19,25 +17,28 @@ const mockExamLeadDays = [24, 17, 10, 3];
 const minDaysBetweenExams = 4;
 /** Without an exam date, the weekly mock exams start after this many different tasks. */
 const tasksBeforeWeeklyExams = 30;
+/** With an exam date, this many allow a mock exam in the first three days of practice. */
+const tasksBeforeEarlyExam = 10;
 
 /** Day 0 was a Thursday. */
 const nextSaturday = (day: number): number => day + ((9 - (day % 7)) % 7);
 
 function listMockExamDays(model: StudyModel, examDay: number | undefined): number[] {
   const { today } = model;
-  const tasks = countDifferentTasks(model.tasks);
+  // Today's work does not add a mock exam to today's list, where it would replace everything else.
+  const tasksBy = (day: number): number =>
+    countDifferentTasks(model.tasks.filter(({ at }) => day > today || at < model.dayStart));
   const lastExam = model.pastExams.findLast(({ part }) => !part);
   const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
-  const weekly = tasks >= tasksBeforeWeeklyExams ? [nextSaturday(earliest)] : [];
+  const saturday = nextSaturday(earliest);
+  const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
   const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults, ...model.pastExams];
   const firstDay = model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
   // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
   // practice, so that an announced exam stays as it comes closer.
-  const leads = mockExamLeadDays.filter(
-    (lead, i) =>
-      i === mockExamLeadDays.length - 1 || tasks >= requiredTasks.total || (examDay ?? 0) - lead > firstDay + 2,
-  );
-  const days = examDay === undefined ? weekly : leads.map((lead) => examDay - lead);
+  const isUseful = (day: number, i: number): boolean =>
+    i === mockExamLeadDays.length - 1 || day > firstDay + 2 || tasksBy(day) >= tasksBeforeEarlyExam;
+  const days = examDay === undefined ? weekly : mockExamLeadDays.map((lead) => examDay - lead).filter(isUseful);
   return days.filter((day) => day >= earliest);
 }
 
@@ -50,13 +51,14 @@ export function needsPlacementTest(model: StudyModel): boolean {
   const { goal, exams } = model.progress;
   const hasExperience = goal?.experience === 'some' || goal?.experience === 'exam-soon';
   const hasPracticed = model.tasks.some((task) => !model.wasDoneToday(task));
-  return hasExperience && exams.length === 0 && !hasPracticed && findExamDay(model) !== model.today;
+  const isMeasured = exams.length + model.estimate.results.length > 0;
+  return hasExperience && !isMeasured && !hasPracticed && findExamDay(model) !== model.today;
 }
 
 /** The bundled exam for the user's first mock exam. Undefined once they have taken one. */
 function findFirstExam(model: StudyModel): ExamPlan | undefined {
   if (model.pastExams.some(({ part }) => !part)) return undefined;
-  const isUnseen = ({ lab }: { lab: string }): boolean => !model.history.met.has(lab);
+  const isUnseen = ({ lab }: { lab: string }): boolean => !model.history.hasMet(lab);
   return model.sources
     .exams()
     .find(({ reserved, tasks }) => !reserved && tasks.filter(isUnseen).length >= tasks.length * minUnseenShare);
@@ -77,7 +79,7 @@ export function scheduleMockExams(model: StudyModel): MockExam[] {
       ? model.pastExams.filter(({ part }) => !part).length >= examsBeforeReserved
       : day === examDay - Math.min(...mockExamLeadDays);
   const drawn =
-    generatedTasksOf(sources).skills.size > 0
+    generatedTasksOf(sources).families.length > 0
       ? { id: 'generated', title: 'Generated exam', minutes: examMinutes }
       : { id: 'random', title: 'Random exam', minutes: examMinutes };
   return listMockExamDays(model, examDay).map((day, i) => {

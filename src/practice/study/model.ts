@@ -7,8 +7,8 @@ import {
   tutorialStateOf,
   type UserProgress,
 } from '../labs/index.ts';
-import { computePace, estimateStrengths, isTimed, weighByRecency, type WeightedResult } from './estimate.ts';
-import { isNewTask, listTaskHistory, type TaskHistory } from './history.ts';
+import { computePace, Estimate, isTimed, type SkillEvidence } from './estimate.ts';
+import { never, TaskHistory } from './history.ts';
 import { computeSkillStandings, secondaryShare, type SkillResult, type SkillStanding, sumOf } from './practiceLevel.ts';
 import {
   isFailure,
@@ -19,12 +19,11 @@ import {
   undatedAge,
 } from './results.ts';
 import type { ScoredTask } from './scoring.ts';
+import { computeSkillProgress, type SkillProgress } from './skillStates.ts';
 import { findEndOfDay, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
 
-export interface TaskResult extends SkillResult, ScoredTask {
-  lab: TaskOutline;
-}
+export interface TaskResult extends SkillResult, ScoredTask {}
 
 /** Solving a task that is easier than the exam counts this much as practice. */
 const warmUpShare = 0.5;
@@ -32,61 +31,56 @@ const warmUpShare = 0.5;
 /** A beginner is given this multiple of the target time, until this many tasks have shown their own pace. */
 const beginner = { pace: 2, tasks: 10 };
 
+/** The plan budgets tasks at the pace of this many recent ones. */
+const paceWindow = 40;
+
 export class StudyModel {
   readonly now: Instant;
   readonly today: number;
+  /** Results fade from one day to the next, so that a day's plan is the same at every hour. */
+  readonly dayStart: Instant;
   readonly progress: UserProgress;
-  /** The results of labs, incidents and exam tasks, oldest first. */
+  /** The results of practice, tests and exam tasks that are not withdrawn, oldest first. */
   readonly tasks: readonly TaskResult[];
-  /** The results in unseen tasks that the user has opened, oldest first, with their weights in the estimate. */
-  readonly unseen: readonly WeightedResult[];
+  readonly estimate: Estimate;
   readonly history: TaskHistory;
   readonly drillResults: readonly SkillResult[];
   readonly tutorialResults: readonly SkillResult[];
   readonly labStandings: ReadonlyMap<string, LabStanding>;
   readonly skills: ReadonlyMap<string, SkillStanding>;
-  /** The time used in unseen tasks divided by their target time. */
-  readonly pace: number;
   /** Without the exams that are dated after today, which would otherwise be the latest exam until that date. */
   readonly pastExams: readonly ExamRecord[];
-  private readonly strengths: ReadonlyMap<string, number>;
-  private readonly expectedShares: ReadonlyMap<string, number>;
+  private readonly evidence: readonly SkillEvidence[];
   private readonly plannedPace: number;
   private readonly outlines: Map<string, TaskOutline | undefined>;
 
-  /** Only the results that `counts` accepts are used. */
+  /** Only the finished tutorials that `counts` accepts are used. */
   constructor(
     readonly sources: StudySources,
-    readonly counts: (result: PracticeResult) => boolean = () => true,
+    counts: (result: PracticeResult) => boolean = () => true,
   ) {
     const now = sources.now();
     const progress = sources.readProgress();
-    // Results fade from one day to the next, so that a day's plan is the same at every hour.
     const dayStart = findEndOfDay(sources, 1) + 1;
     this.now = now;
     this.today = sources.day(now);
+    this.dayStart = dayStart;
     this.progress = progress;
     this.pastExams = progress.exams.filter(({ at }) => this.daysSince(at) >= 0);
     this.outlines = new Map(sources.labs().map((lab) => [lab.id, lab]));
-    this.history = listTaskHistory(progress, (id) => this.findOutline(id), now, dayStart - undatedAge);
-    this.tasks = this.history.results.flatMap((result) => {
-      const lab = this.findOutline(result.id);
-      if (!lab || !counts(result)) return [];
-      const share = lab.difficulty === 1 && !isFailure(result) ? warmUpShare : 1;
-      return [{ ...result, weight: result.weight * share, lab, skills: this.skillsOf(lab) }];
-    });
-    const unseen = this.history.unseen
-      .filter(counts)
-      .map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
-    const opened = unseen.filter(({ isSkipped }) => !isSkipped);
-    this.unseen = weighByRecency(opened, this.tasks);
+    this.history = new TaskHistory(progress, (id) => this.findOutline(id), now, dayStart - undatedAge);
+    this.tasks = this.history.results
+      .filter(({ withdrawn }) => !withdrawn)
+      .map((result) => {
+        const share = result.lab.difficulty === 1 && !isFailure(result) ? warmUpShare : 1;
+        return { ...result, weight: result.weight * share, skills: this.skillsOf(result.lab) };
+      });
+    this.evidence = this.history.evidence.map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));
-    this.drillResults = listDrillResults(progress.drills, sources.drills(), now)
-      .filter(counts)
-      .map((result) => ({
-        ...result,
-        skills: drillSkills.get(result.id) ?? [],
-      }));
+    this.drillResults = listDrillResults(progress.drills, sources.drills(), now).map((result) => ({
+      ...result,
+      skills: drillSkills.get(result.id) ?? [],
+    }));
     this.tutorialResults = sources.tutorials().flatMap((tutorial) => {
       const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? dayStart - undatedAge : undefined;
       const at = progress.tutorials?.[tutorial.id]?.finishedAt ?? undated;
@@ -96,12 +90,22 @@ export class StudyModel {
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);
     this.skills = new Map(computeSkillStandings(sources.skills(), results, dayStart).map((skill) => [skill.id, skill]));
     this.labStandings = computeLabStandings(this.tasks, dayStart);
-    const estimate = (own: readonly WeightedResult[]) => estimateStrengths([...this.skills.values()], own, dayStart);
-    this.strengths = estimate(this.unseen);
-    this.expectedShares = opened.length < unseen.length ? estimate(weighByRecency(unseen, this.tasks)) : this.strengths;
-    this.pace = computePace(this.unseen);
-    const isBeginner = progress.goal?.experience === 'new' && this.unseen.filter(isTimed).length < beginner.tasks;
-    this.plannedPace = Math.max(isBeginner ? beginner.pace : 1, this.pace);
+    this.estimate = this.estimateWith(({ withdrawn }) => !withdrawn);
+    const timed = this.tasks.filter((task) => !task.isRepeat && isTimed(task));
+    const isBeginner = progress.goal?.experience === 'new' && timed.length < beginner.tasks;
+    this.plannedPace = Math.max(isBeginner ? beginner.pace : 1, computePace(timed.slice(-paceWindow)));
+  }
+
+  /** The estimate from a part of the evidence. It is much cheaper than another model. */
+  estimateWith(counts: (result: SkillEvidence) => boolean, now: Instant = this.dayStart): Estimate {
+    return new Estimate([...this.skills.values()], this.evidence.filter(counts), now);
+  }
+
+  /** With `before`, from the results before that time. */
+  progressOf(skill: string, before?: Instant): SkillProgress {
+    const results = this.skills.get(skill)?.results ?? [];
+    const own = before === undefined ? results : results.filter(({ at }) => at < before);
+    return computeSkillProgress(own, (at) => this.daysSince(at));
   }
 
   /** Also accepts the ID of an incident or a generated task. */
@@ -110,29 +114,10 @@ export class StudyModel {
     return this.outlines.get(id);
   }
 
-  /** Whether a result in this task would count as unseen. */
+  /** Whether the task is new to the user. */
   isUnseen(task: TaskOutline): boolean {
     const { labs, opened } = this.progress;
-    return isNewTask(task, this.history.met) && (!labs[task.id] || opened?.lab === task.id);
-  }
-
-  /** Solving a task whose solution the user could have seen does not test a skill. */
-  isTested(skill: string): boolean {
-    const hasFailed = this.skills.get(skill)?.tasks.some(isFailure) ?? false;
-    return hasFailed || this.unseen.some(({ skills }) => skills.includes(skill));
-  }
-
-  /** The share of the points that an unseen task on this skill would earn today, from 0 to 1. */
-  strengthOf(skill: string): number {
-    return this.strengths.get(skill) ?? 0;
-  }
-
-  /**
-   * The share of the skill's exam points in the expected score. Unlike the strength, it counts skipped exam tasks as 0,
-   * because opening only the easy tasks of an exam would otherwise raise the score.
-   */
-  expectedShareOf(skill: string): number {
-    return this.expectedShares.get(skill) ?? 0;
+    return this.history.lastMet(task) === never && (!labs[task.id] || opened?.lab === task.id);
   }
 
   /** A lab without a `skills` list trains the skills of its competency, or else those of its domain. */

@@ -1,10 +1,10 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
-import { parseIncidentId, type StudyGoal, type Tutorial, tutorialStateOf } from '../labs/index.ts';
+import { type LabOutline, parseIncidentId, type StudyGoal, type Tutorial, tutorialStateOf } from '../labs/index.ts';
 import { buildEarlierModel, isSameItem, mergeDoneItems } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
-import { type MockExam, needsPlacementTest, placementTest, scheduleMockExams } from './mockExams.ts';
+import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import {
   isPending,
@@ -16,14 +16,20 @@ import {
   planTutorial,
   planTutorialDrills,
 } from './planItems.ts';
-import { explain } from './reasons.ts';
+import { explain, type PlanExplanation } from './reasons.ts';
+import { listLackingDomains, placementTest } from './requirements.ts';
 import { computeTimeBudget, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
-import type { StudySources } from './sources.ts';
+import { listCopiedLabs } from './setbacks.ts';
+import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
+import type { StudySources, TaskOutline } from './sources.ts';
 import { sumOf } from './practiceLevel.ts';
 
 const defaultDailyMinutes = 45;
 
-export interface StudyPlan {
+/** The share of a day that tests can take while the core path has new labs, and afterward. */
+const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };
+
+export interface StudyCalendar {
   today: string;
   /** Null if no date is set, or if it has passed. */
   examDate: string | null;
@@ -31,16 +37,19 @@ export interface StudyPlan {
   /** The practice time per day. */
   minutes: number;
   experience: NonNullable<StudyGoal['experience']> | null;
-  /** Today's results and what is still to do. An item keeps its position when it is done. */
-  items: readonly PlanItem[];
   mockExams: readonly MockExam[];
   /** Null without an exam date. */
   time: TimeBudget | null;
-  /** The first lab that is still to do, or else the one that would follow the list. Undefined if there are no labs. */
+}
+
+export interface StudyPlan extends StudyCalendar {
+  /** Today's results and what is still to do. An item keeps its position when it is done. */
+  items: readonly PlanItem[];
+  /** The first practice lab that is still to do, or else the one that would follow the list. Undefined if there are no labs. */
   next: LabRecommendation | undefined;
 }
 
-const isTask = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
+const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
 /** A user whose exam is soon starts every day with a lab. Others do so after losing points in the placement test. */
 function startsWithLab(model: StudyModel): boolean {
@@ -66,8 +75,11 @@ class DayList {
     this.done = listDoneItems(model, earlierRound);
     this.items = this.done.map(({ item }) => item);
     this.picker = new LabPicker(model, minutes);
-    const repeated = model.drillResults.filter(({ at, isRepeat }) => isRepeat && model.daysSince(at) === 0);
-    this.picker.addRepetition(sumOf(repeated, ({ target }) => target));
+    const repeated = model.drillResults.filter(({ at, isRepeat }) => isRepeat && at >= model.dayStart);
+    this.picker.countMinutes(
+      sumOf(repeated, ({ target }) => target),
+      true,
+    );
   }
 
   private get minutesLeft(): number {
@@ -87,13 +99,74 @@ class DayList {
     this.items.push({ kind: 'exam', ...placementTest, reason: 'diagnose', ...explain({ kind: 'placement' }) });
   }
 
-  /** Adds a lab on a weak skill, even if it is longer than the time that is left. Returns it if it is newly chosen. */
-  addFirstLab(kept: readonly PlanItem[] | undefined): LabRecommendation | undefined {
+  private has(item: PlanItem): boolean {
+    return this.items.some((other) => isSameItem(other, item));
+  }
+
+  private addTask(task: LabOutline, reason: PlanItem['reason'], { cause, why }: PlanExplanation): void {
+    const { id, title, domain, minutes: target } = task;
+    const kind = reason === 'test' ? reason : parseIncidentId(id) ? 'incident' : 'lab';
+    const minutes = this.model.minutesFor(target);
+    const item: PlanItem = {
+      kind,
+      id,
+      title,
+      minutes,
+      ...(minutes > target && { target }),
+      reason,
+      cause,
+      why,
+      domain,
+    };
+    if (this.has(item)) return;
+    this.items.push(item);
+    this.picker.take(task);
+  }
+
+  private fits({ minutes }: LabOutline): boolean {
+    return this.model.minutesFor(minutes) <= this.minutesLeft;
+  }
+
+  /**
+   * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
+   * a day, and only on a skill that they have learned and practiced.
+   */
+  addLackingTests(isBeginner: boolean, kept: readonly PlanItem[] = []): void {
+    const { model } = this;
+    const domains = listLackingDomains(model);
+    const planned = kept.filter(({ cause }) => cause.kind === 'missing-domain');
+    this.items.push(...planned.filter((item) => domains.some((domain) => domain === item.domain) && !this.has(item)));
+    if (planned.length > 0 || domains.length === 0) return;
+    const skills = rankSkillsForTest(model).filter(
+      (skill) =>
+        !isBeginner ||
+        (explainDueTest(model, skill) &&
+          skill.results.some(({ kind, at }) => kind === 'tutorial' && at < model.dayStart)),
+    );
+    let count = 0;
+    for (const domain of domains) {
+      const task = findTestInDomain(model, domain, {}, skills);
+      if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && (isBeginner || !this.fits(task))))
+        continue;
+      this.addTask(task, 'test', explain({ kind: 'missing-domain', domain }));
+      count += 1;
+    }
+  }
+
+  addCopiedLabs(): void {
+    const { model } = this;
+    for (const lab of listCopiedLabs(model)) {
+      const daysAgo = model.daysSince(model.labStandings.get(lab.id)?.last.at ?? model.now);
+      this.addTask(lab, 'retry', explain({ kind: 'copied-lab', daysAgo }));
+    }
+  }
+
+  /** Adds a lab on a weak skill, even if it is longer than the time that is left. */
+  addFirstLab(kept: readonly PlanItem[] | undefined): void {
     const choice = kept ? undefined : this.picker.pickForWeakSkill(this.minutesLeft);
-    const item = choice ? this.planTask(choice) : kept?.find((one) => isPending(one) && isTask(one));
-    if (item && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
-    if (choice) this.picker.take(choice.lab);
-    return choice;
+    if (choice) this.addTask(choice.lab, choice.reason, choice);
+    const item = kept?.find((one) => isPending(one) && isPractice(one) && one.cause.kind !== 'copied-lab');
+    if (item && !this.has(item)) this.items.push(item);
   }
 
   addSmallerSteps(): void {
@@ -103,14 +176,16 @@ class DayList {
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */
   addTutorials(tutorials: readonly Tutorial[], kept: readonly PlanItem[] | undefined): void {
-    const { model, picker } = this;
+    const { model } = this;
     const isBeginner = model.progress.goal?.experience === 'new';
     const course = model.sources.tutorials().filter((tutorial) => !tutorials.includes(tutorial));
     const isOnList = ({ id }: Tutorial): boolean =>
       kept?.some((item) => item.kind === 'tutorial' && item.id === id) ?? true;
     for (const tutorial of tutorials.filter(isOnList)) {
       const used = this.minutesOf('tutorial');
-      const fits = tutorial.minutes <= this.minutesLeft || this.items.length === 0;
+      const fits =
+        tutorial.minutes <= this.minutesLeft ||
+        this.items.every(({ cause }) => isBeginner && /^(copied-lab|missing-domain)$/.test(cause.kind));
       const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
       // Other work does not take the place of a planned tutorial that the user has started.
       const isStarted = kept !== undefined && tutorialStateOf(model.progress, tutorial.id) === 'started';
@@ -120,10 +195,7 @@ class DayList {
     }
     if (!isBeginner || tutorials.length === 0) return;
     this.course = course;
-    const skills = course.flatMap((tutorial) => tutorial.skills);
-    for (const { lab } of course) picker.taught.add(lab);
-    for (const lab of model.sources.labs())
-      if (lab.difficulty === 1 && model.skillsOf(lab).every((id) => skills.includes(id))) picker.taught.add(lab.id);
+    this.picker.keepTo(course.length > 0 ? course : tutorials.slice(0, 1));
   }
 
   addDrillRound(): void {
@@ -137,90 +209,113 @@ class DayList {
     const round = earlierRound ? checkPlannedRound(model, earlierRound) : chooseRound();
     if (!round || (round.minutes > this.minutesLeft && round.cause.kind !== 'unfinished-drills')) return;
     this.items.push(round);
-    if (round.reason === 'due') this.picker.addRepetition(round.minutes);
+    if (round.reason === 'due') this.picker.countMinutes(round.minutes, true);
   }
 
-  private planTask({ lab: { id, title, domain, minutes }, ...explanation }: LabRecommendation): PlanItem {
-    const kind = parseIncidentId(id) ? 'incident' : 'lab';
-    const planned = this.model.minutesFor(minutes);
-    return { kind, id, title, minutes: planned, ...(planned > minutes && { target: minutes }), ...explanation, domain };
-  }
-
-  /**
-   * Adds an easier lab for a user who is stuck, and the remaining tasks of the earlier list, unless other work has taken
-   * their time. Returns the recommended lab.
-   */
-  keepTasks(earlier: readonly PlanItem[]): LabRecommendation | undefined {
+  /** Adds an easier lab for a user who is stuck, and the remaining tasks of the earlier list that still fit. */
+  keepTasks(earlier: readonly PlanItem[]): void {
     const plannedMinutes = (item: PlanItem): number => (earlier.find((one) => isSameItem(one, item)) ?? item).minutes;
     const total = Math.max(this.minutes, sumOf(earlier, plannedMinutes));
     const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
     const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
-    if (easier?.reason === 'smaller' && this.minutesLeft > 0) this.items.push(this.planTask(easier));
-    for (const item of earlier.filter((one) => isPending(one) && isTask(one))) {
-      const fits = sumOf([...this.items, item], plannedMinutes) <= total;
-      if (fits && !this.items.some((other) => isSameItem(other, item))) this.items.push(item);
+    if (easier?.reason === 'smaller' && this.minutesLeft > 0) this.addTask(easier.lab, easier.reason, easier);
+    // Another test may have proven the skill since.
+    const isDue = ({ kind, cause }: PlanItem): boolean =>
+      kind === 'test' && 'skill' in cause && this.model.progressOf(cause.skill).state !== 'proven';
+    for (const item of earlier.filter((one) => isPending(one) && (isPractice(one) || isDue(one))))
+      if (sumOf([...this.items, item], plannedMinutes) <= total && !this.has(item)) this.items.push(item);
+  }
+
+  /** Adds the tests that are due. They precede the labs, which could give their answers away. */
+  addDueTests(): void {
+    const { model, picker } = this;
+    if (this.course) return;
+    const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
+    const tested = new Set<string>();
+    const accepts = ({ skills = [] }: TaskOutline): boolean => !skills.some((id) => tested.has(id));
+    for (const skill of rankSkillsForTest(model)) {
+      const explanation = explainDueTest(model, skill);
+      if (!explanation || this.minutesOf('test') >= limit) return;
+      if (tested.has(skill.id) || picker.stuck.some((stuck) => stuck.skill === skill)) continue;
+      const task = findTest(model, { skill: skill.id, accepts });
+      if (!task) continue;
+      if (!this.fits(task) || (tested.size > 0 && this.minutesOf('test') + model.minutesFor(task.minutes) / 2 > limit))
+        return;
+      this.addTask(task, 'test', explanation);
+      for (const id of task.skills ?? []) tested.add(id);
     }
-    const [first] = this.items.flatMap(({ kind, id, reason, cause, why }) => {
-      const lab = kind === 'lab' || kind === 'incident' ? this.model.findOutline(id) : undefined;
+  }
+
+  /** Fills the rest of the day with labs and an incident. */
+  addLabs(): void {
+    const { model, picker } = this;
+    const incident = this.course ? undefined : planIncident(model, Math.min(this.minutes / 3, this.minutesLeft));
+    const timeForLabs = (): number => this.minutesLeft - (incident?.minutes ?? 0);
+    for (let choice = picker.pick(timeForLabs()); choice; choice = picker.pick(timeForLabs())) {
+      const { lab, reason } = choice;
+      // A lab that is longer than the user's day would otherwise never be planned.
+      const isOnlyTask = !incident && this.items.every(({ kind }) => kind === 'drill' || kind === 'page');
+      if (model.minutesFor(lab.minutes) > timeForLabs() && !(isOnlyTask && timeForLabs() > 0)) break;
+      const count = this.items.length;
+      if (reason !== 'early' || !this.course) this.addTask(lab, reason, choice);
+      if (this.items.length === count) break;
+    }
+    if (incident && !this.items.some(({ id }) => id === incident.id)) this.items.push(incident);
+  }
+
+  findNextLab(items: readonly PlanItem[]): LabRecommendation | undefined {
+    const [first] = items.filter(isPractice).flatMap(({ id, reason, cause, why }) => {
+      const lab = this.model.findOutline(id);
       return lab && isLabReason(reason) ? [{ lab, reason, cause, why }] : [];
     });
     return first ?? this.picker.pick(this.minutesLeft);
   }
-
-  /** Fills the rest of the day with labs, tests of due skills and an incident. Returns the recommended lab. */
-  addTasks(): LabRecommendation | undefined {
-    const { model, picker } = this;
-    const incident = this.course ? undefined : planIncident(model, Math.min(this.minutes / 3, this.minutesLeft));
-    const timeForLabs = (): number => this.minutesLeft - (incident?.minutes ?? 0);
-    const first = picker.pick(timeForLabs());
-    for (let choice = first; choice; choice = picker.pick(timeForLabs())) {
-      const { lab } = choice;
-      if (this.course && choice.reason === 'new' && !picker.taught.has(lab.id)) break;
-      const minutes = model.minutesFor(lab.minutes);
-      // A lab that is longer than the user's day would otherwise never be planned.
-      const isOnlyTask = !incident && this.items.every(({ kind }) => kind === 'drill' || kind === 'page');
-      if (minutes > timeForLabs() && !(isOnlyTask && timeForLabs() > 0)) break;
-      this.items.push(this.planTask(choice));
-      picker.take(lab);
-    }
-    if (incident && !this.items.some(({ id }) => id === incident.id)) this.items.push(incident);
-    return first;
-  }
 }
 
-export function buildStudyPlan(model: StudyModel): StudyPlan {
+/** The dates of the plan, which are much cheaper than its list. */
+export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   const { examDate = '', minutes = defaultDailyMinutes, experience } = model.progress.goal ?? {};
   const examDay = findExamDay(model);
   const daysLeft = examDay === undefined ? null : examDay - model.today;
-  const today = formatDay(model.today);
   const mockExams = scheduleMockExams(model);
   const tutorials = listNeededTutorials(model);
-  const earlierModel = buildEarlierModel(model);
-  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
-  const earlierRound = earlier.find((item) => item.kind === 'drill' && isPending(item));
-  const list = new DayList(model, minutes, earlierRound);
-  const mockExam = mockExams.find(({ date }) => date === today);
-  // The tutorials, the drills and the tasks are chosen again only after an exam.
-  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
-  let first: LabRecommendation | undefined;
-  if (mockExam) list.addMockExam(mockExam);
-  else if (needsPlacementTest(model)) list.addPlacementTest();
-  else if (startsWithLab(model)) first = list.addFirstLab(kept);
-  list.addSmallerSteps();
-  list.addTutorials(tutorials, kept);
-  if (!kept || earlierRound) list.addDrillRound();
-  const next = kept ? list.keepTasks(kept) : list.addTasks();
   return {
-    today,
+    today: formatDay(model.today),
     examDate: daysLeft === null ? null : examDate,
     daysLeft,
     minutes,
     experience: experience ?? null,
-    items: mergeDoneItems(list.done, list.items.filter(isPending), earlier),
     mockExams,
     time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
-    next: first ?? next,
   };
+}
+
+export function buildStudyPlan(model: StudyModel): StudyPlan {
+  const calendar = buildStudyCalendar(model);
+  const tutorials = listNeededTutorials(model);
+  const earlierModel = buildEarlierModel(model);
+  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
+  const earlierRound = earlier.find((item) => item.kind === 'drill' && isPending(item));
+  const list = new DayList(model, calendar.minutes, earlierRound);
+  const mockExam = calendar.mockExams.find(({ date }) => date === calendar.today);
+  const needsPlacement = needsPlacementTest(model);
+  // The tutorials, the drills and the tasks are chosen again only after an exam.
+  const kept = earlierModel?.progress.exams.length === model.progress.exams.length ? earlier : undefined;
+  if (mockExam) list.addMockExam(mockExam);
+  else if (needsPlacement) list.addPlacementTest();
+  else list.addLackingTests(calendar.experience === 'new' && tutorials.length > 0, kept);
+  list.addCopiedLabs();
+  if (!mockExam && !needsPlacement && startsWithLab(model)) list.addFirstLab(kept);
+  list.addSmallerSteps();
+  list.addTutorials(tutorials, kept);
+  if (!kept || earlierRound) list.addDrillRound();
+  if (kept) list.keepTasks(kept);
+  else {
+    list.addDueTests();
+    list.addLabs();
+  }
+  const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
+  return { ...calendar, items, next: list.findNextLab(items) };
 }
 
 /** The plan as it would be tomorrow without further practice today. */

@@ -4,7 +4,6 @@ import {
   type Drill,
   drillGroups,
   type DrillGroup,
-  type DrillRun,
   type ExamDomain,
   formatIncidentId,
   incidentMinutes,
@@ -12,17 +11,17 @@ import {
   type Tutorial,
   worksOffline,
 } from '../labs/index.ts';
-import { type LabRecommendation, maxBy, nameSkill } from './labPicker.ts';
+import { type LabRecommendation, maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
-import { findUnseenIncident } from './newTasks.ts';
-import { explain, type PlanExplanation } from './reasons.ts';
+import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
 import { rankBySkills, type StuckSkill } from './setbacks.ts';
-import { computeDrillStanding } from './standings.ts';
+import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
+import { findUnseenIncident } from './tests.ts';
 import { sumOf } from './practiceLevel.ts';
 
 export interface PlanItem extends PlanExplanation {
-  kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'exam' | 'page';
+  kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'test' | 'exam' | 'page';
   /** The argument of the command that opens the item. */
   id: string;
   title: string;
@@ -32,7 +31,7 @@ export interface PlanItem extends PlanExplanation {
   /** The minutes that a finished task took. */
   spent?: number;
   /** `done` and `failed` are today's results. The others are still to do. */
-  reason: LabRecommendation['reason'] | 'learn' | 'speed' | 'diagnose' | 'rehearse' | 'done' | 'failed';
+  reason: LabRecommendation['reason'] | 'test' | 'learn' | 'speed' | 'diagnose' | 'rehearse' | 'done' | 'failed';
   domain?: ExamDomain;
 }
 
@@ -84,11 +83,10 @@ export function planTutorialDrills(model: StudyModel, tutorials: readonly Tutori
 
 /** Picks the group whose new and due drills are needed most. Skills that the user has met count more than others. */
 export function planDrillRound(model: StudyModel, maxMinutes: number): PlanItem | undefined {
-  const runs = new Map<string, DrillRun[]>();
-  for (const run of model.progress.drills) runs.set(run.drill, [...(runs.get(run.drill) ?? []), run]);
+  const runs = groupRunsByDrill(model.progress.drills);
   const priorityOf = ({ id, par, skills }: Drill): number => {
     const { due } = computeDrillStanding(runs.get(id) ?? [], par, model.now);
-    const isMet = skills.some((skill) => model.skills.get(skill)?.last);
+    const isMet = skills.some((skill) => model.skills.get(skill)?.results.length);
     return due !== undefined && model.daysSince(due) < 0
       ? 0
       : (due === undefined ? 2 : 1) * (isMet ? 3 : 1) + model.needOf(skills);
@@ -122,7 +120,7 @@ const solvesBeforeIncidents = 3;
 /** The level follows the user's troubleshooting skills. The seed follows the day, so the incident stays the same all day. */
 export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | undefined {
   const tasks = model.tasksIn('troubleshooting');
-  const last = tasks.findLast(({ id }) => parseIncidentId(id));
+  const last = tasks.findLast(({ id, kind }) => kind !== 'test' && parseIncidentId(id));
   if (last && model.daysSince(last.at) < daysBetweenIncidents) return undefined;
   if (tasks.filter((task) => !isFailure(task)).length < solvesBeforeIncidents) return undefined;
   if (model.sources.incidents().faults.length === 0) return undefined;

@@ -14,10 +14,10 @@ export interface SkillStanding extends Skill {
   points: number;
   /** From 0 to 1. Repeats and drills raise it. */
   level: number;
-  /** The labs, incidents and exam tasks that involved the skill, oldest first. It is untested if there are none. */
+  /** The labs, incidents and exam tasks that involved the skill, oldest first. */
   tasks: readonly SkillResult[];
-  /** The latest result of any kind. */
-  last: SkillResult | undefined;
+  /** The results of any kind, oldest first. */
+  results: readonly SkillResult[];
 }
 
 /** The share of a result's weight that goes to each skill other than the main one. */
@@ -39,15 +39,15 @@ const maxStability = 21;
 export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + measure(item), 0);
 
-const isTask = ({ kind }: PracticeResult): boolean => kind === 'lab' || kind === 'exam';
+const isTask = ({ kind }: PracticeResult): boolean => kind !== 'drill' && kind !== 'tutorial';
 
 /** A weighted sum of scores, and the sum of the weights. */
-interface Evidence {
+interface ScoreSum {
   total: number;
   weight: number;
 }
 
-function accumulateScores(results: readonly PracticeResult[], maxWeight = Number.POSITIVE_INFINITY): Evidence {
+function accumulateScores(results: readonly PracticeResult[], maxWeight = Number.POSITIVE_INFINITY): ScoreSum {
   let [total, weight] = [0, 0];
   for (const result of results) {
     const decay = olderResultDecay ** result.weight;
@@ -57,7 +57,7 @@ function accumulateScores(results: readonly PracticeResult[], maxWeight = Number
   return weight > maxWeight ? { total: (total * maxWeight) / weight, weight: maxWeight } : { total, weight };
 }
 
-function weighEvidence(results: readonly PracticeResult[], now: Instant): Evidence {
+function weighScores(results: readonly PracticeResult[], now: Instant): ScoreSum {
   let memory: Memory | undefined;
   for (const { at, grade, weight } of results) {
     // One task covers only part of a skill, so even a perfect one is not graded as easy.
@@ -85,7 +85,7 @@ export function computeSkillStandings(
       bySkill.get(id)?.push(i === 0 ? result : { ...result, weight: result.weight * secondaryShare });
   const weighed = skills.map((skill) => {
     const own = bySkill.get(skill.id) ?? [];
-    return { skill, own, ...weighEvidence(own, now) };
+    return { skill, own, ...weighScores(own, now) };
   });
   return weighed.map(({ skill, own, total, weight }) => {
     const peers = weighed.filter((other) => other.skill.domain === skill.domain);
@@ -95,7 +95,7 @@ export function computeSkillStandings(
       points: domainWeights[skill.domain] / peers.length,
       level: (total + assumptionWeight * assumptionShare * average) / (weight + assumptionWeight),
       tasks: own.filter(isTask),
-      last: own.at(-1),
+      results: own,
     };
   });
 }

@@ -1,26 +1,22 @@
-// Estimates the exam score from the strength of the skills and the user's pace. docs/readiness.md explains the method.
-import { domains, domainWeights, type ExamDomain, targetTimeShare } from '../labs/index.ts';
-import { countEffectiveTasks, type WeightedResult } from './estimate.ts';
+// The estimate with its verdict and its advice. docs/readiness.md explains the rules.
+import type { Instant } from '#lib/sim/index.ts';
+import { domains, domainWeights, type ExamDomain } from '../labs/index.ts';
+import { examDomains } from '../labs/lab.ts';
+import { isTimed, type ScoreRange, type SkillEvidence } from './estimate.ts';
 import { findLabForSkill } from './labPicker.ts';
-import { StudyModel } from './model.ts';
+import type { StudyModel } from './model.ts';
+import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import {
   countDifferentTasks,
   listMissingEvidence,
   listMissingExams,
   passMark,
   type ReadinessGap,
-  requiredTasks,
 } from './requirements.ts';
-import type { PracticeResult } from './results.ts';
-import { type SkillStanding, sumOf } from './practiceLevel.ts';
-import { findEndOfDay, type StudySources } from './sources.ts';
-import { examDomains } from '../labs/lab.ts';
+import { isProven, type SkillState } from './skillStates.ts';
 
-/** The typical number of tasks in the exam. */
-const tasksPerExam = 17;
-
-/** In exam points. All three are null if there is too little evidence. */
-type ScoreEstimate = Record<'expected' | 'low' | 'high', number | null>;
+/** All three are null if there is too little evidence. */
+type ScoreEstimate = Record<keyof ScoreRange, number | null>;
 
 export interface DomainReadiness extends ScoreEstimate {
   domain: ExamDomain;
@@ -37,6 +33,7 @@ interface SkillReadiness {
   /** From 0 to 100. */
   strength: number;
   tested: boolean;
+  state: SkillState;
 }
 
 export interface Readiness extends ScoreEstimate {
@@ -46,112 +43,111 @@ export interface Readiness extends ScoreEstimate {
   /** The estimate has not been compared with the results of real exams. */
   calibrated: false;
   tasks: number;
-  /** The unseen tasks with a result, and their average in points of 100 after help is deducted. */
+  /** The results that are evidence, and their average in points of 100. */
   unseen: { tasks: number; average: number | null };
   /** What the verdict `ready` still needs. */
   missing: readonly ReadinessGap[];
-  /** The time used divided by the target time. */
+  /** The time used divided by the target time, in the `timed` results. */
   pace: number;
-  /** The percentage of the exam's tasks that fit in its time limit at this pace. */
+  timed: number;
+  /** The percentage of the exam's tasks that fit in its time limit at this pace, and the points that the rest costs. */
   reached: number;
+  lostToPace: number;
   domains: readonly DomainReadiness[];
   skills: readonly SkillReadiness[];
-  /** The IDs of the skills that no lab, incident or exam task has tested. */
+  /** The IDs of the skills without evidence. */
   untested: readonly string[];
-  /** The three skills that would add the most points, each with a lab that trains it. */
+  /** The ID of the weakest skill whose latest evidence lost points. */
+  weakest: string | null;
+  /** The three skills to work on, each with the points that it can add and a lab that trains it. */
   gains: readonly { skill: string; title: string; points: number; lab: string | null }[];
 }
 
 const noEstimate: ScoreEstimate = { expected: null, low: null, high: null };
 
-/** The range is one binomial standard deviation, from the few tasks in an exam and the `tasks` observed so far. */
-function estimateScore(points: number, weight: number, tasks: number): ScoreEstimate {
-  const share = points / weight;
-  // The variance is kept above zero for shares near 0 and 1.
-  const variance = Math.max(0.05, share * (1 - share));
-  const spread = weight * Math.sqrt(variance * (100 / (tasksPerExam * weight) + 1 / Math.max(1, tasks)));
-  return {
-    expected: Math.round(points),
-    low: Math.round(Math.max(0, points - spread)),
-    high: Math.round(Math.min(weight, points + spread)),
-  };
+const isPast = ({ futureAt }: SkillEvidence): boolean => futureAt === undefined;
+
+/** The estimate at an earlier time, from the results up to then. Undefined if there was none. */
+export function estimateScoreAt(model: StudyModel, at: Instant): ScoreRange | undefined {
+  const estimate = model.estimateWith((one) => !one.withdrawn && isPast(one) && one.at <= at, at);
+  return listMissingEvidence(model, estimate).length === 0 ? estimate.scoreOf() : undefined;
 }
 
-function judgeEstimate({ high }: ScoreEstimate, missing: readonly ReadinessGap[]): Readiness['verdict'] {
-  if (high === null) return 'unknown';
-  return missing.length === 0 ? 'ready' : high < passMark ? 'not-ready' : 'borderline';
+/**
+ * The verdict `ready` must also hold without the results that are dated in the future, which never fade, and with those
+ * that the user has withdrawn.
+ */
+function listDoubts(model: StudyModel): ReadinessGap[] {
+  const past = model.estimateWith((one) => !one.withdrawn && isPast(one));
+  const missing = listMissingEvidence(model, past);
+  if (missing.length > 0) return missing;
+  const lows = { score: past.scoreOf().low, withdrawn: model.estimateWith(isPast).scoreOf().low };
+  const kind = lows.score < passMark ? 'score' : 'withdrawn';
+  return lows[kind] < passMark ? [{ kind, low: lows[kind], needed: passMark }] : [];
 }
 
-const isPast = ({ futureAt }: PracticeResult): boolean => futureAt === undefined;
+function judgeEstimate(model: StudyModel): ScoreEstimate & Pick<Readiness, 'verdict' | 'missing'> {
+  const [evidence, exams] = [listMissingEvidence(model), listMissingExams(model)];
+  if (evidence.length > 0) return { ...noEstimate, verdict: 'unknown', missing: [...evidence, ...exams] };
+  const total = model.estimate.scoreOf();
+  const score: ReadinessGap[] = total.low < passMark ? [{ kind: 'score', low: total.low, needed: passMark }] : [];
+  const missing = [...(score.length > 0 ? score : listDoubts(model)), ...exams];
+  const verdict = missing.length === 0 ? 'ready' : total.high < passMark ? 'not-ready' : 'borderline';
+  return { ...total, verdict, missing };
+}
 
-/** A result that is dated in the future never fades, so the verdict `ready` must hold without it. */
+/** Skills that lost points come first, and proven ones last. */
+function listGains(model: StudyModel, hasLostPoints: (skill: SkillStanding) => boolean): Readiness['gains'] {
+  const { estimate } = model;
+  const gainOf = ({ id, points }: SkillStanding): number => estimate.reached * points * (1 - estimate.strengthOf(id));
+  const rankOf = (skill: SkillStanding): number =>
+    hasLostPoints(skill) ? 0 : isProven(model.progressOf(skill.id)) ? 2 : 1;
+  return [...model.skills.values()]
+    .sort((a, b) => rankOf(a) - rankOf(b) || gainOf(b) - gainOf(a))
+    .slice(0, 3)
+    .map((skill) => ({
+      skill: skill.id,
+      title: skill.title,
+      points: Math.round(gainOf(skill) * 10) / 10,
+      lab: findLabForSkill(model, skill.id)?.id ?? null,
+    }));
+}
+
 export function computeReadiness(model: StudyModel): Readiness {
-  const readiness = estimateReadiness(model);
-  const results = [...model.tasks, ...model.drillResults, ...model.tutorialResults];
-  if (readiness.verdict !== 'ready' || results.every(isPast)) return readiness;
-  const { verdict, missing } = estimateReadiness(new StudyModel(model.sources, isPast));
-  return verdict === 'ready' ? readiness : { ...readiness, verdict: 'borderline', missing };
-}
-
-/** The estimate at the end of an earlier day, from the results up to then. For 0 days, it is the current one. */
-export function computeEarlierReadiness(sources: StudySources, daysAgo: number): Readiness {
-  if (daysAgo <= 0) return computeReadiness(new StudyModel(sources));
-  const end = findEndOfDay(sources, daysAgo);
-  return estimateReadiness(new StudyModel({ ...sources, now: () => end }, isPast));
-}
-
-function summarizeUnseen(results: readonly WeightedResult[]): Readiness['unseen'] {
+  const { estimate } = model;
+  const { results, pace, reached } = estimate;
+  const judged = judgeEstimate(model);
+  const skills = [...model.skills.values()];
+  const latest = new Map(results.flatMap(({ skills, examScore }) => skills.map((id) => [id, examScore] as const)));
+  const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
+  const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const total = sumOf(results, ({ examScore }) => examScore * 100);
-  return { tasks: results.length, average: results.length === 0 ? null : Math.round(total / results.length) };
-}
-
-function estimateReadiness(model: StudyModel): Readiness {
-  const skills = [...model.skills.values()].map((skill) => ({ ...skill, strength: model.strengthOf(skill.id) }));
-  const reached = Math.min(1, 1 / (targetTimeShare.aim * model.pace));
-  const pointsOf = (some: typeof skills): number =>
-    reached * sumOf(some, ({ id, points }) => points * model.expectedShareOf(id));
-  const gainOf = ({ id, points }: SkillStanding): number => reached * points * (1 - model.strengthOf(id));
-  const byDomain = examDomains.map((domain): DomainReadiness => {
-    const weight = domainWeights[domain];
-    const unseen = model.unseen.filter(({ lab }) => lab.domain === domain);
-    const points = pointsOf(skills.filter((skill) => skill.domain === domain));
-    const isKnown = unseen.length >= requiredTasks.domain && unseen.some(({ isExamLevel }) => isExamLevel);
-    const estimate = isKnown ? estimateScore(points, weight, countEffectiveTasks(unseen)) : noEstimate;
-    return { domain, title: domains[domain], weight, ...estimate, tasks: countDifferentTasks(model.tasksIn(domain)) };
-  });
-  const tasks = countDifferentTasks(model.tasks);
-  const missing = listMissingEvidence(model);
-  const total =
-    missing.length === 0 ? estimateScore(pointsOf(skills), 100, countEffectiveTasks(model.unseen)) : noEstimate;
-  if (total.low !== null && total.low < passMark) missing.push({ kind: 'score', low: total.low, needed: passMark });
-  missing.push(...listMissingExams(model));
   return {
-    ...total,
+    ...judged,
     pass: passMark,
-    verdict: judgeEstimate(total, missing),
     calibrated: false,
-    tasks,
-    unseen: summarizeUnseen(model.unseen),
-    missing,
-    pace: Math.round(model.pace * 100) / 100,
+    tasks: countDifferentTasks(model.tasks),
+    unseen: { tasks: results.length, average: results.length === 0 ? null : Math.round(total / results.length) },
+    pace: Math.round(pace * 100) / 100,
+    timed: results.filter(isTimed).length,
     reached: Math.round(reached * 100),
-    domains: byDomain,
-    gains: skills
-      .toSorted((a, b) => gainOf(b) - gainOf(a))
-      .slice(0, 3)
-      .map((skill) => ({
-        skill: skill.id,
-        title: skill.title,
-        points: Math.round(gainOf(skill) * 10) / 10,
-        lab: findLabForSkill(model, skill.id)?.id ?? null,
-      })),
-    untested: skills.filter(({ id }) => !model.isTested(id)).map(({ id }) => id),
-    skills: skills.map(({ id, title, domain, strength }) => ({
+    lostToPace: Math.round((1 - reached) * estimate.pointsWithoutTimeLimit()),
+    domains: examDomains.map((domain): DomainReadiness => {
+      const isKnown = judged.expected !== null || results.some((one) => one.isExamLevel && one.lab.domain === domain);
+      const score = isKnown ? estimate.scoreOf(domain) : noEstimate;
+      const tasks = countDifferentTasks(model.tasksIn(domain));
+      return { domain, title: domains[domain], weight: domainWeights[domain], ...score, tasks };
+    }),
+    weakest: weakest?.id ?? null,
+    gains: listGains(model, hasLostPoints),
+    untested: skills.filter(({ id }) => !latest.has(id)).map(({ id }) => id),
+    skills: skills.map(({ id, title, domain }) => ({
       id,
       title,
       domain,
-      strength: Math.round(strength * 100),
-      tested: model.isTested(id),
+      strength: Math.round(estimate.strengthOf(id) * 100),
+      tested: latest.has(id),
+      state: model.progressOf(id).state,
     })),
   };
 }

@@ -7,13 +7,16 @@ interface SkillName {
   title: string;
 }
 
+export const nameSkill = ({ id, title }: { id: string; title: string }): SkillName => ({ skill: id, title });
+
 type PlanCause =
   /** `weight` is the domain's share of the exam. `strength` is in percent. */
   | { kind: 'new-lab'; domain: ExamDomain; weight: number }
   | ({ kind: 'untested-skill'; domain: ExamDomain; weight: number } & SkillName)
   | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
-  | { kind: 'failed-lab' | 'due-lab'; daysAgo: number }
-  | ({ kind: 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
+  | { kind: 'missing-domain'; domain: ExamDomain }
+  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
+  | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' } & SkillName)
   | { kind: 'tutorial'; summary: string }
@@ -21,7 +24,8 @@ type PlanCause =
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
-  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' };
+  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' | 'withdrawn' }
+  | { kind: 'lost-test'; points: number };
 
 const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`);
 
@@ -31,16 +35,17 @@ const describeDomain = ({ domain, weight }: { domain: ExamDomain; weight: number
 const describeSetback = ({ title }: SkillName): string => `You did not solve your last two tasks on "${title}".`;
 
 const fixedTexts = {
-  'early-review': 'You have tried every lab, and none is due. This one is due next.',
+  'early-review': 'No lab on your topics so far is new or due. This one is due next.',
   'new-drills': 'Short, timed tasks build the speed that the exam requires.',
   'due-drills': 'These drills are due for review.',
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
   'mock-exam': 'Take it in one sitting. Exam results count most toward your readiness.',
-  placement: 'A few short tasks from different domains show where to start.',
+  placement: 'One short task in each domain gives you a first estimate of your score.',
   done: '',
-  unsolved: 'Not solved. It returns tomorrow.',
+  unsolved: 'Not solved.',
   copied: 'Solved with the solution. It returns tomorrow.',
   'in-progress': 'In progress.',
+  withdrawn: 'You have withdrawn this result.',
   abandoned: 'You ended this exam at its start, so it does not count toward your readiness.',
 };
 
@@ -52,14 +57,22 @@ function describeCause(cause: PlanCause): string {
       return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
     case 'weak-skill':
       return `${describeDomain(cause)} The skill "${cause.title}" is at ${cause.strength}%.`;
+    case 'missing-domain':
+      return `Your score estimate needs a test in ${domains[cause.domain]}.`;
     case 'failed-lab':
-      return `You tried this lab ${formatDaysAgo(cause.daysAgo)} but did not solve it without help.`;
+      return `You tried this task ${formatDaysAgo(cause.daysAgo)} but did not solve it on your own.`;
+    case 'copied-lab':
+      return `You solved this lab with the solution ${formatDaysAgo(cause.daysAgo)}. Now try it on your own.`;
+    case 'practiced-skill':
+      return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. Full points in a test prove the skill.`;
+    case 'lost-test':
+      return `You scored ${cause.points} of 100.`;
     case 'due-lab':
       return `You solved this lab ${formatDaysAgo(cause.daysAgo)}, and it is due for review.`;
     case 'failed-skill':
-      return `You missed a task on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A new task shows whether you have learned the skill.`;
+      return `You lost points on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and have practiced it since.`;
     case 'due-skill':
-      return `The skill "${cause.title}" was last tested ${formatDaysAgo(cause.daysAgo)}, and is due for a new task.`;
+      return `The skill "${cause.title}" was proven ${formatDaysAgo(cause.daysAgo)}, and is due again.`;
     case 'lost-points':
       return `You lost ${cause.lost} of ${cause.weight} points on this task in your last exam.`;
     case 'easier-lab':

@@ -5,8 +5,8 @@ import type { Drill, DrillRun, Tutorial } from '../labs/index.ts';
 import { dayLength, grades } from './memory.ts';
 
 export interface PracticeResult {
-  /** An incident is a lab, and `exam` is one task of an exam. */
-  kind: 'exam' | 'lab' | 'drill' | 'tutorial';
+  /** `lab` is any task in practice, and `exam` is one task of an exam. */
+  kind: 'exam' | 'test' | 'lab' | 'drill' | 'tutorial';
   /** The ID of the lab, drill or tutorial. */
   id: string;
   /** Never later than now. */
@@ -15,9 +15,9 @@ export interface PracticeResult {
   futureAt?: Instant;
   /** How well the exercise went, from 0 to 1. It decides what to practice. */
   score: number;
-  /** `again` is a failure. `easy` is a task with full points at the first check, without help and in time. */
+  /** `again` is a failure. `easy` is a task with full points, without help and in time. */
   grade: Grade;
-  /** The time used and the target time, in minutes. */
+  /** The time used and the target time, in minutes. A time of 0 is unknown. */
   minutes: number;
   target: number;
   /** How much the result counts. A first attempt at a lab has weight 1. */

@@ -4,6 +4,7 @@ import { listCoreLabs } from './corePath.ts';
 import { dayLength } from './memory.ts';
 import type { StudyModel } from './model.ts';
 import { isFailure } from './results.ts';
+import { isProven } from './skillStates.ts';
 import { sumOf } from './practiceLevel.ts';
 
 export const formatDay = (day: number): string => new Date(day * dayLength).toISOString().slice(0, 10);
@@ -24,7 +25,7 @@ export interface TimeBudget {
   enough: boolean;
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
-  /** The minutes for those labs, the remaining tutorials and repetition. Mock exams have days of their own. */
+  /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */
   needed: number;
   available: number;
   /** The minutes per day that would be enough. */
@@ -33,6 +34,8 @@ export interface TimeBudget {
 
 /** Repetition and drills take a third of the time. */
 const repetitionFactor = 1.5;
+/** The typical target time of a test. */
+const testMinutes = 6;
 
 export function computeTimeBudget(
   model: StudyModel,
@@ -44,7 +47,9 @@ export function computeTimeBudget(
   const core = listCoreLabs(model);
   const labs = model.sources.labs().filter(({ id }) => core.has(id) && !solved.has(id));
   const labMinutes = model.minutesFor(sumOf(labs, (lab) => lab.minutes));
-  const needed = Math.round(labMinutes * repetitionFactor + sumOf(tutorials, (tutorial) => tutorial.minutes));
+  const unproven = [...model.skills.keys()].filter((id) => !isProven(model.progressOf(id)));
+  const tests = model.minutesFor(unproven.length * testMinutes);
+  const needed = Math.round(labMinutes * repetitionFactor + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
   const days = Math.max(1, practiceDays);
   const available = days * minutes;
   return { enough: needed <= available, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };

@@ -21,7 +21,7 @@ export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTas
     lost * (task.opened ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
   return tasks
     .flatMap((task) => {
-      const lab = task.points < 100 ? model.findOutline(task.lab) : undefined;
+      const lab = task.points < 100 && !task.withdrawn ? model.findOutline(task.lab) : undefined;
       return lab ? [{ task, lab, lost: task.weight * (1 - task.points / 100) }] : [];
     })
     .sort((a, b) => priorityOf(b) - priorityOf(a));
@@ -38,6 +38,17 @@ export function rankBySkills<Item extends { skills?: readonly string[] }>(
       0,
     );
   return items.filter((item) => matchOf(item) > 0).sort((a, b) => matchOf(b) - matchOf(a));
+}
+
+/** The labs that were solved with the solution on the user's last day with a task. They return whatever time is left. */
+export function listCopiedLabs(model: StudyModel): LabOutline[] {
+  const earlier = model.tasks.filter(({ at }) => at < model.dayStart);
+  const lastDay = model.daysSince(earlier.at(-1)?.at ?? model.now);
+  const first = earlier.findLastIndex(({ at }) => model.daysSince(at) > lastDay) + 1;
+  const latest = new Map(earlier.slice(first).map((task) => [task.id, task]));
+  return [...latest.values()].flatMap(
+    ({ id, points, helped }) => (helped && points === 100 && model.findOutline(id)) || [],
+  );
 }
 
 export interface StuckSkill {
@@ -58,11 +69,13 @@ export function findStuckSkills(model: StudyModel): StuckSkill[] {
     .flatMap((skill) => {
       const [first, second] = skill.tasks.filter(({ skills }) => skills[0] === skill.id).slice(-2);
       if (!first || !second || !isFailure(first) || !isFailure(second)) return [];
-      const lab = model.daysSince(second.at) < stuckDays ? model.findOutline(second.id) : undefined;
       const age = model.daysSince(second.at);
+      const lab = age < stuckDays ? model.findOutline(second.id) : undefined;
+      if (!lab) return [];
       const hasMovedOn = model.tasks.some(({ at }) => model.daysSince(at) > 0 && model.daysSince(at) < age);
-      const needsSmallerStep = skill.last?.at === second.at && skill.last.kind === second.kind && !hasMovedOn;
-      return lab ? [{ skill, lab, needsSmallerStep, at: second.at }] : [];
+      const last = skill.results.at(-1);
+      const needsSmallerStep = last?.at === second.at && last.kind === second.kind && !hasMovedOn;
+      return [{ skill, lab, needsSmallerStep, at: second.at }];
     })
     .sort((a, b) => b.at - a.at);
 }

@@ -7,11 +7,9 @@ import {
   type IncidentCatalog,
   type Lab,
   type LabOutline,
-  formatGeneratedId,
   outlineGeneratedTask,
   outlineIncident,
   parseGeneratedId,
-  pickGeneratedTask,
   listTaskFamilies,
   parseIncidentId,
   type Skill,
@@ -29,12 +27,9 @@ export interface TaskOutline extends LabOutline {
 export const isDrawn = ({ faults, shape }: TaskOutline): boolean => faults !== undefined || shape !== undefined;
 
 export interface GeneratedTaskSource {
-  /** The skills that a generated task can test. */
-  skills: ReadonlySet<string>;
+  families: readonly { id: string; skills: readonly string[] }[];
   /** Undefined if the ID is not that of a generated task. */
   outline(id: string): TaskOutline | undefined;
-  /** The ID of a task at exam level that tests the skill, if possible with a shape that the user has not seen. */
-  pick(skill: string, seed: number, seenShapes: ReadonlySet<string>): string | undefined;
 }
 
 /** A `SessionStore` provides all of these. */
@@ -53,27 +48,23 @@ export interface StudySources {
   day(at: Instant): number;
 }
 
-let builtInSkills: ReadonlySet<string> | undefined;
+/** A search for a test draws hundreds of tasks, and the model is rebuilt for every screen. */
+const generatedCache = new Map<string, TaskOutline>();
 
 const builtInTasks: GeneratedTaskSource = {
-  get skills() {
-    builtInSkills ??= new Set(listTaskFamilies().flatMap(({ skills }) => skills));
-    return builtInSkills;
+  get families() {
+    return listTaskFamilies();
   },
   outline(id) {
-    const options = parseGeneratedId(id);
-    return options && outlineGeneratedTask(options);
-  },
-  pick(skill, seed, seenShapes) {
-    const options = pickGeneratedTask({ skill, level: 2, seed, seenShapes });
-    return options && formatGeneratedId(options);
+    const options = generatedCache.has(id) ? undefined : parseGeneratedId(id);
+    if (options) generatedCache.set(id, outlineGeneratedTask(options));
+    return generatedCache.get(id);
   },
 };
 
 export const generatedTasksOf = ({ generatedTasks = builtInTasks }: StudySources): GeneratedTaskSource =>
   generatedTasks;
 
-/** Drawing an incident is slow compared with the rest of the model, which is rebuilt for every screen. */
 const incidentCache = new WeakMap<IncidentCatalog, Map<string, TaskOutline | undefined>>();
 
 /** The outline of an incident or a generated task. Undefined for any other ID. */

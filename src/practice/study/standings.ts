@@ -1,7 +1,7 @@
 // The user's standing on single labs and drills: the last result, and when a review is due.
 import type { Instant } from '#lib/sim/index.ts';
 import type { DrillRun, Lab, UserProgress } from '../labs/index.ts';
-import { listTaskHistory } from './history.ts';
+import { TaskHistory } from './history.ts';
 import { dueTimeOf, type Memory, recallOf, reviewMemory } from './memory.ts';
 import { gradeDrillRun, isFailure, isMiss, type PracticeResult } from './results.ts';
 
@@ -25,14 +25,16 @@ export function computeLabStandings(results: readonly PracticeResult[], now: Ins
   );
 }
 
-/** The labs that were solved in their last attempt and are due for review. */
+/** Whether the lab was solved in its last attempt and is due for review. */
+export const isLabDue = (standing: LabStanding | undefined, now: Instant): boolean =>
+  standing !== undefined && !isFailure(standing.last) && standing.due <= now;
+
+/** Cheaper than the whole model. */
 export function dueLabs(labs: readonly Lab[], progress: UserProgress, now: Instant): Lab[] {
   const byId = new Map(labs.map((lab) => [lab.id, lab]));
-  const standings = computeLabStandings(listTaskHistory(progress, (id) => byId.get(id), now).results, now);
-  return labs.filter(({ id }) => {
-    const standing = standings.get(id);
-    return standing !== undefined && !isFailure(standing.last) && standing.due <= now;
-  });
+  const results = new TaskHistory(progress, (id) => byId.get(id), now).results.filter(({ withdrawn }) => !withdrawn);
+  const standings = computeLabStandings(results, now);
+  return labs.filter(({ id }) => isLabDue(standings.get(id), now));
 }
 
 export interface DrillStanding {
@@ -43,6 +45,12 @@ export interface DrillStanding {
   keys?: number;
   last?: Instant;
   due?: Instant;
+}
+
+export function groupRunsByDrill(runs: readonly DrillRun[]): Map<string, DrillRun[]> {
+  const groups = new Map<string, DrillRun[]>(runs.map(({ drill }) => [drill, []]));
+  for (const run of runs) groups.get(run.drill)?.push(run);
+  return groups;
 }
 
 const missedDrillDelay = 600_000;

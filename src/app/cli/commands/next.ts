@@ -12,8 +12,8 @@ function describeOtherSteps(items: readonly PlanItem[]): string[] {
   const others = pending.filter(({ kind }) => kind !== 'lab' && kind !== 'incident');
   const smaller = others.filter(({ reason }) => reason === 'smaller');
   if (smaller.length > 0) return smaller.map((item) => `${item.why} Run \`${planItemCommand(item)}\`.`);
-  const [first] = others;
-  return first
+  const [first] = pending;
+  return first && others.includes(first)
     ? [`Today's plan starts with \`${planItemCommand(first)}\`. Run \`cka-lab plan\` to see all of it.`]
     : [];
 }

@@ -13,6 +13,7 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
   drill: { label: 'Drills', command: 'drill' },
   lab: { label: 'Lab', command: 'start' },
   incident: { label: 'Incident', command: 'start' },
+  test: { label: 'Test', command: 'test' },
   exam: { label: 'Exam', command: 'exam start' },
   page: { label: 'Page', command: 'docs' },
 };
@@ -42,14 +43,14 @@ function describeGoal({ examDate, daysLeft, minutes }: StudyPlan): string {
 }
 
 function describeTime({ enough, labs, needed, available, minutesPerDay }: NonNullable<StudyPlan['time']>): string {
-  if (needed === 0) return 'You have finished the core path. The remaining time is for new tasks and repetition.';
-  const work = `The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition, and you have ${formatTime(available)} apart from mock exams.`;
+  if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
+  const work = `The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
   if (enough) return `There is enough time. ${work}`;
   const remedy =
     minutesPerDay > dailyMinutesRange.maximum
       ? 'Consider a later date.'
       : `You would need ${minutesPerDay} minutes a day.`;
-  return `There is not enough time. ${work} ${remedy} Untested and weak skills are planned first.`;
+  return `There is not enough time. ${work} ${remedy} Unpracticed and weak skills are planned first.`;
 }
 
 const itemIndent = ' '.repeat(14);

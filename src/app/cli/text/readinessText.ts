@@ -1,13 +1,16 @@
 // Formats the readiness estimate for the terminal.
-import type { Readiness } from '#practice/study/index.ts';
+import { type Readiness, skillStates } from '#practice/study/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { formatCount } from '../../ui/text/inlineText.ts';
-import { renderDomainScore, renderEstimate, renderEvidence, renderGaps } from '../../ui/text/readiness.ts';
+import {
+  formatSkillState,
+  renderAdvice,
+  renderDomainScore,
+  renderEstimate,
+  renderEvidence,
+  renderGaps,
+} from '../../ui/text/readiness.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { maxTextLength } from './labList.ts';
-
-/** With more untested skills than this, only their number is shown. */
-const maxListedSkills = 30;
 
 function formatDomains({ domains }: Readiness, style: TextStyle): string[] {
   const titleWidth = maxTextLength(domains.map(({ title }) => title));
@@ -21,11 +24,12 @@ function formatGains({ gains }: Readiness): string[] {
   );
 }
 
-function describeUntested({ skills }: Readiness): string {
-  const titles = skills.filter(({ tested }) => !tested).map(({ title }) => title);
-  if (titles.length === 0) return 'Every skill has been tested.';
-  const count = `Untested: ${titles.length} of ${formatCount(skills.length, 'skill')}.`;
-  return titles.length > maxListedSkills ? `${count} Use --json to list them.` : `${count} ${titles.join('; ')}.`;
+function describeStates({ skills }: Readiness, style: TextStyle): string {
+  const counts = skillStates.flatMap((state) => {
+    const count = skills.filter((skill) => skill.state === state).length;
+    return count > 0 ? `${count} ${formatSkillState(style, state)}` : [];
+  });
+  return `Skills: ${counts.join(', ')}. Run \`cka-lab progress\` to list them.`;
 }
 
 export function formatReadiness(readiness: Readiness, style: TextStyle): string {
@@ -33,15 +37,15 @@ export function formatReadiness(readiness: Readiness, style: TextStyle): string 
   const wrap = (text: string): string => formatUserMessage(text, width);
   const lines = [
     ...renderEstimate(readiness, style).map(theme.strong),
-    '',
-    ...formatDomains(readiness, style),
+    ...renderAdvice(readiness, style),
+    ...(readiness.unseen.tasks > 0 ? ['', ...formatDomains(readiness, style)] : []),
     ...(readiness.verdict === 'unknown' ? [] : ['', ...renderEvidence(readiness, style)]),
     ...renderGaps(readiness, style),
+    ...(readiness.weakest
+      ? ['', theme.strong('The skills to work on, the points to gain, and a lab for each:'), ...formatGains(readiness)]
+      : []),
     '',
-    theme.strong('The skills with the most points to gain, and a lab for each:'),
-    ...formatGains(readiness),
-    '',
-    wrap(describeUntested(readiness)),
+    wrap(describeStates(readiness, style)),
     '',
     wrap('This estimate is not calibrated against real exam results. docs/readiness.md explains the method.'),
     wrap('Run `cka-lab plan` to see what to practice today.'),

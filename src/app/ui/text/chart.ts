@@ -6,12 +6,16 @@ import { alignLeftRight, truncateToWidth } from './width.ts';
 
 const blocks = ' ▁▂▃▄▅▆▇█';
 const labelWidth = 5;
-/** A shorter history does not fill the axis. */
+/** A shorter history does not fill the axis, unless that ends with the exam. */
 const minDays = 14;
 
 export const chartMarks = { mockExam: '△', exam: '▲' };
 
 const dayOf = (date: string): number => parseDay(date) ?? 0;
+
+/** A chart needs estimates on two days. */
+export const hasTrend = ({ history }: ProgressOverview): boolean =>
+  history.filter(({ expected }) => expected !== null).length > 1;
 
 /** The mark on the axis for each day that has one. */
 function listMarks({ plan: { mockExams, examDate } }: ProgressOverview): Map<number, string> {
@@ -27,7 +31,8 @@ export function renderChart(overview: ProgressOverview, height: number, style: T
   const width = style.width - labelWidth;
   const marks = listMarks(overview);
   const [first, today] = [dayOf(history[0]?.date ?? plan.today), dayOf(plan.today)];
-  const days = Math.max(minDays - 1, ...[today, ...marks.keys()].map((day) => day - first)) + 1;
+  const days =
+    Math.max(plan.examDate === null ? minDays - 1 : 0, ...[today, ...marks.keys()].map((day) => day - first)) + 1;
   const columnOf = (day: number): number => Math.floor(((day - first) * width) / days);
   const scores = Array.from({ length: width }, (_, x) =>
     x > Math.max(columnOf(today), columnOf(today + 1) - 1)
@@ -48,7 +53,7 @@ export function renderChart(overview: ProgressOverview, height: number, style: T
     return `${String(label).padStart(3)} ${theme.quiet('│')}${cells.join('')}`.trimEnd();
   });
   const axis = Array.from({ length: width }, () => theme.quiet('─'));
-  for (const [day, mark] of marks) axis[columnOf(day)] = mark;
+  for (const [day, mark] of marks) axis[mark === chartMarks.exam ? width - 1 : columnOf(day)] = mark;
   const legend = translations.format('progress.legend', { pass });
   const dates = alignLeftRight(`${history[0]?.date ?? plan.today}  ${legend}`, plan.examDate ?? '', width);
   return [

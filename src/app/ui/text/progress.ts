@@ -1,8 +1,8 @@
 // Renders the user's progress for the Progress screen and for `cka-lab progress`.
 import type { ProgressOverview } from '#practice/session/labs/index.ts';
-import type { Readiness, StudyPlan } from '#practice/study/index.ts';
+import type { Readiness, StudyCalendar } from '#practice/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
-import { chartMarks, renderChart } from './chart.ts';
+import { chartMarks, hasTrend, renderChart } from './chart.ts';
 import {
   renderDomainScore,
   renderEstimate,
@@ -10,7 +10,7 @@ import {
   renderGaps,
   renderSkillLegend,
   renderSkillScore,
-  renderWeakestSkill,
+  renderAdvice,
   type SkillReadiness,
   sortSkills,
 } from './readiness.ts';
@@ -44,13 +44,13 @@ export function describeStreak({ days, longest }: ProgressOverview['streak'], { 
   return translations.format(days === 0 ? 'progress.lostStreak' : 'progress.streak', { count: days, longest });
 }
 
-export function renderTimeWarning({ time }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
+export function renderTimeWarning({ time }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
   if (!time || time.enough) return [];
   return wrapText(translations.format('home.notEnoughTime', { count: time.minutesPerDay }), width).map(theme.warning);
 }
 
 /** The key to the marks on the chart's axis, with their dates. */
-export function renderExamDates({ mockExams, examDate }: StudyPlan, { translations, width }: TextStyle): string[] {
+export function renderExamDates({ mockExams, examDate }: StudyCalendar, { translations, width }: TextStyle): string[] {
   const dates = mockExams.map(({ date }) => date.slice('YYYY-'.length)).join(', ');
   const parts = [
     ...(dates === '' ? [] : [`${chartMarks.mockExam} ${translations.format('progress.mockExams', { dates })}`]),
@@ -82,15 +82,16 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
   const { theme, translations, width } = style;
   return [
     ...renderEstimate(readiness, style),
-    ...renderWeakestSkill(readiness, style),
+    ...renderAdvice(readiness, style),
     '',
-    ...renderChart(overview, chartHeight, style),
-    '',
+    ...(hasTrend(overview) ? [...renderChart(overview, chartHeight, style), ''] : []),
     ...renderExamDates(plan, style),
     ...renderTimeWarning(plan, style),
     ...wrapText(describeStreak(streak, style), width),
     ...renderEvidence(readiness, style),
-    ...wrapText(translations.format('progress.uncalibrated'), width).map(theme.quiet),
+    ...(readiness.expected === null
+      ? []
+      : wrapText(translations.format('progress.uncalibrated'), width).map(theme.quiet)),
     ...renderGaps(readiness, style),
     ...renderPastExams(overview, style),
   ];

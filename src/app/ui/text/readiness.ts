@@ -1,6 +1,6 @@
 // Renders readiness, the one measure of progress, for the app and the commands.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { DomainReadiness, Readiness, ReadinessGap } from '#practice/study/index.ts';
+import type { DomainReadiness, Readiness, ReadinessGap, SkillState } from '#practice/study/index.ts';
 import { renderBar } from './rule.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
@@ -15,22 +15,23 @@ function describeGap(gap: ReadinessGap, translations: Translations): string {
   return translations.format('progress.gaps.domains', { domains });
 }
 
-/** The expected score and the verdict, or else the first thing that an estimate needs. */
-export function renderEstimate({ verdict, low, high, pass, missing }: Readiness, style: TextStyle): string[] {
+/** The expected score with its range and the verdict, or else what an estimate needs. */
+export function renderEstimate(readiness: Readiness, style: TextStyle): string[] {
+  const { verdict, expected, low, high, pass, missing } = readiness;
   const { theme, translations, width } = style;
-  if (verdict === 'unknown') {
-    const [gap] = missing;
-    const text =
-      gap?.kind === 'unseen-tasks'
-        ? translations.format('progress.needsTasks', gap)
-        : translations.format('progress.needsDomains');
-    return wrapText(text, width);
+  if (verdict === 'unknown' || expected === null || low === null || high === null) {
+    const domains = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
+    const titles = domains.map((domain) => translations.format(`home.domains.${domain}`)).join(', ');
+    const name = domains.length === readiness.domains.length ? 'all' : domains.length > 0 ? 'domains' : 'level';
+    return wrapText(translations.format(`progress.needs.${name}`, { domains: titles }), width);
   }
-  const needsOnlyExam = verdict === 'borderline' && !missing.some(({ kind }) => kind === 'score');
   const color = { ready: theme.success, borderline: theme.warning, 'not-ready': theme.failure }[verdict];
-  const score = translations.format('progress.expected', { low: low ?? 0, high: high ?? 0, pass });
-  const text = translations.format(`progress.verdicts.${needsOnlyExam ? 'unconfirmed' : verdict}`);
-  return wrapSpans([{ text: `${score} ` }, { text, style: color }], width);
+  const name = verdict === 'borderline' && missing[0]?.kind.startsWith('exam-') ? 'unconfirmed' : verdict;
+  const score = translations.format('progress.expected', { expected, low, high, pass });
+  return wrapSpans(
+    [{ text: `${score} ` }, { text: translations.format(`progress.verdicts.${name}`), style: color }],
+    width,
+  );
 }
 
 export const renderGaps = ({ missing }: Readiness, style: TextStyle): string[] =>
@@ -43,7 +44,7 @@ export const renderGaps = ({ missing }: Readiness, style: TextStyle): string[] =
     style,
   );
 
-const scoreWidth = 15;
+const scoreWidth = 16;
 const barWidth = 10;
 
 /** A score and its bar, in columns of a fixed width. */
@@ -52,22 +53,18 @@ const renderScore = (text: string, fraction: number | undefined, { theme }: Text
     ? fitToWidth(theme.quiet(alignRight(text, scoreWidth)), scoreWidth + 2 + barWidth)
     : `${alignRight(text, scoreWidth)}  ${renderBar(fraction, barWidth, theme)}`;
 
-const describeDomainScore = ({ low, high, weight }: DomainReadiness, translations: Translations): string =>
-  low === null || high === null
-    ? translations.format('progress.noData')
-    : translations.format('progress.range', { low, high, weight });
+export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: TextStyle): string =>
+  expected === null
+    ? renderScore(style.translations.format('progress.untested'), undefined, style)
+    : renderScore(style.translations.format('progress.points', { expected, weight }), expected / weight, style);
 
-export const renderDomainScore = (domain: DomainReadiness, style: TextStyle): string =>
-  renderScore(
-    describeDomainScore(domain, style.translations),
-    domain.expected === null ? undefined : domain.expected / domain.weight,
-    style,
-  );
+export const formatSkillState = ({ translations }: TextStyle, state: SkillState): string =>
+  translations.format(`progress.states.${state}`);
 
-export const renderSkillScore = ({ tested, strength }: SkillReadiness, style: TextStyle): string =>
+export const renderSkillScore = ({ tested, strength, state }: SkillReadiness, style: TextStyle): string =>
   tested
-    ? renderScore(`${strength}%`, strength / 100, style)
-    : renderScore(style.translations.format('progress.untested'), undefined, style);
+    ? renderScore(`${formatSkillState(style, state)} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
+    : renderScore(`${formatSkillState(style, state)}     `, undefined, style);
 
 export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>
   wrapText(translations.format('progress.skillLegend'), width).map(theme.quiet);
@@ -76,30 +73,36 @@ export const renderSkillLegend = ({ theme, translations, width }: TextStyle): st
 export const sortSkills = (skills: readonly SkillReadiness[]): SkillReadiness[] =>
   skills.toSorted((a, b) => Number(b.tested) - Number(a.tested) || (a.tested ? a.strength - b.strength : 0));
 
-/** Empty if no skill has been tested. */
-export function renderWeakestSkill({ skills }: Readiness, { translations, width }: TextStyle): string[] {
-  const [weakest] = sortSkills(skills);
-  if (!weakest?.tested) return [];
-  const params = {
-    skill: formatSkillTitle(translations, weakest),
-    strength: weakest.strength,
-    untested: skills.filter(({ tested }) => !tested).length,
-  };
-  return wrapText(
-    translations.format(params.untested > 0 ? 'progress.weakestSoFar' : 'progress.weakest', params),
-    width,
-  );
+/** A smaller loss is within the error of the pace. */
+const minLostToPace = 3;
+
+/** What costs the most points: speed, and the weakest skill. Empty if nothing has lost points. */
+export function renderAdvice(
+  { skills, weakest, lostToPace, verdict }: Readiness,
+  { translations, width }: TextStyle,
+): string[] {
+  const skill = skills.find(({ id }) => id === weakest);
+  const isSlow = verdict !== 'unknown' && lostToPace >= minLostToPace;
+  return [
+    ...(isSlow ? [translations.format('progress.speed', { points: lostToPace })] : []),
+    ...(skill
+      ? [
+          translations.format('progress.weakest', {
+            skill: formatSkillTitle(translations, skill),
+            strength: skill.strength,
+          }),
+        ]
+      : []),
+  ].flatMap((text) => wrapText(text, width));
 }
 
 /** What the estimate is based on. Empty if there is none. */
-export function renderEvidence({ verdict, unseen, pace, reached }: Readiness, style: TextStyle): string[] {
+export function renderEvidence({ verdict, unseen, pace, timed, reached }: Readiness, style: TextStyle): string[] {
   const { translations, width } = style;
   if (verdict === 'unknown') return [];
+  const speed = { percent: Math.max(1, Math.round(pace * 100)), reached };
   return [
     translations.format('progress.unseen', { average: unseen.average ?? 0, count: unseen.tasks }),
-    translations.format(reached === 100 ? 'progress.paceEnough' : 'progress.pace', {
-      percent: Math.round(pace * 100),
-      reached,
-    }),
+    ...(timed > 0 ? [translations.format(reached === 100 ? 'progress.paceEnough' : 'progress.pace', speed)] : []),
   ].flatMap((text) => wrapText(text, width));
 }

@@ -9,7 +9,14 @@ import { formatClockDuration } from './duration.ts';
 import { renderMarkdown } from './markdown.ts';
 import { renderBar } from './rule.ts';
 import { renderSection, type TextStyle, wrapText } from './textStyle.ts';
-import { formatDomainTitle, formatExamTitle, formatPageTitle, translateContent, translateSentence } from './titles.ts';
+import {
+  formatDomainTitle,
+  formatExamTitle,
+  formatPageTitle,
+  formatSkillTitle,
+  translateContent,
+  translateSentence,
+} from './titles.ts';
 import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
@@ -47,12 +54,13 @@ export function describeTimeAndTrend({ time, duration, change }: ExamReport, tra
   return ['', translations.format('report.time', times), ...trend].join(', ');
 }
 
-/** Empty if every task was unseen. */
-export function describeUnseen({ unseen, tasks }: ExamReport, translations: Translations): string[] {
+/** What the exam means for the estimate: the first one after the placement test, and the tasks that were not new. */
+export function describeUnseen({ exam, estimate, unseen, tasks }: ExamReport, translations: Translations): string[] {
   const seen = tasks.length - unseen.tasks;
-  if (seen === 0) return [];
+  const first = exam === placementTest.id && estimate ? [translations.format('report.estimate', estimate)] : [];
+  if (seen === 0) return first;
   const params = { seen, total: tasks.length, score: unseen.score ?? 0 };
-  return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params)];
+  return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params), ...first];
 }
 
 export function renderVerdict(report: ExamReport, { theme, translations, width }: TextStyle): string[] {
@@ -134,9 +142,10 @@ export function listFindings(
     const params = { ...cause, ...(domain && { domain: formatDomainTitle(translations, domain) }) };
     return translateContent(translations, `content.advice.${cause?.kind}`, text, params);
   });
-  const mistakes = report.faults.map(({ fault, text, tasks, before }) =>
-    translateContent(translations, `content.mistakes.${fault}`, text, { tasks: tasks.join(', '), before }),
-  );
+  const mistakes = report.faults.map(({ fault, skill, text, tasks, before }) => {
+    const params = { tasks: tasks.join(', '), before, ...(skill && { skill: formatSkillTitle(translations, skill) }) };
+    return translateContent(translations, `content.mistakes.${fault}`, text, params);
+  });
   const changes = (report.notes ?? []).map((text) => translateSentence(translations, text));
   return Object.entries({ analysis: advice, mistakes, changes })
     .filter(([, texts]) => texts.length > 0)

@@ -1,6 +1,7 @@
 // Derives advice from an exam's statistics: where points and time were lost, and how much time went unused.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { domains, type ExamRecord, type TaskRecord } from '../../labs/index.ts';
+import { ranOutOfTime, wasAttempted } from '../../study/index.ts';
 
 export const roundToTenth = (number: number): number => Math.round(number * 10) / 10;
 
@@ -41,6 +42,19 @@ const numbersOf = (tasks: readonly TaskRecord[]): string =>
   formatTaskNumbers(tasks.map(({ n }) => n).sort((a, b) => a - b));
 const were = (tasks: readonly TaskRecord[]): string => (tasks.length === 1 ? 'was' : 'were');
 const overtime = ({ time, minutes: target }: TaskRecord): number => time - target * 60_000;
+
+/** Applies if the tasks that time did not allow were worth more than all mistakes together. */
+const outOfTime: Advice = (record) => {
+  const lostIn = (tasks: readonly TaskRecord[]): number =>
+    roundToTenth(tasks.reduce((sum, task) => sum + task.weight - pointsEarned(task), 0));
+  const unreached = lostIn(record.tasks.filter((task) => !wasAttempted(task)));
+  const other = lostIn(record.tasks.filter(wasAttempted));
+  if (!ranOutOfTime(record) || unreached <= other) return undefined;
+  return advise(
+    { kind: 'out-of-time', unreached, other },
+    `Speed cost you the most: ${unreached} points in tasks that you had no time for, and ${other} in the others. Drills build speed.`,
+  );
+};
 
 const lostMost: Advice = ({ tasks }) => {
   const sums = [...new Set(tasks.map(({ domain }) => domain))].map((domain) => {
@@ -154,7 +168,8 @@ const barelyAttempted: Advice = ({ tasks, time, duration }) => {
 
 /** Returns all advice that applies to a finished exam. */
 export function buildExamAdvice(record: ExamRecord): ExamAdvice[] {
-  const whole = [perfectScore, lostMost, tookTooLong, wastedTime, neverOpened, pace, endedEarly, doneButIncorrect];
+  const mainLoss: Advice = outOfTime(record) ? outOfTime : lostMost;
+  const whole = [perfectScore, mainLoss, tookTooLong, wastedTime, neverOpened, pace, endedEarly, doneButIncorrect];
   return (barelyAttempted(record) ? [barelyAttempted] : whole).flatMap((advice) => advice(record) ?? []);
 }
 

@@ -1,9 +1,12 @@
 // Finds recurring mistakes by comparing an exam with earlier exams and lab attempts.
-import { type ExamRecord, type MistakeCategory, classifyMistakes, type UserProgress } from '../../labs/index.ts';
+import { type CheckResult, classifyMistakes, type ExamRecord, type LabScore } from '../../labs/index.ts';
+import { isFailure, type StudyModel, wasAttempted } from '../../study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
 
 export interface MistakeReport {
-  fault: MistakeCategory;
+  /** A kind of careless mistake, or `skill` for points that were repeatedly lost on one skill. */
+  fault: string;
+  skill?: { id: string; title: string };
   /** One or two sentences, which may contain Markdown inline code. */
   text: string;
   /** The numbers of the affected tasks. */
@@ -43,47 +46,75 @@ const carelessMistakes: Readonly<Record<string, readonly [string, string]>> = {
   ],
 };
 
-/** The topic of each check type that implies one. */
-const checkTopics: Readonly<Record<string, string>> = {
-  'check/authz': 'RBAC permissions',
-  'check/probe': 'network connectivity',
-  'check/dns': 'DNS resolution',
-  'check/file': 'output files',
-  'check/host': 'host configuration',
-  'check/reboot': 'persistence across reboots',
-  'check/history': 'conditions that must hold throughout a task',
-};
+/** These findings compare with the starting state. Any other can describe what the task's setup did. */
+const comparedWithStart = ['anew', 'changed'];
+
+/** The user can leave these as they were, so a check of unfinished work often reports them. */
+const omissions = ['allowed', 'reboot', 'unwritten'];
+
+/** Keeps every finding, but does not call it a mistake if the task started with it. `gradeStart` is slow. */
+export function excuseStartingState(score: LabScore, gradeStart: () => LabScore): LabScore {
+  const isDoubtful = (slip: string | undefined): boolean =>
+    slip !== undefined && slip !== 'unwritten' && !comparedWithStart.includes(slip);
+  if (!score.results.some(({ findings }) => findings.some(({ slip }) => isDoubtful(slip)))) return score;
+  const { results: start } = gradeStart();
+  const excuse = (result: CheckResult): CheckResult => {
+    const inherited = start.find(({ id }) => id === result.id)?.findings ?? [];
+    const findings = result.findings.map((finding) => {
+      const { slip, ...rest } = finding;
+      return isDoubtful(slip) && inherited.some((one) => one.slip === slip && one.expected === rest.expected)
+        ? rest
+        : finding;
+    });
+    return { ...result, findings };
+  };
+  return { ...score, results: score.results.map(excuse) };
+}
 
 const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
-function describeMistake(fault: MistakeCategory, tasks: readonly number[], before: number): string {
-  const where = `${formatTaskNumbers(tasks).replace(/^T/, 't')}${before > 0 ? `, and ${times(before)} in earlier attempts` : ''}`;
-  const [what, help] = carelessMistakes[fault] ?? [];
-  return what ? `${what} (${where}). ${help}` : `You repeatedly lost points on ${checkTopics[fault]} (${where}).`;
+function describePlaces({ tasks, before }: Pick<MistakeReport, 'tasks' | 'before'>): string {
+  return `${formatTaskNumbers(tasks).replace(/^T/, 't')}${before > 0 ? `, and ${times(before)} in earlier attempts` : ''}`;
 }
 
-/**
- * Lists an exam's mistakes, most frequent first. Careless mistakes are always reported; a failed check type is reported
- * only if it recurs.
- */
-export function findMistakes(
-  record: ExamRecord,
-  { exams, attempts }: Pick<UserProgress, 'exams' | 'attempts'>,
-): MistakeReport[] {
+function listCarelessMistakes(record: ExamRecord, { progress: { exams, attempts } }: StudyModel): MistakeReport[] {
   const inExam = ({ tasks }: ExamRecord): { n: number; faults: readonly string[] }[] =>
-    tasks.filter(({ opened }) => opened).map(({ n, results }) => ({ n, faults: classifyMistakes(results) }));
+    tasks
+      .filter((task) => wasAttempted(task) && !task.withdrawn)
+      .map(({ n, results }) => ({ n, faults: classifyMistakes(results) }));
   const now = inExam(record);
   const earlier = [
-    ...exams.filter(({ at }) => at < record.startedAt).flatMap(inExam),
-    ...attempts.filter(({ at }) => at < record.startedAt),
-  ].flatMap(({ faults = [] }) => faults);
-  const found = [...Object.keys(carelessMistakes), ...Object.keys(checkTopics)].map((name) => {
-    const fault = name as MistakeCategory;
+    ...exams
+      .filter(({ at }) => at < record.startedAt)
+      .flatMap(inExam)
+      .flatMap(({ faults }) => faults),
+    ...attempts
+      .filter(({ at, withdrawn }) => at < record.startedAt && !withdrawn)
+      .flatMap(({ faults = [] }) => faults.filter((fault) => !omissions.includes(fault))),
+  ];
+  return Object.entries(carelessMistakes).flatMap(([fault, [what, help]]) => {
     const tasks = now.filter(({ faults }) => faults.includes(fault)).map(({ n }) => n);
-    return { fault, tasks, before: earlier.filter((one) => one === fault).length };
+    const places = { tasks, before: earlier.filter((one) => one === fault).length };
+    return tasks.length > 0 ? [{ fault, ...places, text: `${what} (${describePlaces(places)}). ${help}` }] : [];
   });
-  return found
-    .filter(({ fault, tasks, before }) => tasks.length > 0 && (fault in carelessMistakes || tasks.length + before > 1))
-    .sort((a, b) => b.tasks.length + b.before - a.tasks.length - a.before)
-    .map((one) => ({ ...one, text: describeMistake(one.fault, one.tasks, one.before) }));
 }
+
+/** Counts tests and exam tasks by their main skill. A failed check in practice is part of learning. */
+function listRepeatedLosses(record: ExamRecord, model: StudyModel): MistakeReport[] {
+  const losses = model.tasks.filter((task) => task.kind !== 'lab' && isFailure(task));
+  return [...model.skills.values()].flatMap(({ id, title }) => {
+    const own = losses.filter(({ skills }) => skills[0] === id);
+    const isLost = (lab: string): boolean => own.some((one) => one.id === lab && one.startedAt === record.startedAt);
+    const tasks = record.tasks.filter((task) => wasAttempted(task) && isLost(task.lab)).map(({ n }) => n);
+    const places = { tasks, before: own.filter(({ at }) => at < record.startedAt).length };
+    if (tasks.length === 0 || tasks.length + places.before < 2) return [];
+    const text = `You repeatedly lost points on "${title}" (${describePlaces(places)}).`;
+    return [{ fault: 'skill', skill: { id, title }, ...places, text }];
+  });
+}
+
+/** Lists an exam's mistakes, most frequent first. */
+export const findMistakes = (record: ExamRecord, model: StudyModel): MistakeReport[] =>
+  [...listCarelessMistakes(record, model), ...listRepeatedLosses(record, model)].sort(
+    (a, b) => b.tasks.length + b.before - a.tasks.length - a.before,
+  );

@@ -132,8 +132,7 @@ function planRandomExam(store: SessionStore, { preferUnseen }: ExamSelection, se
 }
 
 function findFixedExam(store: SessionStore, id: string, seed: number): PlannedExam | undefined {
-  if (id === placementTest.id)
-    return { ...drawPlacementTest(new StudyModel(store), listSingleTaskLabs(store), seed), part: true, notes: [] };
+  if (id === placementTest.id) return { ...drawPlacementTest(new StudyModel(store), seed), part: true, notes: [] };
   const plan = store.exams().find((one) => one.id === id);
   return plan && { ...plan, notes: [] };
 }

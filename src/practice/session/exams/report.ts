@@ -11,6 +11,7 @@ import {
   type UserProgress,
   type TaskRecord,
 } from '../../labs/index.ts';
+import { estimateScoreAt, type ScoreRange } from '../../study/index.ts';
 import { buildExamAdvice, pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 import { labForTask } from './hosts.ts';
 import { type MistakeReport, findMistakes } from './mistakes.ts';
@@ -64,6 +65,8 @@ export interface ExamReport {
   passed: boolean;
   /** The tasks that the user had not seen before, and the score on them out of 100. */
   unseen: { tasks: number; score: number | null };
+  /** The estimate right after the exam, and its range. Undefined if there was none. */
+  estimate?: ScoreRange;
   tasks: readonly TaskReport[];
   domains: readonly (GroupScore & { domain: ExamDomain })[];
   competencies: readonly (GroupScore & { domain: ExamDomain })[];
@@ -134,11 +137,13 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
   // The model has its own copy of the progress.
   const { history, progress: copy } = sources.model;
   const seen = new Set(copy.exams[at]?.tasks.filter((task) => history.seenInExams.has(task)).map(({ n }) => n));
+  const estimate = estimateScoreAt(sources.model, record.at);
   return {
     number: at + 1,
     ...rest,
     passed: record.score >= record.pass,
     unseen: scoreUnseenTasks(tasks.filter(({ n }) => !seen.has(n))),
+    ...(estimate && { estimate }),
     tasks: tasks.map((task) => ({
       ...task,
       seen: seen.has(task.n),
@@ -160,7 +165,7 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
     ...(before ? { change: roundToTenth(record.score - before.score) } : {}),
     advice: advice.map(({ text }) => text),
     adviceCauses: advice.map(({ cause }) => cause),
-    faults: findMistakes(record, progress),
+    faults: findMistakes(record, sources.model),
     again: tasksWithLostPoints(record).map(({ lab }) => lab),
     next: suggestPractice(record, sources),
   };

@@ -25,6 +25,7 @@ import {
   readExamClock,
   wallDeadline,
 } from './clock.ts';
+import { excuseStartingState } from './mistakes.ts';
 import type { PreparedLabCluster } from '../labs/prepare.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
@@ -152,7 +153,7 @@ export class ExamTasks {
       const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
       // The cluster in use keeps running until the result is saved.
       if (state) finalStates.push(copyClusterState(state));
-      tasks.push(this.gradedTask(exam, task, this.score(task, state, deadline), now));
+      tasks.push(this.gradedTask(exam, task, this.score(exam, task, state, deadline), now));
     }
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
@@ -201,13 +202,21 @@ export class ExamTasks {
     };
   }
 
-  private score(task: RunningTask, state: ClusterState | undefined, until: number | undefined): LabScore {
+  private score(
+    exam: RunningExam,
+    task: RunningTask,
+    state: ClusterState | undefined,
+    until: number | undefined,
+  ): LabScore {
     const { store } = this;
     const { n, before } = task;
     const lab = this.labOf(task);
     if (!state || !before) return unopenedScore(lab);
     const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
-    return scoreLab(lab, new Cluster(state, false), before, file);
+    return excuseStartingState(scoreLab(lab, new Cluster(state, false), before, file), () => {
+      const start = loadOrPrepareStart(store, createTaskInput(lab, task, exam.tasks));
+      return scoreLab(lab, new Cluster(start.state, false), start.before, (path) => givenFilesOf(lab)[path]);
+    });
   }
 
   /** Returns the state to grade: the current state, or the state at the deadline if time is up. */

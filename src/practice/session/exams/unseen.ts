@@ -1,10 +1,11 @@
-// Chooses the labs for exams that should be new to the user: the placement test, and random exams without a seed.
+// Chooses the tasks for exams that should be new to the user: the placement test, and random exams without a seed.
 import { fnv32 } from '#lib/sim/index.ts';
-import { domainWeights, drawCustomExam, examMinutes, type ExamPlan, type Lab, shuffleLabs } from '../../labs/index.ts';
+import { domainWeights, examMinutes, type ExamPlan, type Lab, type LabOutline, shuffleLabs } from '../../labs/index.ts';
+import { toPercentages } from '../../labs/exams/random.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { listHeldLabs, placementTest, type StudyModel } from '../../study/index.ts';
+import { findTestInDomain, listHeldLabs, placementTest, shuffleSkills, type StudyModel } from '../../study/index.ts';
 
-const sumMinutes = (labs: readonly Lab[]): number => labs.reduce((sum, { minutes }) => sum + minutes, 0);
+const sumMinutes = (labs: readonly LabOutline[]): number => labs.reduce((sum, { minutes }) => sum + minutes, 0);
 
 /** The unseen labs, and then as many others as are needed: those of a planned mock exam, and lastly the seen ones. */
 function keepUnseen(model: StudyModel, labs: readonly Lab[], seed: number, isEnough: (kept: Lab[]) => boolean): Lab[] {
@@ -35,14 +36,24 @@ export const keepUnseenForSize = (
 ): Lab[] =>
   keepUnseen(model, labs, seed, (kept) => (tasks === undefined ? sumMinutes(kept) >= minutes : kept.length >= tasks));
 
-/** With tasks up to this target time, the placement test reaches four domains. */
-const maxPlacementTaskMinutes = 5;
-
-/** It avoids the labs of the mock exams, which it would spoil. */
-export function drawPlacementTest(model: StudyModel, labs: readonly Lab[], seed: number): ExamPlan {
-  const inExams = new Set(model.sources.exams().flatMap(({ tasks }) => tasks.map(({ lab }) => lab)));
-  const short = labs.filter(({ id, minutes }) => minutes <= maxPlacementTaskMinutes && !inExams.has(id));
-  const size = { minutes: placementTest.minutes };
-  const { tasks } = drawCustomExam(keepUnseenForSize(model, short, seed, size), size, seed, fnv32);
+/** One test for each domain, short enough to fit in the time limit together. The domains have their weights in the exam. */
+export function drawPlacementTest(model: StudyModel, seed: number): ExamPlan {
+  const skills = shuffleSkills(model, seed);
+  const chosen: LabOutline[] = [];
+  for (const [i, domain] of examDomains.toSorted((a, b) => domainWeights[b] - domainWeights[a]).entries()) {
+    const limit = Math.floor((placementTest.minutes - sumMinutes(chosen)) / (examDomains.length - i));
+    const task =
+      findTestInDomain(model, domain, { accepts: ({ minutes }) => minutes <= limit }, skills) ??
+      findTestInDomain(model, domain, {}, skills);
+    if (task) chosen.push(task);
+  }
+  const weights = toPercentages(chosen.map(({ domain }) => domainWeights[domain]));
+  const tasks = chosen.map(({ id, minutes, domain }, i) => ({
+    n: i + 1,
+    lab: id,
+    weight: weights[i] ?? 0,
+    minutes,
+    domain,
+  }));
   return { ...placementTest, pass: 66, tasks };
 }

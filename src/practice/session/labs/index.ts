@@ -136,7 +136,8 @@ export {
 export type { LabCheck, LabCosts } from './costs.ts';
 export { scoreLab } from './score.ts';
 export type { FamilySummary } from './generatedTasks.ts';
-export type { ProgressOverview, ProgressTracker, ProgressView, SkillChange } from '../progress.ts';
+export type { ProgressOverview, ProgressTracker, SkillChange } from '../progress.ts';
+export type { ProgressView } from '../progressView.ts';
 export type { OpenTutorial, TutorialRunner, TutorialSummary } from './tutorials.ts';
 export type { LineCompletions } from '../completion/index.ts';
 export { type HistoryExpansionResult, splitHistoryWords } from '../terminal/historyExpansion.ts';

@@ -70,10 +70,13 @@ export function formatItemRow(app: App, item: PlanItem): RowText {
     done: theme.success('✓'),
     copied: theme.warning('~'),
     unsolved: theme.failure('✗'),
+    'lost-test': theme.failure('✗'),
+    withdrawn: theme.warning('~'),
     abandoned: theme.warning('~'),
     'in-progress': theme.accent('▸'),
   };
-  const state = kind in results && kind !== 'done' ? `${theme.quiet(app.translate(`home.states.${kind}`))} ` : '';
+  const state =
+    kind in results && kind !== 'done' ? `${theme.quiet(app.translate(`home.states.${kind}`, { ...item.cause }))} ` : '';
   return {
     text:
       formatRowLabel(app, results[kind] ?? '·', app.translate(`home.kinds.${item.kind}`)) + formatItemTitle(app, item),

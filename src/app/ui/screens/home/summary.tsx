@@ -7,7 +7,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight, Panel, panelWidth } from '../../frame/screen.tsx';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { describeStreak } from '../../text/progress.ts';
-import { renderEstimate, renderSkillLegend, renderWeakestSkill } from '../../text/readiness.ts';
+import { formatSkillState, renderAdvice, renderEstimate } from '../../text/readiness.ts';
 import { renderRule } from '../../text/rule.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
@@ -32,13 +32,13 @@ type DaySummary = ReturnType<typeof readSummary>;
 /** The most skills to list, in a short window and in a tall one. */
 const maxChanges = { short: 3, tall: 12 };
 
-function renderChange(change: SkillChange, { theme, translations, width }: TextStyle): string {
-  const { skill, title, before, after, wasTested } = change;
-  const from = wasTested ? `${before}%` : translations.format('progress.untested');
-  const color = !wasTested ? theme.strong : after > before ? theme.success : theme.failure;
+function renderChange({ skill, title, before, after }: SkillChange, style: TextStyle): string {
+  const { theme, translations, width } = style;
+  const wasProven = before === 'proven' || before === 'due';
+  const color = after === 'proven' ? theme.success : wasProven ? theme.failure : theme.strong;
   return alignLeftRight(
     formatSkillTitle(translations, { id: skill, title }),
-    ` ${from} → ${color(`${after}%`.padStart(4))}`,
+    ` ${formatSkillState(style, before)} → ${color(formatSkillState(style, after))}`,
     width,
   );
 }
@@ -61,23 +61,17 @@ function renderSummary(app: App, { plan, tomorrow, changes, readiness, streak }:
     app.translate('home.minutes', { count: items.reduce((sum, { minutes }) => sum + minutes, 0) });
   const shown = changes.slice(0, size.rows < 36 ? maxChanges.short : maxChanges.tall);
   const shownNote =
-    shown.length < changes.length
-      ? app.translate('summary.largest', { count: shown.length, total: changes.length })
-      : '';
+    shown.length < changes.length ? app.translate('summary.some', { count: shown.length, total: changes.length }) : '';
   const done = plan.items.filter((item) => !isToDo(item) && item.cause.kind !== 'abandoned');
-  const weakest = renderWeakestSkill(readiness, style);
   return [
     ...section('done', describeStreak(streak, style), renderItems(done)),
     ...section(
       'skills',
       shownNote,
-      shown.length > 0 ? [...shown.map((change) => renderChange(change, style)), ...renderSkillLegend(style)] : [],
+      shown.map((change) => renderChange(change, style)),
     ),
     ...section('tomorrow', formatTotal(tomorrow.items), renderItems(tomorrow.items)),
-    ...section('readiness', '', [
-      ...renderEstimate(readiness, style),
-      ...(weakest.length > 0 ? weakest : wrapText(app.translate('summary.noWeakest'), style.width)),
-    ]),
+    ...section('readiness', '', [...renderEstimate(readiness, style), ...renderAdvice(readiness, style)]),
   ];
 }
 

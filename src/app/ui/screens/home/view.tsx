@@ -8,7 +8,7 @@ import { Region, useColumnWidth, Viewport } from '../../frame/layout.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Line, Lines, Paragraph, Rule, useTextStyle } from '../../frame/text.tsx';
 import { renderTimeWarning } from '../../text/progress.ts';
-import { renderDomainScore, renderEstimate, renderWeakestSkill } from '../../text/readiness.ts';
+import { renderDomainScore, renderEstimate, renderAdvice } from '../../text/readiness.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { formatRowLabel, type RowText } from './itemText.ts';
 import type { HomeMenuItem } from './menu.ts';
@@ -111,17 +111,24 @@ export function TodaySection({ plan: { items }, gap, ...choices }: ChoiceProps &
 export function ReadinessSection({ readiness, plan }: { readiness: Readiness; plan: StudyPlan }) {
   const app = useApp();
   const style = useTextStyle(indent);
-  const mockExam = plan.mockExams.find(({ date }) => date !== plan.today);
+  const [mockExam] = plan.mockExams;
+  const note = readiness.expected === null ? '' : app.theme.quiet(app.translate('home.uncalibrated'));
   if (app.size.rows < minRows.readiness) return null;
   const isTall = app.size.rows >= minRows.domains;
   return (
-    <Section title={app.translate('home.readiness')} note={app.theme.quiet(app.translate('home.uncalibrated'))}>
+    <Section title={app.translate('home.readiness')} note={note}>
       <Region marginLeft={indent} onClick={() => app.load('progress')}>
         <Lines lines={renderEstimate(readiness, style)} />
-        <Lines lines={renderWeakestSkill(readiness, style)} />
+        <Lines lines={renderAdvice(readiness, style)} />
         <Lines lines={renderTimeWarning(plan, style)} />
-        {isTall && mockExam && <Line>{app.translate('home.nextMockExam', { date: mockExam.date })}</Line>}
-        {isTall && (
+        {isTall && mockExam && (
+          <Line>
+            {app.translate(mockExam.date === plan.today ? 'home.mockExamToday' : 'home.nextMockExam', {
+              date: mockExam.date,
+            })}
+          </Line>
+        )}
+        {isTall && readiness.unseen.tasks > 0 && (
           <Box flexDirection="column" marginTop={1}>
             {readiness.domains.map((domain) => (
               <Box key={domain.domain}>

@@ -9,9 +9,9 @@ import { Split } from '../../frame/layout.tsx';
 import { List, selectAction } from '../../frame/list.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines, Rule, useTextStyle } from '../../frame/text.tsx';
-import { renderChart } from '../../text/chart.ts';
+import { hasTrend, renderChart } from '../../text/chart.ts';
 import { listReadinessRows, renderExamDates, renderOverview } from '../../text/progress.ts';
-import { renderEstimate, renderSkillLegend, renderWeakestSkill, sortSkills } from '../../text/readiness.ts';
+import { renderEstimate, renderSkillLegend, renderAdvice, sortSkills } from '../../text/readiness.ts';
 import { skillScreen } from './skill.tsx';
 
 const chartHeights = { short: 4, page: 7, tall: 10 };
@@ -24,12 +24,13 @@ function BriefOverview({ overview }: { overview: ProgressOverview }) {
   const { size } = useApp();
   const style = useTextStyle();
   const chartHeight = size.rows < 36 ? chartHeights.short : chartHeights.page;
-  const isChartEmpty = !overview.history.some(({ expected }) => expected) && overview.plan.examDate === null;
   return (
     <Box flexDirection="column" flexShrink={0}>
       <Lines lines={renderEstimate(overview.readiness, style)} />
-      <Lines lines={renderWeakestSkill(overview.readiness, style)} />
-      {size.rows >= minRowsForChart && !isChartEmpty && <Lines lines={renderChart(overview, chartHeight, style)} />}
+      <Lines lines={renderAdvice(overview.readiness, style)} />
+      {size.rows >= minRowsForChart && hasTrend(overview) && (
+        <Lines lines={renderChart(overview, chartHeight, style)} />
+      )}
       <Lines lines={renderExamDates(overview.plan, style)} />
     </Box>
   );

@@ -1,0 +1,37 @@
+// The state of each skill, and the kind of exercise that takes it to the next state.
+import type { Instant } from '#lib/sim/index.ts';
+import { retentionDays } from './history.ts';
+import type { SkillResult } from './practiceLevel.ts';
+import { isFailure } from './results.ts';
+
+export const skillStates = ['not-started', 'learned', 'practiced', 'proven', 'due'] as const;
+
+export type SkillState = (typeof skillStates)[number];
+
+export interface SkillProgress {
+  state: SkillState;
+  nextStep: 'tutorial' | 'lab' | 'test';
+  /** The latest test or exam task, and the latest task that was solved without the solution. */
+  lastTest: SkillResult | undefined;
+  lastSolve: SkillResult | undefined;
+}
+
+/** `results` are those that involve the skill, oldest first. */
+export function computeSkillProgress(
+  results: readonly SkillResult[],
+  daysSince: (at: Instant) => number,
+): SkillProgress {
+  const lastTest = results.findLast(({ kind }) => kind === 'test' || kind === 'exam');
+  const lastSolve = results.findLast((one) => one.kind !== 'drill' && one.kind !== 'tutorial' && !isFailure(one));
+  const known = { lastTest, lastSolve };
+  if (lastTest && !isFailure(lastTest))
+    return { state: daysSince(lastTest.at) < retentionDays ? 'proven' : 'due', nextStep: 'test', ...known };
+  // After lost points, the skill needs practice before it is tested again.
+  if (lastSolve)
+    return { state: 'practiced', nextStep: lastTest && lastTest.at > lastSolve.at ? 'lab' : 'test', ...known };
+  return results.some(({ kind }) => kind === 'tutorial')
+    ? { state: 'learned', nextStep: 'lab', ...known }
+    : { state: 'not-started', nextStep: 'tutorial', ...known };
+}
+
+export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';
