@@ -26,9 +26,7 @@ async function finishItem(build, terminal) {
     return '\r';
   }
   solveOpenLab(build);
-  // If the check is a submission, the app asks first, because another process made the changes.
-  await terminal.send(keys.f2, (screen) => screen.includes('n No') || screen.includes(solved));
-  if (!terminal.screen.includes(solved)) await terminal.send('y', solved);
+  await terminal.send(keys.f2, solved);
   return keys.f7;
 }
 

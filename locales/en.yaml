@@ -255,12 +255,10 @@ report:
     neverOpened: never opened
     hosts: on {hosts}
     seen: seen before
-    pages:
-      one: with help from {count} built-in page
-      other: with help from {count} built-in pages
+    withdrawn: withdrawn from the estimate
   marks:
     seen: (seen)
-    helped: (help)
+    withdrawn: (withdrawn)
   statuses:
     passed: passed
     failed: failed
@@ -336,6 +334,28 @@ steps:
     invalid: invalid
 
 # Questions and messages about labs.
+test:
+  title: 'Test: {title}'
+  rules: 'This is a test, with no checks or hints. Press F2 to submit it once.'
+  submit: 'Submit the test? It is graded once, and then continues as practice.'
+  end: 'End the test "{title}"? It is graded as it is.'
+  endForExam: 'Have the test "{title}" graded as it is, and start a {minutes}-minute exam?'
+  noHelp: 'A test has no help. Press F2 to submit it, and then continue as practice.'
+  noHelpCommand: 'A test is in progress. Run `cka-lab submit` to have it graded, and then continue as practice.'
+  none: 'No test is in progress. Run `cka-lab check` to check your work.'
+  seen: 'You have seen this task recently, so it opened as practice.'
+  counts: 'This test counts toward your readiness.'
+  notNew: 'You had recently seen a task like this one, so your readiness does not change.'
+  continues: 'The task continues as practice, with checks and hints.'
+
+dispute:
+  withdraw: 'Withdraw this result and save a bug report in your home directory?'
+  save: 'Save a bug report in your home directory?'
+  restore: 'You have withdrawn this result. Restore it?'
+  withdrawn: 'Result withdrawn. Saved {path}'
+  saved: 'Saved {path}'
+  restored: 'The result is restored.'
+
 lab:
   nothingOpen: 'No lab or exam is in progress.'
   hint: 'Hint {number}'
@@ -348,39 +368,15 @@ lab:
     running: '{time} of {minutes}:00'
     solved: '{time} of {minutes}:00, solved'
     over: '{time} of {minutes}:00, over target'
-  submit: 'The cluster has changed, so this check is your submission. Check?'
-  paySolution:
-    one: 'Show the solution? It costs {count} point.'
-    other: 'Show the solution? It costs {count} points.'
-  costs:
-    free: 'F2 is free now, but submits after a change.'
-    submission: 'F2 submits your work. Later fixes earn 10%.'
-    resubmission: 'Submitted. Fixes earn 10% of their points.'
-    hint:
-      one: 'Hint: -{count} point.'
-      other: 'Hint: -{count} points.'
-    solution: 'Solution: -{count}.'
-    spent: 'You have viewed the solution, so this attempt counts as 0 points.'
-    repeat: 'This is a repeat, so checks and help barely affect your readiness.'
+    paused: '{time} of {minutes}:00, paused'
   outcome:
-    free: 'This check was free. After a change, your first check is your submission.'
     retry: 'This retry does not count toward your progress.'
-    solution: 'Solved with the solution.'
-    hints:
-      one: 'Solved with {count} hint.'
-      other: 'Solved with {count} hints.'
-    unaided: 'Solved without help, {pace}.'
-    resubmission: 'Solved after a failed check, {pace}.'
-    under: '{time} under the target time'
-    over: '{time} over the target time'
-    returns: 'It returns tomorrow.'
-    fixes: 'The exam has no check, so fixes after the first check earn only 10% of their points.'
-    counts: 'It counts as {count} of 100 toward your readiness.'
-    submitted: 'Your submission counts as {count} of 100 toward your readiness.'
-    repeat: 'As a repeat, it barely affects your readiness.'
+    under: 'Solved {time} under the target time.'
+    over: 'Solved {time} over the target time.'
   commands:
     usage: 'Usage: cka-lab COMMAND'
     check: 'check your work'
+    submit: 'grade the test'
     hint: 'show the next hint'
     task: 'show the whole task'
     next: 'start the recommended lab'
@@ -578,8 +574,6 @@ docs:
   title: 'Documentation'
   search: 'Search:'
   noMatch: 'No page matches "{query}".'
-  examWarning: 'The real exam does not have these pages. Each page that you open counts as a hint for the current task in your readiness, and is marked in the report. Your exam score does not change.'
-  countsAsHelp: 'The real exam does not have these pages. Each one counts as a hint.'
   groups:
     task: 'For this task'
     kubectl: 'kubectl'
@@ -747,6 +741,9 @@ actions:
     sandbox:
       label: Sandbox
   labs:
+    test:
+      label: Test
+      help: Take a test on a new task of this skill or family
     level:
       label: Level
       help: Change the level of generated tasks
@@ -764,10 +761,19 @@ actions:
     stop:
       label: Stop lab
       help: Stop the current lab
+  dispute:
+    label: Dispute
+    help: Withdraw a result that you think is wrong and save a bug report, or restore the result
   lab:
+    submit:
+      label: Submit
+      help: Have the test graded. The task then continues as practice
+    noHelp:
+      label: Hint and solution
+      help: Available after you submit the test
     check:
       label: Check
-      help: Check your work. The first check after a change is your submission
+      help: Check your work
     hint:
       label: Hint
       help: Show the next hint
@@ -1023,7 +1029,7 @@ actions:
 
 # The help page.
 help:
-  costs: 'The row above the footer shows what a check, a hint and the solution cost, in points of 100 toward your readiness. The exam has no check, so your first check after a change counts as your submission. Help still counts after a reset.'
+  modes: 'In practice, checks, hints and the solution are free. A test has none of them, is graded once, and counts toward your readiness. Quitting the app pauses it.'
   title: Keyboard shortcuts
   shortcut: Shortcut
   action: Action

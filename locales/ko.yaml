@@ -233,10 +233,10 @@ report:
     neverOpened: 열지 않음
     hosts: 호스트 {hosts}
     seen: 전에 본 문제
-    pages: 내장 문서 {count}개 참고
+    withdrawn: 예상 점수에서 제외
   marks:
     seen: (본 문제)
-    helped: (도움)
+    withdrawn: (철회)
   statuses:
     passed: 통과
     failed: 실패
@@ -284,6 +284,28 @@ work:
     이 클러스터에서 자유롭게 실험하세요. 변경 사항은 저장되며 채점되지 않습니다. 노드에 접속하려면 `ssh node01` 명령을 실행하세요. 클러스터를 초기화하려면 앱 밖에서 `cka-lab cluster
     new` 명령을 실행하세요.
 
+test:
+  title: '테스트: {title}'
+  rules: '테스트에는 채점과 힌트가 없습니다. F2 키로 한 번만 제출합니다.'
+  submit: '제출할까요? 한 번만 채점되며, 그 뒤에는 연습으로 이어집니다.'
+  end: '"{title}" 테스트를 끝낼까요? 지금 상태로 채점됩니다.'
+  endForExam: '"{title}" 테스트를 지금 상태로 채점하고 {minutes}분 시험을 시작할까요?'
+  noHelp: '테스트에는 도움이 없습니다. F2 키로 제출한 뒤 연습으로 계속하세요.'
+  noHelpCommand: '테스트가 진행 중입니다. `cka-lab submit` 명령으로 제출한 뒤 연습으로 계속하세요.'
+  none: '진행 중인 테스트가 없습니다. 작업을 채점하려면 `cka-lab check` 명령을 실행하세요.'
+  seen: '최근에 본 과제이므로 연습으로 열었습니다.'
+  counts: '이 테스트는 준비도에 반영됩니다.'
+  notNew: '최근에 비슷한 과제를 보았으므로 준비도는 바뀌지 않습니다.'
+  continues: '과제는 채점과 힌트가 있는 연습으로 이어집니다.'
+
+dispute:
+  withdraw: '이 결과를 철회하고 홈 디렉터리에 버그 보고서를 저장할까요?'
+  save: '홈 디렉터리에 버그 보고서를 저장할까요?'
+  restore: '철회한 결과입니다. 복원할까요?'
+  withdrawn: '결과를 철회했습니다. 저장 위치: {path}'
+  saved: '저장 위치: {path}'
+  restored: '결과를 복원했습니다.'
+
 lab:
   nothingOpen: '진행 중인 랩이나 시험이 없습니다.'
   hint: '힌트 {number}'
@@ -296,37 +318,15 @@ lab:
     running: '{time} / {minutes}:00'
     solved: '{time} / {minutes}:00, 해결'
     over: '{time} / {minutes}:00, 목표 초과'
-  submit: '변경 사항이 있어 이번 채점은 제출로 기록됩니다. 채점할까요?'
-  paySolution:
-    other: '풀이를 볼까요? {count}점이 차감됩니다.'
-  costs:
-    free: 'F2: 지금은 감점 없음, 변경한 뒤에는 제출.'
-    submission: 'F2를 누르면 제출. 이후 수정은 10%만 반영.'
-    resubmission: '제출 완료. 수정으로 얻는 점수는 10%만 반영.'
-    hint:
-      other: '힌트: -{count}점.'
-    solution:
-      other: '풀이: -{count}점.'
-    spent: '풀이를 보았으므로 이번 시도는 0점으로 반영됩니다.'
-    repeat: '복습이므로 채점과 도움은 준비도에 거의 영향이 없습니다.'
+    paused: '{time} / {minutes}:00, 일시 정지'
   outcome:
-    free: '이번 채점은 감점이 없습니다. 변경한 뒤의 첫 채점이 제출로 기록됩니다.'
     retry: '다시 풀기는 진도에 반영되지 않습니다.'
-    solution: '풀이를 보고 해결했습니다.'
-    hints:
-      other: '힌트 {count}개를 보고 해결했습니다.'
-    unaided: '도움 없이 해결했습니다({pace}).'
-    resubmission: '채점에 실패한 뒤 해결했습니다({pace}).'
-    under: '목표 시간보다 {time} 빠름'
-    over: '목표 시간보다 {time} 느림'
-    returns: '내일 다시 나옵니다.'
-    fixes: '실제 시험에서는 중간에 채점할 수 없으므로, 첫 채점 뒤에 얻은 점수는 10%만 반영됩니다.'
-    counts: '준비도에는 100점 중 {count}점으로 반영됩니다.'
-    submitted: '제출 결과는 준비도에 100점 중 {count}점으로 반영됩니다.'
-    repeat: '복습이므로 준비도에는 거의 영향이 없습니다.'
+    under: '목표 시간보다 {time} 빨리 해결했습니다.'
+    over: '목표 시간보다 {time} 늦게 해결했습니다.'
   commands:
     usage: '사용법: cka-lab COMMAND'
     check: '작업 채점'
+    submit: '테스트 제출'
     hint: '다음 힌트 보기'
     task: '과제 전체 보기'
     next: '추천 랩 시작'
@@ -539,8 +539,6 @@ docs:
   title: '문서'
   search: '검색:'
   noMatch: '"{query}"에 해당하는 페이지가 없습니다.'
-  examWarning: '실제 시험에는 이 페이지들이 없습니다. 페이지를 열 때마다 준비도에서 현재 문제의 힌트로 계산되고 보고서에 표시됩니다. 시험 점수는 바뀌지 않습니다.'
-  countsAsHelp: '실제 시험에는 없는 페이지입니다. 열 때마다 힌트로 계산됩니다.'
   groups:
     task: '이 과제의 문서'
     kubectl: 'kubectl'
@@ -707,6 +705,9 @@ actions:
     sandbox:
       label: 샌드박스
   labs:
+    test:
+      label: 테스트
+      help: 이 기술 또는 과제 유형의 새 과제로 테스트
     level:
       label: 레벨
       help: 생성 과제의 레벨 변경
@@ -724,10 +725,19 @@ actions:
     stop:
       label: 랩 중지
       help: 현재 랩 중지
+  dispute:
+    label: 이의 제기
+    help: 잘못되었다고 생각하는 결과를 철회하고 버그 보고서를 저장하거나, 철회한 결과를 복원
   lab:
+    submit:
+      label: 제출
+      help: 테스트 채점. 그 뒤에는 연습으로 이어집니다
+    noHelp:
+      label: 힌트와 풀이
+      help: 테스트를 제출한 뒤에 사용 가능
     check:
       label: 채점
-      help: 작업 채점. 변경한 뒤의 첫 채점이 제출로 기록됩니다
+      help: 작업 채점
     hint:
       label: 힌트
       help: 다음 힌트 보기
@@ -982,7 +992,7 @@ actions:
     help: 앱에서 클릭, 스크롤, 텍스트 선택 사용
 
 help:
-  costs: '하단 바 위의 줄은 채점, 힌트, 풀이의 비용을 준비도에 반영되는 100점 기준으로 보여 줍니다. 실제 시험에는 채점 기능이 없으므로, 변경한 뒤의 첫 채점이 제출로 기록됩니다. 초기화해도 받은 도움은 그대로 반영됩니다.'
+  modes: '연습에서는 채점, 힌트, 풀이를 자유롭게 사용할 수 있습니다. 테스트에서는 사용할 수 없으며, 한 번만 채점되어 준비도에 반영됩니다. 앱을 종료하면 테스트가 일시 정지됩니다.'
   title: 키보드 단축키
   shortcut: 단축키
   action: 동작

@@ -15,7 +15,7 @@ export class ReferenceFiles {
   write(reference: EditorReference | undefined): void {
     this.reference = reference;
     if (!reference) return;
-    const { task, sections, warning, labels } = reference;
+    const { task, sections, labels } = reference;
     const pages = new Set(sections.flatMap((section) => section.pages));
     const list = sections.flatMap(({ title, pages }) => [
       title,
@@ -24,7 +24,6 @@ export class ReferenceFiles {
     ]);
     this.writeLines('task', task);
     this.writeLines('labels', [labels.keys, labels.task, labels.list, labels.page]);
-    this.writeLines('warning', warning.length > 0 ? [...warning, ''] : []);
     this.writeLines('list', list);
     // A form feed separates the pages.
     this.writeLines(

@@ -53,7 +53,7 @@ endfunction
 
 function! s:ShowList()
   let s:page = ''
-  call s:Fill((empty(s:opened) ? s:ReadLines('warning') : []) + s:ReadLines('list'), 2)
+  call s:Fill(s:ReadLines('list'), 2)
   call search('^  \zs\S', 'c')
 endfunction
 

@@ -1,7 +1,7 @@
 // The save format version. To change the format, increment it here and add a step to migrations.ts.
 
 /** The format that this version writes. */
-export const currentSaveFormat = 5;
+export const currentSaveFormat = 6;
 export const oldestSaveFormat = 1;
 
 /** The program version, or undefined when running from source. */
@@ -17,6 +17,6 @@ export const currentOrigin: SaveOrigin = { format: currentSaveFormat, ...(versio
 
 export const isCurrentVersion = (by: SaveOrigin): boolean => by.format === currentSaveFormat && by.version === version;
 
-/** Whether a saved cluster can run without an upgrade. Format 5 changed only the layout of the file. */
+/** Whether a saved cluster can run without an upgrade. Formats 5 and 6 did not change its state. */
 export const isSameSimulator = (by: SaveOrigin): boolean =>
   by.format >= 4 && by.format <= currentSaveFormat && by.version === version;

@@ -3,6 +3,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
+import { upgradeLegacyProgress } from '#practice/labs/index.ts';
 import type { Lab, UserProgress, RunningExam } from '#practice/session/labs/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 
@@ -43,6 +44,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   {},
   // More parts of a cluster moved to separate lines. pack.ts reads both layouts, so no conversion is needed.
   {},
+  // Practice no longer counts as evidence. An open lab has no mode, so it continues as practice.
+  { progress: upgradeLegacyProgress },
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

@@ -1,6 +1,7 @@
 // Saves text for the user as a new file in the working directory, or else in their home directory.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withDiskErrors } from './disk.ts';
 import { userHomeDirectory } from './home.ts';
 import { errorCode } from './errors.ts';
 
@@ -18,10 +19,11 @@ function writeNew(directory: string, name: string, extension: string, text: stri
 }
 
 /** Returns the path of the new file. */
-export function saveAsNewFile(name: string, extension: string, text: string): string {
+export function saveAsNewFile(name: string, extension: string, text: string, directory?: string): string {
   try {
-    return writeNew(process.cwd(), name, extension, text);
+    return writeNew(directory ?? process.cwd(), name, extension, text);
   } catch {
-    return writeNew(userHomeDirectory(), name, extension, text);
+    const home = userHomeDirectory();
+    return withDiskErrors(home, () => writeNew(home, name, extension, text));
   }
 }

@@ -9,8 +9,6 @@ export interface EditorReference {
   task: readonly string[];
   /** The list of documentation pages. `text` is Markdown. */
   sections: readonly { title: string; pages: readonly { id: string; title: string; text: string }[] }[];
-  /** Lines above that list, until the user opens a page. */
-  warning: readonly string[];
   /** The keys for the top line, and for the status lines of the task, the list and a page. */
   labels: Readonly<Record<'keys' | 'task' | 'list' | 'page', string>>;
   readClock(): string;

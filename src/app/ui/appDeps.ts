@@ -2,6 +2,7 @@
 import type { SavedShell } from '#practice/session/terminal/index.ts';
 import type { WhyFunction } from './text/why.ts';
 import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/labs/index.ts';
+import type { DisputeReport } from '#practice/session/review/index.ts';
 import type {
   LabCommandHandler,
   LabCommandResult,
@@ -107,6 +108,8 @@ export interface AppDeps {
   now(): number;
   /** Saves a report as a new file on the user's computer and resolves to its path. */
   saveReport(report: ExamReport): Promise<string>;
+  /** Saves the bug report of a dispute as a new file in the user's home directory, and returns its path. */
+  saveDispute(report: DisputeReport): string;
   /** The explanatory messages, in the user's language. */
   readonly translations: Translations;
 }

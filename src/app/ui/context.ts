@@ -165,7 +165,7 @@ export interface App {
   read(page: PagerPage): void;
   closePage(): void;
   toggleHelp(): void;
-  /** With `isYesDefault`, Enter also confirms. Do not set it if the action discards work or costs points. */
+  /** With `isYesDefault`, Enter also confirms. Do not set it if the action discards work or ends a test. */
   confirm(text: string, yes: () => void, isYesDefault?: boolean): void;
   /** Shows a message in the footer until the next key press. */
   showMessage(message: string): void;

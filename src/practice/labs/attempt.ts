@@ -35,7 +35,7 @@ export interface LabAttempt extends SavedResult {
   lab: string;
   /** Missing for practice. A test is graded once, without help. Practice that continues it is a separate attempt. */
   mode?: 'test';
-  /** `time` counts neither for the pace nor as a best time: the test was resumed, or a saved time is implausible. */
+  /** `time` counts neither for the pace nor as a best time: the test was resumed after a pause. */
   untimed?: true;
   /** Set for a generated task. */
   shape?: string;

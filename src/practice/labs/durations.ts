@@ -1,5 +1,8 @@
-// Repairs the negative durations that earlier releases saved when the computer's clock was set back.
+// Deals with saved durations that cannot be right: negative ones, and ones that include time away from the computer.
 import type { LabRecord, UserProgress } from './progress.ts';
+
+/** Earlier releases, and labs without a record, also count the time away. A much longer time is therefore unknown. */
+export const isPlausibleTime = (time: number, targetMinutes: number): boolean => time <= 5 * targetMinutes * 60_000;
 
 const isNegative = ({ time }: { time: number }): boolean => time < 0;
 

@@ -67,7 +67,6 @@ export {
   type StudyGoal,
   normalizeProgress,
   type DrillRun,
-  validateProgress,
   type LabRecord,
   mergeProgress,
   createEmptyProgress,
@@ -80,10 +79,12 @@ export {
   type SavedTerminalState,
   ensureLabRecord,
 } from './progress.ts';
-export { repairDurations } from './durations.ts';
+export { validateProgress } from './progressSchema.ts';
+export { isPlausibleTime, repairDurations } from './durations.ts';
+export { upgradeLegacyProgress } from './legacy/index.ts';
 export type { LabAttempt, SavedResult, TaskHelp } from './attempt.ts';
 export type { SavedOutline } from './outline.ts';
-export { findRecentHelp, helpDuration, helpOf, isUnaided } from './help.ts';
+export { helpDuration, helpOf, isUnaided } from './help.ts';
 export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';

@@ -1,19 +1,15 @@
 // The user's saved progress: the open lab, the results for each lab, and every attempt, drill run and exam.
 import type { Hostnames } from '#cluster/profiles/names.ts';
-import type { Json } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { JsonSchema } from './checks/kind.ts';
 import type { ExamRecord } from './exams/record.ts';
-import { helpOf, isUnaided, mergeRecentHelp, type RecentHelp } from './help.ts';
 import { mergeMistakes } from './mistakes.ts';
-import { domains, type PlaceholderValues } from './lab.ts';
+import type { PlaceholderValues } from './lab.ts';
 import type { SavedOutline } from './outline.ts';
 import type { LabSnapshot } from './snapshot.ts';
 import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './steps/position.ts';
-import { validateAgainstSchema } from './validate.ts';
-import type { LabAttempt } from './attempt.ts';
+import type { LabAttempt, SavedResult } from './attempt.ts';
 
-export interface LabRecord extends RecentHelp {
+export interface LabRecord {
   /** The best score, out of 100. */
   best: number;
   /** How many times the lab was opened or reset. */
@@ -26,8 +22,10 @@ export interface LabRecord extends RecentHelp {
   fastest?: number;
   /** Set for an incident or a generated task, which the user has met even if it has no result. */
   outline?: SavedOutline;
-  /** When the lab was last opened. Older versions did not save it. */
+  /** When the lab was first and last opened, and when its solution was last shown. Older versions did not save them. */
+  openedAt?: Instant;
   lastOpenedAt?: Instant;
+  solutionAt?: Instant;
   /** The best result of the first releases, which saved no attempts. `seen` means that it may not be the first one. */
   undated?: { points: number; time: number; seen?: true };
 }
@@ -99,6 +97,10 @@ export interface Opened {
   helped?: true;
   /** When full points were first reached, on the clock that `shownAt` was read from. */
   solvedAt?: Instant;
+  /** The milliseconds before `solvedAt` in which the user was away. */
+  away?: number;
+  /** The time that was used in the test which this practice continues. */
+  testTime?: number;
   /** The snapshot that `unchanged` checks compare with. */
   before: LabSnapshot;
   terminal?: SavedTerminalState;
@@ -165,29 +167,31 @@ export const normalizeProgress = (saved: Partial<UserProgress>): UserProgress =>
   ...saved,
 });
 
-/** Adds a later check, or later help, to an attempt that has been submitted. */
-function updateAttempt(before: LabAttempt, { unchecked: _, ...attempt }: LabAttempt): LabAttempt {
-  const faults = mergeMistakes(before, attempt.faults ?? []);
+/** Adds a later check, or later help, to an attempt that has been checked. */
+function updateAttempt(before: LabAttempt, { unchecked, ...attempt }: LabAttempt): LabAttempt {
+  const faults = unchecked ? (before.faults ?? []) : mergeMistakes(before, attempt.faults ?? []);
   const points = Math.max(attempt.points, before.points);
   const firstPoints = before.firstPoints ?? before.points;
+  const { faults: _, withdrawn, ...kept } = before;
   return {
+    ...kept,
     ...attempt,
     points,
     time: Math.max(attempt.time, before.time),
-    ...(firstPoints < points ? { firstPoints } : {}),
-    ...(faults.length > 0 ? { faults } : {}),
+    ...(firstPoints < points && { firstPoints }),
+    ...(faults.length > 0 && { faults }),
+    // A dispute is about the score at that time.
+    ...(withdrawn && (points === before.points || before.legacy) && { withdrawn }),
   };
 }
 
 /** Records the state of an attempt. Recording the same attempt again updates its entry. */
 export function recordAttempt(draft: UserProgress, attempt: LabAttempt): void {
   const at = draft.attempts.findIndex(({ lab, startedAt }) => lab === attempt.lab && startedAt === attempt.startedAt);
-  const submitted = draft.attempts[at]?.unchecked ? undefined : draft.attempts[at];
-  const helpAtSubmission = submitted?.helpAtSubmission ?? helpOf(submitted ?? attempt);
-  draft.attempts[at < 0 ? draft.attempts.length : at] = {
-    ...(submitted ? updateAttempt(submitted, attempt) : attempt),
-    ...(!isUnaided(helpOf(attempt)) && { helpAtSubmission }),
-  };
+  const before = draft.attempts[at];
+  if (!before) draft.attempts.push(attempt);
+  else if (before.unchecked) draft.attempts[at] = { ...attempt, ...(before.legacy && { legacy: before.legacy }) };
+  else draft.attempts[at] = updateAttempt(before, attempt);
 }
 
 /** Records the state of a drill run. Recording the same run again replaces its entry. */
@@ -202,8 +206,13 @@ export function recordDrillRun(draft: UserProgress, run: DrillRun): void {
  * sum would grow with every merge.
  */
 function mergeLabRecords(a: LabRecord, b: LabRecord, known: readonly LabAttempt[]): LabRecord {
-  const fastest = Math.min(a.fastest ?? Number.POSITIVE_INFINITY, b.fastest ?? Number.POSITIVE_INFINITY);
+  const choose = (key: 'fastest' | 'openedAt' | 'lastOpenedAt' | 'solutionAt', pick: typeof Math.min) => {
+    const values = [a[key], b[key]].filter((value) => value !== undefined);
+    return values.length > 0 && { [key]: pick(...values) };
+  };
   return {
+    ...b,
+    ...a,
     best: Math.max(a.best, b.best),
     attempts: Math.max(a.attempts, b.attempts, known.length),
     checks: Math.max(a.checks, b.checks, known.filter(({ unchecked }) => !unchecked).length),
@@ -213,22 +222,32 @@ function mergeLabRecords(a: LabRecord, b: LabRecord, known: readonly LabAttempt[
       known.reduce((sum, { hints }) => sum + hints, 0),
     ),
     solutionSeen: a.solutionSeen || b.solutionSeen,
-    ...(Number.isFinite(fastest) ? { fastest } : {}),
-    ...mergeRecentHelp(a, b),
+    ...choose('fastest', Math.min),
+    ...choose('openedAt', Math.min),
+    ...choose('lastOpenedAt', Math.max),
+    ...choose('solutionAt', Math.max),
   };
 }
 
-/** Merges two lists in time order. Of two items with the same key, the better one is kept. */
+/** Applies the later decision of two copies of a result, which the user may have disputed on either computer. */
+function mergeDispute<Result extends SavedResult>(kept: Result, other: SavedResult | undefined): Result {
+  if (other?.disputedAt === undefined || other.disputedAt <= (kept.disputedAt ?? 0)) return kept;
+  const merged: Result = { ...kept, disputedAt: other.disputedAt, withdrawn: true };
+  if (!other.withdrawn) delete merged.withdrawn;
+  return merged;
+}
+
+/** Merges two lists in time order. Of two items with the same key, `merge` gets the one from `a` first. */
 function union<Item extends { at: Instant }>(
   a: readonly Item[],
   b: readonly Item[],
   key: (item: Item) => string,
-  better: (one: Item, other: Item) => boolean,
+  merge: (known: Item, other: Item) => Item,
 ): Item[] {
   const found = new Map<string, Item>();
   for (const item of [...a, ...b]) {
     const known = found.get(key(item));
-    if (!known || better(item, known)) found.set(key(item), item);
+    found.set(key(item), known ? merge(known, item) : item);
   }
   return [...found.values()].sort((one, other) => one.at - other.at || (key(one) < key(other) ? -1 : 1));
 }
@@ -244,7 +263,10 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
     other.attempts,
     ({ lab, startedAt }) => `${lab} ${startedAt}`,
     // The time used shows which is the later check, even if the clock was set back in between.
-    (one, known) => (one.time - known.time || one.at - known.at || one.points - known.points) > 0,
+    (known, one) =>
+      (one.time - known.time || one.at - known.at || one.points - known.points) > 0
+        ? mergeDispute(one, known)
+        : mergeDispute(known, one),
   );
   const recordFor = (name: string): LabRecord =>
     mergeLabRecords(
@@ -264,130 +286,13 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
       own.drills,
       other.drills,
       ({ drill, at }) => `${drill} ${at}`,
-      ({ done, time }, known) => (done === known.done ? time > known.time : done),
+      (known, run) => ((run.done === known.done ? run.time > known.time : run.done) ? run : known),
     ),
     exams: union(
       own.exams,
       other.exams,
       ({ exam, startedAt }) => `${exam} ${startedAt}`,
-      () => false,
+      (known, { tasks }) => ({ ...known, tasks: known.tasks.map((task, i) => mergeDispute(task, tasks[i])) }),
     ),
   };
-}
-
-const count: JsonSchema = { type: 'integer', minimum: 0 };
-/** A negative duration is repaired after validation. */
-const duration: JsonSchema = { type: 'integer' };
-const points: JsonSchema = { ...count, maximum: 100 };
-const text: JsonSchema = { type: 'string', minLength: 1 };
-const bool: JsonSchema = { type: 'boolean' };
-const nonNegativeNumber: JsonSchema = { type: 'number', minimum: 0 };
-const values: JsonSchema = { type: 'object' };
-
-/** An object schema with the given required and optional properties. */
-const shape = (required: Record<string, JsonSchema>, optional: Record<string, JsonSchema> = {}): JsonSchema => ({
-  type: 'object',
-  properties: { ...required, ...optional },
-  required: Object.keys(required),
-});
-const each = (items: JsonSchema): JsonSchema => ({ type: 'array', items });
-
-const helpFields = {
-  earlierHints: count,
-  earlierSolutionAt: count,
-  helpAtSubmission: shape({ hints: count, solution: bool }),
-  unchecked: bool,
-  seen: bool,
-};
-const finding = shape({ expected: { type: 'string' }, found: { type: 'string' } });
-const result = shape({
-  id: text,
-  kind: text,
-  title: text,
-  weight: nonNegativeNumber,
-  points: nonNegativeNumber,
-  passed: bool,
-  findings: each(finding),
-});
-const about = {
-  lab: text,
-  title: text,
-  domain: { type: 'string', enum: Object.keys(domains) },
-  competency: text,
-} as const;
-const task = shape(
-  {
-    ...about,
-    n: count,
-    weight: nonNegativeNumber,
-    minutes: count,
-    time: duration,
-    opened: bool,
-    flagged: bool,
-    answered: bool,
-    points,
-    results: each(result),
-  },
-  { values, hostnames: { type: 'object', additionalProperties: text }, seen: bool, pages: each(text) },
-);
-
-/** The schema that an imported file must match. It covers every field that is later counted, compared or displayed. */
-const schema = shape(
-  {
-    labs: {
-      type: 'object',
-      additionalProperties: shape(
-        { best: points, attempts: count, checks: count, hints: count, solutionSeen: bool },
-        { fastest: duration, openedAt: count, lastHint: shape({ count, at: count }), solutionAt: count },
-      ),
-    },
-  },
-  {
-    goal: shape(
-      {},
-      {
-        experience: { type: 'string', enum: experienceLevels },
-        examDate: { type: 'string', pattern: '^\\d{4}-\\d{2}-\\d{2}$' },
-        minutes: { type: 'integer', ...dailyMinutesRange },
-      },
-    ),
-    tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count }) },
-    readPages: { type: 'object', additionalProperties: count },
-    attempts: each(
-      shape(
-        { lab: text, startedAt: count, at: count, points, time: duration, hints: count },
-        { firstPoints: points, helped: bool, values, faults: each(text), real: bool, ...helpFields },
-      ),
-    ),
-    drills: each(
-      shape(
-        { drill: text, at: count, done: bool, time: duration, keys: count },
-        { round: shape({ name: text, at: count }), repeat: bool },
-      ),
-    ),
-    exams: each(
-      shape(
-        {
-          exam: text,
-          title: text,
-          seed: count,
-          practice: bool,
-          startedAt: count,
-          at: count,
-          time: duration,
-          duration: count,
-          score: nonNegativeNumber,
-          pass: nonNegativeNumber,
-          tasks: each(task),
-        },
-        { notes: each(text), notepad: text },
-      ),
-    ),
-  },
-);
-
-/** The first validation error in imported progress, or undefined if it is valid. */
-export function validateProgress(value: Json): string | undefined {
-  const [fault] = validateAgainstSchema(schema, value);
-  return fault && `${fault.path.join('.')}: ${fault.message}`;
 }

@@ -1,4 +1,5 @@
 // The labs that are generated from their IDs rather than bundled: incidents, and the tasks of families.
+import { deepEqual } from '#lib/json.ts';
 import {
   generateIncident,
   generateTask,
@@ -7,6 +8,7 @@ import {
   parseGeneratedId,
   parseIncidentId,
   pinRelease,
+  type SavedOutline,
   type UserProgress,
 } from '../labs/index.ts';
 import type { SessionStore } from './sessionStore.ts';
@@ -22,21 +24,44 @@ export function generateLab(store: SessionStore, id: string): Lab | undefined {
   return incident && generateIncident(store.incidents(), incident);
 }
 
-/** Generates the labs of those exam tasks that are not bundled. */
-export const generateLabs = (store: SessionStore, tasks: readonly { lab: string }[]): Lab[] =>
-  tasks.flatMap(({ lab }) => generateLab(store, lab) ?? []);
+/** Generates the labs of those exam tasks that are not bundled, unless the ID now draws another task than it did. */
+export const generateLabs = (store: SessionStore, tasks: readonly { lab: string; outline?: SavedOutline }[]): Lab[] =>
+  tasks.flatMap(({ lab: id, outline }) => {
+    const lab = generateLab(store, id);
+    const { shape, faults } = (lab && outline && outlineLab(store, lab)) ?? {};
+    return lab && shape === outline?.shape && deepEqual(faults, outline?.faults) ? lab : [];
+  });
 
-/** For the record of a result. The shape is saved, because a later version can draw another task for the same ID. */
-export function shapeFieldOf(id: string): { shape?: string } {
+function outlineLab(store: SessionStore, lab: Lab): SavedOutline {
+  const { id, title, domain, competency, skills, difficulty, minutes, incident } = lab;
+  const outline = { title, domain, competency, ...(skills && { skills }), difficulty, minutes };
+  if (incident) {
+    const faults = incident.faults.map((fault) => fault.id);
+    const catalog = new Map(store.incidents().faults.map((fault) => [fault.id, fault.skills]));
+    return { ...outline, skills: [...new Set(faults.flatMap((fault) => catalog.get(fault) ?? []))], faults };
+  }
   const options = parseGeneratedId(id);
-  return options ? { shape: outlineGeneratedTask(options).shape } : {};
+  const drawn = options && outlineGeneratedTask(options);
+  // An earlier release may have drawn the lab.
+  const isSame = drawn?.title === title && drawn.minutes === minutes && deepEqual(drawn.skills, skills);
+  return drawn && isSame ? { ...outline, goal: drawn.goal, shape: drawn.shape } : outline;
+}
+
+/** The fields of a result that say what its task was. `outline` is the one that was saved when the task was drawn. */
+export function describeSavedTask(
+  store: SessionStore,
+  lab: Lab,
+  outline: SavedOutline = outlineLab(store, lab),
+): { outline: SavedOutline; shape?: string } {
+  return { outline, ...(outline.shape !== undefined && { shape: outline.shape }) };
 }
 
 /** The shapes of the generated tasks that the user has started, or has had in an exam. */
 export function listSeenShapes({ labs, attempts, exams }: UserProgress): string[] {
   const records = [...attempts, ...exams.flatMap(({ tasks }) => tasks)];
   const saved = new Map(records.map(({ lab, shape }) => [lab, shape]));
-  return [...new Set([...Object.keys(labs), ...saved.keys()])].flatMap(
-    (id) => saved.get(id) ?? shapeFieldOf(id).shape ?? [],
-  );
+  return [...new Set([...Object.keys(labs), ...saved.keys()])].flatMap((id) => {
+    const options = parseGeneratedId(id);
+    return options ? (saved.get(id) ?? labs[id]?.outline?.shape ?? outlineGeneratedTask(options).shape) : [];
+  });
 }

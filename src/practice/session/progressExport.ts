@@ -3,14 +3,17 @@ import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { isNestedDeeperThan, isObject } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { normalizeProgress, repairDurations, type UserProgress, validateProgress } from '../labs/index.ts';
+import {
+  normalizeProgress,
+  repairDurations,
+  type UserProgress,
+  upgradeLegacyProgress,
+  validateProgress,
+} from '../labs/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/**
- * Format 2 added the goal and the score at the first check. Format 3 added help that outlives an attempt, attempts
- * without a check, and the pages opened in an exam. All are optional, so earlier formats are read as they are.
- */
-const exportFormatVersion = 3;
+/** Formats 2 and 3 added optional fields. In format 4, results say what their task was and whether they are evidence. */
+const exportFormatVersion = 4;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
@@ -58,5 +61,6 @@ export function parseProgressExport(text: string, name: string): UserProgress {
     throw new SessionError(`Cannot import ${name}: the file is corrupted (checksum mismatch).`);
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
-  return repairDurations(normalizeProgress(file.progress as Partial<UserProgress>));
+  const progress = repairDurations(normalizeProgress(file.progress as Partial<UserProgress>));
+  return file.format < 4 ? upgradeLegacyProgress(progress) : progress;
 }

@@ -67,7 +67,6 @@ Cluster Architecture, Installation & Configuration · 4 minutes · namespace shi
 ${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, inEnglish({ width: 110, theme: plainTheme }))].join('\n')}
 
 Working directory: ~/work/ca-rbac-sa-deployer
-Once you change something, your first check counts as your submission. A hint costs 20 points, and the solution 100.
 Run \`cka-lab shell\` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
@@ -94,7 +93,6 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
         ${forbidden('deployments')}
         Why: ${nothingElse?.why}
       10 of 100 points (time 0:00, target 4:00)
-      Your submission counts as 10 points toward your readiness.
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),
@@ -106,7 +104,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
     expect(type('cka-lab check')).toBe(
-      `${solvedScreen(lab)}Solved with 1 hint. It counts as 17 points toward your readiness.\n`,
+      solvedScreen(lab),
     );
 
     // The solution is followed by the explanation, the common mistakes and the other solutions.

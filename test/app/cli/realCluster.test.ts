@@ -88,7 +88,7 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
       'create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
     expect(type('check --kubeconfig FILE')).toBe(
-      `${solvedScreen(lab)}Solved after a failed check. It counts as 10 points toward your readiness.\n`,
+      solvedScreen(lab),
     );
 
     // Reports an unreachable or untrusted server with kubectl's messages and keeps the lab open.

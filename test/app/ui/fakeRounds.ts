@@ -75,8 +75,7 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
     return running().tasks[n - 1] as ExamTask;
   };
   const fake: Partial<ExamRunner> = {
-    needsPageWarning: false,
-    recordPages: () => false,
+    recordPages: () => {},
     offers: () => [
       { id: 'mock-a', title: 'Mock exam A: everything', minutes: 120, tasks: 3, there: 2, attempts: 1, best: 58.5 },
       { id: 'random', title: 'Random exam, balanced by domain and difficulty', minutes: 120, attempts: 0 },

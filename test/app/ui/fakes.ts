@@ -102,7 +102,9 @@ function fakeSession(now: () => number): Session {
       return change({
         lab,
         directory: '/work',
+        mode: 'practice',
         timeUsed: 65_000,
+        isPaused: false,
         hintsShown: [],
         hintsLeft: 2,
         solved: false,
@@ -110,8 +112,6 @@ function fakeSession(now: () => number): Session {
       });
     },
     taskShown: () => {},
-    costs: () => ({ check: 'submission', available: 100, hint: 20, solution: 100, isUnseen: true }),
-    outcome: () => undefined,
     terminal: () => undefined,
     check: (): LabScore => ({
       points: 60,
@@ -295,6 +295,7 @@ export function fakeMachine(): AppDeps & {
     tutorial,
     now,
     translations: loadTranslations('en'),
+    saveDispute: () => '/home/me/dispute.md',
     saveReport: async () => '/home/me/report.md',
   };
 }

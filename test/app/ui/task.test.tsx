@@ -1,66 +1,25 @@
-// Tests working on a task: the costs of the keys, results in a small window, and the documentation for the task.
+// Tests working on a task: practice and tests, results in a small window, and the documentation for the task.
 import { expect, it } from 'vitest';
 import { cutAtSentence } from '#app/ui/text/wrap.ts';
-import type { CheckResult, LabCosts } from '#practice/session/labs/index.ts';
-import type { TaskOutcome } from '#practice/study/index.ts';
+import type { CheckResult } from '#practice/session/labs/index.ts';
 import { keys, openTestApp } from './window.tsx';
 
-const unseen: LabCosts = { check: 'submission', available: 100, hint: 20, solution: 100, isUnseen: true };
-
-async function openLab(columns: number, rows: number, costs = unseen, id = 'web') {
+async function openLab(columns: number, rows: number, id = 'web') {
   const window = openTestApp(columns, rows);
   const { session } = window.deps;
-  session.costs = () => costs;
   session.start(id);
   window.app.work('lab', id);
   await window.type('');
   return { ...window, session, lastRows: (count: number) => window.frame().split('\n').slice(-count) };
 }
 
-it('states the costs before a key is pressed, and updates them after the first change', async () => {
-  const { type, session, lastRows } = await openLab(80, 24, { ...unseen, check: 'free' });
-  expect(lastRows(2)[0]).toBe(' F2 is free now, but submits after a change. Hint: -20 points. Solution: -100.');
-  session.costs = () => unseen;
-  await type('k run web\r');
-  expect(lastRows(2)[0]).toBe(' F2 submits your work. Later fixes earn 10%. Hint: -20 points. Solution: -100.');
-});
-
-it('asks before a check that the screen still offers as free', async () => {
-  const { type, frame, session, lastRows } = await openLab(80, 24, { ...unseen, check: 'free' });
-  session.costs = () => unseen;
-  await type(keys.f2);
-  expect(lastRows(1)[0]).toMatch(/^ The cluster has changed, so this check is your submission\. Check\? +y Yes/);
-  await type('n');
-  expect(frame()).not.toContain('60 of 100');
-});
-
-it('asks for the solution only once, and says how the solve counted', async () => {
-  const { type, frame, session, lastRows } = await openLab(80, 24);
+it('names no price in practice, and asks for the solution only once', async () => {
+  const { type, frame, lastRows } = await openLab(80, 24);
+  expect(lastRows(2)[0]).toBe('');
   await type(keys.f4);
-  expect(lastRows(1)[0]).toMatch(/^ Show the solution\? It costs 100 points\. +y Yes/);
+  expect(lastRows(1)[0]).toMatch(/^ You have not solved this lab yet\. Show the solution\? +y Yes/);
   await type('y', keys.escape, keys.f4);
   expect(frame()).toMatch(/^ Solution: A web server/);
-  const outcome: TaskOutcome = {
-    ...{ isSolved: true, help: { hints: 0, solution: true }, isResubmission: false },
-    ...{ counted: 0, isUnseen: true, returnsTomorrow: true },
-  };
-  session.outcome = () => outcome;
-  session.check = () => ({ points: 100, passed: true, results: [] });
-  await type(keys.f2);
-  expect(frame()).toContain(' Solved with the solution. It returns tomorrow. It counts as 0 of 100 toward\n');
-});
-
-it('says why a solve after a failed check counts so little', async () => {
-  const { type, frame, session } = await openLab(80, 24);
-  session.outcome = () => ({
-    ...{ isSolved: true, help: { hints: 0, solution: false }, isResubmission: true },
-    ...{ counted: 8, isUnseen: true, returnsTomorrow: false },
-  });
-  session.check = () => ({ points: 100, passed: true, results: [] });
-  await type(keys.f2);
-  expect(frame().replace(/\s+/g, ' ')).toContain(
-    'fixes after the first check earn only 10% of their points. It counts as 8 of 100 toward your readiness.',
-  );
 });
 
 it('starts the task pane at a paragraph when a result takes some of its rows', async () => {
@@ -111,7 +70,7 @@ it.each([
 });
 
 it('opens the pages for the task beside the terminal, and keeps one there while the user types', async () => {
-  const { type, frame } = await openLab(160, 45, unseen, 'claim');
+  const { type, frame } = await openLab(160, 45, 'claim');
   await type('one\r', keys.f8);
   expect(frame()).toMatch(/\n For this task +│ candidate@base:~\$ one\n > Claims .*│ said: one\n/);
   await type('\r', keys.right, 'two\r');
@@ -120,22 +79,14 @@ it('opens the pages for the task beside the terminal, and keeps one there while 
   expect(frame()).toContain('Create the Deployment `claim`');
 });
 
-it('warns once in an exam, before a page counts as help', async () => {
+it('does not order the pages by the task in an exam, and records the ones that are opened', async () => {
   const { app, deps, type, frame } = openTestApp(80, 24);
   const recorded: string[] = [];
-  Object.assign(deps.session.exam, {
-    needsPageWarning: true,
-    recordPages: (ids: string[]) => {
-      recorded.push(...ids);
-      Object.assign(deps.session.exam, { needsPageWarning: false });
-      return true;
-    },
-  });
+  deps.session.exam.recordPages = (ids) => void recorded.push(...ids);
   app.navigate('exams');
-  await type('\r', 'y', keys.f8);
-  expect(frame()).toContain(' The real exam does not have these pages.');
-  expect(recorded).toEqual([]);
-  await type('pvc', '\r', keys.left);
+  await type('\r', 'y', keys.f7, keys.f8);
+  expect(frame()).toContain('Claims');
+  expect(frame()).not.toContain('For this task');
+  await type('pvc', '\r');
   expect(recorded).toEqual(['claims']);
-  expect(frame()).not.toContain('The real exam');
 });

@@ -118,7 +118,7 @@ describe('a timer continues after the clock is set back', () => {
       ...run('c', 4000),
     ];
     const timeline = buildTimeline(events, () => true);
-    const clock = createAttemptClock(timeline);
+    const clock = createAttemptClock(timeline, false);
     expect(timeline.steps.map(({ at }) => clock(at))).toEqual([5000, 6000, 10_000]);
     expect(computeTimeBreakdown(timeline, clock, false)).toMatchObject({ total: 11_000, commands: 3000, other: 8000 });
   });

@@ -172,7 +172,7 @@ it('records an attempt once, with its score, time, hints and values', () => {
       firstPoints: 0,
       time: 60_000,
       hints: 1,
-      helpAtSubmission: { hints: 0, solution: false },
+      outline: expect.objectContaining({ domain: 'troubleshooting' }),
     },
   ]);
   expect(session.progress.view()).toMatchObject({
@@ -220,13 +220,13 @@ describe('export and import', () => {
     expect(store.readProgress().attempts.map(({ lab }) => lab)).toEqual(['ts-1', 'st-1', 'ts-2']);
   });
 
-  it('format 3 carries the goal and the first score, and keeps the local choices', () => {
+  it('format 4 carries the goal and the first score, and keeps the local choices', () => {
     recordAttempts(attempt('ts-1', 3, 100, { firstPoints: 40 }));
     session.progress.setGoal({ examDate: '2026-04-01', minutes: 30 });
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(3);
+    expect(JSON.parse(session.progress.exported()).format).toBe(4);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });
@@ -325,8 +325,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 3', '"format": 4'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 4; this version supports formats 1 to 3).',
+      (text) => text.replace('"format": 4', '"format": 5'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 5; this version supports formats 1 to 4).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));

@@ -12,6 +12,7 @@ import { keepAliveInterval } from '../../cluster/clock.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
 import { closeOrphanedCluster, openDrillLab } from '../../session/diskSessionStore.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
+import { userHomeDirectory } from '../../system/home.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
 import { ClusterPoller } from '../../cluster/clusterPoller.ts';
 import { readPreferences, savePreferences } from '../../store/preferences.ts';
@@ -23,6 +24,7 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
 import { createWhyCaller } from '../../shell/whyCaller.ts';
+import { saveDisputeReport } from '../text/disputeText.ts';
 import type { AddCommand } from './types.ts';
 import { getChosenRelease } from '../../content/release.ts';
 import { removeTree } from '../../system/remove.ts';
@@ -117,6 +119,7 @@ export function createAppEnvironment(language?: string): AppDeps {
         reportMarkdown(report, this.translations),
       );
     },
+    saveDispute: (report) => saveDisputeReport(report, userHomeDirectory()),
     get translations() {
       translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
       return translations;

@@ -1,5 +1,5 @@
 // cka-lab check: grades the current lab. Exits with 0 only for a full score.
-import type { LabCheck, Session } from '#practice/session/labs/index.ts';
+import type { LabScore, Session } from '#practice/session/labs/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import {
   withKubectlErrors,
@@ -8,9 +8,7 @@ import {
   openRealLabs,
   openServerOfLab,
 } from '../../remote/labs.ts';
-import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
-import { describeCosts, describeOutcome } from '../text/costText.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { scoreJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -22,22 +20,23 @@ interface CheckOptions extends ClusterSelection {
   json?: boolean;
 }
 
-const freeCheckNote = 'You have not changed anything yet, so this check was free.';
-
-function printScore(session: Session, score: LabCheck, { json }: CheckOptions): void {
+/** `describe` returns the note below the score, which may be empty. */
+export function printScore(
+  session: Session,
+  score: LabScore,
+  { json }: CheckOptions,
+  describe = (): string => '',
+): void {
   const style = detectOutputStyle();
   const open = session.opened();
   process.exitCode = score.passed ? 0 : 1;
   if (json) {
-    writeOut(scoreJson({ ...score, results: score.withheld ?? score.results }, open));
+    writeOut(scoreJson(score, open));
     return;
   }
-  const outcome = session.outcome();
-  const note = score.withheld
-    ? `${freeCheckNote} ${describeCosts(session.costs())}`.trimEnd()
-    : outcome && describeOutcome(outcome, score.passed);
-  writeOut(formatLabScore(score, open, style) + (note ? `${formatUserMessage(note, style.width)}\n` : ''));
-  if (!score.passed && !score.withheld) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
+  const note = describe();
+  writeOut(formatLabScore(score, open, style) + (note && `${note}\n`));
+  if (!score.passed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }
 
 function checkStep(session: Session, { json }: CheckOptions): void {

@@ -2,8 +2,7 @@
 import type { FoundPage } from '#practice/session/labs/index.ts';
 import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { writeError, writeOut } from '../../system/stdio.ts';
-import { pageWarning } from '../text/costText.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatSearchResults, formatOtherMatches, formatPageList, formatDocsPage } from '../text/docsText.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -33,8 +32,7 @@ export const docs: AddCommand = (program) => {
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
       const shown = json ? (named ? [named] : found) : query !== '' && selected ? [selected] : [];
-      if (exam.recordPages(shown.map(({ page }) => page.id)))
-        writeError(`${formatUserMessage(pageWarning, style.width)}\n\n`);
+      exam.recordPages(shown.map(({ page }) => page.id));
       if (named && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));

@@ -7,6 +7,7 @@ import { writeOut } from '../../system/stdio.ts';
 import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
 import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
 import { formatExamReport } from '../text/reportText.ts';
+import { describeReplacedLab } from '../text/resultText.ts';
 import type { AddCommand } from './types.ts';
 
 export function parseNumber(text: string): number {
@@ -50,8 +51,10 @@ function addStart(command: Command): void {
         .conflicts('minutes'),
     )
     .action((id: string, options: ExamOptions) => {
-      const { exam } = openSession();
+      const session = openSession();
+      const [{ exam }, before] = [session, session.current()];
       exam.start(id, options);
+      if (before?.mode === 'test') writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
       writeOut(
         formatUserMessage(

@@ -10,7 +10,7 @@ import type { AddCommand } from './types.ts';
 export const hint: AddCommand = (program) => {
   program
     .command('hint')
-    .description('show the next hint for the current lab (costs 20% of its points)')
+    .description('show the next hint for the current lab')
     .action(() => {
       const session = openActiveSession();
       session.leaveIntro();

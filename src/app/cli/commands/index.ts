@@ -7,6 +7,7 @@ import { cluster } from './cluster.ts';
 import { completion } from './completion.ts';
 import { dashboard } from './dashboard.ts';
 import { demo } from './demo.ts';
+import { dispute } from './dispute.ts';
 import { docs } from './docs.ts';
 import { drill, drills } from './drill.ts';
 import { exam } from './exam.ts';
@@ -38,6 +39,7 @@ import { start } from './start.ts';
 import { status } from './status.ts';
 import { stop } from './stop.ts';
 import { task } from './task.ts';
+import { submit, test } from './test.ts';
 import { tutorial } from './tutorial.ts';
 import { why } from './why.ts';
 import type { AddCommand } from './types.ts';
@@ -58,7 +60,10 @@ export const commands: readonly AddCommand[] = [
   review,
   reset,
   stop,
-  helpSection('Drills and exams'),
+  helpSection('Tests, drills, and exams'),
+  test,
+  submit,
+  dispute,
   drills,
   drill,
   exam,

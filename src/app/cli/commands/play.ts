@@ -6,12 +6,13 @@ import { type Lab, printable, type Session, SessionError } from '#practice/sessi
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
-import { writeOut } from '../../system/stdio.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatPreflight } from '../../ui/text/setup.ts';
 import { taskJson, toJson } from '../text/json.ts';
 import { inEnglish, detectOutputStyle } from '../text/outputStyle.ts';
 import { formatCourse } from '../text/stepText.ts';
 import { openAppAt } from './open.ts';
+import { describeReplacedLab } from '../text/resultText.ts';
 import { confirmDiscard, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 
@@ -47,6 +48,7 @@ function startWithoutApp(session: Session, lab: Lab, json = false): void {
   session.leaveIntro();
   if (json) writeOut(taskJson(session.opened()));
   else printStartedLab(session, before);
+  if (json && before?.mode === 'test') writeError(describeReplacedLab(session, before));
   session.taskShown();
 }
 

@@ -1,7 +1,5 @@
 // cka-lab reset: restarts the current lab from its initial state.
 import { openSession } from '../../session/diskSessionStore.ts';
-import { formatUserMessage } from '../../system/invocation.ts';
-import { formatCount } from '../../ui/text/inlineText.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatSetupReport } from '../text/stepText.ts';
@@ -18,10 +16,5 @@ export const reset: AddCommand = (program) => {
       session.taskShown();
       writeOut(formatSetupReport(session.opened().steps?.setup, detectOutputStyle()));
       writeOut(`Restarted ${lab.id}. The cluster and files are back in their starting state.\n`);
-      const costs = session.costs();
-      if (costs.isUnseen && costs.available < 100)
-        writeOut(
-          `${formatUserMessage(`Earlier help and checks still count: solving it now counts as ${formatCount(costs.available, 'point')}.`)}\n`,
-        );
     });
 };

@@ -20,7 +20,7 @@ const toPipeableScript = (script: string): string => `{\n${extractScriptCommands
 export const solution: AddCommand = (program) => {
   program
     .command('solution')
-    .description('show the solution and explanation (the lab then counts as 0 points)')
+    .description('show the solution and explanation')
     .option('--script', 'print only the commands, as a script for the base host')
     .action((options: { script?: boolean }) => {
       const session = openActiveSession();

@@ -15,17 +15,20 @@ import { substituteInvocation, formatUserMessage } from '../../system/invocation
 import { openSession } from '../../session/diskSessionStore.ts';
 import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
-import { describeCosts } from '../text/costText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
+import { describeReplacedLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import { parseNumber } from './exam.ts';
 import type { AddCommand } from './types.ts';
 
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
-const nextStepsMessage =
-  'Run `cka-lab shell` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.\nRun `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
+const shellMessage =
+  'Run `cka-lab shell` to open a shell in this directory with the simulated kubectl, k, helm, ssh, and scp.\n';
+const practiceMessage = 'Run `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
+const testMessage =
+  'This is a test, with no checks or hints. Run `cka-lab submit` when you are done.\nIf you stop it or open something else, it is graded as it is.\n';
 
 const isInteractive = (): boolean => process.stdin.isTTY === true && isStdoutTerminal();
 
@@ -35,9 +38,13 @@ const isLabId = (id: string | undefined): id is string => id !== undefined && id
 const readConfirmation = (): boolean => /^y/i.test(readStdinLine() ?? '');
 
 /** Prompts only in an interactive terminal. Scripts proceed without confirmation. */
-export function confirmDiscard({ lab }: OpenLab): boolean {
+export function confirmDiscard({ lab, mode }: OpenLab): boolean {
   if (!isInteractive()) return true;
-  writeOut(`Your work in the current lab, "${lab.title}", will be lost. Continue? [y/N] `);
+  writeOut(
+    mode === 'test'
+      ? `The current test, "${lab.title}", will be graded as it is. Continue? [y/N] `
+      : `Your work in the current lab, "${lab.title}", will be lost. Continue? [y/N] `,
+  );
   return readConfirmation();
 }
 
@@ -85,10 +92,11 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
 export function printStartedLab(session: Session, before: OpenLab | undefined): void {
   const open = session.opened();
   writeOut((open.steps ? formatOpenedPage : formatLabTask)(open, detectOutputStyle()));
-  if (before && !before.solved) writeOut(`Your work in the previous lab, ${before.lab.id}, was discarded.\n`);
-  const costs = describeCosts(session.costs());
-  if (costs) writeOut(`${formatUserMessage(costs)}\n`);
-  if (!open.steps && !process.env.CKA_LAB_SHELL) writeOut(formatUserMessage(nextStepsMessage));
+  writeOut(describeReplacedLab(session, before));
+  const isOutsideShell = !open.steps && !process.env.CKA_LAB_SHELL;
+  if (isOutsideShell) writeOut(formatUserMessage(shellMessage));
+  if (open.mode === 'test') writeOut(formatUserMessage(testMessage));
+  else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
 }
 
 /** Returns false if the user chose to keep the current lab. */
@@ -97,7 +105,7 @@ export function startOnSimulatedCluster(id: string | undefined): boolean {
   const before = session.current();
   if (before && !before.solved && id === undefined && !isInteractive())
     throw new SessionError(
-      `The lab ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to discard your work and start the recommended lab.`,
+      `The ${before.mode === 'test' ? 'test' : 'lab'} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${before.mode === 'test' ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
   if (before && !before.solved && !confirmDiscard(before)) return false;
   const { lab, why } = isLabId(id) ? { lab: { id }, why: undefined } : session.progress.next();

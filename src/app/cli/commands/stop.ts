@@ -9,6 +9,7 @@ import {
 } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatKeptResources, formatUserCreatedResources } from '../text/realClusterText.ts';
+import { describeReplacedLab } from '../text/resultText.ts';
 import type { AddCommand } from './types.ts';
 
 interface StopOptions extends ClusterSelection {
@@ -31,12 +32,16 @@ function stopOnRealCluster({ keep, ...target }: StopOptions): void {
 export const stop: AddCommand = (program) => {
   program
     .command('stop')
-    .description('stop the current lab and return to the sandbox cluster')
+    .description('stop the current lab or test and return to the sandbox cluster')
     .option('--kubeconfig <file>', 'stop the lab on the real cluster in this kubeconfig, and delete its resources')
     .option('--context <name>', 'context to use from the kubeconfig')
     .option('--keep', 'stop a lab on a real cluster without contacting the cluster or deleting its resources')
     .action((options: StopOptions) => {
       if (options.kubeconfig !== undefined || options.keep || isRealLabActive()) return stopOnRealCluster(options);
-      writeOut(`Stopped ${openSession().stop().id}. Switched to the sandbox cluster.\n`);
+      const session = openSession();
+      const before = session.current();
+      const { id } = session.stop();
+      if (before?.mode === 'test') writeOut(describeReplacedLab(session, before));
+      writeOut(`Stopped ${id}. Switched to the sandbox cluster.\n`);
     });
 };

@@ -2,7 +2,7 @@
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
 import { domains, drillGroups, listTaskFamilies } from '#practice/session/labs/index.ts';
-import { readDrills, readExams, readPages, readTutorials } from '../../content/labs.ts';
+import { readDrills, readExams, readPages, readSkills, readTutorials } from '../../content/labs.ts';
 import { readOfferedLabs } from '../../content/offeredLabs.ts';
 import { availableLanguages } from '../../content/translations.ts';
 import { selectableReleases } from '#releases/index.ts';
@@ -17,6 +17,7 @@ const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = 
   lab: () => describeItems([...readOfferedLabs(), ...listTaskFamilies()]),
   exam: () => [...describeItems(readExams()), { word: 'generated' }, { word: 'placement' }, { word: 'random' }],
   'tutorial id': () => describeItems(readTutorials()),
+  'test subject': () => [...describeItems([...readSkills(), ...listTaskFamilies()]), ...listDomains()],
   domain: listDomains,
   kubernetes: () => [...selectableReleases.map(({ name }) => ({ word: name })), { word: 'current' }],
   lang: () => availableLanguages().map((word) => ({ word })),

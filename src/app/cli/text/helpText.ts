@@ -26,6 +26,15 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab start ca-rbac-sa-deployer': 'Start a lab by its ID',
     'cka-lab start gen-network-policy': 'Start a new generated task',
   },
+  test: {
+    'cka-lab test': 'Take the test that your plan needs',
+    'cka-lab test rbac': 'Test one skill',
+    'cka-lab test storage': 'Test a skill of one domain',
+  },
+  dispute: {
+    'cka-lab dispute': 'Withdraw the latest result',
+    'cka-lab dispute 12 --undo': 'Restore the result of attempt 12',
+  },
   play: {
     'cka-lab play scenarios/rbac': 'Play a scenario in the app',
     'cka-lab play scenarios': 'Choose a scenario of a course',
@@ -90,7 +99,7 @@ const formatCommandTerm = (command: Command): string =>
 /** The commands that `cka-lab --help` describes. It only names the others. */
 const mainCommands = new Set([
   ...['labs', 'start', 'incident', 'task', 'check', 'why', 'hint', 'solution', 'review', 'reset', 'stop'],
-  ...['drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'kubectl', 'ssh'],
+  ...['test', 'submit', 'drill', 'exam', 'progress', 'plan', 'docs', 'sandbox', 'tutorial', 'shell', 'kubectl', 'ssh'],
 ]);
 
 const isMainCommand = (command: Command): boolean => mainCommands.has(command.name());

@@ -1,8 +1,7 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import { maxPointsOf, type OpenLab, type LabCheck, type LabScore } from '#practice/session/labs/index.ts';
+import { maxPointsOf, type OpenLab, type LabScore } from '#practice/session/labs/index.ts';
 import { renderCheckResult, renderLikelyMistake } from '../../ui/screens/pager/checks.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
-import { wrapSpans } from '../../ui/text/wrap.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 
@@ -12,19 +11,10 @@ function ungradedText({ left = [] }: LabScore): string {
   return lines.length > 0 ? `Not graded, because these checks need the simulated cluster:\n${lines.join('')}` : '';
 }
 
-const formatTitles = ({ results }: LabScore, width: number): string[] =>
-  results.flatMap(({ points, weight, title }) =>
-    wrapSpans([{ text: title }], width - 9).map(
-      (line, i) => `${(i === 0 ? `${points}/${weight}` : '').padStart(7)}  ${line}`,
-    ),
-  );
-
-export function formatLabScore(score: LabCheck, { lab, timeUsed }: OpenLab, { theme, width }: OutputStyle): string {
-  const checks = score.withheld
-    ? formatTitles(score, width)
-    : score.results
-        .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), inEnglish({ theme, width })))
-        .filter((line) => line !== '');
+export function formatLabScore(score: LabScore, { lab, timeUsed }: OpenLab, { theme, width }: OutputStyle): string {
+  const checks = score.results
+    .flatMap((result) => renderCheckResult(withLocalFindings(result, lab), inEnglish({ theme, width })))
+    .filter((line) => line !== '');
   const total = `${score.points} of ${maxPointsOf(score)} points`;
   const verdict = score.passed ? theme.success(`${total}: solved`) : theme.warning(total);
   return [

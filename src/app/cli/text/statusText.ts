@@ -20,6 +20,17 @@ function formatFields(fields: Readonly<Record<string, string>>, nextStep: string
   return `${lines.join('')}\n${formatUserMessage(nextStep)}\n`;
 }
 
+const formatTestStatus = ({ lab, timeUsed, isPaused, directory }: OpenLab, { theme }: OutputStyle): string =>
+  formatFields(
+    {
+      Test: `${theme.strong(lab.id)} (${lab.title})`,
+      State: isPaused ? 'paused' : 'in progress',
+      Time: `${formatClockDuration(timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
+      Directory: quoteShellArgument(directory),
+    },
+    'Run `cka-lab task` to show the task, or `cka-lab submit` to have it graded.',
+  );
+
 function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle): string {
   const { lab, solved } = open;
   return formatFields(
@@ -63,6 +74,7 @@ function formatExamSummary(exam: ExamView, style: OutputStyle): string {
 
 export function formatStatus(status: PracticeStatus, style: OutputStyle): string {
   if (status.mode === 'lab' && status.open.steps) return formatStepStatus(status.open, style);
+  if (status.mode === 'lab' && status.open.mode === 'test') return formatTestStatus(status.open, style);
   if (status.mode === 'lab') return formatLabStatus(status.open, status.isReal, style);
   if (status.mode === 'exam') return formatExamSummary(status.exam, style);
   if (status.mode === 'tutorial')
@@ -74,8 +86,9 @@ export function formatStatus(status: PracticeStatus, style: OutputStyle): string
   );
 }
 
-const labStatusFields = ({ lab, solved, timeUsed, hintsShown, directory }: OpenLab, realCluster: boolean) => ({
+const labStatusFields = ({ lab, mode, solved, timeUsed, hintsShown, directory }: OpenLab, realCluster: boolean) => ({
   ...labFields(lab),
+  mode,
   solved,
   time: timeUsed,
   hintsShown: hintsShown.length,

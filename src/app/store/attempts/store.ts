@@ -211,6 +211,11 @@ export class DiskAttemptStore implements AttemptStore {
     return { header, setup, events, hasGaps, isTruncated, isRestorable: isSameSimulator(by) };
   }
 
+  readEvents(id: number): readonly AttemptEvent[] | undefined {
+    const journal = ignoreErrors(() => readFileSync(journalPath(this.pathOf(id))));
+    return journal && journal.length < maxJournalSize ? decodeJournal(journal.toString()).events : undefined;
+  }
+
   readState(id: number, key: StateKey): ClusterState | undefined {
     return ignoreErrors(() => unpackCluster(readStateLines(this.pathOf(id), key)));
   }

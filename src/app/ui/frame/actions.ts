@@ -14,7 +14,7 @@ export interface Action {
   letter?: string;
   /**
    * Keys that run the action directly, such as `enter` or `escape`. A function key has one meaning on all screens: F1
-   * help, F2 check, F3 hint, F4 solution, F5 previous, F6 back, F7 next, F8 documentation, F9 components and F10 quit.
+   * help, F2 check or submit, F3 hint, F4 solution, F5 previous, F6 back, F7 next, F8 documentation, F9 components and F10 quit.
    */
   keys?: readonly string[];
   /** How the footer and the help name the keys, if `keys` does not list them. */

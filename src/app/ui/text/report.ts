@@ -88,9 +88,9 @@ export const renderDomainPoints = (
     );
   });
 
-/** The points, the time, the hosts, and whether the task was seen before or solved with help. */
+/** The points, the time, the hosts, and whether the task was seen before or its result is withdrawn. */
 export function describeTaskResult(task: TaskReport, translations: Translations): string {
-  const { earned, weight, opened, time, minutes, hosts = [], seen, pages } = task;
+  const { earned, weight, opened, time, minutes, hosts = [], seen, withdrawn } = task;
   return [
     translations.format('report.task.points', { earned, weight }),
     translations.format(opened ? 'report.task.time' : 'report.task.neverOpened', {
@@ -99,7 +99,7 @@ export function describeTaskResult(task: TaskReport, translations: Translations)
     }),
     ...(opened && hosts.length > 0 ? [translations.format('report.task.hosts', { hosts: hosts.join(', ') })] : []),
     ...(seen ? [translations.format('report.task.seen')] : []),
-    ...(pages.length > 0 ? [translations.format('report.task.pages', { count: pages.length })] : []),
+    ...(withdrawn ? [translations.format('report.task.withdrawn')] : []),
   ].join(', ');
 }
 

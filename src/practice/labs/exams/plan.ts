@@ -91,8 +91,6 @@ export interface RunningExam {
   leaving?: true;
   /** The time warnings that the user has seen, in minutes. */
   warned: number[];
-  /** The user has been warned that the built-in pages count as help. */
-  warnedOfPages?: true;
   /** One line for each deviation from the plan. */
   notes: string[];
   /** The contents of the user's notepad. */

@@ -8,6 +8,7 @@ import { DrillRunner } from '../drills/index.ts';
 import { isOver, minute, readExamClock } from './clock.ts';
 import { findTaskOfHost } from './hosts.ts';
 import { generateLabs } from '../generatedLabs.ts';
+import { endTest } from '../labs/grading.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
 import { type ExamReport, buildExamReport } from './report.ts';
 import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsToFill } from './start.ts';
@@ -45,7 +46,7 @@ export class ExamRunner {
     return this.store.readExam() !== undefined;
   }
 
-  /** Starts an exam and its clock. Closes any open lab. Each task is prepared when it is first opened. */
+  /** Starts an exam and its clock. Closes any open lab or test. Each task is prepared when it is first opened. */
   start(id: string, options: ExamOptions = {}): ExamView {
     const { store } = this;
     this.refuseWhenRunning();
@@ -53,6 +54,7 @@ export class ExamRunner {
     const labs = listLabsToFill(store, exam);
     store.transact(() => {
       this.refuseWhenRunning();
+      endTest(store);
       const { opened, tutorialCluster } = store.readProgress();
       // Leaving loads and saves the cluster even if it is the sandbox.
       if (opened || tutorialCluster) store.leave();
@@ -154,26 +156,14 @@ export class ExamRunner {
     });
   }
 
-  /** Whether an exam is in progress in which the user has not been warned that the built-in pages count as help. */
-  get needsPageWarning(): boolean {
-    const exam = this.store.readExam();
-    return exam !== undefined && !exam.warnedOfPages;
-  }
-
-  /**
-   * Call when built-in pages are shown. In an exam, they count as help for the current task. Returns true the first
-   * time in each exam, when the caller must warn the user.
-   */
-  recordPages(ids: readonly string[]): boolean {
-    if (!this.isRunning || ids.length === 0) return false;
-    const isFirst = this.needsPageWarning;
+  /** Call when built-in pages are shown. The report lists them for the current task. */
+  recordPages(ids: readonly string[]): void {
+    if (!this.isRunning || ids.length === 0) return;
     const now = readExamClock(this.store);
     this.save((exam) => {
-      exam.warnedOfPages = true;
       const task = exam.tasks.find(({ n }) => n === exam.current);
       if (task && !isOver(exam, now)) task.pages = [...new Set([...(task.pages ?? []), ...ids])];
     });
-    return isFirst;
   }
 
   /** Ends the exam, grades each task in its final state, and restores the user's own cluster. */

@@ -21,7 +21,7 @@ export interface TaskReport extends Omit<TaskRecord, 'results'> {
   results: readonly CheckResult[];
   /** The user had seen the task, its shape or its faults before the exam. */
   seen: boolean;
-  /** The built-in pages that were opened. They count as help in the estimate, but do not change the score. */
+  /** The built-in pages that were opened. */
   pages: readonly string[];
   /** The points contributed to the exam total, from 0 to `weight`. */
   earned: number;

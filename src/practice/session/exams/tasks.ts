@@ -12,7 +12,7 @@ import {
   type TaskRecord,
 } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { shapeFieldOf } from '../generatedLabs.ts';
+import { describeSavedTask } from '../generatedLabs.ts';
 import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
 import {
   examEndTime,
@@ -30,6 +30,7 @@ import type { PreparedLabCluster } from '../labs/prepare.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { describeMissingLab } from '../labs/selection.ts';
+import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
 import { scoreLab, unopenedScore } from '../labs/score.ts';
 import { copyClusterState } from '../world.ts';
@@ -153,7 +154,11 @@ export class ExamTasks {
       const state = wasOpened(task) ? this.stateAtEnd(exam, task, now) : undefined;
       // The cluster in use keeps running until the result is saved.
       if (state) finalStates.push(copyClusterState(state));
-      tasks.push(this.gradedTask(exam, task, this.score(exam, task, state, deadline), now));
+      const changed = state !== undefined && hasChanges(store, state);
+      tasks.push({
+        ...this.gradedTask(exam, task, this.score(exam, task, state, deadline), now),
+        ...(changed && { changed }),
+      });
     }
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
@@ -182,7 +187,7 @@ export class ExamTasks {
     return {
       n,
       lab: lab.id,
-      ...shapeFieldOf(lab.id),
+      ...describeSavedTask(this.store, lab),
       title: lab.title,
       domain: lab.domain,
       competency: lab.competency,
@@ -242,6 +247,18 @@ export class ExamTasks {
 
 /** A task that was prepared in advance but never opened cannot contain any work. */
 export const wasOpened = ({ before, ahead }: RunningTask): boolean => before !== undefined && !ahead;
+
+/** Whether the task's record shows that the user has changed its cluster or a file that is graded. */
+function hasChanges(store: SessionStore, { attempt }: ClusterState): boolean {
+  if (!attempt || !store.attempts) return false;
+  try {
+    store.attempts.recordFiles(attempt.id, attempt.place);
+    return new RecordedAttempt(store, store.attempts, attempt.id).hasChanges;
+  } catch (error) {
+    if (error instanceof SessionError) return false;
+    throw error;
+  }
+}
 
 const taskIn = (exam: RunningExam, n: number): RunningTask => exam.tasks.find((task) => task.n === n) as RunningTask;
 

@@ -1,7 +1,7 @@
 // Hints for an incident. They follow the lowest fault whose evidence is still visible.
 import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import { type IncidentPlan, matchesOutput, type PlannedFault } from '../../labs/index.ts';
+import { type IncidentPlan, type Lab, matchesOutput, type PlannedFault } from '../../labs/index.ts';
 import { recordHint } from '../labs/results.ts';
 import { runScriptOnHost } from '../scripts/run.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -29,17 +29,20 @@ export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base
 }
 
 /** Reveals the next hint for the open fault, or repeats its last one if all have been shown. */
-export function revealIncidentHint(store: SessionStore, plan: IncidentPlan): { text: string; number: number } {
+export function revealIncidentHint(
+  store: SessionStore,
+  lab: Lab,
+  plan: IncidentPlan,
+): { text: string; number: number } {
   const shown = store.readProgress().opened?.incidentHints ?? [];
   const hints = store.withCluster((cluster) => runCancelable(() => findOpenFault(cluster, plan)))?.hints ?? [];
   const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? noEvidenceHint;
   if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
-  const clock = store.readClock();
   store.changeProgress((draft) => {
     if (!draft.opened) return;
     draft.opened.incidentHints = [...shown, text];
     draft.opened.hints += 1;
-    recordHint(draft, clock);
   });
+  recordHint(store, lab);
   return { text, number: shown.length + 1 };
 }

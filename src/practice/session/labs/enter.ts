@@ -9,8 +9,11 @@ import {
   type Opened,
   type PlaceholderValues,
   positionAt,
+  type SavedOutline,
   withValues,
 } from '../../labs/index.ts';
+import { describeSavedTask, isGeneratedLabId } from '../generatedLabs.ts';
+import { endTest } from './grading.ts';
 import { drawNextAttemptValues } from './selection.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
@@ -21,6 +24,8 @@ import { type SessionStore, SessionError } from '../sessionStore.ts';
 /** A new attempt at a lab, of which nothing has been saved yet. */
 export interface PreparedAttempt {
   template: Lab;
+  /** Set if the task was drawn for this attempt. */
+  outline?: SavedOutline;
   state: ClusterState;
   /** The contents of the working directory. */
   files: Readonly<Record<string, string>>;
@@ -45,12 +50,31 @@ export function refuseHelp(store: SessionStore, command: string): void {
     );
 }
 
+export function refuseWhenBusy(store: SessionStore): void {
+    refuseInExam(store);
+    const { opened, tutorialCluster } = store.readProgress();
+    const lab = opened?.lab;
+    if (tutorialCluster !== undefined)
+      throw new SessionError(
+        `The tutorial ${tutorialCluster.id} is in progress on its own cluster. Run \`cka-lab stop\` to return to the sandbox cluster.`,
+      );
+    if (opened?.mode === 'test')
+      throw new SessionError(
+        'A test is in progress. Run `cka-lab stop` to have it graded and return to the sandbox cluster.',
+      );
+    if (lab)
+      throw new SessionError(
+        `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
+      );
+}
+
 function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
   const values = kept ?? drawNextAttemptValues(store, template);
   const lab = withValues(template, values);
   const { state, before, setup } = loadOrPrepareStart(store, { lab });
   return {
     template,
+    ...(!kept && isGeneratedLabId(lab.id) && { outline: describeSavedTask(store, lab).outline }),
     state,
     files: givenFilesOf(lab),
     // A review grades every state with the same checks, so it cannot follow steps.
@@ -63,12 +87,14 @@ function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderVa
   };
 }
 
-/** Replaces the current cluster and any open lab with the attempt. */
-export function commitAttempt(store: SessionStore, { template, state, files, record, opened }: PreparedAttempt): void {
+/** Replaces the current cluster and any open lab with the attempt. An open test is graded first. */
+export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): void {
+  const { template, outline, state, files, record, opened } = prepared;
   const lab = template.id;
   store.transact(() => {
     // Another window may have started an exam during the preparation.
     refuseInExam(store);
+    endTest(store);
     store.writeWorkDirectory(lab, files);
     const about = record?.about ?? { number: (store.readProgress().labs[lab]?.attempts ?? 0) + 1 };
     const attempt = record && startRecording(store, state, record.setup, lab, about);
@@ -83,12 +109,13 @@ export function commitAttempt(store: SessionStore, { template, state, files, rec
         hints: 0,
         ...opened,
       };
-      if (template.source) return;
-      const labRecord = opened.retry ? draft.labs[lab] : ensureLabRecord(draft, lab);
-      if (!labRecord) return;
-      // The checks of a retry are not recorded, so an attempt that follows it is no longer the first encounter.
-      if (opened.retry) labRecord.openedAt = 0;
-      else if (labRecord.attempts++ === 0) labRecord.openedAt = store.now();
+      if (template.source || opened.retry) return;
+      const labRecord = Object.assign(
+        ensureLabRecord(draft, lab),
+        { lastOpenedAt: store.now() },
+        outline && { outline },
+      );
+      if (labRecord.attempts++ === 0) labRecord.openedAt = store.now();
     });
   });
 }
@@ -96,3 +123,8 @@ export function commitAttempt(store: SessionStore, { template, state, files, rec
 /** `kept` are the values of the attempt that is being restarted. */
 export const enterLab = (store: SessionStore, template: Lab, kept?: PlaceholderValues): void =>
   commitAttempt(store, prepareAttempt(store, template, kept));
+
+export function enterTest(store: SessionStore, template: Lab): void {
+  const prepared = prepareAttempt(store, template);
+  commitAttempt(store, { ...prepared, opened: { ...prepared.opened, mode: 'test' } });
+}

@@ -34,6 +34,10 @@ export class GeneratedTasks {
     });
   }
 
+  lastTestPoints(id: string): number | undefined {
+    return this.store.readProgress().attempts.findLast(({ lab, mode }) => lab === id && mode === 'test')?.points;
+  }
+
   /** Returns the ID of a task for `Session.start`. Without a seed, it prefers a shape that is new to the user. */
   pick(family: string, level: TaskLevel = 2, seed?: number): string {
     const seenShapes = seed === undefined ? listSeenShapes(this.store.readProgress()) : [];

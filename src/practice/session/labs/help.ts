@@ -22,23 +22,20 @@ export function revealHint(
 }
 
 function takeNextHint(store: SessionStore, lab: Lab, hintsLeft: number): RevealedHint {
-  if (lab.incident) return revealIncidentHint(store, lab.incident);
+  if (lab.incident) return revealIncidentHint(store, lab, lab.incident);
   if (lab.hints.length === 0) throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
   const number = lab.hints.length - Math.max(0, hintsLeft - 1);
-  const clock = store.readClock();
-  store.changeProgress((draft) => {
-    if (hintsLeft === 0 || !draft.opened) return;
-    draft.opened.hints = number;
-    recordHint(draft, clock);
-  });
+  if (hintsLeft > 0) {
+    store.changeProgress(({ opened }) => opened && Object.assign(opened, { hints: number }));
+    recordHint(store, lab);
+  }
   return { text: lab.hints[number - 1] as string, number, of: lab.hints.length };
 }
 
 export function revealSolution(store: SessionStore, lab: Lab): { script: string; explanation: string } {
   if (lab.solution === '')
     throw new SessionError('This step has no separate solution. Run `cka-lab hint` to see its hints.');
-  const clock = store.readClock();
-  store.changeProgress((draft) => recordSolution(draft, lab.id, clock));
+  recordSolution(store, lab);
   recordForReview(store, 'solution');
   return { script: lab.solution, explanation: explainLab(lab) };
 }

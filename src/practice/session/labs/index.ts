@@ -1,5 +1,4 @@
-// The user's actions on labs: list them, start one, read its task, get the score, a hint or the solution, reset, and
-// stop.
+// The user's actions on labs and tests: start one, get the score, a hint or the solution, reset, and stop.
 import {
   createEmptyProgress,
   type Lab,
@@ -7,30 +6,23 @@ import {
   labAtPage,
   type SetupReport,
   type Opened,
-  type UserProgress,
   ensureLabRecord,
   type LabScore,
 } from '../../labs/index.ts';
-import { dueLabs, type TaskOutcome } from '../../study/index.ts';
-import {
-  computeLabCosts,
-  describeOpenOutcome,
-  isUntouched,
-  type LabCheck,
-  type LabCosts,
-  withholdFindings,
-} from './costs.ts';
+import { dueLabs } from '../../study/index.ts';
 import type { LabSummary } from './filter.ts';
-import { describeMissingLab, requireLabById, fillOpenedLab, labStateOf } from './selection.ts';
+import { describeMissingLab, requireLabById, fillOpenedLab, labStateOf, withPlausibleBestTime } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { enterLab, refuseHelp, refuseInExam } from './enter.ts';
+import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './enter.ts';
 import { ExamRunner } from '../exams/index.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
 import { revealHint, revealSolution } from './help.ts';
 import { GeneratedTasks } from './generatedTasks.ts';
-import { scoreLab } from './score.ts';
-import { computeTimeUsed, isPracticeOnly, recordScore, startTimer } from './results.ts';
+import { isGeneratedLabId } from '../generatedLabs.ts';
+import { endTest, gradeOpenLab, recordCheck } from './grading.ts';
+import { recordScore } from './results.ts';
+import { readTimer, startTimer } from './timer.ts';
 import { ProgressTracker } from '../progress.ts';
 import { AttemptReviews } from '../review/index.ts';
 import { StartRequests } from '../starts/index.ts';
@@ -133,7 +125,6 @@ export {
   RealLabs,
   type RealServer,
 } from '../real/index.ts';
-export type { LabCheck, LabCosts } from './costs.ts';
 export { scoreLab } from './score.ts';
 export type { FamilySummary } from './generatedTasks.ts';
 export type { ProgressOverview, ProgressTracker, SkillChange } from '../progress.ts';
@@ -149,8 +140,11 @@ export interface OpenLab {
   lab: Lab;
   /** The directory with the user's files for this lab. */
   directory: string;
-  /** Milliseconds from when the task was shown until it was solved, or until now; 0 before it is shown. */
+  mode: 'practice' | 'test';
+  /** The active milliseconds from showing the task until it was solved, or until now. */
   timeUsed: number;
+  /** The timer is stopped, because the user is away. */
+  isPaused: boolean;
   hintsShown: readonly string[];
   hintsLeft: number;
   solved: boolean;
@@ -186,9 +180,10 @@ export class Session {
     const progress = this.store.readProgress();
     const { opened, labs } = progress;
     const due = new Set(dueLabs(this.store.labs(), progress, this.store.now()));
-    return this.store
-      .labs()
-      .map((lab) => ({ lab, state: labStateOf(lab, opened, labs[lab.id], due.has(lab)), record: labs[lab.id] }));
+    return this.store.labs().map((lab) => {
+      const record = withPlausibleBestTime(labs[lab.id], lab);
+      return { lab, state: labStateOf(lab, opened, record, due.has(lab)), record };
+    });
   }
 
   get isOpen(): boolean {
@@ -204,10 +199,13 @@ export class Session {
     const whole = fillOpenedLab(found, opened);
     const steps = opened.position && viewSteps(whole, opened.position);
     const lab = steps ? labAtPage(whole, steps.page) : whole;
+    const { used, isPaused } = readTimer(this.store, opened);
     return {
       lab,
       directory: this.store.directoryOf(lab.id),
-      timeUsed: computeTimeUsed(opened, this.store.readClock()),
+      mode: opened.mode ?? 'practice',
+      timeUsed: used,
+      isPaused,
       hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
       hintsLeft: Math.max(0, lab.hints.length - opened.hints),
       solved: opened.solvedAt !== undefined,
@@ -230,54 +228,53 @@ export class Session {
     return this.opened();
   }
 
-  /** Call when the task is displayed: starts the lab's timer. */
+  /** Starts a generated task or an incident as a test. `progress.pickTest` chooses one that is new to the user. */
+  startTest(id: string): OpenLab {
+    this.refuseInExam();
+    if (!isGeneratedLabId(id)) throw new SessionError('Only a generated task or an incident can be a test.');
+    enterTest(this.store, requireLabById(this.store, id));
+    return this.opened();
+  }
+
+  /** Grades the open test. Its task then continues as practice. */
+  submit(): LabScore {
+    if (this.isOpen || this.exam.isRunning) this.opened();
+    const score = endTest(this.store);
+    if (score) return this.reviews.addLikelyMistake(this.opened().lab, score);
+    throw new SessionError(
+      'No test is in progress. Run `cka-lab test` to start one. In practice, run `cka-lab check` to check your work.',
+    );
+  }
+
+  /** Call when the task is displayed: starts or resumes the lab's timer. */
   taskShown(): void {
     const clock = this.store.readClock();
-    this.change((opened) => startTimer(opened, clock));
+    this.store.changeProgress(({ opened }) => opened && startTimer(opened, clock));
+    this.reviews.recordPresence('resume');
   }
 
   /**
    * Grades the current state of the cluster and files. If a step passes, the next one opens. Pass a grading function
-   * for a lab on a real cluster. A check before the user has changed anything is free, and withholds its findings.
+   * for a lab on a real cluster.
    */
-  check(graded: (lab: Lab, opened: Opened) => LabScore = (lab, opened) => this.graded(lab, opened)): LabCheck {
+  check(grade?: (lab: Lab, opened: Opened) => LabScore): LabScore {
+    const { store } = this;
+    refuseHelp(store, 'check');
     this.leaveIntro();
     // This is read first, so that the score is discarded if another window changes the step in between.
-    const opened = this.store.readProgress().opened as Opened;
+    const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
-    const score = graded(lab, opened);
-    if (opened.attempt !== undefined) this.store.attempts?.append(opened.attempt, { type: 'check' });
-    // Grading comes first, because it saves the files of open editors.
-    if (!score.passed && isUntouched(this.store, opened)) return withholdFindings(score);
+    const score = grade?.(lab, opened) ?? this.reviews.addLikelyMistake(lab, gradeOpenLab(store, lab, opened));
+    recordCheck(store, opened, score);
     if (steps?.isFinished) return score;
-    const clock = this.store.readClock();
-    const record = (): void =>
-      this.change((...saved) => recordScore(steps ? scoreAllSteps(steps, score) : score, clock, ...saved));
-    if (steps && score.passed)
-      this.store.transact(() => {
-        if (!isStillAt(this.store, opened)) return;
-        record();
-        openNextPage(this.store);
-      });
-    else if (isStillAt(this.store, opened)) record();
+    const record = (): void => {
+      if (!isStillAt(store, opened)) return;
+      recordScore(store, lab, steps ? scoreAllSteps(steps, score) : score);
+      if (steps && score.passed) openNextPage(store);
+    };
+    if (steps && score.passed) store.transact(record);
+    else record();
     return score;
-  }
-
-  /** What the next check, hint and solution cost. It reads the attempt's record, so do not call it for every frame. */
-  costs(): LabCosts {
-    const { lab, hintsLeft } = this.opened();
-    return computeLabCosts(this.store, lab.incident !== undefined || hintsLeft > 0);
-  }
-
-  /** How the open lab has counted. Undefined before its submission, and if it does not count toward progress. */
-  outcome(): TaskOutcome | undefined {
-    return describeOpenOutcome(this.store);
-  }
-
-  private graded(lab: Lab, { before }: Opened): LabScore {
-    const readFile = (path: string): string | undefined => this.store.readFile(lab.id, path);
-    const score = this.store.withCluster((cluster) => scoreLab(lab, cluster, before, readFile));
-    return this.reviews.addLikelyMistake(lab, score);
   }
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */
@@ -300,20 +297,23 @@ export class Session {
 
   /** Returns the bash script that solves the lab and its explanation in Markdown. */
   solution(): { script: string; explanation: string } {
+    refuseHelp(this.store, 'solution');
     return revealSolution(this.store, this.opened().lab);
   }
 
-  /** Restarts the current lab, resetting its cluster, files, hints and timer. Help that was shown still counts. */
+  /** Restarts the current lab, resetting its cluster, files, hints and timer. */
   reset(): OpenLab {
+    refuseHelp(this.store, 'reset');
     const { lab } = this.opened();
     enterLab(this.store, this.store.labInUse(lab.id) as Lab, this.store.readProgress().opened?.values ?? {});
     return this.opened();
   }
 
-  /** Stops the current lab, or leaves the cluster of a tutorial, and returns its ID. */
+  /** Stops the current lab, or leaves the cluster of a tutorial, and returns its ID. A test is graded first. */
   stop(): Pick<Lab, 'id'> {
     return this.store.transact(() => {
       this.refuseInExam();
+      endTest(this.store);
       const tutorial = leaveTutorialCluster(this.store);
       if (tutorial !== undefined) return { id: tutorial };
       const { opened } = this.store.readProgress();
@@ -367,17 +367,7 @@ export class Session {
 
   /** Throws if an exam or lab is using the cluster, so that it is not replaced unexpectedly. */
   refuseWhenBusy(): void {
-    this.refuseInExam();
-    const { opened, tutorialCluster } = this.store.readProgress();
-    const lab = opened?.lab;
-    if (tutorialCluster !== undefined)
-      throw new SessionError(
-        `The tutorial ${tutorialCluster.id} is in progress on its own cluster. Run \`cka-lab stop\` to return to the sandbox cluster.`,
-      );
-    if (lab)
-      throw new SessionError(
-        `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
-      );
+    refuseWhenBusy(this.store);
   }
 
   /** The directories of the scenarios that the user has completed. */
@@ -387,13 +377,6 @@ export class Session {
 
   refuseInExam(): void {
     refuseInExam(this.store);
-  }
-
-  private change(change: (opened: Opened, record: LabRecord, draft: UserProgress) => void): void {
-    this.store.changeProgress((draft) => {
-      const results = draft.opened && isPracticeOnly(draft.opened) ? createEmptyProgress() : draft;
-      if (draft.opened) change(draft.opened, ensureLabRecord(results, draft.opened.lab), results);
-    });
   }
 }
 

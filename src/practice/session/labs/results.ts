@@ -1,110 +1,96 @@
-// Measures the time used in the open lab, and records its score and its help in the user's progress.
-import { type ClockReading, steadyTime } from '#lib/steadyClock.ts';
+// Records the score and the help of the open lab in the user's progress.
 import {
   classifyMistakes,
+  createEmptyProgress,
   ensureLabRecord,
-  findRecentHelp,
-  helpDuration,
-  helpOf,
-  isUnaided,
+  isPlausibleTime,
+  type Lab,
   type LabAttempt,
-  type LabRecord,
   type LabScore,
   type Opened,
   playedLabPrefix,
   recordAttempt,
   type UserProgress,
 } from '../../labs/index.ts';
-import { shapeFieldOf } from '../generatedLabs.ts';
+import { describeSavedTask } from '../generatedLabs.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { readTimer, stopTimer, type TimerReading } from './timer.ts';
 
-/** Starts the timer, unless it is already running. */
-export function startTimer(opened: Opened, { now, setBack }: ClockReading): void {
-  if (opened.shownAt === undefined) Object.assign(opened, { shownAt: now }, setBack > 0 && { setBack });
-}
-
-export function stopTimer(opened: Opened, clock: ClockReading): void {
-  opened.solvedAt ??= steadyTime(clock, opened.setBack);
-}
-
-/** The milliseconds from when the task was shown until it was solved, or until now. */
-export const computeTimeUsed = ({ shownAt, solvedAt, setBack }: Opened, clock: ClockReading): number =>
-  shownAt === undefined ? 0 : Math.max(0, (solvedAt ?? steadyTime(clock, setBack)) - shownAt);
+/** For this long, a solution is fresh in the user's mind, and also applies to a new attempt at its lab. */
+const solutionMemory = 8 * 3600_000;
 
 /** The results of a retry and of a third-party lab are discarded. */
-export const isPracticeOnly = ({ retry, lab }: Opened): boolean =>
-  retry !== undefined || lab.startsWith(playedLabPrefix);
+const isDiscarded = ({ retry, lab }: Opened): boolean => retry !== undefined || lab.startsWith(playedLabPrefix);
 
-const startOf = ({ startedAt, shownAt }: Opened, clock: ClockReading): number => startedAt ?? shownAt ?? clock.now;
+type AttemptUpdate = (attempt: LabAttempt, opened: Opened, draft: UserProgress, timer: TimerReading) => void;
 
-const countHints = ({ hints, position }: Opened): number => hints + (position?.earlierHints ?? 0);
-
-/** The open attempt as it would be recorded now with these points. */
-export function describeAttempt(opened: Opened, record: LabRecord, clock: ClockReading, points: number): LabAttempt {
-  const { lab, values, real } = opened;
-  const [startedAt, hints] = [startOf(opened, clock), countHints(opened)];
-  const { hints: earlierHints, solutionAt } = findRecentHelp(record, startedAt);
-  const wasOpenedBefore = record.attempts > 1 && startedAt - (record.openedAt ?? 0) >= helpDuration;
-  return {
-    lab,
-    ...shapeFieldOf(lab),
-    startedAt,
-    at: clock.now,
-    points,
-    time: computeTimeUsed(opened, clock),
-    hints,
-    ...(earlierHints > hints && { earlierHints }),
-    ...((opened.helped || solutionAt !== undefined) && { helped: true }),
-    ...(solutionAt !== undefined && solutionAt < startedAt && { earlierSolutionAt: solutionAt }),
-    ...(wasOpenedBefore && { seen: true }),
-    ...(values && { values }),
-    ...(real && { real: true }),
-  };
+/** Calls `update` with the open attempt as it is now, without points. If its results are discarded, so is `draft`. */
+function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUpdate): void {
+  const timer = readTimer(store);
+  const task = describeSavedTask(store, template, store.readProgress().labs[template.id]?.outline);
+  store.changeProgress((progress) => {
+    const { opened } = progress;
+    if (opened?.lab !== template.id) return;
+    const draft = isDiscarded(opened) ? createEmptyProgress() : progress;
+    const { lab, mode, values, real, testTime = 0 } = opened;
+    const startedAt = opened.startedAt ?? opened.shownAt ?? timer.clock.now;
+    const { solutionAt } = ensureLabRecord(draft, lab);
+    const isHelped = opened.helped || (solutionAt !== undefined && solutionAt > startedAt - solutionMemory);
+    const attempt: LabAttempt = {
+      lab,
+      ...task,
+      startedAt,
+      at: timer.clock.now,
+      points: 0,
+      time: Math.max(0, timer.used - testTime),
+      hints: opened.hints + (opened.position?.earlierHints ?? 0),
+      ...(isHelped && { helped: true }),
+      ...(mode && { mode }),
+      ...(mode && timer.isResumed && { untimed: true }),
+      ...(values && { values }),
+      ...(real && { real: true }),
+    };
+    update(attempt, opened, draft, timer);
+  });
 }
 
-/** Once the lab is solved, later checks no longer change the attempt. */
-export function recordScore(
-  score: LabScore,
-  clock: ClockReading,
-  opened: Opened,
-  record: LabRecord,
-  draft: UserProgress,
-): void {
-  record.checks += 1;
-  record.best = Math.max(record.best, score.points);
-  if (opened.solvedAt !== undefined) return;
-  const attempt = describeAttempt(opened, record, clock, score.points);
-  const faults = classifyMistakes(score.results);
-  recordAttempt(draft, { ...attempt, ...(faults.length > 0 && { faults }) });
-  if (!score.passed) return;
-  stopTimer(opened, clock);
-  if (isUnaided(helpOf(attempt))) record.fastest = Math.min(record.fastest ?? attempt.time, attempt.time);
+/** Once the lab is solved, later checks no longer change the attempt. A test continues as a new attempt of practice. */
+export function recordScore(store: SessionStore, lab: Lab, score: LabScore): void {
+  const { points, passed } = score;
+  updateOpenAttempt(store, lab, (attempt, opened, draft, timer) => {
+    const record = ensureLabRecord(draft, lab.id);
+    record.checks += 1;
+    record.best = Math.max(record.best, points);
+    if (opened.solvedAt !== undefined) return;
+    const faults = classifyMistakes(score.results);
+    recordAttempt(draft, { ...attempt, points, ...(faults.length > 0 && { faults }) });
+    if (passed) stopTimer(opened, timer);
+    const isTimed = !attempt.untimed && isPlausibleTime(timer.used, lab.minutes);
+    if (passed && isTimed && attempt.hints === 0 && !attempt.helped)
+      record.fastest = Math.min(record.fastest ?? timer.used, timer.used);
+    if (!opened.mode) return;
+    delete opened.mode;
+    Object.assign(opened, { startedAt: Math.max(attempt.at, attempt.startedAt + 1), testTime: timer.used });
+  });
 }
 
 /** Saves help with the attempt at once, because the user may never check it. */
-function recordHelpInAttempt(draft: UserProgress, lab: string, clock: ClockReading): void {
-  const { opened } = draft;
-  if (opened?.lab !== lab || opened.solvedAt !== undefined || isPracticeOnly(opened)) return;
-  recordAttempt(draft, { ...describeAttempt(opened, ensureLabRecord(draft, lab), clock, 0), unchecked: true });
+function recordHelp(store: SessionStore, lab: Lab, hints: number): void {
+  updateOpenAttempt(store, lab, (attempt, opened, draft) => {
+    ensureLabRecord(draft, lab.id).hints += hints;
+    if (opened.solvedAt === undefined) recordAttempt(draft, { ...attempt, unchecked: true });
+  });
 }
 
-/** Call after `hints` of the open lab has increased. A hint in a retry counts against the lab's next attempt. */
-export function recordHint(draft: UserProgress, clock: ClockReading): void {
-  const { opened } = draft;
-  if (!opened || opened.lab.startsWith(playedLabPrefix)) return;
-  const record = ensureLabRecord(draft, opened.lab);
-  if (!opened.retry) record.hints += 1;
-  const count = Math.max(countHints(opened), findRecentHelp(record, startOf(opened, clock)).hints);
-  record.lastHint = { count, at: clock.now };
-  recordHelpInAttempt(draft, opened.lab, clock);
-}
+/** Call after `hints` of the open lab has increased. */
+export const recordHint = (store: SessionStore, lab: Lab): void => recordHelp(store, lab, 1);
 
 /** Call when a lab's solution is shown, whether or not the lab is open. */
-export function recordSolution(draft: UserProgress, lab: string, clock: ClockReading): void {
-  if (draft.opened?.lab === lab) draft.opened.helped = true;
-  if (lab.startsWith(playedLabPrefix)) return;
-  Object.assign(ensureLabRecord(draft, lab), {
-    solutionSeen: true,
-    solutionAt: clock.now,
-  } satisfies Partial<LabRecord>);
-  recordHelpInAttempt(draft, lab, clock);
+export function recordSolution(store: SessionStore, lab: Lab): void {
+  store.changeProgress((draft) => {
+    if (draft.opened?.lab === lab.id) draft.opened.helped = true;
+    if (!lab.id.startsWith(playedLabPrefix))
+      Object.assign(ensureLabRecord(draft, lab.id), { solutionSeen: true, solutionAt: store.now() });
+  });
+  recordHelp(store, lab, 0);
 }

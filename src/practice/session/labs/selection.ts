@@ -4,6 +4,7 @@ import {
   type PlaceholderValues,
   drawValues,
   findReservingExam,
+  isPlausibleTime,
   type Lab,
   type LabRecord,
   type Opened,
@@ -43,6 +44,12 @@ export const countAttempts = (store: SessionStore, id: string): number => store.
 /** Each attempt gets different values, determined by the lab and the attempt number. */
 export const drawNextAttemptValues = (store: SessionStore, labTemplate: Lab): PlaceholderValues =>
   drawValues(labTemplate, countAttempts(store, labTemplate.id));
+
+export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }: Lab): LabRecord | undefined {
+  if (!record) return undefined;
+  const { fastest = 0, ...untimed } = record;
+  return isPlausibleTime(fastest, minutes) ? record : untimed;
+}
 
 export function labStateOf(
   lab: Lab,

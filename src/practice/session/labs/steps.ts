@@ -9,7 +9,7 @@ import {
   type StepPosition,
 } from '../../labs/index.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
-import { stopTimer } from './results.ts';
+import { readTimer, stopTimer } from './timer.ts';
 import { fillOpenedLab } from './selection.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../terminal/index.ts';
@@ -93,11 +93,12 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     // The command line shows the introduction together with the first step.
     setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
   };
+  const timer = readTimer(store, opened);
   store.changeProgress((draft) => {
     if (!draft.opened) return;
     Object.assign(draft.opened, { position, before, hints: 0 } satisfies Partial<Opened>);
     if (page < count) return;
-    stopTimer(draft.opened, store.readClock());
+    stopTimer(draft.opened, timer);
     if (lab.source && position.skipped.length === 0)
       draft.played = [...new Set(draft.played).add(lab.source.directory)];
   });

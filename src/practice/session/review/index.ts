@@ -3,6 +3,8 @@ import type { Instant } from '#lib/sim/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { recordSolution } from '../labs/results.ts';
 import { findReservingExam, type Lab, type LabScore } from '../../labs/index.ts';
+import { refuseHelp } from '../labs/enter.ts';
+import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { findLikelyMistake } from './knownMistakes.ts';
 import type { AttemptHeader, AttemptStore } from './record.ts';
@@ -10,6 +12,7 @@ import { retryFrom } from './retry.ts';
 import { completeStagedResult, stageAlternatives, type StagedResult, StagedReview } from './staged.ts';
 import type { AttemptReview, GradingProgress, LabAlternatives } from './types.ts';
 
+export type { DisputedAttempt, DisputeReport } from './disputes.ts';
 export { isFailureStatus } from './slips.ts';
 export { type ReviewJob, type ReviewJobResult, runReviewJob, type StagedResult } from './staged.ts';
 export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from './types.ts';
@@ -21,11 +24,18 @@ export interface AttemptListing {
 }
 
 export class AttemptReviews {
-  constructor(private readonly store: SessionStore) {}
+  readonly disputes: Disputes;
 
-  /** A review shows scores and solutions, so no record is available during an exam. */
+  constructor(private readonly store: SessionStore) {
+    const listHeaders = (): AttemptHeader[] =>
+      store.attempts ? listAttempts(store.attempts).flatMap(({ header }) => header ?? []) : [];
+    this.disputes = new Disputes(store, listHeaders);
+  }
+
+  /** A review shows scores and solutions, so no record is available during an exam or a test. */
   private get attemptStore(): AttemptStore {
     if (this.store.readExam()) throw new SessionError('Reviews are not available during an exam.');
+    refuseHelp(this.store, 'review');
     if (!this.store.attempts) throw new SessionError('Attempts are not recorded here.');
     return this.store.attempts;
   }
@@ -61,7 +71,7 @@ export class AttemptReviews {
 
   /**
    * Yields before each state that has to be graded, so that the caller can show progress. A solution that the review
-   * shows counts as help for the lab.
+   * shows is recorded as seen.
    */
   *review(id: number): Generator<GradingProgress, AttemptReview> {
     const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
@@ -77,11 +87,10 @@ export class AttemptReviews {
   private stageReview(attempt: RecordedAttempt): StagedResult<AttemptReview> {
     const { store } = this;
     const { opened } = store.readProgress();
-    const clock = store.readClock();
     const isUnaided = opened?.lab === attempt.lab.id && !opened.helped && !opened.retry;
     // Work that already earns full points was done without the solution, although it has not been checked yet.
     const isAwaitingCheck = isUnaided && opened.solvedAt === undefined;
-    if (!isAwaitingCheck) store.changeProgress((draft) => recordSolution(draft, attempt.lab.id, clock));
+    if (!isAwaitingCheck) recordSolution(store, attempt.lab);
     return new StagedReview(store, attempt, { isAwaitingCheck, isReserved: this.isReserved(attempt.lab) });
   }
 
@@ -123,6 +132,11 @@ export class AttemptReviews {
 
   remove(id: number): void {
     this.attemptStore.remove(id);
+  }
+
+  /** Pauses or resumes the timer of an attempt, by default the open one. */
+  recordPresence(type: 'pause' | 'resume', id = this.store.readProgress().opened?.attempt): void {
+    if (id !== undefined) this.store.attempts?.append(id, { type });
   }
 
   /** Records that the documentation was open from this time until now. */

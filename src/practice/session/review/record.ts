@@ -63,11 +63,22 @@ export type StepEvent =
   /** `written` is the object that kubectl reported as written, such as `deployment.apps/web`, if there was only one. */
   | { type: 'end'; status: number; written?: string | undefined };
 
+export interface RecordedScore {
+  /** Set if the check graded a test. */
+  mode?: 'test';
+  points: number;
+  results: readonly { title: string; weight: number; points: number; findings: CheckGrade['findings'] }[];
+}
+
 export type AttemptEventBody =
   | (StepEvent & { step: string })
   /** The attempt's cluster came into use or went out of use. An exam task can be entered many times. */
   | { type: 'enter' | 'leave' }
-  | { type: 'check' | 'hint' | 'solution' }
+  /** Earlier releases did not record the score. */
+  | { type: 'check'; score?: RecordedScore }
+  | { type: 'hint' | 'solution' }
+  /** The user has quit the app, or is looking at the task. */
+  | { type: 'pause' | 'resume' }
   | { type: 'docs'; from: Instant }
   /** `isSettled` is false at the start of a command, when its redirections may already have emptied a file. */
   | { type: 'files'; files: FileVersions; isSettled: boolean }
@@ -119,6 +130,8 @@ export interface AttemptStore {
   ids(): number[];
   readHeader(id: number): AttemptHeader;
   read(id: number): AttemptRecord;
+  /** Faster than `read`. Returns undefined if the journal is missing or full. */
+  readEvents(id: number): readonly AttemptEvent[] | undefined;
   /** Returns undefined if the state is damaged. */
   readState(id: number, key: StateKey): ClusterState | undefined;
   /** Returns undefined if the file was too large to record. */

@@ -75,7 +75,7 @@ export function buildReview(
 ): Omit<AttemptReview, keyof LabAlternatives> {
   const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
-  const clock = createAttemptClock(timeline);
+  const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
   const wasChecked = events.findLast(({ type }) => type === 'check' || type === 'start')?.type === 'check';
   return {
     ...record.header,

@@ -1,5 +1,6 @@
 // Works out where the time of an attempt went.
 import type { Instant } from '#lib/sim/index.ts';
+import { listAbsences } from './absences.ts';
 import type { Timeline } from './timeline.ts';
 import type { TimeBreakdown } from './types.ts';
 
@@ -16,10 +17,10 @@ function mergeIntervals(intervals: readonly Interval[]): Interval[] {
   return merged;
 }
 
-/** Converts a wall-clock time to the time spent in the attempt, which excludes the time in other exam tasks. */
+/** Converts a wall-clock time to the time spent in the attempt, without other exam tasks or, in a lab, absences. */
 export type AttemptClock = (at: Instant) => number;
 
-export function createAttemptClock({ events }: Timeline): AttemptClock {
+export function createAttemptClock({ events }: Timeline, isExamTask: boolean): AttemptClock {
   const visits: [Instant, Instant][] = [];
   for (const { type, at } of events) {
     const last = visits.at(-1);
@@ -27,7 +28,11 @@ export function createAttemptClock({ events }: Timeline): AttemptClock {
     if (type === 'enter' && !isOpen) visits.push([at, Number.POSITIVE_INFINITY]);
     else if (type === 'leave' && isOpen) last[1] = at;
   }
-  return (at) => Math.round(visits.reduce((sum, [from, to]) => sum + Math.max(0, Math.min(at, to) - from), 0));
+  const start = visits[0]?.[0] ?? 0;
+  const absences = isExamTask ? [] : listAbsences(events, start, start).map(({ from, to }): Interval => [from, to]);
+  const lengthUntil = (intervals: readonly Interval[], at: Instant): number =>
+    intervals.reduce((sum, [from, to]) => sum + Math.max(0, Math.min(at, to) - from), 0);
+  return (at) => Math.round(Math.max(0, lengthUntil(visits, at) - lengthUntil(absences, at)));
 }
 
 /** A lab can stay open for days, so it ends with the user's last action. An exam task ends with the exam. */

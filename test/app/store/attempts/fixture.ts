@@ -27,7 +27,7 @@ export class AttemptFixture {
       ...store,
       labs: () => labs,
       findLab: (id) => labs.find((lab) => lab.id === id),
-      labInUse: (id) => labs.find((lab) => lab.id === id),
+      labInUse: (id) => labs.find((lab) => lab.id === id) ?? store.labInUse(id),
       exams: () => [reviewExam],
       createCluster: initialClusterState,
     });

@@ -178,7 +178,7 @@ it('times the attempt from task display to solution, saves points, and restarts 
         hints: 2,
         solutionSeen: false,
         openedAt: 1_000_000,
-        lastHint: { count: 2, at: 1_065_000 },
+        lastOpenedAt: 1_125_000,
       },
     },
   ]);

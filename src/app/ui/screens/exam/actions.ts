@@ -9,7 +9,10 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
   const open = app.session.current();
   const question =
     open && !open.solved
-      ? app.translate('exam.confirm.discard', { title: open.lab.title, minutes })
+      ? app.translate(open.mode === 'test' ? 'test.endForExam' : 'exam.confirm.discard', {
+          title: open.lab.title,
+          minutes,
+        })
       : app.translate(options.practice ? 'exam.confirm.practice' : 'exam.confirm.start', { minutes });
   const start = (): void =>
     app.busy(app.translate('exam.preparing'), () => {

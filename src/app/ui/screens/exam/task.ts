@@ -1,5 +1,5 @@
 // An exam task in the working view: its host, text, marks and navigation. The task's topic is deliberately not shown.
-import type { ExamTask, Lab } from '#practice/session/labs/index.ts';
+import type { ExamTask } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
@@ -18,10 +18,6 @@ class TaskAssignment implements Assignment {
 
   get title(): string {
     return formatTaskHeading(this.shown, this.app.exam.running.tasks, this.app.deps.translations);
-  }
-
-  get lab(): Lab {
-    return this.shown.lab;
   }
 
   get text(): string {

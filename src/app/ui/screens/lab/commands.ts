@@ -1,4 +1,4 @@
-// `cka-lab check`, `why`, `hint`, `task` and `next` at the app's prompt.
+// `cka-lab check`, `submit`, `why`, `hint`, `task` and `next` at the app's prompt.
 import { errorMessage } from '#lib/errors.ts';
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
@@ -7,15 +7,18 @@ import { startLab } from './start.ts';
 import { whyCommand } from './why.ts';
 import { translateSentence } from '../../text/titles.ts';
 
-const commandNames = ['check', 'hint', 'task', 'next'] as const;
+const commandNames = ['check', 'submit', 'hint', 'task', 'next'] as const;
 
 type CommandName = (typeof commandNames)[number];
 
-export type LabCommands = Readonly<Record<CommandName, (isTerminal: boolean) => LabCommandResult>>;
+type LabCommand = (isTerminal: boolean) => LabCommandResult;
+
+/** Only a test has `submit`. */
+export type LabCommands = Readonly<Record<Exclude<CommandName, 'submit'>, LabCommand> & { submit?: LabCommand }>;
 
 const formatUsage = (app: App): string => `${app.translate('lab.commands.usage')}
 
-${[...commandNames, 'why'].map((name) => `  ${name.padEnd(7)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
+${[...commandNames, 'why'].map((name) => `  ${name.padEnd(8)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
 ${app.translate('lab.commands.more')}
 `;
 
@@ -41,7 +44,8 @@ export const createLabCommandHandler =
     if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
     if (!isCommandName(name)) return fail('lab.commands.unknown', usage);
     if (extra !== undefined) return fail('lab.commands.noArguments');
-    return attempt(() => commands[name](isTerminal));
+    const command = commands[name];
+    return command ? attempt(() => command(isTerminal)) : fail('test.none');
   };
 
 /** The commands in the sandbox and the tutorial, where no lab is open. */

@@ -1,13 +1,7 @@
-// The open lab in the working view: checking, hints, the solution and reset.
-import {
-  type DocsPage,
-  type Lab,
-  type LabCosts,
-  type LabScore,
-  type OpenLab,
-  taskHosts,
-} from '#practice/session/labs/index.ts';
+// The open lab in the working view: checking, hints, the solution and reset, or submitting a test.
+import { type DocsPage, type Lab, type LabScore, type OpenLab, taskHosts } from '#practice/session/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
+import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
 import { extractScriptCommands } from '../../text/code.ts';
@@ -23,20 +17,22 @@ import type { TaskNote } from '../work/fit.ts';
 import { componentsAction, workScreen } from '../work/screen.tsx';
 import { type Assignment, WorkScreenState } from '../work/state.ts';
 import type { LabCommands } from './commands.ts';
-import { describeCosts, describeOutcome } from './costs.ts';
 import { hintNotes, scoreNote } from './notes.ts';
 import { scorePage, solutionPage } from './pages.ts';
+import { describeCheck, describeSubmission, disputeAction } from './result.ts';
 import { resetAction } from './start.ts';
+
+/** How often the timer is read, in milliseconds. It stops when the user is away. */
+const timerInterval = 10_000;
 
 /** A snapshot of the session's open lab, with a timer that keeps running between refreshes. */
 class LabAssignment implements Assignment {
   private open: OpenLab;
   private readAt: number;
   private score: LabScore | undefined;
-  /** How the last check counted. */
+  /** What follows from the last check. */
   private summary = '';
   private isScoreNewest = false;
-  private costs: LabCosts;
   /** The item of today's list that follows, once the lab is solved. */
   private nextItem: PlanItem | undefined;
   private hasShownSolution = false;
@@ -45,11 +41,11 @@ class LabAssignment implements Assignment {
   constructor(private readonly app: App) {
     this.open = app.session.opened();
     this.readAt = app.deps.now();
-    this.costs = app.session.costs();
     this.work = new WorkScreenState(app, this, 'labs');
   }
 
   get title(): string {
+    if (this.isTest) return `cka-lab: ${this.app.translate('test.title', { title: this.lab.title })}`;
     return `cka-lab: ${this.open.lab.title}${this.open.retry ? ` (${this.app.translate('review.practice')})` : ''}`;
   }
 
@@ -60,15 +56,23 @@ class LabAssignment implements Assignment {
   refresh(): void {
     this.open = this.app.session.opened();
     this.readAt = this.app.deps.now();
-    this.costs = this.app.session.costs();
     const { solved, lab } = this.open;
     if (solved) this.nextItem = findNextItem(this.app, { kind: lab.incident ? 'incident' : 'lab', id: lab.id });
   }
 
-  /** The user's first change ends the free check. Until then, each command may have been that change. */
+  /** A command ends a pause. The lab may have been replaced, or submitted, in another window. */
   onCommand(): void {
-    const { session } = this.app;
-    if (this.costs.check === 'free' && session.current()?.lab.id === this.lab.id) this.costs = session.costs();
+    const open = this.app.session.current();
+    this.readAt = this.app.deps.now();
+    if (open?.lab.id === this.lab.id) this.open = open;
+  }
+
+  tick(): void {
+    if (!this.open.solved && this.app.deps.now() - this.readAt >= timerInterval) this.onCommand();
+  }
+
+  get isTest(): boolean {
+    return this.open.mode === 'test';
   }
 
   get lab(): Lab {
@@ -76,7 +80,8 @@ class LabAssignment implements Assignment {
   }
 
   get status(): string {
-    return this.open.solved ? announceNextItem(this.app, this.nextItem, 'F7') : describeCosts(this.app, this.costs);
+    if (this.isTest) return this.app.translate('test.rules');
+    return this.open.solved ? announceNextItem(this.app, this.nextItem, 'F7') : '';
   }
 
   get text(): string {
@@ -107,21 +112,41 @@ class LabAssignment implements Assignment {
 
   /** The timer stops when the lab is solved. */
   get clock(): string {
-    const { timeUsed, solved, lab } = this.open;
-    const used = timeUsed + (solved ? 0 : Math.max(0, this.app.deps.now() - this.readAt));
-    const state = solved ? 'solved' : used > lab.minutes * 60_000 ? 'over' : 'running';
+    const { timeUsed, solved, isPaused, lab } = this.open;
+    const used = timeUsed + (solved || isPaused ? 0 : Math.max(0, this.app.deps.now() - this.readAt));
+    const state = solved ? 'solved' : isPaused ? 'paused' : used > lab.minutes * 60_000 ? 'over' : 'running';
     const time = this.app.theme.strong(formatClockDuration(used));
     return this.app.translate(`lab.clock.${state}`, { time, minutes: lab.minutes });
   }
 
-  readonly about = ['help.costs', 'help.labCommands', 'help.baseHost'];
+  readonly about = ['help.modes', 'help.labCommands', 'help.baseHost'];
 
   actions(): Action[] {
+    const { app } = this;
+    const list = { name: 'lab.list', letter: 'l', keys: ['f6'], priority: 4, run: () => app.navigate('labs') };
+    if (!this.isTest) return [...this.listPracticeActions(), list, componentsAction(app, 1)];
+    const submit = (): void =>
+      app.confirm(app.translate('test.submit'), () => app.busy(app.translate('lab.checking'), () => this.submit()));
+    const refuse = (): void => app.showMessage(app.translate('test.noHelp'));
+    return [
+      { name: 'lab.submit', letter: 'c', keys: ['f2'], priority: 9, run: submit },
+      { name: 'lab.noHelp', keys: ['f3', 'f4'], run: refuse },
+      list,
+    ];
+  }
+
+  private listPracticeActions(): Action[] {
     const { app, score } = this;
     const { hintsLeft, solved } = this.open;
     const details = score && { name: 'lab.details', letter: 'd', run: () => this.showDetails(score) };
     return [
-      { name: 'lab.check', letter: 'c', keys: ['f2'], priority: 9, run: () => app.busy('', () => this.requestCheck()) },
+      {
+        name: 'lab.check',
+        letter: 'c',
+        keys: ['f2'],
+        priority: 9,
+        run: () => app.busy(app.translate('lab.checking'), () => this.check()),
+      },
       {
         name: hintsLeft > 0 ? 'lab.hintsLeft' : 'lab.hint',
         params: { count: hintsLeft },
@@ -135,8 +160,7 @@ class LabAssignment implements Assignment {
       reviewAction(app, () => app.session.reviews.findCurrent(), solved ? 9 : undefined),
       resetAction(app, this.lab, 1),
       { name: 'lab.next', letter: 'n', keys: ['f7'], priority: solved ? 10 : undefined, run: () => this.next() },
-      { name: 'lab.list', letter: 'l', keys: ['f6'], priority: 4, run: () => app.navigate('labs') },
-      componentsAction(app, 1),
+      disputeAction(app, this.lab.id, () => app.session.reviews.findCurrent()),
     ];
   }
 
@@ -156,22 +180,18 @@ class LabAssignment implements Assignment {
     else this.app.showMessage(this.app.translate('lab.unsolved'));
   }
 
-  /** Asks first if the screen still offers a free check, because a job or another window has made a change. */
-  private requestCheck(): void {
-    const { app } = this;
-    const wasFree = this.costs.check === 'free';
-    const run = (): void => app.busy(app.translate('lab.checking'), () => this.check());
-    this.onCommand();
-    if (wasFree && this.costs.check === 'submission' && this.costs.isUnseen)
-      app.confirm(app.translate('lab.submit'), run);
-    else run();
+  private check(): LabScore {
+    return this.showScore(this.app.session.check(), describeCheck);
   }
 
-  private check(): LabScore {
-    const score = this.app.session.check();
+  private submit(): LabScore {
+    return this.showScore(this.app.session.submit(), describeSubmission);
+  }
+
+  private showScore(score: LabScore, describe: typeof describeCheck): LabScore {
     this.refresh();
     this.score = score;
-    this.summary = describeOutcome(this.app, score, this.open);
+    this.summary = describe(this.app, score, this.open);
     this.showNotes(true);
     return score;
   }
@@ -200,19 +220,31 @@ class LabAssignment implements Assignment {
   /** At a terminal, the commands show their results in the task pane. Redirected output gets the full text. */
   commands(): LabCommands {
     const { app } = this;
+    const report = ({ points, passed }: LabScore): LabCommandResult => {
+      const text = app.translate(passed ? 'lab.commands.solved' : 'check.total', { points });
+      return { status: passed ? 0 : 1, stdout: `${text}\n` };
+    };
+    const requireMode = (mode: OpenLab['mode']): void => {
+      if (this.open.mode !== mode) throw new Error(app.translate(this.isTest ? 'test.noHelpCommand' : 'test.none'));
+    };
     return {
       check: () => {
-        const { points, passed } = this.check();
-        const text = app.translate(passed ? 'lab.commands.solved' : 'check.total', { points });
-        return { status: passed ? 0 : 1, stdout: `${text}\n` };
+        requireMode('practice');
+        return report(this.check());
+      },
+      submit: () => {
+        requireMode('test');
+        return report(this.submit());
       },
       hint: (isTerminal) => {
+        requireMode('practice');
         const { text, number, of } = this.hint();
         const title = formatHintTitle(number, of, app.deps.translations);
         return { status: 0, stdout: `${title}\n${isTerminal ? '' : `${text.trimEnd()}\n`}` };
       },
       task: (isTerminal) => this.work.taskCommand(isTerminal),
       next: () => {
+        requireMode('practice');
         if (!this.open.solved) throw new Error(app.translate('lab.unsolved'));
         this.next();
         return { status: 0 };
@@ -229,13 +261,8 @@ class LabAssignment implements Assignment {
       const actions = (): Action[] => [...this.scriptActions(solution.script), ...this.pageActions()];
       app.read({ ...solutionPage(app, this.lab, solution, this.pages), actions });
     };
-    const { check, solution: count, isUnseen } = this.costs;
-    // The solution costs nothing more if it was shown before, also before a reset or a restart of the app.
-    if (this.open.solved || this.hasShownSolution || (check !== 'none' && count === 0)) app.busy('', show);
-    else
-      app.confirm(app.translate(isUnseen ? 'lab.paySolution' : 'lab.showSolution', { count }), () =>
-        app.busy('', show),
-      );
+    if (this.open.solved || this.hasShownSolution) app.busy('', show);
+    else app.confirm(app.translate('lab.showSolution'), () => app.busy('', show));
   }
 
   /** Long lines are wrapped on the solution page, so selecting them there would not yield working commands. */
@@ -264,5 +291,17 @@ export function labScreen(app: App): AppScreen {
   const { steps, ...open } = app.session.opened();
   if (steps) return scenarioScreen(app, { ...open, steps });
   const assignment = new LabAssignment(app);
-  return workScreen(app, assignment.work, { isOfLab: true, shown: () => assignment.refresh() });
+  const screen = workScreen(app, assignment.work, { isOfLab: true, shown: () => assignment.refresh() });
+  const { reviews } = app.session;
+  const attempt = reviews.findCurrent();
+  return {
+    ...screen,
+    tick: () => assignment.tick(),
+    // As in the exam, the user must find the right page.
+    listPages: () => (assignment.isTest ? [] : (screen.listPages?.() ?? [])),
+    close: () => {
+      screen.close?.();
+      if (attempt !== undefined) reviews.recordPresence('pause', attempt);
+    },
+  };
 }

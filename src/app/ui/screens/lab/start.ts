@@ -1,5 +1,5 @@
-// Starts, continues and resets labs. Prompts for confirmation if unfinished work would be lost.
-import type { Lab } from '#practice/session/labs/index.ts';
+// Starts, continues and resets labs and tests. Prompts for confirmation if work would be lost or a test would end.
+import type { Lab, OpenLab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 
@@ -17,14 +17,36 @@ export function resetAction(app: App, lab: Lab, priority?: number): Action {
   return { name: 'lab.reset', letter: 'r', priority, run: () => app.confirm(app.translate('lab.reset'), reset) };
 }
 
-export function startLab(app: App, lab: Pick<Lab, 'id' | 'title'>): void {
+/** The question before the open lab is left. `key` is that for practice. */
+export const formatLeaveQuestion = (app: App, { lab, mode }: OpenLab, key: string): string =>
+  app.translate(mode === 'test' ? 'test.end' : key, { title: lab.title });
+
+export function startLab(
+  app: App,
+  lab: Pick<Lab, 'id' | 'title'>,
+  start = (): unknown => app.session.start(lab.id),
+): void {
   const { session } = app;
   const open = session.current();
-  const begin = (): void => enterLab(app, lab, () => session.start(lab.id));
+  const begin = (): void => enterLab(app, lab, start);
   if (session.exam.isRunning) app.showMessage(app.translate('lab.inExam'));
   else if (!open || open.solved) begin();
-  else
-    app.confirm(app.translate(open.lab.id === lab.id ? 'lab.restart' : 'lab.switch', { title: open.lab.title }), begin);
+  else app.confirm(formatLeaveQuestion(app, open, open.lab.id === lab.id ? 'lab.restart' : 'lab.switch'), begin);
+}
+
+/** Starts a test of a skill, a family or a domain, or of the task with this ID. */
+export function startTest(app: App, subject: string): void {
+  const { task, isPractice } = app.session.progress.pickTest({ subject });
+  startLab(app, task, () => {
+    if (!isPractice) return app.session.startTest(task.id);
+    app.session.start(task.id);
+    return app.showMessage(app.translate('test.seen'));
+  });
+}
+
+/** Continues the task if it is in progress, and otherwise starts it as a test. */
+export function openTest(app: App, { id }: Pick<Lab, 'id' | 'title'>): void {
+  app.busy('', () => (app.session.current()?.lab.id === id ? app.work('lab', id) : startTest(app, id)));
 }
 
 /** Continues the task if it is in progress, and otherwise starts it. */

@@ -1,6 +1,6 @@
 // The lab list, with a preview of the selected lab.
 import { useState } from 'react';
-import { type Lab, previewLab } from '#practice/session/labs/index.ts';
+import { type Lab, type OpenLab, previewLab } from '#practice/session/labs/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction, homeAction } from '../../frame/actions.ts';
 import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
@@ -11,7 +11,7 @@ import { Excerpt } from '../../frame/text.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { formatDomainTitle } from '../../text/titles.ts';
-import { startLab } from '../lab/start.ts';
+import { formatLeaveQuestion, startLab, startTest } from '../lab/start.ts';
 import { pageWidth } from '../pager/view.tsx';
 import { LabTable } from './list.tsx';
 import { type LabSearch, useLabSearch } from './search.ts';
@@ -23,7 +23,7 @@ const readLabs = ({ session, deps }: App) => ({
     .families()
     .map((family) => ({ ...family, title: formatFamilyTitle(deps.translations, family) })),
   /** The lab in progress, with the values of its attempt. */
-  open: session.current()?.lab,
+  open: session.current(),
   /** The number of labs that are hidden until their exam has been taken. */
   reserved: session.exam.offers().reduce((sum, { unseen, tasks = 0 }) => sum + (unseen ? tasks : 0), 0),
 });
@@ -37,15 +37,30 @@ function openSelection(app: App, { selected, selectedFamily: family, level }: La
 }
 
 /** Stops the open lab and returns to the user's sandbox cluster. */
-function stopAction(app: App, open: Lab, onStopped: () => void): Action {
+function stopAction(app: App, open: OpenLab, onStopped: () => void): Action {
   const stop = (): void =>
     app.busy('', () => {
       app.closeWork();
       app.session.stop();
       onStopped();
     });
-  const run = (): void => app.confirm(app.translate('lab.stop', { title: open.title }), stop);
+  const run = (): void => app.confirm(formatLeaveQuestion(app, open, 'lab.stop'), stop);
   return { name: 'labs.stop', letter: 's', priority: 5, run };
+}
+
+/** Tests the selected family, or the main skill of the selected lab. */
+function listTestActions(app: App, { selected, selectedFamily }: LabSearch): Action[] {
+  const subject = selectedFamily?.id ?? selected?.lab.skills?.[0] ?? selected?.lab.domain;
+  if (subject === undefined) return [];
+  return [
+    {
+      name: 'labs.test',
+      letter: 'e',
+      keys: ['ctrl-t'],
+      priority: 7,
+      run: () => app.busy('', () => startTest(app, subject)),
+    },
+  ];
 }
 
 function listActions(app: App, search: LabSearch, stop: Action | undefined): Action[] {
@@ -55,6 +70,7 @@ function listActions(app: App, search: LabSearch, stop: Action | undefined): Act
     enterAction(() => openSelection(app, search)),
     ...(search.selectedFamily ? [{ name: 'labs.level', keyLabel: '←→', priority: 9 }] : []),
     selectAction,
+    ...listTestActions(app, search),
     { name: 'labs.filter', keyLabel: '', priority: 4 },
     { name: 'labs.difficulty', letter: 'd', keys: ['tab'], priority: 7, run: search.cycleDifficulty },
     { name: 'labs.state', letter: 't', keys: ['shift-tab'], priority: 6, run: search.cycleState },
@@ -91,13 +107,13 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   const app = useApp();
   const { size } = app;
   const [{ labs, families, open, reserved }, setLabs] = useState(initial);
-  const search = useLabSearch(labs, families, open?.id);
+  const search = useLabSearch(labs, families, open?.lab.id);
   useKeys(({ name }) => {
     if (name === 'left' || name === 'right') search.changeLevel(name === 'left' ? -1 : 1);
   });
   const { selected, selectedFamily: family, matches, level } = search;
   useUpcoming(selected && selected.state !== 'open' ? { kind: 'lab', id: selected.lab.id } : undefined);
-  const lab = selected?.state === 'open' ? open : selected && previewLab(selected);
+  const lab = selected?.state === 'open' ? open?.lab : selected && previewLab(selected);
   const preview = family ? { ...family, task: app.translate('labs.aboutGenerated', { level }) } : lab;
   const solved = labs.filter(({ record }) => record?.best === 100).length;
   const note = search.isFiltered

@@ -2,7 +2,6 @@
 import type { DocsPage } from '#practice/session/labs/index.ts';
 import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
-import { wrapText } from '../../text/textStyle.ts';
 import { stripStyles } from '../../text/width.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 
@@ -23,7 +22,6 @@ export function createEditorReference(
   return {
     task: task.map(stripStyles),
     sections: [...toSection('docs.groups.task', related), ...toSection('actions.pages.all.label', pages.all())],
-    warning: app.exam.view && exam.needsPageWarning ? wrapText(app.translate('docs.examWarning'), 58) : [],
     labels: {
       keys: `${app.translate('editor.taskKey')}  ${app.translate('editor.docsKey')}`,
       task: app.translate('editor.closeTask'),
@@ -31,6 +29,6 @@ export function createEditorReference(
       page: app.translate('editor.pageKeys'),
     },
     readClock: () => stripStyles(app.exam.text || readClock()),
-    onPagesOpened: (ids) => void exam.recordPages(ids),
+    onPagesOpened: (ids) => exam.recordPages(ids),
   };
 }

@@ -14,20 +14,17 @@ export class DocsOverlay {
   related: readonly DocsPage[] = [];
   /** Identifies the task. The documentation keeps its position only while this stays the same. */
   taskKey = '';
-  /** Whether the list of pages warns that they count as help in the exam. */
-  showsWarning = false;
   private openedAt = 0;
 
   constructor(private readonly app: App) {}
 
   /** Opens at `page` if given. Otherwise, opens at the pages for a new task, or where the user left off. */
   open(work?: DocsTarget, page?: DocsPage): void {
-    const { screen, exam, session } = this.app;
+    const { screen, exam } = this.app;
     this.related = screen.listPages?.() ?? [];
     const taskKey = [exam.view ? (exam.view.current ?? 0) : '', ...this.related.map(({ id }) => id)].join(' ');
     if (taskKey !== this.taskKey) this.reading = undefined;
     this.taskKey = taskKey;
-    this.showsWarning = exam.view !== undefined && session.exam.needsPageWarning;
     if (!this.isOpen) this.openedAt = this.app.deps.now();
     this.isOpen = true;
     this.wasOpened = true;
@@ -42,16 +39,10 @@ export class DocsOverlay {
     this.work = undefined;
   };
 
-  /** Call when a page is shown. In an exam, it counts as help for the current task. */
+  /** Call when a page is shown. An exam's report lists it for the current task. */
   recordPage(page: DocsPage): void {
     const { app } = this;
-    if (!app.exam.view) return;
-    this.showsWarning = false;
-    app.busy('', () => {
-      // A page that was requested directly has bypassed the list and its warning.
-      if (app.session.exam.recordPages([page.id]) && this.reading?.isDirect)
-        app.showMessage(app.translate('docs.countsAsHelp'));
-    });
+    if (app.exam.view) app.busy('', () => app.session.exam.recordPages([page.id]));
   }
 
   /** The terminal that is shown beside the documentation, if the window is wide. */

@@ -6,7 +6,7 @@ import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { SearchField } from '../../frame/searchField.tsx';
-import { Excerpt, Line, Lines } from '../../frame/text.tsx';
+import { Excerpt, Line } from '../../frame/text.tsx';
 import { wrapText } from '../../text/textStyle.ts';
 import { DocsFrame, docsWidth } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
@@ -73,10 +73,8 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
   const open = enterAction(() => read(selected), 'pages.open');
   const clear = { name: 'pages.all', letter: 'a', keys: ['ctrl-u'], priority: 5, run: () => search('') };
   const actions: Action[] = [...(selected ? [open, selectAction] : []), typing, ...(query ? [clear] : []), close];
-  const warning = wrapText(app.translate('docs.examWarning'), docsWidth(app, docs)).map(app.theme.warning);
   return (
     <DocsFrame docs={docs} actions={actions}>
-      {docs.showsWarning && <Lines lines={warning} marginBottom={1} />}
       <SearchField prompt={app.translate('docs.search')} query={query} onChange={search} />
       {!selected && <Line marginTop={1}>{app.translate('docs.noMatch', { query: query.trim() })}</Line>}
       <List columns={['left', 'fill']} rows={rows} selected={selected} onSelect={setChosen} />

@@ -22,18 +22,19 @@ import { alignRight, fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
 import { announceNextItem } from '../home/itemText.ts';
 import { continueDayAction, findNextItem } from '../home/today.ts';
+import { disputeAction } from '../lab/result.ts';
 import { startLab } from '../lab/start.ts';
 import { reviewAction } from '../review/screen.tsx';
 import { notesPage, statisticsPage, taskPage } from './pages.ts';
 
 function taskRow(app: App, item: TaskReport): ListRow<Item> {
   const { theme } = app;
-  const { n, title, points, earned, weight, opened, time, minutes, seen, pages } = item;
+  const { n, title, points, earned, weight, opened, time, minutes, seen, withdrawn } = item;
   const mark = points === 100 ? theme.success('✓') : points === 0 ? theme.failure('✗') : theme.warning('~');
   const times = opened
     ? `${formatClockDuration(time)} / ${alignRight(app.translate('home.minutes', { count: minutes }), 6)}`
     : app.translate('report.task.neverOpened');
-  const notes = [...(seen ? ['seen'] : []), ...(pages.length > 0 ? ['helped'] : [])];
+  const notes = [...(seen ? ['seen'] : []), ...(withdrawn ? ['withdrawn'] : [])];
   const note = notes.map((name) => theme.quiet(app.translate(`report.marks.${name}`))).join(' ');
   const score = `${mark} ${app.translate('report.pointsOf', { earned, weight })}`;
   return { cells: [`${String(n).padStart(2)}. ${title}`, note, score, times], item };
@@ -85,6 +86,7 @@ function readTask(app: App, report: ExamReport, task: TaskReport): void {
     ...taskPage(app, task, pages),
     actions: () => [
       reviewTaskAction(app, report, task),
+      disputeAction(app, task.lab, () => app.session.reviews.findExamTask(report.startedAt, task.n)),
       { name: 'results.retry', letter: 'r', priority: 6, run: () => openForPractice(app, task) },
       docsAction(() => app.docs.open(undefined, pages[0])),
     ],

@@ -8,6 +8,7 @@ import { selectAction } from '../../frame/list.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { renderAlternatives } from '../../text/alternatives.ts';
 import { formatExamTitle } from '../../text/titles.ts';
+import { disputeAction } from '../lab/result.ts';
 import { completeInBackground } from './complete.ts';
 import { formatReviewTitle, renderCommandDetails, renderHeadline, renderSolution, renderSummary } from './text.ts';
 import { ReviewPanes } from './view.tsx';
@@ -78,6 +79,7 @@ function Review({ readReview, onBack }: { readReview(): AttemptReview; onBack():
     ...(selected ? commandActions(selected) : []),
     { name: 'review.summary', letter: 'u', priority: 7, run: showSummary },
     { name: 'review.solution', letter: 's', keys: ['f4'], priority: 6, run: showSolution },
+    disputeAction(app, review.lab, () => review.id),
     backAction(onBack),
   ];
   const title = app.translate('review.title', { title: formatReviewTitle(titled, app.deps.translations) });

@@ -3,7 +3,7 @@ import type { Lab } from '#practice/session/labs/index.ts';
 import type { App } from '../../context.ts';
 import { formatPreflight } from '../../text/setup.ts';
 import { wrapText } from '../../text/textStyle.ts';
-import { enterLab } from '../lab/start.ts';
+import { enterLab, formatLeaveQuestion } from '../lab/start.ts';
 
 /** Wraps each line, and keeps its indentation. */
 export const wrapIndented = (lines: readonly string[], width: number): string[] =>
@@ -20,7 +20,7 @@ export function startScenario(app: App, lab: Lab): void {
     if (!open || open.solved) begin();
     else {
       const isSame = open.lab.source?.directory === lab.source?.directory;
-      app.confirm(app.translate(isSame ? 'lab.restart' : 'lab.switch', { title: open.lab.title }), begin);
+      app.confirm(formatLeaveQuestion(app, open, isSame ? 'lab.restart' : 'lab.switch'), begin);
     }
   };
   const preflight = lab.source ? formatPreflight(lab.source, app.deps.translations) : [];

@@ -36,7 +36,7 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   compactLines?(style: TextStyle, height: number): readonly string[];
   /** Shows the components below the text in the side-by-side layout, if the text fits and the pane is wide enough. */
   readonly showsComponents?: boolean;
-  /** A sentence above the footer, such as what the keys cost. */
+  /** A sentence above the footer, such as the next item of the day. */
   readonly status?: string;
   /** Text for the right end of the header. */
   readonly clock?: string;

@@ -1,0 +1,49 @@
+// The bug report of a dispute, in Markdown. It is in English, like the project's issues.
+import { printable } from '#lib/formats/printable.ts';
+import { parseGeneratedId, parseIncidentId } from '#practice/session/labs/index.ts';
+import type { DisputeReport } from '#practice/session/review/index.ts';
+import { version } from '../../store/format.ts';
+import { saveAsNewFile } from '../../system/newFile.ts';
+
+/** Unlike a fenced block, an indented one cannot be ended by its text. */
+const formatBlock = (lines: readonly string[]): string =>
+  (lines.length > 0 ? lines : ['None were recorded.'])
+    .flatMap((text) => text.split('\n'))
+    .map((line) => `    ${printable(line)}`.trimEnd())
+    .join('\n');
+
+function formatDisputeReport({ lab, kind, points, exam, task, commands, checks }: DisputeReport): string {
+  const facts = {
+    Task: task ? `${lab} (${task.title})` : lab,
+    Seed: (parseGeneratedId(lab) ?? parseIncidentId(lab))?.seed,
+    Mode: kind,
+    Exam: exam && `${exam.id}, seed ${exam.seed}, task ${exam.task}`,
+    Points: points === undefined ? 'not checked' : `${points} of 100`,
+    'cka-lab version': version ?? 'unknown',
+    'Kubernetes version': task?.kubernetes,
+  };
+  const sections = {
+    'Disputed result': Object.entries(facts).flatMap(([name, value]) =>
+      value === undefined ? [] : `${name}: ${value}`,
+    ),
+    Task: [task?.text.trim() ?? 'The task was not recorded.'],
+    Commands: commands.map(
+      ({ host = 'local', line, status }) => `${host}$ ${line}${status ? `  # exit ${status}` : ''}`,
+    ),
+    Findings: checks.flatMap(({ title, weight, points: earned, findings }) => [
+      `${earned}/${weight} ${title}`,
+      ...findings.flatMap(({ expected, found }) => [`  Expected: ${expected}`, `  Found: ${found}`]),
+    ]),
+  };
+  const parts = Object.entries(sections).map(([title, lines]) => `## ${title}\n\n${formatBlock(lines)}\n`);
+  return ['## What is wrong\n\nDescribe why you think that the result is wrong.\n', ...parts].join('\n');
+}
+
+/** Returns the path of the new file. The directory defaults to the current one. */
+export const saveDisputeReport = (report: DisputeReport, directory?: string): string =>
+  saveAsNewFile(
+    `cka-lab-dispute-${report.lab.replace(/[^\w-]/g, '_').slice(0, 100)}`,
+    '.md',
+    formatDisputeReport(report),
+    directory,
+  );

@@ -1,0 +1,27 @@
+// States what follows from a check in practice, and from a test.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import type { OpenLab, Session } from '#practice/session/labs/index.ts';
+
+export function describeTestResult(session: Session, passed: boolean): string {
+  const { isEvidence, provenSkills } = session.progress.describeResult(session.opened().lab.id);
+  return [
+    isEvidence
+      ? 'This test counts toward your readiness.'
+      : 'You had recently seen a task like this one, so this test does not change your readiness.',
+    ...(provenSkills.length > 0 ? [`You have proven ${joinWithAnd(provenSkills)}.`] : []),
+    ...(passed
+      ? []
+      : [
+          'The task continues as practice, so you can now run `cka-lab check`, `cka-lab hint`, and `cka-lab solution`.',
+          'If you think that the grading is wrong, run `cka-lab dispute`.',
+        ]),
+  ].join(' ');
+}
+
+/** Reports what happened to the lab that was open before another one replaced it. Empty if nothing was lost. */
+export function describeReplacedLab(session: Session, before: OpenLab | undefined): string {
+  if (!before || before.solved) return '';
+  const { id } = before.lab;
+  if (before.mode === 'practice') return `Your work in the previous lab, ${id}, was discarded.\n`;
+  return `The test ${id} ended and was graded as it was: ${session.generated.lastTestPoints(id)} of 100 points.\n`;
+}

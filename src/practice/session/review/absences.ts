@@ -1,0 +1,34 @@
+// Finds the periods of an attempt in which the user was away. Outside exams, they do not count as work.
+import type { Instant } from '#lib/sim/index.ts';
+import type { AttemptEvent } from './record.ts';
+
+interface Absence {
+  from: Instant;
+  to: Instant;
+  /** False if the user has not returned yet. */
+  isOver: boolean;
+}
+
+/** The cluster also sleeps after this time without a command. */
+const maxIdleTime = 10 * 60_000;
+
+/** An absence lasts from quitting the app, or from the start of a long idle period, until the user's next action. */
+export function listAbsences(events: readonly AttemptEvent[], start: Instant, end: Instant): Absence[] {
+  const jobs = new Set(events.flatMap((one) => (one.type === 'start' && one.kind === 'background' ? one.step : [])));
+  const absences: Absence[] = [];
+  let [last, hasQuit] = [start, false];
+  const advance = (at: Instant, isOver: boolean): void => {
+    if (at - last > (hasQuit ? 0 : maxIdleTime)) absences.push({ from: last, to: at, isOver });
+    last = at;
+  };
+  for (const event of events) {
+    const isAction =
+      'step' in event ? !jobs.has(event.step) : !['enter', 'leave', 'files', 'close'].includes(event.type);
+    if (!isAction || event.at < start || (hasQuit && event.type === 'pause')) continue;
+    if (event.type === 'docs' && event.from > last) advance(event.from, true);
+    advance(event.at, true);
+    hasQuit = event.type === 'pause';
+  }
+  advance(end, false);
+  return absences;
+}
