@@ -337,13 +337,12 @@ steps:
 test:
   title: 'Test: {title}'
   rules: 'This is a test, with no checks or hints. Press F2 to submit it once.'
-  submit: 'Submit the test? It is graded once, and then continues as practice.'
+  submit: 'Submit the test? It is graded only once.'
   end: 'End the test "{title}"? It is graded as it is.'
   endForExam: 'Have the test "{title}" graded as it is, and start a {minutes}-minute exam?'
   noHelp: 'A test has no help. Press F2 to submit it, and then continue as practice.'
   noHelpCommand: 'A test is in progress. Run `cka-lab submit` to have it graded, and then continue as practice.'
   none: 'No test is in progress. Run `cka-lab check` to check your work.'
-  seen: 'You have seen this task recently, so it opened as practice.'
   counts: 'This test counts toward your readiness.'
   notNew: 'You had recently seen a task like this one, so your readiness does not change.'
   continues: 'The task continues as practice, with checks and hints.'
@@ -371,6 +370,8 @@ lab:
     paused: '{time} of {minutes}:00, paused'
   outcome:
     retry: 'This retry does not count toward your progress.'
+    solution: 'Solved with the solution.'
+    returns: 'Solved with the solution. It returns tomorrow.'
     under: 'Solved {time} under the target time.'
     over: 'Solved {time} over the target time.'
   commands:

@@ -3,11 +3,6 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { PlaceholderValues } from './lab.ts';
 import type { SavedOutline } from './outline.ts';
 
-export interface TaskHelp {
-  hints: number;
-  solution: boolean;
-}
-
 /** What a result was worth in the releases before tests existed, if its task was new to the user. It never changes. */
 export interface LegacyEvidence {
   /** The share of the points that counted, from 0 to 1, after the deductions of those releases. */
@@ -46,21 +41,13 @@ export interface LabAttempt extends SavedResult {
   points: number;
   /** The score at the first check, if it is lower than `points`. Older versions did not record it. */
   firstPoints?: number;
-  /** The milliseconds from showing the task until it was solved, or until the last check. */
+  /** The active milliseconds from showing the task until it was solved, or until the last check. */
   time: number;
   hints: number;
-  /** The hints from the day before the attempt, if there were more than `hints`. */
-  earlierHints?: number;
-  /** The user viewed the solution before reaching full points, or in the day before the attempt. */
+  /** The user viewed the solution before reaching full points, or shortly before the attempt. */
   helped?: true;
-  /** When the solution was viewed, if that was only before the attempt. */
-  earlierSolutionAt?: Instant;
-  /** The help before the first check. Set if there was any help. Older versions did not record it. */
-  helpAtSubmission?: TaskHelp;
-  /** The attempt got help, but has had no check that counts. */
+  /** The attempt got help, but has had no check. */
   unchecked?: true;
-  /** The user had opened the lab more than a day earlier. */
-  seen?: true;
   values?: PlaceholderValues;
   /** The attempt used a real cluster. */
   real?: true;

@@ -82,9 +82,8 @@ export {
 export { validateProgress } from './progressSchema.ts';
 export { isPlausibleTime, repairDurations } from './durations.ts';
 export { upgradeLegacyProgress } from './legacy/index.ts';
-export type { LabAttempt, SavedResult, TaskHelp } from './attempt.ts';
+export type { LabAttempt, SavedResult } from './attempt.ts';
 export type { SavedOutline } from './outline.ts';
-export { helpDuration, helpOf, isUnaided } from './help.ts';
 export { captureBaselines, captureLabSnapshot } from './captureSnapshot.ts';
 export { createLabMatcher } from './search.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';

@@ -45,7 +45,7 @@ describe('help', () => {
     expect(overview.match(/^\S.*:$/gm)).toEqual([
       'Options:',
       'Labs:',
-      'Drills and exams:',
+      'Tests, drills, and exams:',
       'Progress and learning:',
       'Open the app:',
       'Work with the cluster:',

@@ -103,9 +103,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
-    expect(type('cka-lab check')).toBe(
-      solvedScreen(lab),
-    );
+    expect(type('cka-lab check')).toBe(solvedScreen(lab));
 
     // The solution is followed by the explanation, the common mistakes and the other solutions.
     const [solution, mistakes, others, related] = type('cka-lab solution').split(

@@ -87,9 +87,7 @@ Run \`cka-lab check\` to check your work, \`cka-lab hint\` for a hint, or \`cka-
     other.kubectl(
       'create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );
-    expect(type('check --kubeconfig FILE')).toBe(
-      solvedScreen(lab),
-    );
+    expect(type('check --kubeconfig FILE')).toBe(solvedScreen(lab));
 
     // Reports an unreachable or untrusted server with kubectl's messages and keeps the lab open.
     const file = join(home, 'config');

@@ -22,6 +22,39 @@ it('names no price in practice, and asks for the solution only once', async () =
   expect(frame()).toMatch(/^ Solution: A web server/);
 });
 
+async function openTest() {
+  const window = await openLab(80, 24, 'claim');
+  const { app, session } = window;
+  Object.assign(session.opened(), { mode: 'test' });
+  session.progress.describeTest = () => ({ isEvidence: true, proven: [] });
+  session.submit = () => {
+    Object.assign(session.opened(), { mode: 'practice' });
+    return session.check();
+  };
+  app.changed();
+  await window.type('');
+  return window;
+}
+
+it('a test has no help, asks once before it is submitted, and continues as practice', async () => {
+  const { type, frame, lastRows } = await openTest();
+  expect(frame()).toMatchSnapshot();
+  await type(keys.f3);
+  expect(lastRows(1)).toEqual([' A test has no help. Press F2 to submit it, and then continue as practice.']);
+  await type(keys.f8);
+  expect(frame()).not.toContain('For this task');
+  await type(keys.escape, keys.f2);
+  expect(lastRows(1)[0]).toMatch(/^ Submit the test\? It is graded only once\. +y Yes/);
+  await type('y');
+  expect(frame()).toMatchSnapshot();
+});
+
+it('asks before another lab ends a test', async () => {
+  const { type, lastRows } = await openTest();
+  await type(keys.f6, 'role', '\r');
+  expect(lastRows(1)[0]).toMatch(/^ End the test "A claim that is bound"\? It is graded as it is\. +y Yes/);
+});
+
 it('starts the task pane at a paragraph when a result takes some of its rows', async () => {
   const { type, frame, session } = await openLab(80, 24);
   session.opened().lab.task = `**Context**\n\n${'The cluster has a long history. '.repeat(40)}\n\n**Task**\n\nFix it.`;

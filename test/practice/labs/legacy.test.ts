@@ -16,7 +16,15 @@ const hour = 3600_000;
 
 function upgrade(attempts: readonly object[], more: Partial<UserProgress> = {}): UserProgress {
   const filled = attempts.map(
-    (fields, i): LabAttempt => ({ lab: 'a', startedAt: i * hour, at: i * hour + 9, points: 100, time: 9, hints: 0, ...fields }),
+    (fields, i): LabAttempt => ({
+      lab: 'a',
+      startedAt: i * hour,
+      at: i * hour + 9,
+      points: 100,
+      time: 9,
+      hints: 0,
+      ...fields,
+    }),
   );
   return upgradeLegacyProgress({ ...createEmptyProgress(), attempts: filled, ...more });
 }
@@ -53,7 +61,10 @@ it('saves a result without a date, so that practice cannot replace it', () => {
 
 it('takes the outline of a generated task from its saved shape, whatever its seed draws today', () => {
   const shape = 'gen-cluster/drain/budget';
-  const progress = upgrade([{ lab: 'gen-cluster-3-1', shape }, { lab: 'gen-cluster-3-2', shape: 'gen-cluster/gone' }]);
+  const progress = upgrade([
+    { lab: 'gen-cluster-3-1', shape },
+    { lab: 'gen-cluster-3-2', shape: 'gen-cluster/gone' },
+  ]);
   expect(progress.attempts.map(({ outline }) => outline)).toEqual([
     {
       title: 'Drain a node for maintenance',

@@ -8,10 +8,12 @@ import {
   openRealLabs,
   openServerOfLab,
 } from '../../remote/labs.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { scoreJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
+import { describeCheckResult } from '../text/resultText.ts';
 import { formatLabScore } from '../text/scoreText.ts';
 import { formatSetupReport, formatStepCheck } from '../text/stepText.ts';
 import type { AddCommand } from './types.ts';
@@ -25,7 +27,7 @@ export function printScore(
   session: Session,
   score: LabScore,
   { json }: CheckOptions,
-  describe = (): string => '',
+  describe = describeCheckResult,
 ): void {
   const style = detectOutputStyle();
   const open = session.opened();
@@ -34,8 +36,8 @@ export function printScore(
     writeOut(scoreJson(score, open));
     return;
   }
-  const note = describe();
-  writeOut(formatLabScore(score, open, style) + (note && `${note}\n`));
+  const note = describe(session, score.passed);
+  writeOut(formatLabScore(score, open, style) + (note && `${formatUserMessage(note, style.width)}\n`));
   if (!score.passed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }
 

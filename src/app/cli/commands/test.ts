@@ -2,28 +2,31 @@
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
 import { printScore } from './check.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 
+const seenMessage = 'You have recently seen this task or one like it, so it opened as practice and not as a test.\n';
+const repeatMessage =
+  'No new task is left, and you have recently seen one like this. It can prove the skill, but does not change your readiness.\n';
+
 function startTest(subject: string | undefined, { seed }: { seed?: number }): void {
   const session = openSession();
   session.refuseInExam();
   const before = session.current();
-  if (before?.mode === 'test' && before.lab.id === subject) {
+  const { task, isEvidence, isPractice, item } = session.progress.pickTest({ subject, seed });
+  if (before?.mode === 'test' && before.lab.id === task.id && seed === undefined) {
+    writeOut('This test is already in progress.\n\n');
     printStartedLab(session, undefined);
-    session.taskShown();
-    return;
+  } else {
+    if (before && !before.solved && !confirmDiscard(before)) return;
+    if (isPractice) session.start(task.id);
+    else session.startTest(task.id);
+    if (item) writeOut(formatUserMessage(`${item.why}\n\n`));
+    printStartedLab(session, before);
+    if (!isEvidence) writeOut(formatUserMessage(isPractice ? seenMessage : repeatMessage));
   }
-  const { task, isPractice } = session.progress.pickTest({ subject, seed });
-  if (before && !before.solved && !confirmDiscard(before)) return;
-  if (isPractice) session.start(task.id);
-  else session.startTest(task.id);
-  printStartedLab(session, before);
-  if (isPractice)
-    writeOut(formatUserMessage('You have seen this task recently, so it opened as practice and not as a test.\n'));
   session.taskShown();
 }
 
@@ -43,9 +46,6 @@ export const submit: AddCommand = (program) => {
     .option('--json', 'print the result as JSON')
     .action((options: { json?: boolean }) => {
       const session = openSession();
-      const score = session.submit();
-      const describe = (): string =>
-        formatUserMessage(describeTestResult(session, score.passed), detectOutputStyle().width);
-      printScore(session, score, options, describe);
+      printScore(session, session.submit(), options, describeTestResult);
     });
 };

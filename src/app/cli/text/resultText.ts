@@ -2,13 +2,20 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { OpenLab, Session } from '#practice/session/labs/index.ts';
 
+/** Empty unless the lab was solved with the solution. */
+export function describeCheckResult(session: Session, passed: boolean): string {
+  const { lab, helped } = session.opened();
+  if (!passed || !helped) return '';
+  return `Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`;
+}
+
 export function describeTestResult(session: Session, passed: boolean): string {
-  const { isEvidence, provenSkills } = session.progress.describeResult(session.opened().lab.id);
+  const { isEvidence, proven } = session.progress.describeTest(session.opened().lab.id);
   return [
     isEvidence
       ? 'This test counts toward your readiness.'
       : 'You had recently seen a task like this one, so this test does not change your readiness.',
-    ...(provenSkills.length > 0 ? [`You have proven ${joinWithAnd(provenSkills)}.`] : []),
+    ...(proven.length > 0 ? [`It proves ${joinWithAnd(proven.map(({ title }) => `"${title}"`))}.`] : []),
     ...(passed
       ? []
       : [

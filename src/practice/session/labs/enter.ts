@@ -51,21 +51,21 @@ export function refuseHelp(store: SessionStore, command: string): void {
 }
 
 export function refuseWhenBusy(store: SessionStore): void {
-    refuseInExam(store);
-    const { opened, tutorialCluster } = store.readProgress();
-    const lab = opened?.lab;
-    if (tutorialCluster !== undefined)
-      throw new SessionError(
-        `The tutorial ${tutorialCluster.id} is in progress on its own cluster. Run \`cka-lab stop\` to return to the sandbox cluster.`,
-      );
-    if (opened?.mode === 'test')
-      throw new SessionError(
-        'A test is in progress. Run `cka-lab stop` to have it graded and return to the sandbox cluster.',
-      );
-    if (lab)
-      throw new SessionError(
-        `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
-      );
+  refuseInExam(store);
+  const { opened, tutorialCluster } = store.readProgress();
+  const lab = opened?.lab;
+  if (tutorialCluster !== undefined)
+    throw new SessionError(
+      `The tutorial ${tutorialCluster.id} is in progress on its own cluster. Run \`cka-lab stop\` to return to the sandbox cluster.`,
+    );
+  if (opened?.mode === 'test')
+    throw new SessionError(
+      'A test is in progress. Run `cka-lab stop` to have it graded and return to the sandbox cluster.',
+    );
+  if (lab)
+    throw new SessionError(
+      `The lab ${lab} is in progress. Run \`cka-lab reset\` to restart it on a new cluster, or \`cka-lab stop\` to return to the sandbox cluster.`,
+    );
 }
 
 function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {

@@ -148,6 +148,10 @@ export interface OpenLab {
   hintsShown: readonly string[];
   hintsLeft: number;
   solved: boolean;
+  /** The attempt has used the solution. */
+  helped?: boolean;
+  /** The lab continues a test that has been graded. */
+  isAfterTest?: boolean;
   record: LabRecord;
   retry?: Opened['retry'];
   steps?: StepView | undefined;
@@ -209,6 +213,8 @@ export class Session {
       hintsShown: opened.incidentHints ?? lab.hints.slice(0, opened.hints),
       hintsLeft: Math.max(0, lab.hints.length - opened.hints),
       solved: opened.solvedAt !== undefined,
+      helped: progress.attempts.some((one) => one.helped && one.lab === lab.id && one.startedAt === opened.startedAt),
+      isAfterTest: opened.testTime !== undefined,
       record: progress.labs[lab.id] ?? ensureLabRecord(createEmptyProgress(), lab.id),
       retry: opened.retry,
       steps,

@@ -76,7 +76,9 @@ export function formatItemRow(app: App, item: PlanItem): RowText {
     'in-progress': theme.accent('▸'),
   };
   const state =
-    kind in results && kind !== 'done' ? `${theme.quiet(app.translate(`home.states.${kind}`, { ...item.cause }))} ` : '';
+    kind in results && kind !== 'done'
+      ? `${theme.quiet(app.translate(`home.states.${kind}`, { ...item.cause }))} `
+      : '';
   return {
     text:
       formatRowLabel(app, results[kind] ?? '·', app.translate(`home.kinds.${item.kind}`)) + formatItemTitle(app, item),

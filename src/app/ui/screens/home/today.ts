@@ -5,7 +5,7 @@ import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { startDrills } from '../drill/start.ts';
 import { startExam } from '../exam/actions.ts';
-import { openLab } from '../lab/start.ts';
+import { openLab, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
@@ -47,6 +47,7 @@ export function openPlanItem(app: App, item: PlanItem): void {
   else if (kind === 'exam' && session.exam.isRunning) app.navigate('exam');
   else if (kind === 'exam' && !isToDo(item)) app.navigate('exams');
   else if (kind === 'exam') startExam(app, id, item.minutes, {});
+  else if (kind === 'test' && isToDo(item)) openTest(app, item);
   else if (session.current()?.lab.id === id) app.busy('', () => app.work('lab', id));
   else openLab(app, item);
 }

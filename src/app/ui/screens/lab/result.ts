@@ -5,9 +5,11 @@ import type { Action } from '../../frame/actions.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 
 /** Call after the check, with the lab as it is then. */
-export function describeCheck(app: App, { passed }: LabScore, { lab, timeUsed, retry }: OpenLab): string {
+export function describeCheck(app: App, { passed }: LabScore, { lab, timeUsed, retry, helped }: OpenLab): string {
   if (!passed) return '';
   if (retry) return app.translate('lab.outcome.retry');
+  if (helped)
+    return app.translate(app.session.progress.returnsTomorrow(lab.id) ? 'lab.outcome.returns' : 'lab.outcome.solution');
   const spare = lab.minutes * 60_000 - timeUsed;
   return app.translate(spare < 0 ? 'lab.outcome.over' : 'lab.outcome.under', {
     time: formatClockDuration(Math.abs(spare)),
@@ -15,7 +17,7 @@ export function describeCheck(app: App, { passed }: LabScore, { lab, timeUsed, r
 }
 
 export function describeSubmission(app: App, { passed }: LabScore, { lab }: OpenLab): string {
-  const { isEvidence } = app.session.progress.describeResult(lab.id);
+  const { isEvidence } = app.session.progress.describeTest(lab.id);
   const keys = [isEvidence ? 'test.counts' : 'test.notNew', ...(passed ? [] : ['test.continues'])];
   return keys.map((key) => app.translate(key)).join(' ');
 }

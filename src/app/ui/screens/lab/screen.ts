@@ -33,7 +33,7 @@ class LabAssignment implements Assignment {
   /** What follows from the last check. */
   private summary = '';
   private isScoreNewest = false;
-  /** The item of today's list that follows, once the lab is solved. */
+  /** The item of today's list that follows, once this one is done. */
   private nextItem: PlanItem | undefined;
   private hasShownSolution = false;
   readonly work: WorkScreenState;
@@ -56,15 +56,23 @@ class LabAssignment implements Assignment {
   refresh(): void {
     this.open = this.app.session.opened();
     this.readAt = this.app.deps.now();
-    const { solved, lab } = this.open;
-    if (solved) this.nextItem = findNextItem(this.app, { kind: lab.incident ? 'incident' : 'lab', id: lab.id });
+    const { isAfterTest, lab } = this.open;
+    const kind = isAfterTest ? 'test' : lab.incident ? 'incident' : 'lab';
+    if (this.isDone) this.nextItem = findNextItem(this.app, { kind, id: lab.id });
+  }
+
+  /** After a test, the user can move on without solving its task. */
+  private get isDone(): boolean {
+    return this.open.solved || this.open.isAfterTest === true;
   }
 
   /** A command ends a pause. The lab may have been replaced, or submitted, in another window. */
   onCommand(): void {
     const open = this.app.session.current();
     this.readAt = this.app.deps.now();
-    if (open?.lab.id === this.lab.id) this.open = open;
+    if (open?.lab.id !== this.lab.id) return;
+    if (open.mode === this.open.mode && open.solved === this.open.solved) this.open = open;
+    else this.refresh();
   }
 
   tick(): void {
@@ -81,7 +89,7 @@ class LabAssignment implements Assignment {
 
   get status(): string {
     if (this.isTest) return this.app.translate('test.rules');
-    return this.open.solved ? announceNextItem(this.app, this.nextItem, 'F7') : '';
+    return this.isDone ? announceNextItem(this.app, this.nextItem, 'F7') : '';
   }
 
   get text(): string {
@@ -159,7 +167,7 @@ class LabAssignment implements Assignment {
       { name: 'lab.solution', letter: 's', keys: ['f4'], priority: 5, run: () => this.solution() },
       reviewAction(app, () => app.session.reviews.findCurrent(), solved ? 9 : undefined),
       resetAction(app, this.lab, 1),
-      { name: 'lab.next', letter: 'n', keys: ['f7'], priority: solved ? 10 : undefined, run: () => this.next() },
+      { name: 'lab.next', letter: 'n', keys: ['f7'], priority: this.isDone ? 10 : undefined, run: () => this.next() },
       disputeAction(app, this.lab.id, () => app.session.reviews.findCurrent()),
     ];
   }
@@ -176,7 +184,7 @@ class LabAssignment implements Assignment {
   ];
 
   private next(): void {
-    if (this.open.solved) continueDay(this.app, this.nextItem);
+    if (this.isDone) continueDay(this.app, this.nextItem);
     else this.app.showMessage(this.app.translate('lab.unsolved'));
   }
 
@@ -245,7 +253,7 @@ class LabAssignment implements Assignment {
       task: (isTerminal) => this.work.taskCommand(isTerminal),
       next: () => {
         requireMode('practice');
-        if (!this.open.solved) throw new Error(app.translate('lab.unsolved'));
+        if (!this.isDone) throw new Error(app.translate('lab.unsolved'));
         this.next();
         return { status: 0 };
       },

@@ -34,19 +34,11 @@ export function startLab(
   else app.confirm(formatLeaveQuestion(app, open, open.lab.id === lab.id ? 'lab.restart' : 'lab.switch'), begin);
 }
 
-/** Starts a test of a skill, a family or a domain, or of the task with this ID. */
-export function startTest(app: App, subject: string): void {
-  const { task, isPractice } = app.session.progress.pickTest({ subject });
-  startLab(app, task, () => {
-    if (!isPractice) return app.session.startTest(task.id);
-    app.session.start(task.id);
-    return app.showMessage(app.translate('test.seen'));
-  });
-}
-
-/** Continues the task if it is in progress, and otherwise starts it as a test. */
-export function openTest(app: App, { id }: Pick<Lab, 'id' | 'title'>): void {
-  app.busy('', () => (app.session.current()?.lab.id === id ? app.work('lab', id) : startTest(app, id)));
+/** Continues the test if it is in progress, and otherwise starts it. */
+export function openTest(app: App, task: Pick<Lab, 'id' | 'title'>): void {
+  const open = app.session.current();
+  if (open?.lab.id === task.id && open.mode === 'test') app.busy('', () => app.work('lab', task.id));
+  else startLab(app, task, () => app.session.startTest(task.id));
 }
 
 /** Continues the task if it is in progress, and otherwise starts it. */

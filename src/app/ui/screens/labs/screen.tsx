@@ -11,7 +11,7 @@ import { Excerpt } from '../../frame/text.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { formatDomainTitle } from '../../text/titles.ts';
-import { formatLeaveQuestion, startLab, startTest } from '../lab/start.ts';
+import { formatLeaveQuestion, openTest, startLab } from '../lab/start.ts';
 import { pageWidth } from '../pager/view.tsx';
 import { LabTable } from './list.tsx';
 import { type LabSearch, useLabSearch } from './search.ts';
@@ -58,7 +58,7 @@ function listTestActions(app: App, { selected, selectedFamily }: LabSearch): Act
       letter: 'e',
       keys: ['ctrl-t'],
       priority: 7,
-      run: () => app.busy('', () => startTest(app, subject)),
+      run: () => app.busy('', () => openTest(app, app.session.progress.pickTest({ subject }).task)),
     },
   ];
 }
