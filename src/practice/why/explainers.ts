@@ -1,5 +1,17 @@
 // The registries of `why`: an explainer for each kind of question, and the ways to find the first question.
 import { explainAccess } from './access.ts';
+import { explainApiServer, findApiFailure } from './hosts/apiServer.ts';
+import { explainComponent } from './hosts/components.ts';
+import { explainApiService, explainKubeletApi, findProxyFailure } from './hosts/kubeletApi.ts';
+import { explainNode } from './hosts/node.ts';
+import { explainAgent, explainProgram } from './hosts/program.ts';
+import { explainMirrorPod, explainStaticPod } from './hosts/staticPod.ts';
+import { listHostSymptoms } from './hosts/symptoms.ts';
+import { explainConnection } from './network/connection.ts';
+import { explainLookup } from './network/dns.ts';
+import { findFailedConnection } from './network/flows.ts';
+import { explainRoute, listRouteSymptoms } from './network/routes.ts';
+import { explainService, listServiceSymptoms } from './network/service.ts';
 import { explainPod } from './pods/index.ts';
 import { explainOutput, explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
@@ -23,22 +35,42 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   claim: explainClaim,
   access: explainAccess,
   // The network
+  connection: explainConnection,
+  lookup: explainLookup,
+  service: explainService,
+  route: explainRoute,
   // Hosts and the control plane
+  node: explainNode,
+  mirrorPod: explainMirrorPod,
+  staticPod: explainStaticPod,
+  component: explainComponent,
+  program: explainProgram,
+  agent: explainAgent,
+  apiServer: explainApiServer,
+  kubeletApi: explainKubeletApi,
+  apiService: explainApiService,
 };
 
 /** Each returns the question for a command's failure, if it recognizes one. The first result is used. */
 const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Question | undefined)[] = [
+  // The way to the API server, and from there to a kubelet or an aggregated API
+  findApiFailure,
+  findProxyFailure,
   // API requests
   findFailedRequest,
   // Connections
+  findFailedConnection,
 ];
 
 /** Each lists what is unhealthy in one layer. The lowest layer comes first, because it can cause the others. */
 const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   // Hosts and the control plane
+  listHostSymptoms,
   // Workloads and storage
   listUnhealthyWorkloads,
   // Services and routes
+  listServiceSymptoms,
+  listRouteSymptoms,
 ];
 
 export function findCommandFailure(trace: CommandTrace, context: WhyContext): Question | undefined {

@@ -6,7 +6,7 @@ import { createHealthChecks } from './health/check.ts';
 import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId } from './id.ts';
 import { faultLayers } from './layers.ts';
-import { type SymptomName, symptomNames, symptoms } from './symptoms.ts';
+import { failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
 import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './types.ts';
 
 /** The target time of each level. */
@@ -46,7 +46,7 @@ function planFault(fault: Fault): PlannedFault {
     `This command shows the evidence:\n\n${codeBlock(evidence.run)}`,
     `${title}. ${explanation.trim()}`,
   ];
-  return { id, inject, evidence, repair, also, wrong, hints };
+  return { id, inject, evidence, repair, also, wrong, hints, symptom: failingCommandOf(fault.symptom) };
 }
 
 function formatDiagnosis({ symptom, layer, title, evidence, repair }: Fault, index: number): string {

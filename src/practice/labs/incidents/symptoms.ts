@@ -8,7 +8,16 @@ interface Symptom {
   aspect: HealthAspect;
   /** Commands that show the symptom. */
   confirm: string;
+  /** Replaces `confirm` for `why`, which needs the objects that the commands create. */
+  failing?: string;
 }
+
+const testConnection = [
+  `kubectl run test-server --image=nginx:1.29 --overrides='{"spec": {"nodeName": "__OTHER_NODE__"}}'`,
+  'kubectl expose pod test-server --port=80',
+  `kubectl run test-client --image=busybox:1.37 --overrides='{"spec": {"nodeName": "__NODE__"}}' \\`,
+  `  --restart=Never --rm -i -- sh -c 'sleep 10; wget -qO- -T 3 test-server'`,
+];
 
 /** From the most to the least urgent. */
 export const symptoms = {
@@ -40,13 +49,8 @@ export const symptoms = {
     title: 'Pods cannot reach Services',
     ticket: 'Several teams report that some of their new Pods cannot connect to their Services.',
     aspect: 'network',
-    confirm: [
-      `kubectl run test-server --image=nginx:1.29 --overrides='{"spec": {"nodeName": "__OTHER_NODE__"}}'`,
-      'kubectl expose pod test-server --port=80',
-      `kubectl run test-client --image=busybox:1.37 --overrides='{"spec": {"nodeName": "__NODE__"}}' \\`,
-      `  --restart=Never --rm -i -- sh -c 'sleep 10; wget -qO- -T 3 test-server'`,
-      'kubectl delete pod,service test-server',
-    ].join('\n'),
+    confirm: [...testConnection, 'kubectl delete pod,service test-server'].join('\n'),
+    failing: testConnection.join('\n'),
   },
   rollout: {
     title: 'A rollout does not complete',
@@ -89,3 +93,9 @@ export const symptoms = {
 export type SymptomName = keyof typeof symptoms;
 
 export const symptomNames = Object.keys(symptoms) as SymptomName[];
+
+/** The commands from which `why` starts if they fail. */
+export const failingCommandOf = (name: SymptomName): string => {
+  const { failing, confirm }: Symptom = symptoms[name];
+  return failing ?? confirm;
+};

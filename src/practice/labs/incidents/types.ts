@@ -86,6 +86,8 @@ export interface IncidentOptions {
 export interface PlannedFault extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong'> {
   /** Where to look, the command that shows the evidence, and the cause. */
   hints: readonly string[];
+  /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
+  symptom?: string;
 }
 
 /** The part of a generated lab that is specific to incidents. It is saved with the lab, so it outlives the catalog. */

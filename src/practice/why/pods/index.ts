@@ -3,6 +3,7 @@ import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { conditionOf, isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
+import { findHostQuestion } from '../hosts/node.ts';
 import { describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps, yamlStep } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Explainer, WhyContext } from '../types.ts';
@@ -61,6 +62,8 @@ export const explainPod: Explainer<'pod'> = ({ pod }, context) => {
     const missing = { kind: 'Node', resource: 'nodes', name: nodeName, namespace: undefined };
     return withSteps([placed], explainMissingObject(missing, locatePodField(pod, 'nodeName', context), context));
   }
+  const onHost = pod.status?.phase === 'Failed' ? undefined : findHostQuestion(pod, context);
+  if (onHost) return { steps: onHost.about === 'node' ? [placed] : [], next: onHost };
   if (pod.status?.phase === 'Failed' && pod.status.reason) return explainRejection(pod, nodeName, context);
   const sync = findSyncContext(pod, context);
   if (!sync || deletionTimestamp || conditionOf(node, 'Ready')?.status !== 'True')

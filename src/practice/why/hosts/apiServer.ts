@@ -1,0 +1,86 @@
+// Explains why kubectl cannot use the API server: the server is down, or the kubeconfig on the host is wrong.
+import { findApiConnectionError } from '#cluster/apiServerConnectivity.ts';
+import { allMachines, workHostOf } from '#cluster/state.ts';
+import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
+import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
+import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { type HostState, readFile } from '#linux/host/index.ts';
+import { sentence, step } from '../steps.ts';
+import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
+import { explainApiClient } from './apiClient.ts';
+import { listControlPlaneHosts } from './components.ts';
+
+const connectionErrors =
+  /The connection to the server \S+ was refused|Unable to connect to the server|couldn't get current server API group list|Kubernetes cluster unreachable|must be logged in to the server|error loading config file|context was not found|Error in configuration|invalid configuration|error: stat \S+: no such file|Please enter Username/;
+
+export const findApiFailure = (trace: CommandTrace): Question | undefined =>
+  trace.status !== 0 && connectionErrors.test(trace.output)
+    ? { about: 'apiServer', host: trace.host, trace }
+    : undefined;
+
+/** Finds the host on which a command ran kubectl, and the kubeconfig that it used there. */
+function findKubeconfig(
+  { host: name, command }: CommandTrace,
+  { cluster: { state } }: WhyContext,
+): { host: HostState; path: string } {
+  const target = /\bssh (?:-\S+ )*(?:\w+@)?(\S+)/.exec(command)?.[1] ?? name;
+  const host = allMachines(state).find((each) => each.name === target) ?? workHostOf(state);
+  const home = /\bsudo\b|\broot@/.test(command)
+    ? '/root'
+    : `/home/${state.login?.user ?? 'candidate'}`.replace('/home/root', '/root');
+  const given = /(?:--kubeconfig[= ]|KUBECONFIG=)['"]?([^\s'";]+)/.exec(command)?.[1] ?? '~/.kube/config';
+  return { host, path: given.replace(/^(~|\$HOME)\/|^(\.\/)?(?!\/)/, `${home}/`) };
+}
+
+function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
+  const { kubeconfig: own } = trace;
+  const { host, path: onHost } = findKubeconfig(trace, context);
+  const isOwn = own !== undefined && !/^ssh /.test(trace.command);
+  const path = isOwn ? own.path : onHost;
+  const read = (file: string): string | undefined => (isOwn && file === path ? own.text : readFile(host, file));
+  const source = { host: host.name, path };
+  const params = { program: 'kubectl', path, host: host.name };
+  // These flags replace parts of the kubeconfig.
+  if (
+    /\s(--server|-s|--token|--context|--user|--cluster|--client-certificate|--certificate-authority)[= ]/.test(
+      trace.command,
+    )
+  )
+    return { steps: [] };
+  if (read(path) === undefined)
+    return /localhost:8080|no such file/.test(trace.output)
+      ? {
+          steps: [step(sentence('hosts.noFile', params), `sudo ls -l ${path}`, 'No such file', host.name)],
+          cause: { text: sentence('controlPlane.noKubeconfig', params), where: [source] },
+        }
+      : { steps: [] };
+  const { error: invalid } = tryLoad(() => loadKubeconfig(path, read));
+  if (invalid)
+    return {
+      steps: [step(sentence('controlPlane.kubeconfig', params), `sudo grep -v -e -data: ${path}`, /^/, host.name)],
+      cause: { text: sentence('hosts.invalidFile', { ...params, error: invalid }), where: [source] },
+    };
+  const access = loadCurrentContext(path, read);
+  const { state, server } = context.cluster;
+  const error =
+    access &&
+    findApiConnectionError(
+      { host, access, credential: credentialFromKubeconfig(access), requests: [], isEstablished: false },
+      { hosts: state.hosts, server },
+    );
+  return error ? explainApiClient({ program: 'kubectl', host, access, source, error }, context) : { steps: [] };
+}
+
+export function explainApiServer({ host, trace }: Question<'apiServer'>, context: WhyContext): Answer {
+  if (context.cluster.transport) {
+    const used = trace ?? context.run(host, 'kubectl get --raw /api');
+    return used.status === 0 ? { steps: [], state: 'healthy' } : explainKubeconfig(used, context);
+  }
+  const [first] = listControlPlaneHosts(context);
+  const down = step(
+    sentence('controlPlane.down'),
+    'kubectl get nodes',
+    /refused|Unable to connect|Error from server|error/,
+  );
+  return { steps: [down], next: first && { about: 'staticPod', host: first.name, name: 'kube-apiserver' } };
+}

@@ -1,0 +1,125 @@
+// Explains why kube-apiserver cannot use etcd, and why an etcd member exits after it has started.
+import { findEtcd } from '#cluster/profiles/etcdConnection.ts';
+import { getProgramCommandLine, listRunningInstances, type RunningProgram } from '#cluster/profiles/programs.ts';
+import { tryOr } from '#lib/errors.ts';
+import { isSignedByCa } from '#lib/pki/x509.ts';
+import { parseArgvFlags } from '#linux/host/index.ts';
+import { withSteps } from '../objects.ts';
+import { sentence, step } from '../steps.ts';
+import type { Answer, WhyContext } from '../types.ts';
+import { locateFlag, showFlag } from './apiClient.ts';
+import { extractLogMessage, type HostContainer, showContainerLog } from './containers.ts';
+import { locateMountedFile } from './locations.ts';
+
+interface FileFlag {
+  program: 'kube-apiserver' | 'etcd';
+  running: RunningProgram;
+  flag: string;
+}
+
+function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
+  const [path, ca] = [certificate, authority].map(({ running, flag }) => parseArgvFlags(running.arguments).get(flag));
+  const params = {
+    path: path ?? '<none>',
+    ca: ca ?? '<none>',
+    flag: authority.flag,
+    program: authority.program,
+    other: certificate.flag,
+    owner: certificate.program,
+  };
+  const { host } = authority.running;
+  const isChecked =
+    path &&
+    ca &&
+    certificate.running.host === host &&
+    !tryOr(() => isSignedByCa(host.files[path]?.text ?? '', host.files[ca]?.text ?? ''), false);
+  // The API server's side is more likely to be wrong, because etcd's own members accept each other.
+  const sides = certificate.program === 'etcd' ? [authority, certificate] : [certificate, authority];
+  return {
+    steps: [
+      showFlag(host, authority.program, authority.flag, ca),
+      isChecked
+        ? step(
+            sentence('controlPlane.notSigned', params),
+            `sudo openssl verify -CAfile ${ca} ${path}`,
+            /error|failed/,
+            host.name,
+          )
+        : showFlag(certificate.running.host, certificate.program, certificate.flag, path),
+    ],
+    cause: {
+      text: sentence('controlPlane.wrongCa', params),
+      where: sides.map(({ running, program, flag }) => locateFlag(running.host, program, flag)),
+    },
+  };
+}
+
+function explainError(server: RunningProgram, etcd: RunningProgram, error: string): Answer {
+  const ofServer = (flag: string): FileFlag => ({ program: 'kube-apiserver', running: server, flag });
+  const ofEtcd = (flag: string): FileFlag => ({ program: 'etcd', running: etcd, flag });
+  if (error.includes('unknown authority')) return explainSignature(ofEtcd('cert-file'), ofServer('etcd-cafile'));
+  if (/bad certificate|certificate required/.test(error))
+    return explainSignature(ofServer('etcd-certfile'), ofEtcd('trusted-ca-file'));
+  const servers = getProgramCommandLine<'kube-apiserver'>(server).text('etcd-servers');
+  const urls = getProgramCommandLine<'etcd'>(etcd).text('listen-client-urls');
+  const params = { servers: servers ?? '', urls: urls ?? '', error: error.replace(/^.*x509: /, '') };
+  const where = [locateFlag(server.host, 'kube-apiserver', 'etcd-servers')];
+  const steps = [showFlag(server.host, 'kube-apiserver', 'etcd-servers', servers)];
+  if (error.includes('x509'))
+    return {
+      steps,
+      cause: {
+        text: sentence('controlPlane.etcdCertificate', params),
+        where: [...where, locateFlag(etcd.host, 'etcd', 'cert-file')],
+      },
+    };
+  return {
+    steps: [...steps, showFlag(etcd.host, 'etcd', 'listen-client-urls', urls)],
+    cause: {
+      text: sentence('controlPlane.etcdAddress', params),
+      where: [...where, locateFlag(etcd.host, 'etcd', 'listen-client-urls')],
+    },
+  };
+}
+
+/** Returns undefined if an API server with this command line could use etcd. */
+export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyContext): Answer | undefined {
+  const { hosts } = cluster.state;
+  const { host } = server;
+  const { error, etcd: connected } = findEtcd(server, hosts);
+  const members = listRunningInstances('etcd', hosts);
+  if (connected?.host.leaderless) {
+    const down = hosts.find(
+      (each) => each.files['/etc/kubernetes/pki/etcd/peer.crt'] && !members.some((member) => member.host === each),
+    );
+    return {
+      steps: [showContainerLog(connected.host, 'etcd', sentence('controlPlane.noQuorum'), '')],
+      next: down && { about: 'staticPod', host: down.name, name: 'etcd' },
+    };
+  }
+  if (!error) return undefined;
+  const steps = [
+    showContainerLog(
+      host,
+      'kube-apiserver',
+      sentence('controlPlane.noEtcd', { address: error.address }),
+      error.address,
+    ),
+  ];
+  const etcd = members.find((member) => member.host === host);
+  return etcd
+    ? withSteps(steps, explainError(server, etcd, error.error))
+    : { steps, next: { about: 'staticPod', host: host.name, name: 'etcd' } };
+}
+
+/** Returns undefined unless the member's last run ended with an error about its data or its cluster. */
+export function explainMemberExit({ sync: { host, pod }, container, run }: HostContainer): Answer | undefined {
+  const line = run?.exit && run.asked?.findLast(({ text }) => /"level":"(panic|fatal)"/.test(text));
+  if (!run || !line) return undefined;
+  const error = extractLogMessage(line.text);
+  const steps = [showContainerLog(host, 'etcd', sentence('controlPlane.logsError', { name: 'etcd', error }), error)];
+  const where = locateMountedFile(host, pod, container, parseArgvFlags(run.argv).get('data-dir') ?? '');
+  return where && /database/.test(line.text)
+    ? { steps, cause: { text: sentence('controlPlane.damagedDatabase'), where: [where] } }
+    : { steps };
+}

@@ -1,0 +1,208 @@
+// Explains a connection that fails or gets an HTTP error: Service, kube-proxy, NetworkPolicy, firewall, and the server.
+import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
+import type { Pod, Service } from '#kubernetes/apis/types.ts';
+import { findProxyRule, type ServiceProxyRule } from '#kubernetes/network/proxyRules.ts';
+import { deepEqual } from '#lib/json.ts';
+import type { NetworkFlow } from '#lib/wire/flow.ts';
+import { type HostState, findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
+import { explainPacketDrop } from '../hosts/firewall.ts';
+import { withSteps } from '../objects.ts';
+import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import type { Answer, Question, Step, WhyContext } from '../types.ts';
+import { findFailedFlow, findHttpExchange } from './flows.ts';
+import {
+  createNetworkView,
+  findHostAt,
+  findPodAt,
+  findServiceAt,
+  formatList,
+  locateInClient,
+  podExists,
+} from './peers.ts';
+import { explainPolicyDenial } from './policy.ts';
+import { explainProxiedRequest } from './proxiedRequest.ts';
+import { listRouteSymptoms } from './routes.ts';
+import { explainClosedPort } from './service.ts';
+
+type ConnectionQuestion = Question<'connection'>;
+
+function explainServicePort(service: Service, { asked: { port }, protocol }: NetworkFlow): Answer {
+  const { name, namespace, labels } = service.metadata;
+  const ports = service.spec.ports ?? [];
+  const offered = formatList(ports.map((each) => `${each.port}/${each.protocol}`));
+  const steps = [
+    step(
+      sentence('network.servicePorts', { name, ports: offered }),
+      kubectlCommand('get', service),
+      `/${ports[0]?.protocol ?? ''}`,
+    ),
+  ];
+  if (protocol === 'ICMP')
+    return { steps, cause: { text: sentence('network.ping', { name }), where: [locateInClient('clientRequest')] } };
+  const index = ports.findIndex((each) => each.port === port);
+  if (index >= 0)
+    return {
+      steps,
+      cause: {
+        text: sentence('network.protocol', { name, port, protocol, offered: ports[index]?.protocol ?? '' }),
+        where: [locate(service, `spec.ports[${index}].protocol`)],
+      },
+    };
+  const gateway = labels?.[gatewayLabel];
+  const where = gateway
+    ? { kind: 'Gateway', name: gateway, namespace, field: 'spec.listeners[].port' }
+    : locate(service, ports.length === 1 ? 'spec.ports[0].port' : 'spec.ports');
+  return {
+    steps,
+    cause: {
+      text: sentence('network.noSuchPort', { name, port, ports: offered }),
+      where: [where, locateInClient('clientPort')],
+    },
+  };
+}
+
+function explainHostPort(host: HostState, { asked: { port } }: NetworkFlow, { client }: WhyContext): Answer {
+  const all = client.list('services');
+  const exposed = all.filter(({ spec }) => spec.ports?.some(({ nodePort }) => nodePort));
+  const nodePorts = exposed.flatMap(({ metadata, spec }) =>
+    (spec.ports ?? []).map(({ nodePort, protocol }) => `${nodePort}/${protocol} (${metadata.name})`),
+  );
+  return {
+    steps: [
+      step(sentence('network.nodePorts', { ports: formatList(nodePorts) }), 'kubectl get services -A', 'PORT(S)'),
+    ],
+    cause: {
+      text: sentence('network.noHostListener', { host: host.name, port }),
+      where: [
+        ...(exposed.length <= 2 ? exposed.map((service) => locate(service, 'spec.ports[].nodePort')) : []),
+        { text: sentence('network.serviceType') },
+        locateInClient('clientPort'),
+      ],
+    },
+  };
+}
+
+function explainLocalPolicy(service: Service, { asked }: NetworkFlow, rule: ServiceProxyRule, node: string): Answer {
+  const field = asked.ip === rule.clusterIP ? 'internalTrafficPolicy' : 'externalTrafficPolicy';
+  const { name, namespace } = service.metadata;
+  const nodes = formatList(rule.endpoints.map((each) => each.node ?? each.ip));
+  return {
+    steps: [
+      step(
+        sentence('network.localPolicy', { name, field }),
+        kubectlCommand('get', service, '-o yaml'),
+        `${field}: Local`,
+      ),
+      step(
+        sentence('network.endpointNodes', { nodes }),
+        `kubectl get pods -n ${namespace} -o wide`,
+        rule.endpoints[0]?.ip ?? '',
+      ),
+    ],
+    cause: {
+      text: sentence('network.noLocalEndpoint', { name, field, node }),
+      where: [locate(service, `spec.${field}`)],
+    },
+  };
+}
+
+/** The server accepted the connection and returned an HTTP error, which may come from one of its own connections. */
+function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | undefined, context: WhyContext): Answer {
+  const exchange = findHttpExchange(flow);
+  if (!server || !exchange?.answer) return { steps: [] };
+  const { status } = exchange.answer;
+  const later = flows.slice(flows.indexOf(flow) + 1);
+  const end = later.findIndex(({ client, at }) => client === flow.client || at > flow.at);
+  const nested = end < 0 ? later : later.slice(0, end);
+  const next = findFailedFlow(nested, ({ client }) => client === server.status?.podIP);
+  const proxied = explainProxiedRequest(server, flow, exchange, next, context);
+  if (proxied) return proxied;
+  const params = { pod: server.metadata.name, status, path: exchange.request.path };
+  const text = sentence(next ? 'network.upstreamFails' : 'network.httpError', params);
+  return { steps: [step(text, kubectlCommand('logs', server, '--tail=5'), /^/)], next };
+}
+
+/** Explains what happens after any Service has selected an endpoint. */
+function explainDelivery(question: ConnectionQuestion, service: Service | undefined, context: WhyContext): Answer {
+  const { flow } = question;
+  const { ip, port } = flow.server ?? flow.asked;
+  const client = question.pod ?? findPodAt(flow.client, context);
+  const server = ip.startsWith('127.') ? client : findPodAt(ip, context);
+  if (flow.stoppedBy === 'Ingress' || flow.stoppedBy === 'Egress')
+    return explainPolicyDenial(
+      {
+        from: { ip: flow.client, pod: client },
+        to: { ip, pod: server },
+        port,
+        protocol: flow.protocol,
+        servicePort: flow.server && flow.asked.port,
+      },
+      context,
+    );
+  if (flow.outcome === 'open') return explainResponse(question, server, context);
+  const dropped = explainPacketDrop(flow, context);
+  if (dropped) return dropped;
+  if (server && flow.outcome === 'refused')
+    return podExists(server, context) ? explainClosedPort(server, port, service, context) : { steps: [] };
+  const host = findHostAt(ip.startsWith('127.') ? flow.client : ip, context);
+  if (host && flow.outcome === 'refused' && !service) return explainHostPort(host, flow, context);
+  if (service && !server && !host) return { steps: [], next: { about: 'service', service } };
+  if (server || host || flow.outcome !== 'unreachable') return { steps: [] };
+  // A Gateway or an ingress controller that does not work has no address.
+  return {
+    steps: [step(sentence('network.unknownAddress', { ip }), 'kubectl get services,pods -A -o wide', 'CLUSTER-IP')],
+    next: listRouteSymptoms(context).find(
+      ({ question }) => question.about === 'route' && question.object.kind === 'Gateway',
+    )?.question,
+  };
+}
+
+function describeForwarding(service: Service, { asked, server }: NetworkFlow): Step[] {
+  if (!server) return [];
+  const params = { name: service.metadata.name, port: asked.port, endpoint: `${server.ip}:${server.port}` };
+  return [step(sentence('network.forwards', params), kubectlCommand('describe', service), `:${server.port}`)];
+}
+
+function explainOutsideClient(host: HostState, ip: string): Answer {
+  return {
+    steps: [step(sentence('network.notNode', { host: host.name }), 'kubectl get nodes -o wide', 'INTERNAL-IP')],
+    cause: { text: sentence('network.notRoutable', { host: host.name, ip }), where: [locateInClient('clientHost')] },
+  };
+}
+
+export function explainConnection(question: ConnectionQuestion, context: WhyContext): Answer {
+  const { flow } = question;
+  const { ip, port } = flow.asked;
+  const { now, state } = context.cluster;
+  const view = createNetworkView(context);
+  const isNode = (host: HostState | undefined): host is HostState =>
+    host !== undefined && view.nodes().some(({ metadata }) => metadata.name === nodeNameOf(host));
+  const [source, target, addressed] = [
+    findHostAt(flow.client, context),
+    findHostAt(ip, context),
+    findServiceAt(ip, context),
+  ];
+  if (source && !isNode(source) && flow.outcome === 'timeout' && (addressed?.spec.clusterIP === ip || view.podAt(ip)))
+    return explainOutsideClient(source, ip);
+  const destination = { ip, port, protocol: flow.protocol, isNode: isNode(target) };
+  const rule = findProxyRule(view, undefined, destination, now);
+  if (!rule && addressed && !flow.server) return explainServicePort(addressed, flow);
+  const service = rule && context.client.list('services').find(({ metadata }) => metadata.uid === rule.uid);
+  if (!rule || !service) return explainDelivery(question, undefined, context);
+  const clientNode = (question.pod ?? findPodAt(flow.client, context))?.spec.nodeName;
+  const entry = isNode(target) ? target : clientNode ? findHostOfNode(state.hosts, clientNode) : source;
+  const stale =
+    entry?.portals &&
+    findProxyRule(view, context.cluster.network.serviceRules(nodeNameOf(entry), now), destination, now);
+  if (entry?.portals && flow.outcome !== 'open' && rule.endpoints.length > 0 && !deepEqual(stale, rule)) {
+    const text = sentence('network.staleRules', { name: service.metadata.name, node: nodeNameOf(entry) });
+    return {
+      steps: [step(text, 'kubectl get pods -n kube-system -o wide', 'NODE')],
+      next: { about: 'agent', name: 'kube-proxy', node: nodeNameOf(entry) },
+    };
+  }
+  if (rule.endpoints.length === 0) return { steps: [], next: { about: 'service', service } };
+  if (flow.stoppedBy === 'Service' && (rule.internalLocal || rule.externalLocal))
+    return explainLocalPolicy(service, flow, rule, entry ? nodeNameOf(entry) : ip);
+  return withSteps(describeForwarding(service, flow), explainDelivery(question, service, context));
+}

@@ -1,0 +1,254 @@
+// Explains a name that does not resolve: the client's DNS server, the way to it, CoreDNS, and the name itself.
+import type { Pod, Service } from '#kubernetes/apis/types.ts';
+import type { NetworkFlow } from '#lib/wire/flow.ts';
+import { findHostOfNode, type HostState } from '#linux/host/index.ts';
+import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
+import { getKubeletSetting } from '#node/kubelet/settings.ts';
+import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
+import { findProgramQuestion } from '../hosts/program.ts';
+import { kubectlCommand, locate, quoteArgument, sentence, step } from '../steps.ts';
+import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
+import { isDnsFlow, listDnsQueries } from './flows.ts';
+import { findHostAt, findOnly, findPodAt, formatList, isSimilar, locateInClient, podExists } from './peers.ts';
+
+interface PodLookup {
+  name: string;
+  pod: Pod;
+  host: HostState;
+  /** The kubelet's cluster domain. */
+  domain: string;
+  flow: NetworkFlow;
+}
+
+const dnsService = { kind: 'Service', name: 'kube-dns', namespace: 'kube-system' };
+const corefile: Location = { kind: 'ConfigMap', name: 'coredns', namespace: 'kube-system', field: 'data.Corefile' };
+const showCorefile = 'kubectl get configmap coredns -n kube-system -o yaml';
+
+const formatFullName = ({ metadata }: Service, domain: string): string =>
+  `${metadata.name}.${metadata.namespace}.svc.${domain}`;
+
+/** Finds the variable or the argument from which a Pod has the name. */
+function locateName({ name, pod }: PodLookup, context: WhyContext): Location {
+  const mentions = (text = ''): boolean => text.split(/[^\w.-]+/).includes(name);
+  for (const list of ['initContainers', 'containers'] as const)
+    for (const [i, { env = [], command = [], args = [] }] of (podExists(pod, context)
+      ? (pod.spec[list] ?? [])
+      : []
+    ).entries()) {
+      const variable = env.findIndex(({ value }) => mentions(value));
+      const field =
+        variable >= 0 ? `env[${variable}].value` : command.some(mentions) ? 'command' : args.some(mentions) && 'args';
+      if (field) return locateInPod(pod, `spec.${list}[${i}].${field}`, context);
+    }
+  return locateInClient('clientName');
+}
+
+/** The Pod uses a DNS server other than the kube-dns Service. */
+function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, context: WhyContext): Answer {
+  const server = flow.asked.ip;
+  const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec;
+  const params = { name, pod: pod.metadata.name, server, clusterIP, policy: dnsPolicy, host: host.name };
+  const exists = podExists(pod, context);
+  if (dnsPolicy === 'Default' || dnsPolicy === 'None' || (hostNetwork && dnsPolicy === 'ClusterFirst'))
+    return {
+      steps: exists
+        ? [step(sentence('dns.policy', params), kubectlCommand('get', pod, '-o yaml'), `dnsPolicy: ${dnsPolicy}`)]
+        : [],
+      cause: {
+        text: sentence(hostNetwork ? 'dns.hostNetwork' : 'dns.wrongPolicy', params),
+        where: [locateInPod(pod, 'spec.dnsPolicy', context)],
+      },
+    };
+  const steps = [step(sentence('dns.otherServer', params), 'kubectl get service kube-dns -n kube-system', clusterIP)];
+  if (
+    String(getKubeletSetting(host, 'cluster-dns', 'clusterDNS'))
+      .split(',')
+      .includes(server)
+  ) {
+    const where = locateKubeletSetting(host, 'cluster-dns', 'clusterDNS');
+    return {
+      steps: [
+        ...steps,
+        step(sentence('dns.kubeletServer', params), `sudo grep -A1 -e ${where.field} ${where.path}`, server, host.name),
+      ],
+      cause: { text: sentence('dns.wrongServer', params), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
+    };
+  }
+  const written = parseResolvConf(host.pods[pod.metadata.uid]?.sandbox?.resolvConf).servers;
+  return written.includes(server)
+    ? { steps, cause: { text: sentence('dns.oldServer', params), where: [locate(pod)] } }
+    : { steps };
+}
+
+/** The name is that of an existing Service, so the DNS server should know it. */
+function explainKnownName({ name, domain, flow, host }: PodLookup, service: Service, context: WhyContext): Answer {
+  const params = { name, domain, service: service.metadata.name, namespace: service.metadata.namespace ?? '' };
+  const steps = [step(sentence('dns.serviceExists', params), kubectlCommand('get', service), params.service)];
+  const server = findPodAt(flow.server?.ip ?? flow.asked.ip, context);
+  const next = server && findProgramQuestion(server, context);
+  if (next) return { steps, next };
+  const text = context.client.find('configmaps', 'coredns', 'kube-system')?.data?.Corefile ?? '';
+  const zones = [...text.matchAll(/^\s*kubernetes\b([^{\n]*)/gm)].map(([, list = '']) => list.trim().split(/\s+/));
+  const [zone] = zones[0] ?? [];
+  if (zone === undefined)
+    return {
+      steps: [...steps, step(sentence('dns.noPlugin'), showCorefile, 'Corefile')],
+      cause: { text: sentence('dns.pluginMissing'), where: [corefile] },
+    };
+  if (zone && !zones.flat().some((each) => each === '.' || each.replace(/\.$/, '') === domain))
+    return {
+      steps: [...steps, step(sentence('dns.zone', { zone }), showCorefile, `kubernetes ${zone}`)],
+      cause: {
+        text: sentence('dns.wrongZone', { zone, domain }),
+        where: [corefile, locateKubeletSetting(host, 'cluster-domain', 'clusterDomain')],
+      },
+    };
+  if (service.spec.type === 'ExternalName')
+    return {
+      steps: [
+        step(
+          sentence('dns.externalName', { ...params, target: service.spec.externalName ?? '' }),
+          kubectlCommand('get', service),
+          'ExternalName',
+        ),
+      ],
+    };
+  return { steps, next: service.spec.clusterIP === 'None' ? { about: 'service', service } : undefined };
+}
+
+function explainName(lookup: PodLookup, context: WhyContext): Answer {
+  const { name, pod, domain } = lookup;
+  const services = context.client.list('services');
+  const own = pod.metadata.namespace ?? '';
+  const searched = listSearchNames(name, {
+    servers: [],
+    search: [`${own}.svc.${domain}`, `svc.${domain}`, domain],
+    ndots: 5,
+  });
+  const known = services.find((service) => searched.includes(`${formatFullName(service, domain)}.`));
+  if (known) return explainKnownName(lookup, known, context);
+  const [label = '', second] = name.split('.');
+  const isNamespace = second !== undefined && context.client.find('namespaces', second) !== undefined;
+  const namespace = second === undefined || second === 'svc' ? own : second;
+  // The name of a Pod of a headless Service has one more label.
+  const parent = services.find((service) => searched.includes(`${label}.${formatFullName(service, domain)}.`));
+  if (parent)
+    return {
+      steps: [
+        step(
+          sentence('dns.noPodRecord', { label, service: parent.metadata.name }),
+          kubectlCommand('describe', parent),
+          'Endpoints',
+        ),
+      ],
+      next: { about: 'service', service: parent },
+    };
+  const namesakes = services.filter(({ metadata }) => metadata.name === label);
+  if (
+    second !== undefined &&
+    !isNamespace &&
+    !/\.(svc|cluster)\b/.test(name) &&
+    (namesakes.length === 0 || name.split('.').length > 2)
+  )
+    return { steps: [step(sentence('dns.external', { name }), showCorefile, 'Corefile')] };
+  const meant =
+    namesakes.find(({ metadata }) => metadata.namespace === namespace) ??
+    findOnly(namesakes) ??
+    findOnly(services.filter(({ metadata }) => metadata.namespace === namespace && isSimilar(metadata.name, label)));
+  const where = locateName(lookup, context);
+  const params = { name, label, namespace, pod: pod.metadata.name };
+  const list = (text: Step['text'], evidence: string): Step[] => [step(text, 'kubectl get services -A', evidence)];
+  if (!meant)
+    return {
+      steps: list(
+        sentence('dns.services', {
+          namespace,
+          names: formatList(
+            services.filter(({ metadata }) => metadata.namespace === namespace).map(({ metadata }) => metadata.name),
+          ),
+        }),
+        'NAMESPACE',
+      ),
+      cause: { text: sentence('dns.noService', params), where: [{ kind: 'Service', name: label, namespace }, where] },
+    };
+  const found = {
+    ...params,
+    service: meant.metadata.name,
+    home: meant.metadata.namespace ?? '',
+    full: formatFullName(meant, domain),
+  };
+  const [key, field] =
+    found.home !== namespace
+      ? ['otherNamespace', 'metadata.namespace']
+      : found.service !== label
+        ? ['similarName', 'metadata.name']
+        : ['wrongForm'];
+  return {
+    steps: list(sentence('dns.serviceIn', found), found.service),
+    cause: { text: sentence(`dns.${key}`, found), where: [where, ...(field ? [locate(meant, field)] : [])] },
+  };
+}
+
+function explainHostLookup(name: string, host: HostState, { client }: WhyContext): Answer {
+  const params = { name, host: host.name };
+  const steps = [
+    step(
+      sentence('dns.hostLookup', params),
+      `nslookup ${quoteArgument(name)}`,
+      /NXDOMAIN|SERVFAIL|no servers|timed out/,
+      host.name,
+    ),
+  ];
+  const [label, namespace] = name.split('.');
+  if (
+    client
+      .list('services')
+      .some(({ metadata }) => metadata.name === label && (namespace ?? metadata.namespace) === metadata.namespace)
+  )
+    return { steps, cause: { text: sentence('dns.serviceOnHost', params), where: [locateInClient('clientHost')] } };
+  const isRouted = client
+    .list('ingresses.networking.k8s.io')
+    .some(({ spec }) => spec.rules?.some((rule) => rule.host === name));
+  return isRouted
+    ? {
+        steps,
+        cause: {
+          text: sentence('dns.ingressHost', params),
+          where: [{ host: host.name, path: '/etc/hosts' }, locateInClient('clientRequest')],
+        },
+      }
+    : { steps };
+}
+
+export function explainLookup(question: Question<'lookup'>, context: WhyContext): Answer {
+  const { name, client, flows } = question;
+  const pod = question.pod ?? findPodAt(client, context);
+  const host = pod ? findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '') : findHostAt(client, context);
+  const flow =
+    listDnsQueries(flows, client).at(-1)?.flow ?? flows.findLast((each) => each.client === client && isDnsFlow(each));
+  if (!host || !flow) return { steps: [] };
+  if (!pod) return explainHostLookup(name, host, context);
+  const lookup = {
+    name,
+    pod,
+    host,
+    flow,
+    domain: getKubeletSetting(host, 'cluster-domain', 'clusterDomain') ?? 'cluster.local',
+  };
+  const params = { name, pod: pod.metadata.name, server: flow.asked.ip };
+  const service = context.client.find('services', dnsService.name, dnsService.namespace);
+  if (!service)
+    return {
+      steps: [step(sentence('dns.noResponse', params), 'kubectl get service kube-dns -n kube-system', 'NotFound')],
+      cause: { text: sentence('dns.serviceMissing'), where: [dnsService] },
+    };
+  const clusterIP = service.spec.clusterIP ?? '';
+  const isExternal =
+    flow.outcome === 'open' &&
+    !context.client.list('services').some(({ metadata }) => metadata.name === name.split('.')[0]);
+  if (flow.asked.ip !== clusterIP) return isExternal ? { steps: [] } : explainServer(lookup, clusterIP, context);
+  const reached = (key: string): Step[] => [step(sentence(key, params), kubectlCommand('get', service), clusterIP)];
+  if (flow.outcome !== 'open')
+    return { steps: reached('dns.noResponse'), next: { about: 'connection', flow, flows, pod } };
+  return explainName(lookup, context);
+}

@@ -1,0 +1,105 @@
+// Finds the connection or the DNS lookup that failed among those that a command or a container made.
+import { allMachines, workHostOf } from '#cluster/state.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
+import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
+import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
+import type { CommandTrace, Question, WhyContext } from '../types.ts';
+
+export const isDnsFlow = ({ protocol, asked, exchanges }: NetworkFlow): boolean =>
+  protocol === 'UDP' && (asked.port === 53 || exchanges.some(({ request }) => request.method === 'dns'));
+
+/** The last HTTP request of a connection. The methods of other protocols are in lowercase. */
+export const findHttpExchange = ({ exchanges }: NetworkFlow): FlowExchange | undefined =>
+  exchanges.findLast(({ request }) => /^[A-Z]+$/.test(request.method));
+
+const hasFailed = (flow: NetworkFlow): boolean =>
+  flow.outcome !== 'open' || (findHttpExchange(flow)?.answer?.status ?? 0) >= 400;
+
+interface RecordedQuery {
+  /** Without the final dot. */
+  name: string;
+  messages: readonly DnsMessage[];
+  flow: NetworkFlow;
+}
+
+export const listDnsQueries = (flows: readonly NetworkFlow[], client: string): RecordedQuery[] =>
+  flows
+    .filter((flow) => flow.client === client && isDnsFlow(flow))
+    .flatMap((flow) =>
+      flow.exchanges.flatMap(({ request, answer }) => {
+        if (request.method !== 'dns' || !request.body) return [];
+        const query: DnsQuery = JSON.parse(request.body);
+        const messages = flow.outcome === 'open' && answer?.status === 200 ? JSON.parse(answer.body) : [];
+        return [{ name: query.name.replace(/\.$/, ''), messages, flow }];
+      }),
+    );
+
+/** A resolver tries a name with each search domain, so the name is what all of its queries start with. */
+function findFailedName(queries: readonly RecordedQuery[]): string | undefined {
+  const labels = queries.at(-1)?.name.split('.') ?? [];
+  const related = queries.filter(({ name }) => name.split('.')[0] === labels[0]);
+  if (related.length === 0 || related.some(({ messages }) => messages.some(({ answers }) => answers.length > 0)))
+    return undefined;
+  return labels
+    .filter((_, i) => related.every(({ name }) => `${name}.`.startsWith(`${labels.slice(0, i + 1).join('.')}.`)))
+    .join('.');
+}
+
+/** Returns the question for the last thing that failed for these clients. `pods` are those that may no longer exist. */
+export function findFailedFlow(
+  flows: readonly NetworkFlow[],
+  isClient: (flow: NetworkFlow) => boolean,
+  pods: readonly Pod[] = [],
+): Question | undefined {
+  const own = flows.filter(isClient);
+  for (const [index, flow] of [...own.entries()].reverse()) {
+    const { client } = flow;
+    const pod = pods.findLast(({ status }) => status?.podIP === client);
+    if (!isDnsFlow(flow)) {
+      if (hasFailed(flow)) return { about: 'connection', flow, flows, pod };
+      continue;
+    }
+    // The queries of one lookup follow each other. An earlier lookup may have used the same name.
+    const later = own.slice(index + 1).find((each) => each.client === client);
+    if (later) continue;
+    const start = own.findLastIndex((each) => each.client === client && !isDnsFlow(each));
+    const name = findFailedName(listDnsQueries(own.slice(start + 1), client));
+    if (name !== undefined) return { about: 'lookup', name, client, flows, pod };
+  }
+  return undefined;
+}
+
+/** The Pods in which a command ran something. A Pod that it created is known only from the responses. */
+function listClientPods({ requests }: CommandTrace, { client }: WhyContext): Pod[] {
+  const returned: Pod[] = requests.flatMap(({ response: { body } }) => (body?.kind === 'Pod' ? [body] : []));
+  return requests.flatMap(({ request: { method, path, body } }) => {
+    const [, namespace, entered] =
+      /^\/api\/v1\/namespaces\/([^/]+)\/pods(?:\/([^/]+)\/(?:exec|attach))?$/.exec(path) ?? [];
+    const name: string | undefined = entered ?? (method === 'POST' ? body?.metadata?.name : undefined);
+    if (namespace === undefined || name === undefined) return [];
+    const isNamed = ({ metadata, status }: Pod): boolean =>
+      metadata.name === name && metadata.namespace === namespace && status?.podIP !== undefined;
+    return returned.findLast(isNamed) ?? client.find('pods', name, namespace) ?? [];
+  });
+}
+
+const isProbe = (flow: NetworkFlow): boolean =>
+  findHttpExchange(flow)?.request.headers['User-Agent']?.startsWith('kube-probe') === true;
+
+export function findFailedConnection(trace: CommandTrace, context: WhyContext): Question | undefined {
+  const { state, port, transport } = context.cluster;
+  if (!transport) return undefined;
+  // The trace of a container's program has no command line, and starts with a connection of that program.
+  if (!trace.command) return findFailedFlow(trace.flows, ({ client }) => client === trace.flows[0]?.client);
+  const pods = listClientPods(trace, context);
+  const words = [trace.host === 'base' ? workHostOf(state).name : trace.host, ...trace.command.split(/[\s@]+/)];
+  // A command that only calls the API makes no other connection from its host.
+  const hosts = trace.requests.length > 0 ? [] : allMachines(state).filter(({ name }) => words.includes(name));
+  const addresses = [...pods.map(({ status }) => status?.podIP), ...hosts.map(({ facts }) => facts.address)];
+  const isApiCall = ({ asked, outcome }: NetworkFlow): boolean => asked.port === port && outcome === 'open';
+  return findFailedFlow(
+    trace.flows,
+    (flow) => addresses.includes(flow.client) && !isApiCall(flow) && !isProbe(flow),
+    pods,
+  );
+}

@@ -1,0 +1,188 @@
+// Explains an HTTP error from ingress-nginx or from a Gateway's nginx, by routing the request as the proxy does.
+import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
+import { hostnamesOverlap } from '#kubernetes/addons/controllers/gateway/hostnames.ts';
+import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
+import { listIngressPaths } from '#kubernetes/addons/controllers/ingressnginx/classes.ts';
+import { buildIngressProxyConfiguration } from '#kubernetes/addons/controllers/ingressnginx/configuration.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Ingress, Pod } from '#kubernetes/apis/types.ts';
+import type { Json } from '#lib/json.ts';
+import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
+import type { WebRequest } from '#lib/wire/index.ts';
+import type { ProxyConfiguration, ProxyRoute } from '#lib/wire/proxy.ts';
+import { getRequestHost, matchesRoute, selectVirtualServer } from '#node/containers/images/proxy/routeMatching.ts';
+import { withSteps } from '../objects.ts';
+import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import type { Answer, Question, WhyContext } from '../types.ts';
+import { buildGraph, explainAttachment, explainRouteBackends, listGatewayObjects } from './gateway.ts';
+import { explainBackend, explainIngressClass, listIngressBackends, listIngressHosts } from './ingress.ts';
+import { findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
+
+interface ProxiedRequest {
+  request: WebRequest;
+  port: number;
+  /** The failure of the proxy's own connection to a backend. */
+  upstream: Question | undefined;
+}
+
+const findRoute = (proxy: ProxyConfiguration, { port, request }: ProxiedRequest): ProxyRoute | undefined =>
+  selectVirtualServer(proxy, port, getRequestHost(request))?.routes.find((route) => matchesRoute(route, request));
+
+/** An Ingress or a route, with what it matches. */
+interface Candidate {
+  object: KubeObject;
+  hosts: readonly string[];
+  paths: readonly string[];
+  hasHost: boolean;
+}
+
+function explainNoMatch(
+  request: WebRequest,
+  candidates: readonly Candidate[],
+  fields: { host: string; path: string },
+): Answer {
+  const host = getRequestHost(request);
+  const withHost = candidates.filter(({ hasHost }) => hasHost);
+  const isNear = (name: string): boolean => isSimilar(name, host) || name.split('.')[0] === host.split('.')[0];
+  const similar = candidates.filter(({ hosts }) => hosts.some(isNear));
+  const near = [withHost, similar, candidates].find((list) => list.length > 0) ?? [];
+  const [first] = near;
+  if (!first) return { steps: [] };
+  const { kind } = first.object;
+  const part = withHost.length > 0 ? 'path' : 'host';
+  const params = {
+    kind,
+    host,
+    path: request.path,
+    names: formatList(near.map(({ object }) => object.metadata.name)),
+    values: formatList(near.flatMap(({ hosts, paths }) => (part === 'path' ? paths : hosts))),
+  };
+  const only = findOnly(near)?.object;
+  const command = only ? kubectlCommand('describe', only) : `kubectl describe ${kind.toLowerCase()} -A`;
+  return {
+    steps: [step(sentence(`routes.${part}s`, params), command, first.object.metadata.name)],
+    cause: {
+      text: sentence(`routes.${part}Differs`, params),
+      where: [...near.slice(0, 3).map(({ object }) => locate(object, fields[part])), locateInClient('clientRequest')],
+    },
+  };
+}
+
+/** The Service for which the proxy connected to a Pod directly. */
+function followUpstream(owner: KubeObject, service: string, { upstream }: ProxiedRequest): Answer {
+  const params = { kind: owner.kind, owner: owner.metadata.name, name: service };
+  return {
+    steps: [step(sentence('routes.forwards', params), kubectlCommand('describe', owner), service)],
+    next: upstream,
+  };
+}
+
+function explainIngressRequest(proxied: ProxiedRequest, context: WhyContext): Answer {
+  const all = context.client.list('ingresses.networking.k8s.io');
+  const route = (ingresses: readonly Ingress[], request = proxied.request): ProxyRoute | undefined =>
+    findRoute(
+      buildIngressProxyConfiguration({
+        ingresses,
+        services: [],
+        slices: [],
+        secrets: [],
+        settings: {},
+        fakeCertificate: '',
+      }),
+      { ...proxied, request, port: 443 },
+    );
+  const handled = all.filter((ingress) => !explainIngressClass(ingress, context));
+  const upstream = route(handled)?.upstreams?.[0]?.name;
+  const backend = handled
+    .flatMap(listIngressBackends)
+    .find(({ namespace, name, port }) => `${namespace}-${name}-${port}` === upstream);
+  if (backend) return explainBackend(backend, context) ?? followUpstream(backend.owner, backend.name, proxied);
+  const ignored = all.find((ingress) => !handled.includes(ingress) && route([ingress]));
+  if (ignored) return explainIngressClass(ignored, context) ?? { steps: [] };
+  const host = getRequestHost(proxied.request);
+  const candidates = all.map((ingress) => ({
+    object: ingress,
+    hosts: listIngressHosts(ingress),
+    paths: listIngressPaths(ingress).map(({ path, pathType }) => `${path} (${pathType})`),
+    hasHost: listIngressHosts(ingress).some((each) => each === '_' || hostnamesOverlap(each, host)),
+  }));
+  return explainNoMatch(proxied.request, candidates, { host: 'spec.rules[].host', path: 'spec.rules[].http.paths' });
+}
+
+function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: WhyContext): Answer {
+  const graph = buildGraph(context);
+  const gateway = graph.gateways.find(
+    ({ object: { metadata } }) =>
+      metadata.name === proxy.metadata.labels?.[gatewayLabel] && metadata.namespace === proxy.metadata.namespace,
+  );
+  if (!gateway) return { steps: [] };
+  const matched = findRoute(buildGatewayProxyConfiguration(gateway, graph), proxied);
+  const [, namespace, name, rule] = /^(.*)__(.*)_rule(\d+)$/.exec(matched?.name ?? '') ?? [];
+  const route = graph.routes.find(
+    ({ object: { metadata } }) => metadata.name === name && metadata.namespace === namespace,
+  );
+  if (route) {
+    const service = route.object.spec.rules[Number(rule)]?.backendRefs?.[0]?.name;
+    return (
+      explainRouteBackends(route, context, Number(rule)) ??
+      (service ? followUpstream(route.object, service, proxied) : { steps: [] })
+    );
+  }
+  const host = getRequestHost(proxied.request);
+  const candidates = listGatewayObjects('httproutes', context).map((object): Candidate => {
+    const hosts: string[] = object.spec.hostnames ?? [];
+    const matches: Json[] = (object.spec.rules ?? []).flatMap((each: Json) => each.matches ?? []);
+    const paths = matches.map(
+      ({ path, ...rest }) => `${path?.value} (${[path?.type, ...Object.keys(rest)].join(' + ')})`,
+    );
+    return { object, hosts, paths, hasHost: hosts.length === 0 || hosts.some((each) => hostnamesOverlap(each, host)) };
+  });
+  for (const { object, hasHost } of candidates) {
+    const detached = hasHost ? explainAttachment(object, graph, context) : undefined;
+    if (detached) return detached;
+  }
+  const hostnames: (string | undefined)[] = gateway.listeners
+    .filter(({ spec }) => spec.port === proxied.port)
+    .map(({ spec }) => spec.hostname);
+  if (hostnames.some((each) => hostnamesOverlap(each, host)))
+    return explainNoMatch(proxied.request, candidates, { host: 'spec.hostnames', path: 'spec.rules[].matches' });
+  const listener = { object: gateway.object, hosts: hostnames.map(String), paths: [], hasHost: false };
+  return explainNoMatch(proxied.request, [listener], { host: 'spec.listeners[].hostname', path: '' });
+}
+
+/** Returns undefined if the Pod is not such a proxy. */
+export function explainProxiedRequest(
+  pod: Pod,
+  flow: NetworkFlow,
+  { request, answer }: FlowExchange,
+  upstream: Question | undefined,
+  context: WhyContext,
+): Answer | undefined {
+  const slots = context.cluster.state.hosts.flatMap(({ pods }) =>
+    Object.values(pods[pod.metadata.uid]?.containers ?? {}),
+  );
+  const isIngress = slots.some(({ run }) => run?.component === 'ingress-nginx');
+  if (!isIngress && !pod.metadata.labels?.[gatewayLabel]) return undefined;
+  const proxied = { request, upstream, port: (flow.server ?? flow.asked).port };
+  const params = {
+    pod: pod.metadata.name,
+    status: answer?.status ?? 0,
+    url: `${getRequestHost(request)}${request.path}`,
+  };
+  const { ip, port } = flow.asked;
+  const host = getRequestHost(request);
+  const target = request.tls
+    ? `-k --resolve ${host}:${port}:${ip} https://${host}:${port}`
+    : `-H Host:${host} ${ip}:${port}`;
+  const source = context.cluster.state.hosts.find(({ facts }) => facts.address === flow.client)?.name;
+  const isFromPod = source === undefined && flow.client !== context.cluster.state.base.facts.address;
+  const text = sentence('routes.proxyReturns', params);
+  const first =
+    isFromPod || /[^\w./-]/.test(host + request.path)
+      ? step(text, kubectlCommand('logs', pod, '--tail=5'), /^/)
+      : step(text, `curl -si ${target}${request.path}`, String(params.status), source);
+  return withSteps(
+    [first],
+    isIngress ? explainIngressRequest(proxied, context) : explainGatewayRequest(pod, proxied, context),
+  );
+}

@@ -1,0 +1,253 @@
+// Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
+import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import type { Pod, Service } from '#kubernetes/apis/types.ts';
+import { endpointSlice } from '#kubernetes/controllers/endpointslice/index.ts';
+import { hasSelector, podsOfService, resolveEndpointPorts } from '#kubernetes/controllers/shared/endpointPorts.ts';
+import { deepEqual } from '#lib/json.ts';
+import { findHostOfNode } from '#linux/host/index.ts';
+import { listPodPorts } from '#node/kubelet/listeners.ts';
+import { createKubeletContext } from '../hosts/containers.ts';
+import { locateInPod } from '../hosts/locations.ts';
+import { isReady } from '#kubernetes/controllers/shared/pods.ts';
+import { withSteps } from '../objects.ts';
+import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import type { Answer, Question, Step, Symptom, WhyContext } from '../types.ts';
+import { createNetworkView, findOnly, formatList, isSimilar, locateInClient } from './peers.ts';
+
+const describeNoEndpoints = (service: Service): Step =>
+  step(
+    sentence('network.noEndpoints', { name: service.metadata.name }),
+    kubectlCommand('describe', service),
+    /^Endpoints: *(<none>)?$/m,
+  );
+
+function listListeningPorts(pod: Pod, context: WhyContext): number[] | undefined {
+  const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '');
+  return host && host.runtime !== 'hollow' ? listPodPorts(host, pod, createKubeletContext(host, context)) : undefined;
+}
+
+/** Explains why a Pod refuses connections to a port, to which `service` may forward. */
+export function explainClosedPort(pod: Pod, port: number, service: Service | undefined, context: WhyContext): Answer {
+  const listening = listListeningPorts(pod, context);
+  if (!listening || listening.includes(port)) return { steps: [] };
+  if (!isReady(pod) && listening.length === 0) return { steps: [], next: { about: 'pod', pod } };
+  const { cluster } = context;
+  const host = findHostOfNode(cluster.state.hosts, pod.spec.nodeName ?? '');
+  const ip = pod.status?.podIP ?? '';
+  const params = { pod: pod.metadata.name, port, ports: formatList(listening), name: service?.metadata.name ?? '' };
+  // A NetworkPolicy may hide the closed port from the node.
+  const isVisible =
+    host &&
+    cluster.network.from(undefined, host.facts.address, pod.spec.nodeName).connect(ip, port, cluster.now).outcome ===
+      'refused';
+  const steps = isVisible
+    ? [step(sentence('network.refuses', params), `nc -zv -w 2 ${ip} ${port}`, 'refused', host.name)]
+    : [];
+  const index = service?.spec.ports?.findIndex(
+    (each) => resolveEndpointPorts(pod, { ...service, spec: { ports: [each] } })[0]?.port === port,
+  );
+  const isNamed = typeof service?.spec.ports?.[index ?? 0]?.targetPort === 'string';
+  const where = service
+    ? [locate(service, `spec.ports[${Math.max(index ?? 0, 0)}].targetPort`)]
+    : [locateInClient('clientPort')];
+  const container = locateInPod(pod, isNamed ? 'spec.containers[].ports' : 'spec.containers', context);
+  if (listening.length === 0)
+    return {
+      steps,
+      cause: {
+        text: sentence('network.noServer', params),
+        where: [container, ...(service ? [locate(service, 'spec.selector')] : [])],
+      },
+    };
+  return {
+    steps,
+    cause: { text: sentence(service ? 'network.targetPort' : 'network.podPort', params), where: [...where, container] },
+  };
+}
+
+const selects = (service: Service, labels: Record<string, string> | undefined, pod: Pod): boolean =>
+  podsOfService(service, [{ ...pod, metadata: { ...pod.metadata, labels: labels ?? {} } }]).length > 0;
+
+/** Returns the Pods that the selector probably means: it matches them once one label is dropped or corrected. */
+function findIntendedPod(service: Service, pods: readonly Pod[], context: WhyContext): Pod | undefined {
+  const entries = Object.entries(service.spec.selector ?? {});
+  const withSelector = (selector: [string, string][]): Service => ({
+    ...service,
+    spec: { selector: Object.fromEntries(selector) },
+  });
+  const isNear = (pod: Pod): boolean =>
+    entries.some(([key, value]) => {
+      const others = entries.filter(([each]) => each !== key);
+      const labels = Object.values(pod.metadata.labels ?? {});
+      const isRelated =
+        others.length > 0 ||
+        labels.some((each) => [value, service.metadata.name].some((name) => isSimilar(each, name)));
+      return isRelated && podsOfService(withSelector(others), [pod]).length > 0;
+    });
+  const near = pods.filter(isNear);
+  const candidates = near.length > 0 ? near : pods;
+  const [first] = candidates;
+  const ownerOf = (pod: Pod) => locateInPod(pod, 'metadata.labels', context);
+  return first && candidates.every((pod) => deepEqual(ownerOf(pod), ownerOf(first))) ? first : undefined;
+}
+
+/** Finds the workload whose Pods the Service would select, if there were any. */
+function findSelectedWorkload(service: Service, { client }: WhyContext): KubeObject | undefined {
+  const scope = { namespace: service.metadata.namespace ?? '' };
+  const workloads = [
+    ...client.list('deployments.apps', scope),
+    ...client.list('statefulsets.apps', scope),
+    ...client.list('daemonsets.apps', scope),
+  ];
+  return workloads.find(({ metadata, spec }) =>
+    selects(service, spec.template.metadata?.labels, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata,
+      spec: { containers: [] },
+    }),
+  );
+}
+
+function explainSelector(service: Service, context: WhyContext): Answer {
+  const { name, namespace = '' } = service.metadata;
+  const selector = formatLabels(service.spec.selector);
+  const params = { name, namespace, selector };
+  const steps = [
+    step(
+      sentence('network.noPods', params),
+      `kubectl get pods -n ${namespace} -l ${selector}`,
+      /No resources found|Terminating|Completed|Error|Evicted/,
+    ),
+  ];
+  const workload = findSelectedWorkload(service, context);
+  if (workload?.spec.replicas === 0) {
+    const owner = { ...params, kind: workload.kind, workload: workload.metadata.name };
+    return {
+      steps: [...steps, step(sentence('network.zeroReplicas', owner), kubectlCommand('get', workload), '0/0')],
+      cause: { text: sentence('network.scaledToZero', owner), where: [locate(workload, 'spec.replicas')] },
+    };
+  }
+  if (workload) return { steps, next: { about: 'workload', object: workload } };
+  const live = context.client.list('pods').filter((pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp);
+  const local = live.filter(({ metadata }) => metadata.namespace === namespace);
+  const where = [locate(service, 'spec.selector')];
+  const other = findOnly([...new Set(podsOfService(service, live).map(({ metadata }) => metadata.namespace ?? ''))]);
+  const pod = findIntendedPod(service, local, context);
+  if (other !== undefined && !pod)
+    return {
+      steps: [
+        ...steps,
+        step(sentence('network.podsElsewhere', { other }), `kubectl get pods -A -l ${selector}`, other),
+      ],
+      cause: {
+        text: sentence('network.otherNamespace', { ...params, other }),
+        where: [locate(service, 'metadata.namespace'), ...where],
+      },
+    };
+  if (!pod) return { steps, cause: { text: sentence('network.selectsNothing', params), where } };
+  const found = { ...params, pod: pod.metadata.name, labels: formatLabels(pod.metadata.labels) };
+  return {
+    steps: [
+      ...steps,
+      step(sentence('network.podLabels', found), `kubectl get pods -n ${namespace} --show-labels`, found.labels),
+    ],
+    cause: {
+      text: sentence('network.selectorDiffers', found),
+      where: [...where, locateInPod(pod, 'metadata.labels', context)],
+    },
+  };
+}
+
+function explainPortName(service: Service, index: number, pod: Pod, context: WhyContext): Answer {
+  const names = formatList(
+    pod.spec.containers.flatMap(({ ports = [] }) =>
+      ports.flatMap(({ name, protocol }) => (name ? `${name} (${protocol})` : [])),
+    ),
+  );
+  const { targetPort = '', protocol = 'TCP' } = service.spec.ports?.[index] ?? {};
+  const params = { name: service.metadata.name, pod: pod.metadata.name, target: targetPort, protocol, names };
+  return {
+    steps: [
+      step(
+        sentence('network.portNames', params),
+        kubectlCommand('get', pod, "-o jsonpath='{.spec.containers[*].ports}'"),
+        /^/,
+      ),
+    ],
+    cause: {
+      text: sentence('network.portName', params),
+      where: [locate(service, `spec.ports[${index}]`), locateInPod(pod, 'spec.containers[].ports', context)],
+    },
+  };
+}
+
+export function explainService({ service }: Question<'service'>, context: WhyContext): Answer {
+  const { name, namespace = '' } = service.metadata;
+  if (service.spec.type === 'ExternalName') return { steps: [], state: 'healthy' };
+  const view = createNetworkView(context);
+  const addresses = view
+    .slicesOf(service)
+    .flatMap((slice) => view.endpointsIn(slice, service, context.cluster.now).flatMap((each) => each.addresses));
+  const none = addresses.length === 0 ? [describeNoEndpoints(service)] : [];
+  if (!hasSelector(service))
+    return addresses.length > 0
+      ? { steps: [], state: 'healthy' }
+      : {
+          steps: none,
+          cause: { text: sentence('network.noSelector', { name }), where: [locate(service, 'spec.selector')] },
+        };
+  const pods = podsOfService(service, context.client.list('pods', { namespace })).filter(
+    (pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp,
+  );
+  const [first] = pods;
+  if (!first) return withSteps(none, explainSelector(service, context));
+  const ready = pods.find(isReady);
+  if (!ready) {
+    const command = `kubectl get pods -n ${namespace} -l ${formatLabels(service.spec.selector)}`;
+    return {
+      steps: [...none, step(sentence('network.podsNotReady'), command, first.metadata.name)],
+      next: { about: 'pod', pod: first },
+    };
+  }
+  const resolved = resolveEndpointPorts(ready, service);
+  const unresolved = (service.spec.ports ?? []).findIndex(
+    (port) => !pods.some((pod) => resolveEndpointPorts(pod, service).some((each) => each.name === (port.name ?? ''))),
+  );
+  if (unresolved >= 0)
+    return withSteps([describeNoEndpoints(service)], explainPortName(service, unresolved, ready, context));
+  if (!addresses.includes(ready.status?.podIP)) {
+    const text = sentence('network.readyNotListed', { name, pod: ready.metadata.name });
+    return {
+      steps: [
+        step(
+          text,
+          `kubectl get endpointslices -n ${namespace} -l kubernetes.io/service-name=${name}`,
+          /ENDPOINTS|No resources/,
+        ),
+      ],
+      next: { about: 'component', name: 'kube-controller-manager', controller: endpointSlice.name },
+    };
+  }
+  const listening = listListeningPorts(ready, context);
+  const [port] = resolved;
+  // A Service often declares optional ports, so it works if its Pods listen on any of them.
+  if (!port || !listening || resolved.some((each) => listening.includes(each.port)))
+    return { steps: [], state: 'healthy' };
+  const endpoint = `${ready.status?.podIP}:${port.port}`;
+  const forwards = sentence('network.forwards', { name, port: service.spec.ports?.[0]?.port ?? port.port, endpoint });
+  return withSteps(
+    [step(forwards, kubectlCommand('describe', service), `:${port.port}`)],
+    explainClosedPort(ready, port.port, service, context),
+  );
+}
+
+/** Lists the Services that forward to nothing. A headless Service often only provides DNS names. */
+export const listServiceSymptoms = (context: WhyContext): Symptom[] =>
+  (context.cluster.transport ? context.client.list('services') : []).flatMap((service) => {
+    const question = { about: 'service', service } as const;
+    if (service.spec.clusterIP === 'None' || explainService(question, context).state) return [];
+    return [{ subject: `service/${service.metadata.name} -n ${service.metadata.namespace}`, question }];
+  });
