@@ -504,6 +504,7 @@ review:
     repair: 'repaired at {time} (command {command})'
     later: '{duration} later'
     noRepair: 'no repair confirmed'
+    shortest: 'The shortest way to find it:'
   item:
     slip: '{kind} in command {command}. {message}'
     failed: 'Command {number}, exit status {status}: {line}'

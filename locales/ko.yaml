@@ -472,6 +472,7 @@ review:
     repair: '{time}에 복구(명령 {command})'
     later: '{duration} 후'
     noRepair: '복구가 확인되지 않음'
+    shortest: '가장 빠르게 찾는 방법:'
   item:
     slip: '명령 {command}: {kind}. {message}'
     failed: '명령 {number}, 종료 상태 {status}: {line}'

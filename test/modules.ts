@@ -153,7 +153,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'practice/session/review',
     ],
   },
-  'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session'] },
+  'practice/session/review': { imports: [...api, 'cluster', 'practice/labs', 'practice/session', 'practice/why'] },
 
   'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {

@@ -1,6 +1,6 @@
 # Name resolution.
 policy: Pod {pod} has dnsPolicy {policy}, and queries {server} instead of the cluster DNS.
-wrongPolicy: With dnsPolicy {policy}, Pod {pod} queries {server}, which does not resolve {name}. The cluster DNS is {clusterIP}.
+wrongPolicy: With dnsPolicy {policy}, Pod {pod} queries {server}, which does not know the cluster's Services. The cluster DNS is {clusterIP}.
 hostNetwork: Pod {pod} uses the host network, so it uses the cluster DNS only with dnsPolicy ClusterFirstWithHostNet, not {policy}.
 otherServer: Pod {pod} sends its DNS queries to {server}, but Service kube-dns has the address {clusterIP}.
 kubeletServer: The kubelet on {host} writes {server} to the /etc/resolv.conf of its Pods.

@@ -1,6 +1,6 @@
 # Name resolution.
 policy: Pod {pod}의 dnsPolicy는 {policy}이며, 클러스터 DNS 대신 {server}에 쿼리합니다.
-wrongPolicy: dnsPolicy가 {policy}이므로 Pod {pod}은(는) {name}을(를) 해석하지 못하는 {server}에 쿼리합니다. 클러스터 DNS는 {clusterIP}입니다.
+wrongPolicy: dnsPolicy가 {policy}이므로 Pod {pod}은(는) 클러스터의 Service를 알지 못하는 {server}에 쿼리합니다. 클러스터 DNS는 {clusterIP}입니다.
 hostNetwork: Pod {pod}은(는) 호스트 네트워크를 사용하므로 dnsPolicy가 {policy}이(가) 아닌 ClusterFirstWithHostNet일 때만 클러스터 DNS를 사용합니다.
 otherServer: Pod {pod}은(는) DNS 쿼리를 {server}(으)로 보내지만 Service kube-dns의 주소는 {clusterIP}입니다.
 kubeletServer: "{host}의 kubelet이 Pod의 /etc/resolv.conf에 {server}을(를) 기록합니다."

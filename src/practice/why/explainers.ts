@@ -54,8 +54,8 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
 /** Each returns the question for a command's failure, if it recognizes one. The first result is used. */
 const failureFinders: readonly ((trace: CommandTrace, context: WhyContext) => Question | undefined)[] = [
   // The way to the API server, and from there to a kubelet or an aggregated API
-  findApiFailure,
   findProxyFailure,
+  findApiFailure,
   // API requests
   findFailedRequest,
   // Connections

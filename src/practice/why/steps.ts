@@ -38,3 +38,6 @@ export const locate = ({ kind, metadata: { name, namespace } }: KubeObject, fiel
   namespace,
   field,
 });
+
+export const logsCommand = ({ metadata }: KubeObject, lines: number): string =>
+  `kubectl logs ${metadata.name}${namespaceFlag(metadata.namespace)} --tail=${lines}`;

@@ -30,7 +30,7 @@ export function listMissingEvidence(
   if (setup !== undefined) traceCommand(cluster, commandOnHost('base', setup));
   return steps.flatMap(({ host, command, evidence }) => {
     const { output } = traceCommand(copyCluster(cluster.state), commandOnHost(host, command));
-    return evidence.test(output) && !/command not found|cka-lab:/.test(output)
+    return evidence.test(output) && !/command not found|cka-lab:|^Error from server \(NotFound\): pods /m.test(output)
       ? []
       : [`${host}$ ${command} does not print ${evidence}:\n${output.slice(-600)}`];
   });

@@ -1,9 +1,11 @@
 // Verifies `why` on an incident with one fault: it names something that was changed, and nothing after the repair.
+import { loadTranslations } from '#app/content/translations.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { explainReportedSymptom } from '#practice/session/why/symptom.ts';
 import { copyClusterState } from '#practice/session/world.ts';
+import { formatWhere } from '#practice/why/format.ts';
 import type { Location } from '#practice/why/types.ts';
 import type { Incident } from '../labs/incidents/proof.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
@@ -12,7 +14,13 @@ import { formatChain, listMissingEvidence } from './evidence.ts';
 const bystanders = /^(preview|notebook|scratch)/;
 
 function isChanged(location: Location, states: readonly [ClusterState, ClusterState]): boolean {
-  if ('text' in location) return false;
+  if ('text' in location) {
+    // It may ask for a new object of a kind of which one was deleted.
+    const words = formatWhere([location], loadTranslations('en')).split(' ');
+    const count = ({ etcd }: ClusterState): number =>
+      Object.values(etcd.keys).filter(({ value }: Json) => words.includes(value.kind)).length;
+    return words.includes('new') && count(states[0]) > count(states[1]);
+  }
   const [before, after] = states.map(({ etcd, hosts }) => {
     if ('kind' in location) {
       const objects: Json[] = Object.values(etcd.keys).map(({ value }) => value);

@@ -2,6 +2,8 @@
 import Table from 'cli-table3';
 import { printable } from '#practice/session/labs/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
+import { formatSentence, formatWhere } from '#practice/why/format.ts';
+import { loadTranslations } from '../../content/translations.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import {
@@ -42,8 +44,31 @@ const toPrintableJson = (value: unknown): string =>
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
+function faultJson({ chain, ...timing }: AttemptReview['faults'][number]): object {
+  if (!chain) return { ...timing, chain: null };
+  const english = loadTranslations('en');
+  const { symptom, steps, cause } = chain;
+  return {
+    ...timing,
+    chain: {
+      symptom,
+      steps: steps.map((step) => ({ ...step, text: formatSentence(step.text, english) })),
+      cause: cause && { text: formatSentence(cause.text, english), where: formatWhere(cause.where, english) },
+    },
+  };
+}
+
 export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, ...rest }: AttemptReview): string =>
-  toPrintableJson({ id, lab, title, startedAt, exam: exam ?? null, retryOf: retryOf ?? null, ...rest });
+  toPrintableJson({
+    id,
+    lab,
+    title,
+    startedAt,
+    exam: exam ?? null,
+    retryOf: retryOf ?? null,
+    ...rest,
+    faults: rest.faults.map(faultJson),
+  });
 
 export const attemptListJson = (attempts: readonly AttemptListing[]): string =>
   toPrintableJson(

@@ -1,24 +1,27 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
+import { runCancelable } from '#lib/sim/index.ts';
 import type { Lab } from '../../labs/index.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
+import { traceFaults } from './chains.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
 import type { StateGrade } from './record.ts';
 import { buildReview } from './report.ts';
 import { suggestShorterCommands } from './shorter.ts';
-import type { AttemptReview, LabAlternatives, ShorterCommand } from './types.ts';
+import type { AttemptReview, FaultChain, LabAlternatives, ShorterCommand } from './types.ts';
 
 export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
-  /** Finding shorter commands is a job too, because it loads states. */
-  target: GradingTarget | 'shorter';
+  /** Finding shorter commands and the chains of faults are jobs too, because they load states. */
+  target: GradingTarget | 'shorter' | 'chains';
 }
 
 /** Plain JSON. */
 export interface ReviewJobResult {
   grade?: StateGrade | undefined;
   shorter?: readonly ShorterCommand[];
+  chains?: readonly (FaultChain | null)[];
 }
 
 export interface StagedResult<Result> {
@@ -38,7 +41,12 @@ export function completeStagedResult<Result>(staged: StagedResult<Result>): Resu
 }
 
 function runJob(store: SessionStore, attempt: RecordedAttempt, { target }: ReviewJob): ReviewJobResult {
-  if (target !== 'shorter') return { grade: attempt.computeGrade(target) };
+  if (typeof target === 'object') return { grade: attempt.computeGrade(target) };
+  if (target === 'chains') {
+    const [first] = attempt.checkpoints;
+    const state = first && attempt.loadState(first);
+    return { chains: state ? runCancelable(() => traceFaults(state, attempt.lab.incident?.faults ?? [])) : [] };
+  }
   const statesAround = (index: number) =>
     attempt.checkpoints.slice(index, index + 2).flatMap((checkpoint) => attempt.loadState(checkpoint) ?? []);
   return { shorter: suggestShorterCommands(attempt.timeline.steps, store.drills(), statesAround) };
@@ -63,7 +71,7 @@ export function stageAlternatives(
     read: () => (lab ? listAlternatives(lab, attempt) : noAlternatives),
     nextJob: () => lab && attempt && createJob(attempt, listUngradedForMistakes(lab, attempt)[0]),
     run: (job) => (attempt ? runJob(store, attempt, job) : {}),
-    accept: ({ target }, { grade }) => target !== 'shorter' && attempt?.setGrade(target, grade),
+    accept: ({ target }, { grade }) => typeof target === 'object' && attempt?.setGrade(target, grade),
   };
 }
 
@@ -77,6 +85,7 @@ interface ReviewVisibility {
 export class StagedReview implements StagedResult<AttemptReview> {
   private readonly stateCount: number;
   private shorter: readonly ShorterCommand[] | undefined;
+  private chains: readonly (FaultChain | null)[] | undefined;
   private review: AttemptReview | undefined;
 
   constructor(
@@ -101,8 +110,10 @@ export class StagedReview implements StagedResult<AttemptReview> {
     if (this.review) return this.review;
     const left = attempt.listUngraded().length;
     const grading = left > 0 ? { n: stateCount - left + 1, of: stateCount } : undefined;
+    const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
     this.review = {
-      ...buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading }),
+      ...review,
+      faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),
       ...(this.showsAlternatives ? listAlternatives(attempt.lab, attempt) : noAlternatives),
     };
     return this.review;
@@ -113,6 +124,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
     const { attempt } = this;
     const [state] = [...attempt.listUngraded([{ index: attempt.checkpoints.length - 1 }]), ...attempt.listUngraded()];
     if (state || !this.shorter) return createJob(attempt, state ?? 'shorter');
+    if (attempt.lab.incident && !this.hidesSolution && !this.chains) return createJob(attempt, 'chains');
     return this.showsAlternatives ? createJob(attempt, listUngradedForMistakes(attempt.lab, attempt)[0]) : undefined;
   }
 
@@ -120,8 +132,9 @@ export class StagedReview implements StagedResult<AttemptReview> {
     return runJob(this.store, this.attempt, job);
   }
 
-  accept({ target }: ReviewJob, { grade, shorter = [] }: ReviewJobResult): void {
+  accept({ target }: ReviewJob, { grade, shorter = [], chains = [] }: ReviewJobResult): void {
     if (target === 'shorter') this.shorter = shorter;
+    else if (target === 'chains') this.chains = chains;
     else this.attempt.setGrade(target, grade);
     this.review = undefined;
   }

@@ -1,4 +1,5 @@
 // The review of an attempt. Times are milliseconds on the attempt's own clock, and commands are numbered from 1.
+import type { Cause, Step } from '../../why/types.ts';
 import type { AttemptHeader } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 
@@ -60,6 +61,13 @@ export interface TimeBreakdown {
   longestPause: { duration: number; before: number } | null;
 }
 
+/** The chain of `why` for a fault. `symptom` is the failing command from which it starts. */
+export interface FaultChain {
+  symptom: string | null;
+  steps: readonly Omit<Step, 'evidence'>[];
+  cause: Cause | null;
+}
+
 export interface FaultTiming {
   fault: string;
   /** When the evidence was first shown. Null if it was not recognized in any output. */
@@ -88,7 +96,7 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   shorter: readonly ShorterCommand[];
   time: TimeBreakdown;
   /** Empty unless the attempt is an incident and its solution may be shown. */
-  faults: readonly FaultTiming[];
+  faults: readonly (FaultTiming & { chain?: FaultChain | null })[];
   /** Null while the same lab is open and unsolved, unless the user has already viewed the solution. */
   solution: string | null;
   /** Explains any missing scores or commands. */

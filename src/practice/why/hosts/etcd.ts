@@ -4,6 +4,7 @@ import { getProgramCommandLine, listRunningInstances, type RunningProgram } from
 import { tryOr } from '#lib/errors.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
+import { containerLogs } from '#node/kubelet/logs.ts';
 import { withSteps } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
@@ -113,13 +114,15 @@ export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyCo
 }
 
 /** Returns undefined unless the member's last run ended with an error about its data or its cluster. */
-export function explainMemberExit({ sync: { host, pod }, container, run }: HostContainer): Answer | undefined {
-  const line = run?.exit && run.asked?.findLast(({ text }) => /"level":"(panic|fatal)"/.test(text));
+export function explainMemberExit({ sync, container, slot, run }: HostContainer): Answer | undefined {
+  const { host, pod } = sync;
+  const log = slot?.run?.exit ? containerLogs(host, sync.context, pod, container.name, () => undefined) : '';
+  const line = log.split('\n').findLast((text) => /"level":"(panic|fatal)"/.test(text));
   if (!run || !line) return undefined;
-  const error = extractLogMessage(line.text);
+  const error = extractLogMessage(line);
   const steps = [showContainerLog(host, 'etcd', sentence('controlPlane.logsError', { name: 'etcd', error }), error)];
   const where = locateMountedFile(host, pod, container, parseArgvFlags(run.argv).get('data-dir') ?? '');
-  return where && /database/.test(line.text)
+  return where && /database/.test(line)
     ? { steps, cause: { text: sentence('controlPlane.damagedDatabase'), where: [where] } }
     : { steps };
 }

@@ -9,7 +9,7 @@ import { lacksServingCertificate } from '#node/kubelet/servingCertificate.ts';
 import { isKubeletOnNodeAddress, kubeletBindAddressOf } from '#node/kubelet/settings.ts';
 import { findOnly } from '../network/peers.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import { logsCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
 import { locateFlag, showFlag } from './apiClient.ts';
 import { explainBlockedPort } from './firewall.ts';
@@ -97,9 +97,7 @@ export function explainKubeletApi({ node, pod }: Question<'kubeletApi'>, context
   const host = findHostOfNode(context.cluster.state.hosts, node);
   const answer = host && explainAccess(host, context);
   if (!answer) return { steps: [], state: 'healthy' };
-  const command = pod
-    ? kubectlCommand('logs', pod, '--tail=1')
-    : `kubectl get --raw /api/v1/nodes/${node}/proxy/healthz`;
+  const command = pod ? logsCommand(pod, 1) : `kubectl get --raw /api/v1/nodes/${node}/proxy/healthz`;
   return withSteps([step(sentence('hosts.kubeletApi', { node }), command, /error/i)], answer);
 }
 

@@ -3,13 +3,14 @@ import { acceptsOwnTokens } from '#cluster/apiServerConnectivity.ts';
 import { watchesOf } from '#cluster/apiClients/programs.ts';
 import { servingHosts } from '#cluster/profiles/etcdConnection.ts';
 import { formatLabels, selectorFromSet } from '#kubernetes/apimachinery/labels.ts';
+import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, logsCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest } from './apiClient.ts';
 import { asNewRun, findContainer, findLogFragment, type HostContainer, predictStartError } from './containers.ts';
@@ -28,9 +29,9 @@ const programOf = ({ run }: HostContainer): string => commOf(run?.argv ?? []);
 
 function findScrapeError({ sync, container, run }: HostContainer): string | undefined {
   const program = run && predictProgram(sync, container, asNewRun(run, sync.now - 60_000));
-  return program
-    ?.logs(sync.now)
-    .map(({ text }) => /x509: [^"]*/.exec(text)?.[0])
+  // The token of a Pod that is being deleted is no longer valid.
+  return ignoreApiError('Unauthorized', () => program?.logs(sync.now))
+    ?.map(({ text }) => /x509: [^"]*/.exec(text)?.[0])
     .find(Boolean);
 }
 
@@ -47,11 +48,7 @@ export const findProgramQuestion = (pod: Pod, context: WhyContext): Question | u
   findFailingContainer(pod, context) && { about: 'program', pod };
 
 const showLog = ({ sync: { pod } }: HostContainer, key: string, error: string): Step =>
-  step(
-    sentence(`controlPlane.${key}`, { pod: pod.metadata.name }),
-    kubectlCommand('logs', pod, '--tail=10'),
-    findLogFragment(error),
-  );
+  step(sentence(`controlPlane.${key}`, { pod: pod.metadata.name }), logsCommand(pod, 10), findLogFragment(error));
 
 function explainExit(found: HostContainer, error: string, context: WhyContext): Answer {
   const { host, pod } = found.sync;

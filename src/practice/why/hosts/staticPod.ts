@@ -86,7 +86,7 @@ function explainRuntimeExit({ sync, container, run }: HostContainer): Answer | u
   const inspect = (key: string, evidence: string) =>
     step(
       sentence(`controlPlane.${key}`, params),
-      `sudo crictl inspect $(sudo crictl ps -a -q --name '^${container.name}$' | head -n 1) | grep -e reason -e message`,
+      `sudo crictl inspect $(sudo crictl ps -q --state exited --name '^${container.name}$' | head -n 1) | grep -e reason -e message`,
       evidence,
       host.name,
     );

@@ -226,7 +226,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
   const host = pod ? findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '') : findHostAt(client, context);
   const flow =
     listDnsQueries(flows, client).at(-1)?.flow ?? flows.findLast((each) => each.client === client && isDnsFlow(each));
-  if (!host || !flow) return { steps: [] };
+  if (!host || !flow || (!pod && !name)) return { steps: [] };
   if (!pod) return explainHostLookup(name, host, context);
   const lookup = {
     name,

@@ -64,7 +64,9 @@ export function findFailedFlow(
     if (later) continue;
     const start = own.findLastIndex((each) => each.client === client && !isDnsFlow(each));
     const name = findFailedName(listDnsQueries(own.slice(start + 1), client));
-    if (name !== undefined) return { about: 'lookup', name, client, flows, pod };
+    // The queries of a server, such as nginx, are not recorded if they get no response.
+    const isSilent = flow.outcome !== 'open' && flow.exchanges.length === 0;
+    if (name !== undefined || isSilent) return { about: 'lookup', name: name ?? '', client, flows, pod };
   }
   return undefined;
 }

@@ -12,7 +12,7 @@ import type { WebRequest } from '#lib/wire/index.ts';
 import type { ProxyConfiguration, ProxyRoute } from '#lib/wire/proxy.ts';
 import { getRequestHost, matchesRoute, selectVirtualServer } from '#node/containers/images/proxy/routeMatching.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, logsCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
 import { buildGraph, explainAttachment, explainRouteBackends, listGatewayObjects } from './gateway.ts';
 import { explainBackend, explainIngressClass, listIngressBackends, listIngressHosts } from './ingress.ts';
@@ -179,7 +179,7 @@ export function explainProxiedRequest(
   const text = sentence('routes.proxyReturns', params);
   const first =
     isFromPod || /[^\w./-]/.test(host + request.path)
-      ? step(text, kubectlCommand('logs', pod, '--tail=5'), /^/)
+      ? step(text, logsCommand(pod, 5), /^/)
       : step(text, `curl -si ${target}${request.path}`, String(params.status), source);
   return withSteps(
     [first],

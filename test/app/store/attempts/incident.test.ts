@@ -1,6 +1,7 @@
 // Tests when the review of an incident reports its evidence and its repair.
 // @module-tag long
 import { expect, it } from 'vitest';
+import { reviewJson } from '#app/cli/text/reviewText.ts';
 import { createIncidentWith } from '../../../practice/labs/incidents/proof.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -22,4 +23,10 @@ it('times the repair from the first output that shows the evidence', async () =>
     [{ fault: 'service-protocol', evidence: { command: 3 }, repair: { command: 4 } }],
   ]);
   expect(Math.floor((faults[0]?.timeToRepair ?? 0) / 60_000)).toBe(3);
+  const { symptom, steps, cause } = JSON.parse(reviewJson(user.review())).faults[0].chain;
+  expect([symptom, steps.at(-1).host, cause.text]).toEqual([
+    expect.stringMatching(/^timeout 10 curl /),
+    'base',
+    expect.stringMatching(/^The client uses TCP, but port 80 of Service \S+ is UDP\.$/),
+  ]);
 });

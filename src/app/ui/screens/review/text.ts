@@ -7,6 +7,7 @@ import {
   type ReviewedCheck,
   type ReviewedCommand,
 } from '#practice/session/review/index.ts';
+import { formatSentence } from '#practice/why/format.ts';
 import { extractScriptCommands, renderCodeLines } from '../../text/code.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -200,6 +201,27 @@ function describeFault(
   return `${title}: ${shown}; ${repair ? format('repair', when(repair)) + later : format('noRepair')}.`;
 }
 
+/** The shortest way to find a fault. Commands are not wrapped, so that they can be copied. */
+function renderChain({ chain }: AttemptReview['faults'][number], { theme, width, translations }: TextStyle): string[] {
+  if (!chain) return [];
+  const { symptom, steps, cause } = chain;
+  const note = (mark: string, text: string): string[] =>
+    hangIndent(`${mark} `, wrapText(printable(text), width - 3 - widthOf(mark)));
+  const command = (prompt: string, text: string): string[] =>
+    text
+      .split('\n')
+      .map((line, i) => `    ${i === 0 ? theme.quiet(`${prompt}$`) : ' '} ${theme.code(printable(line))}`);
+  return [
+    translations.format('review.fault.shortest'),
+    ...(symptom ? command('', symptom) : []),
+    ...steps.flatMap((step, i) => [
+      ...note(`${i + 1}.`, formatSentence(step.text, translations)),
+      ...command(step.host, step.command),
+    ]),
+    ...(cause ? note(translations.format('why.output.cause'), formatSentence(cause.text, translations)) : []),
+  ].map((line) => `  ${line}`);
+}
+
 /** Renders the sections about the whole attempt, each after an empty line. */
 export function renderSummary(review: AttemptReview, style: TextStyle): string[] {
   const { width, translations } = style;
@@ -216,7 +238,10 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
         }),
       ),
     ),
-    faults: list(review.faults.map((fault) => describeFault(fault, translations))),
+    faults: review.faults.flatMap((fault) => [
+      ...list([describeFault(fault, translations)]),
+      ...renderChain(fault, style),
+    ]),
     slips: list(
       review.slips.map(({ command, kind, message }) =>
         format('item.slip', {
