@@ -71,7 +71,7 @@ function relaxField(policy: Json, field: string): Json {
 it('agrees with the network', () => {
   const kinds = new Set<string>();
   fc.assert(
-    fc.property(fc.array(policy, { minLength: 1, maxLength: 3 }), connection, (policies, denied) => {
+    fc.property(fc.array(policy, { minLength: 1, maxLength: 3 }), connection, (policies: Json[], denied) => {
       const decide = (all: Json[]) =>
         findBlockingDirection(
           { view: viewOf(all), enforces: () => true },
@@ -83,7 +83,7 @@ it('agrees with the network', () => {
       const denial = findPolicyDenial(denied, viewOf(policies));
       expect(denial?.direction).toBe(decide(policies));
       if (!denial) return;
-      expect(decide(policies.filter((each) => !denial.policies.includes(each)))).not.toBe(denial.direction);
+      expect(decide(policies.filter((each: Json) => !denial.policies.includes(each)))).not.toBe(denial.direction);
       for (const { kind, policy, field } of denial.misses) {
         kinds.add(kind);
         expect(decide(policies.map((each) => (each === policy ? relaxField(each, field) : each)))).not.toBe(

@@ -151,6 +151,19 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
     (namesakes.length === 0 || name.split('.').length > 2)
   )
     return { steps: [step(sentence('dns.external', { name }), showCorefile, 'Corefile')] };
+  return explainWrongName(lookup, namespace, services, context);
+}
+
+/** `namespace` is the one to which the name refers. */
+function explainWrongName(
+  lookup: PodLookup,
+  namespace: string,
+  services: readonly Service[],
+  context: WhyContext,
+): Answer {
+  const { name, pod, domain } = lookup;
+  const [label = ''] = name.split('.');
+  const namesakes = services.filter(({ metadata }) => metadata.name === label);
   const meant =
     namesakes.find(({ metadata }) => metadata.namespace === namespace) ??
     findOnly(namesakes) ??

@@ -36,7 +36,7 @@ function runJobs({ home, terminal }: AttemptFixture, staged: StagedResult<unknow
   const disk = createDiskSessionStore(home, terminal.openLease());
   const store = { ...disk, readProgress: refuseLock, readExam: refuseLock, withCluster: refuseLock };
   const nameOf = ({ target }: ReviewJob): string =>
-    target === 'shorter' ? target : target.script === undefined ? 'state' : 'mistake';
+    typeof target === 'string' ? target : target.script === undefined ? 'state' : 'mistake';
   const names: string[] = [];
   for (let job = staged.nextJob(); job && names.length < limit; job = staged.nextJob()) {
     staged.accept(job, throughJson(runReviewJob(store, decodeReviewJob(throughJson(encodeReviewJob(job))))));
