@@ -200,3 +200,24 @@ export function resume(build) {
     ratioRow(`the first command after a ${name}`, [build.measure('kubectl get pods', { ahead, onCopy: true })]),
   );
 }
+
+/** `why` should take about as long as a check of the same broken cluster. */
+export function why(build) {
+  const [whys, checks] = [[], []];
+  for (const id of [
+    'ts-three-tier-chain',
+    'ts-kubelet-stopped',
+    'ts-service-selector',
+    'wl-hpa-unknown',
+    'st-rebind-released',
+  ]) {
+    build.run(`cka-lab start ${id}`);
+    build.run('cka-lab why --all');
+    whys.push(build.measure('cka-lab why --all'));
+    checks.push(build.measure('cka-lab check', { status: 1 }));
+  }
+  return [
+    ratioRow('why in a broken lab, median of 5', whys, 8),
+    ratioRow('check of the same lab, median of 5', checks, 8),
+  ];
+}

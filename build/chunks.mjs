@@ -163,7 +163,12 @@ export const appChunks = {
   /** The families of generated tasks. */
   families: ['src/practice/labs/generated/families.ts'],
   /** The explainers of `why`. */
-  why: ['src/practice/session/why/explain.ts', 'src/practice/session/why/context.ts', 'src/app/shell/whyCaller.ts'],
+  why: [
+    'src/practice/session/why/explain.ts',
+    'src/practice/session/why/context.ts',
+    'src/practice/session/why/checks.ts',
+    'src/app/shell/whyCaller.ts',
+  ],
   /** The importer of Killercoda scenarios. */
   scenarios: ['src/practice/scenarios/index.ts', 'src/practice/scenarios/course.ts'],
   /** Terminals on simulated hosts, with their shells, programs and editors. */

@@ -404,7 +404,7 @@ check:
   notScored: 'not scored'
   expected: 'Expected:'
   found: 'Found:'
-  why: 'Why:'
+  why: 'Why it matters:'
   output: 'Output:'
   likelyMistake: 'Likely mistake:'
   more: 'and {count} more'

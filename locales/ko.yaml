@@ -378,7 +378,7 @@ check:
   notScored: '점수 보류'
   expected: '기대값:'
   found: '실제값:'
-  why: '이유:'
+  why: '중요한 이유:'
   output: '출력:'
   more: '외 {count}개'
   likelyMistake: '추정되는 실수:'

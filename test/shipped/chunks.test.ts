@@ -26,7 +26,7 @@ function listLoadedChunks(line: string, program: keyof typeof programs = 'kubect
     encoding: 'utf8',
   });
   return [
-    ...['verbs', 'writing', 'hosts', 'helm'].filter((chunk) => stderr.includes(`${program}-${chunk}.cjs`)),
+    ...['verbs', 'writing', 'hosts', 'helm', 'why'].filter((chunk) => stderr.includes(`${program}-${chunk}.cjs`)),
     ...(stderr.includes('pages.json') ? ['pages'] : []),
   ];
 }
@@ -51,6 +51,8 @@ test('a command loads only the bundles that it needs', () => {
     'run web --image=nginx: verbs: writing',
   ]);
   expect(listLoadedChunks('--help', 'cka-lab')).toEqual([]);
+  expect(listLoadedChunks('kubectl get pods', 'cka-lab')).not.toContain('why');
+  expect(listLoadedChunks('why', 'cka-lab')).toContain('why');
 });
 
 test('a script keeps the characters that the build cannot escape', () => {

@@ -14,3 +14,5 @@ roleKind: '{binding} refers to a {kind} named {name}, but {name} is a {other}.'
 unbound: '{role} would allow the request, but no binding grants it to {user}.'
 noBinding: No binding grants {user} a role that allows it to {verb} {resource}.
 newBinding: a new {kind}
+otherSubject: No binding gives this permission to {user}. {binding} would allow the request, but only for {subjects}.
+caller: the identity that sends the request

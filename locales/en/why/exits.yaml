@@ -10,9 +10,14 @@ initRuns: Pod {name} waits for its init container {container}, which is still ru
 initNeverEnds: Init container {container} does not exit. An init container must complete, unless it is a sidecar with restartPolicy Always.
 noToken: Container {container} needs the API server, but no ServiceAccount token is mounted, because automountServiceAccountToken is false.
 portInUse: Container {container} needs a port that another container of the Pod already uses. All containers of a Pod share one network namespace.
-readOnly: Container {container} has a read-only root file system, and no writable volume is mounted where its program writes.
+readOnly: Container {container} writes to {path}, but its root file system is read-only, and no volume is mounted there.
 user: Container {container} runs as user {user}, which lacks a permission that its program needs.
 variable: The program in container {container} requires the environment variable {variable}, which is not set.
 notFound: 'The command of container {container} runs a program that is not in its image: {line}'
 file: The program in container {container} rejects a configuration file that comes from {kind} {name}.
-ownCommand: The command of container {container} itself fails with code {code}. It uses no volume, ConfigMap, Secret or connection.
+ownCommand: The command of container {container} itself fails with code {code}, without using a volume or a connection.
+readOnlyMount: Container {container} writes to {path}, where the volume {volume} is mounted read-only.
+hostPortInUse: Container {container} uses the network of its node, where its port is already in use.
+notInVolume: Container {container} needs {path}, which is not in the volume {volume} that is mounted at {mountPath}.
+mountedElsewhere: 'Container {container} needs {path}, which is not in its image. Its volumes are mounted elsewhere: {paths}.'
+noFile: Container {container} needs {path}, which is not in its image, and it mounts no volume.

@@ -14,7 +14,7 @@ allHealthy: Nothing is unhealthy, and no recent command still fails. If a connec
 starting: Nothing has to be fixed. This resolves by itself within {seconds} seconds, so wait and try again.
 wait: This is still starting or recovering. Wait and try again.
 disappears: The object is about to be deleted.
-succeeds: The command succeeds on a copy of the cluster, so there is no failure to explain.
+succeeds: The command succeeds on a copy of the cluster, so there is no failure to explain. Run `cka-lab why` without arguments to look for unhealthy objects.
 neverEnds: The command was still running after five simulated minutes, and nothing had failed. It waits or watches until it is interrupted.
 passiveKind: A {kind} cannot fail by itself. Ask about an object that uses it, or run `cka-lab why -- COMMAND`.
 unknownType: The server does not have a resource type "{type}". Run `kubectl api-resources` to list the types.
@@ -22,3 +22,4 @@ notFound: There is no {subject}.
 didYouMean: There is no {subject}. Did you mean `cka-lab why {meant}`?
 usage: 'Usage: cka-lab why [--all] [--json] [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
 realCluster: The current lab runs on a real cluster, and `cka-lab why` can only explain a simulated one. Start with `kubectl describe` and `kubectl events`.
+suggestion: Run `cka-lab why` to trace a failure, one link at a time.

@@ -13,3 +13,5 @@ roleKind: '{binding}은(는) {kind} {name}을(를) 참조하지만 실제 종류
 unbound: '{role}은(는) 이 요청을 허용하지만 이를 {user}에게 부여하는 바인딩이 없습니다.'
 noBinding: '{resource}에 대한 {verb} 권한이 있는 롤을 {user}에게 부여하는 바인딩이 없습니다.'
 newBinding: 새 {kind}
+otherSubject: '{user}에게 이 권한을 주는 바인딩이 없습니다. {binding}은(는) 이 요청을 허용하지만 대상은 {subjects}뿐입니다.'
+caller: 요청을 보내는 주체

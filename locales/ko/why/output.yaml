@@ -13,7 +13,7 @@ allHealthy: 비정상인 오브젝트가 없고, 최근 명령 중 여전히 실
 starting: 고칠 것이 없습니다. {seconds}초 안에 저절로 해결되므로 기다렸다가 다시 시도하세요.
 wait: 아직 시작 또는 복구 중입니다. 기다렸다가 다시 시도하세요.
 disappears: 이 오브젝트는 곧 삭제됩니다.
-succeeds: 클러스터 복사본에서 명령이 성공하므로 설명할 장애가 없습니다.
+succeeds: 클러스터 복사본에서 명령이 성공하므로 설명할 장애가 없습니다. 비정상 오브젝트를 찾으려면 인자 없이 `cka-lab why`를 실행하세요.
 neverEnds: 시뮬레이션 시간으로 5분이 지나도 명령이 실행 중이었고 실패한 것은 없습니다. 이 명령은 중단할 때까지 대기하거나 감시합니다.
 passiveKind: '{kind} 오브젝트는 단독으로 실패하지 않습니다. 이를 사용하는 오브젝트를 지정하거나 `cka-lab why -- COMMAND`를 실행하세요.'
 unknownType: 서버에 "{type}" 리소스 타입이 없습니다. `kubectl api-resources`로 타입 목록을 확인하세요.
@@ -21,3 +21,4 @@ notFound: '{subject} 오브젝트가 없습니다.'
 didYouMean: '{subject} 오브젝트가 없습니다. `cka-lab why {meant}` 명령을 의도했나요?'
 usage: '사용법: cka-lab why [--all] [--json] [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
 realCluster: 현재 랩은 실제 클러스터에서 실행 중이며, `cka-lab why`는 시뮬레이션된 클러스터만 설명할 수 있습니다. `kubectl describe`와 `kubectl events`부터 확인하세요.
+suggestion: '`cka-lab why`를 실행하면 장애를 한 단계씩 추적할 수 있습니다.'

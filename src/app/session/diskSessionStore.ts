@@ -27,6 +27,7 @@ import {
 import { withLease } from '../cluster/lease.ts';
 import { readOfferedLabs } from '../content/offeredLabs.ts';
 import { getChosenRelease } from '../content/release.ts';
+import { loadTranslations } from '../content/translations.ts';
 import { packCluster } from '../store/pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from '../store/progress.ts';
 import { warn } from '../system/report.ts';
@@ -129,6 +130,7 @@ export function createDiskSessionStore(
     tutorials: () => readTutorials(),
     pages: () => readPages(),
     skills: () => readSkills(),
+    translations: () => loadTranslations('en'),
     readProgress: () => progress.read(),
     changeProgress: (change) => progress.change(change),
     readExam: () => exam.read(),

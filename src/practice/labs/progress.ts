@@ -89,7 +89,7 @@ export interface Opened {
   setBack?: number;
   /** The number of hints shown in this attempt. */
   hints: number;
-  /** The hints shown for an incident, which depend on the state of the cluster at the time. */
+  /** The hints shown, if any of them has depended on the state of the cluster, as those of an incident always do. */
   incidentHints?: string[];
   /** In troubleshooting, how many links of each chain `why` has shown. */
   whyShown?: Record<string, number>;

@@ -8,6 +8,8 @@ export interface CheckResult {
   title: string;
   /** Why the check matters. */
   why?: string;
+  /** What makes the check fail, and what to edit. Set only for a user's check, and only if it is certain. */
+  cause?: { text: string; where: string };
   weight: number;
   points: number;
   passed: boolean;
@@ -36,6 +38,8 @@ export interface LabScore {
   results: readonly CheckResult[];
   /** The sentence of the one known mistake that has the same findings. */
   likelyMistake?: string;
+  /** Set in troubleshooting, where a failed check does not show its cause. */
+  suggestsWhy?: true;
   /** The checks that could not be graded on this cluster. Undefined if all were graded. */
   left?: readonly Pick<CheckResult, 'title' | 'weight'>[];
 }

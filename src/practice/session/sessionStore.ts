@@ -12,6 +12,7 @@ import type {
   Skill,
   Tutorial,
 } from '../labs/index.ts';
+import type { Translations } from '../i18n/index.ts';
 import type { GeneratedTaskSource } from '../study/index.ts';
 import type { AttemptStore } from './review/record.ts';
 import type { StartCache } from './starts/cache.ts';
@@ -59,6 +60,8 @@ export interface SessionStore {
   /** The documentation pages. */
   pages(): readonly DocsPage[];
   skills(): readonly Skill[];
+  /** The language of causes and of hints that follow the cluster. Without it, as in a proof, neither is computed. */
+  translations?(): Translations;
   readProgress(): UserProgress;
   /** Updates the saved progress atomically. */
   changeProgress(change: (draft: UserProgress) => void): void;

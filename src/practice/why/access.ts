@@ -86,13 +86,19 @@ function findSubjectDefect(
     return defect(
       5,
       evidence,
-      text,
+      sentence('access.otherSubject', params),
       ...(pod ? [locatePodField(pod, 'serviceAccountName', context)] : []),
       locate(binding, 'subjects'),
     );
   const isSameName = near.name === identity.name || groups.includes(near.name);
   const field = !isSameName ? 'name' : near.kind === 'ServiceAccount' && identity.namespace ? 'namespace' : 'kind';
-  return defect(isSameName ? 1 : 1.5, evidence, text, locate(binding, `subjects[${index}].${field}`));
+  return defect(
+    isSameName ? 1 : 1.5,
+    evidence,
+    text,
+    locate(binding, `subjects[${index}].${field}`),
+    pod ? locatePodField(pod, 'serviceAccountName', context) : { text: sentence('access.caller') },
+  );
 }
 
 function findScopeDefect(binding: KubeObject, attributes: AuthorizationAttributes): Defect | undefined {
@@ -152,7 +158,7 @@ function findRuleDefect(
   const evidence = describeStep(sentence('access.grants', params), role, 'PolicyRule');
   const at = (field: string): Location =>
     isBuiltIn(role) && !isBuiltIn(binding) ? locate(binding, 'roleRef') : locate(role, field);
-  if (!nearest || !attributes.isResource) return defect(3, evidence, sentence('access.noRule', params), at('rules'));
+  if (!nearest || !attributes.isResource) return defect(4, evidence, sentence('access.noRule', params), at('rules'));
   const [first, second] = nearest.fields.map((field) =>
     sentence('access.ruleField', {
       ...params,

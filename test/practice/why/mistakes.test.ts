@@ -49,6 +49,19 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
   'a command that finishes': ['kubectl create deployment web --image=busybox:1.37', ''],
   'a script that fails': [script('echo starting; sleep 5; exit 3'), ''],
   'a script with a typo': [script('slep 3600'), ''],
+  'an unset variable': [script('test $MODE || { echo no MODE; exit 1; }'), ''],
+  'a mount path': [
+    `kubectl create configmap a --from-literal=app.conf=x\n${pod('command: [cat, /config/app.conf], volumeMounts: [{name: a, mountPath: /etc/config}]', 'volumes: [{name: a, configMap: {name: a}}]')}`,
+    '',
+  ],
+  'a directory hidden by a mount': [
+    `kubectl create configmap a --from-literal=site.conf=x\n${pod('volumeMounts: [{name: a, mountPath: /etc/nginx}]', 'volumes: [{name: a, configMap: {name: a}}]')}`,
+    '',
+  ],
+  'a CronJob': [
+    `kubectl create cronjob report --image=busybox:1.37 --schedule='* * * * *' -- sh -c 'exit 2'\nsleep 20`,
+    '',
+  ],
   'a database without a password': ['kubectl run db --image=mysql:8.4', ''],
   'a low memory limit': [pod('resources: {limits: {memory: 2Mi}}'), ''],
   'two servers on one port': [pod('}, {name: second, image: "nginx:1.29"'), ''],

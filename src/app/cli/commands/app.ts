@@ -82,7 +82,11 @@ export function createAppEnvironment(language?: string): AppDeps {
     return opened;
   };
   closeOrphanedCluster(undefined, () => lease);
-  const store = createDiskSessionStore(undefined, lease, drillLease);
+  const getTranslations = (): Translations => {
+    translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
+    return translations;
+  };
+  const store = { ...createDiskSessionStore(undefined, lease, drillLease), translations: getTranslations };
   const session = new Session(store);
   setInterval(() => lease.visit(), keepAliveInterval).unref();
   runInBackground(lease);
@@ -121,8 +125,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     },
     saveDispute: (report) => saveDisputeReport(report, userHomeDirectory()),
     get translations() {
-      translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
-      return translations;
+      return getTranslations();
     },
   };
 }

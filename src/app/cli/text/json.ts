@@ -53,6 +53,7 @@ export function scoreJson(score: LabScore, open: OpenLab, after = open): string 
       weight,
       findings: findings.map(({ expected, found }) => ({ expected, found })),
       why: why ?? null,
+      cause: result.cause ?? null,
       ...(result.kind === 'script' ? { output: result.output ?? '' } : {}),
     };
   });

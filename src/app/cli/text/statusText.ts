@@ -38,7 +38,7 @@ function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle)
       Lab: `${theme.strong(lab.id)} (${lab.title})`,
       State: `${solved ? theme.success('solved') : 'in progress'}${isReal ? ', on a real cluster' : ''}`,
       Time: `${formatClockDuration(open.timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
-      Hints: `${open.hintsShown.length} of ${lab.hints.length} shown`,
+      Hints: `${open.hintsShown.length} of ${Math.max(lab.hints.length, open.hintsShown.length)} shown`,
       Directory: quoteShellArgument(open.directory),
     },
     solved

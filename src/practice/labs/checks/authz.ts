@@ -58,6 +58,16 @@ function reviewAccess(
   return client.create('subjectaccessreviews.authorization.k8s.io', review).status ?? {};
 }
 
+/** The requests that must be allowed, as an authorizer sees them. */
+export const listRequiredAccess = (spec: AuthzSpec) =>
+  expandAccessRequests(spec.allow).map(({ resource, ...request }) => ({
+    ...request,
+    ...parseResourceName(resource),
+    user: { name: spec.user ?? '', groups: groupsOf(spec) },
+    isResource: true,
+    path: '',
+  }));
+
 const formatAccessRequest = ({ verb, resource, namespace, name }: AccessRequest): string =>
   `${verb} ${resource}${name ? ` "${name}"` : ''} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}`;
 

@@ -46,6 +46,7 @@ export const fromField: JsonSchema = {
 /** This image includes curl, nc and dig. */
 const image = 'nicolaka/netshoot:v0.13';
 const name = 'lab-client';
+export { name as checkClientName };
 const startsWithin = 60_000;
 const stepMs = 1000;
 

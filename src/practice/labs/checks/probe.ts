@@ -220,6 +220,19 @@ function runConnectionTest(spec: ConnectionTest, world: LabCluster, clients: Che
   });
 }
 
+/** Returns the commands of the connections that should have succeeded, according to the findings. */
+export const listRequiredConnections = ({ tries = [] }: ProbeSpec, world: LabCluster, findings: readonly Finding[]) =>
+  tries.flatMap((test) => {
+    const from = resolveClientHost(test.from, world);
+    if (test.reachable === false || (test.to.status ?? 0) >= 400) return [];
+    return addressesOf(world.client, test.to).flatMap((address) => {
+      const target = { ...test.to, ...address };
+      const expected = `${describeClient(from)} can connect to ${describeDestination(target)}`;
+      const hasFailed = findings.some((finding) => `${finding.expected} `.startsWith(`${expected} `));
+      return hasFailed ? [{ from, command: buildProbeCommand(target, address.host) }] : [];
+    });
+  });
+
 function runConnectionTests(
   { tries, within = defaultWithinSeconds }: ProbeSpec,
   world: LabCluster,

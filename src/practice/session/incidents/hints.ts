@@ -1,10 +1,10 @@
 // Hints for an incident. They follow the lowest fault whose evidence is still visible.
 import { runCancelable } from '#lib/sim/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import { type IncidentPlan, type Lab, matchesOutput, type PlannedFault } from '../../labs/index.ts';
-import { recordHint } from '../labs/results.ts';
+import { type IncidentPlan, matchesOutput, type PlannedFault } from '../../labs/index.ts';
 import { runScriptOnHost } from '../scripts/run.ts';
 import type { SessionStore } from '../sessionStore.ts';
+import { listSymptomHints } from '../why/hints.ts';
 import { copyClusterState } from '../world.ts';
 
 /** How long a repair that was just made may take to bring back the API server. */
@@ -28,21 +28,8 @@ export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base
   return findVisibleFault(copy, plan, host);
 }
 
-/** Reveals the next hint for the open fault, or repeats its last one if all have been shown. */
-export function revealIncidentHint(
-  store: SessionStore,
-  lab: Lab,
-  plan: IncidentPlan,
-): { text: string; number: number } {
-  const shown = store.readProgress().opened?.incidentHints ?? [];
-  const hints = store.withCluster((cluster) => runCancelable(() => findOpenFault(cluster, plan)))?.hints ?? [];
-  const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? noEvidenceHint;
-  if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
-  store.changeProgress((draft) => {
-    if (!draft.opened) return;
-    draft.opened.incidentHints = [...shown, text];
-    draft.opened.hints += 1;
-  });
-  recordHint(store, lab);
-  return { text, number: shown.length + 1 };
+/** Returns the hints of the open fault, or else those for what the user's own changes have broken. */
+export function listIncidentHints(store: SessionStore, plan: IncidentPlan): readonly string[] {
+  const fault = store.withCluster((cluster) => runCancelable(() => findOpenFault(cluster, plan)));
+  return fault?.hints ?? [noEvidenceHint, ...listSymptomHints(store)];
 }

@@ -1,7 +1,8 @@
 // Shows the hints and the solution of the open lab, and records them as help.
 import { explainLab, type Lab } from '../../labs/index.ts';
-import { revealIncidentHint } from '../incidents/hints.ts';
+import { listIncidentHints } from '../incidents/hints.ts';
 import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { listCurrentHints } from '../why/hints.ts';
 import { recordHint, recordSolution } from './results.ts';
 
 type RevealedHint = { text: string; number: number; of?: number };
@@ -16,13 +17,35 @@ export function revealHint(
   store: SessionStore,
   { lab, hintsLeft, hintsShown }: { lab: Lab; hintsLeft: number; hintsShown: readonly string[] },
 ): RevealedHint {
-  const hint = takeNextHint(store, lab, hintsLeft);
+  const hint = takeNextHint(store, lab, hintsLeft, hintsShown);
   if (hint.number > hintsShown.length) recordForReview(store, 'hint');
   return hint;
 }
 
-function takeNextHint(store: SessionStore, lab: Lab, hintsLeft: number): RevealedHint {
-  if (lab.incident) return revealIncidentHint(store, lab, lab.incident);
+/** Reveals the first of these hints that has not been shown, or else repeats the last one. */
+function takeUnseenHint(
+  store: SessionStore,
+  lab: Lab,
+  hints: readonly string[],
+  shown: readonly string[],
+): RevealedHint {
+  const text = hints.find((hint) => !shown.includes(hint)) ?? hints.at(-1) ?? shown.at(-1) ?? '';
+  if (shown.includes(text)) return { text, number: shown.indexOf(text) + 1 };
+  store.changeProgress(
+    ({ opened }) => opened && Object.assign(opened, { incidentHints: [...shown, text], hints: opened.hints + 1 }),
+  );
+  recordHint(store, lab);
+  return { text, number: shown.length + 1 };
+}
+
+function takeNextHint(store: SessionStore, lab: Lab, hintsLeft: number, shown: readonly string[]): RevealedHint {
+  if (lab.incident) return takeUnseenHint(store, lab, listIncidentHints(store, lab.incident), shown);
+  const { opened } = store.readProgress();
+  const current = opened ? listCurrentHints(store, lab, opened) : lab.hints;
+  if (current !== lab.hints || opened?.incidentHints) {
+    const hint = takeUnseenHint(store, lab, current, shown);
+    return { ...hint, of: Math.max(lab.hints.length, shown.length, hint.number) };
+  }
   if (lab.hints.length === 0) throw new SessionError(`${lab.steps ? 'This step' : `The lab ${lab.id}`} has no hints.`);
   const number = lab.hints.length - Math.max(0, hintsLeft - 1);
   if (hintsLeft > 0) {

@@ -29,6 +29,7 @@ import { StartRequests } from '../starts/index.ts';
 import { isStillAt, openNextPage, scoreAllSteps, type StepView, viewSteps } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 import { TutorialRunner } from './tutorials.ts';
+import { addCauses } from '../why/causes.ts';
 import type { TerminalState } from '../terminal/index.ts';
 
 export {
@@ -246,7 +247,7 @@ export class Session {
   submit(): LabScore {
     if (this.isOpen || this.exam.isRunning) this.opened();
     const score = endTest(this.store);
-    if (score) return this.reviews.addLikelyMistake(this.opened().lab, score);
+    if (score) return this.explain(this.opened().lab, score);
     throw new SessionError(
       'No test is in progress. Run `cka-lab test` to start one. In practice, run `cka-lab check` to check your work.',
     );
@@ -270,7 +271,7 @@ export class Session {
     // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
-    const score = grade?.(lab, opened) ?? this.reviews.addLikelyMistake(lab, gradeOpenLab(store, lab, opened));
+    const score = grade?.(lab, opened) ?? this.explain(lab, gradeOpenLab(store, lab, opened));
     recordCheck(store, opened, score);
     if (steps?.isFinished) return score;
     const record = (): void => {
@@ -281,6 +282,10 @@ export class Session {
     if (steps && score.passed) store.transact(record);
     else record();
     return score;
+  }
+
+  private explain(lab: Lab, score: LabScore): LabScore {
+    return addCauses(this.store, lab, this.reviews.addLikelyMistake(lab, score));
   }
 
   /** Leaves the introduction, if the lab is still there. Returns the result of the first step's setup. */

@@ -3,6 +3,7 @@ import { findNewest, type KubeObject } from '#kubernetes/apimachinery/object.ts'
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
+import { deepEqual } from '#lib/json.ts';
 import {
   containerField,
   describeStep,
@@ -49,9 +50,19 @@ export function explainCronJob(cronJob: KubeObject, context: WhyContext): Answer
   if (cronJob.spec.suspend) return explainSuspension(cronJob);
   const job = findLatestRun(cronJob, context);
   if (!job || isJobHealthy(job, context)) return { steps: [], state: 'healthy' };
-  const text = sentence('workloads.latestJob', { object: nameOf(cronJob), job: job.metadata.name });
+  const wanted = cronJob.spec.jobTemplate.spec;
+  const isCurrent =
+    deepEqual(wanted.template.spec, job.spec.template.spec) &&
+    wanted.activeDeadlineSeconds === job.spec.activeDeadlineSeconds;
+  const text = sentence(isCurrent ? 'workloads.latestJob' : 'workloads.changedTemplate', {
+    object: nameOf(cronJob),
+    job: job.metadata.name,
+  });
   const command = `kubectl get jobs${namespaceFlag(job.metadata.namespace)}`;
-  return { steps: [step(text, command, job.metadata.name)], next: { about: 'workload', object: job } };
+  return {
+    steps: [step(text, command, job.metadata.name)],
+    next: isCurrent ? { about: 'workload', object: job } : undefined,
+  };
 }
 
 export function explainJob(job: KubeObject, context: WhyContext): Answer {

@@ -4,7 +4,7 @@ import { renderMarkdown } from '../../text/markdown.ts';
 import { formatHintTitle } from '../../text/task.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { renderLikelyMistake } from '../pager/checks.ts';
+import { listReasons, renderLikelyMistake } from '../pager/checks.ts';
 import { type NotePart, optionalRank, type TaskNote } from '../work/fit.ts';
 
 /** In a small pane, the titles of all failed checks take precedence over their findings. */
@@ -22,7 +22,7 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
     wrapSpans([{ text: `${translations.format(key)} `, style: theme.quiet }, { text: printable(text) }], width - 2).map(
       (line) => `  ${line}`,
     );
-  const { findings, output, why } = result;
+  const { findings, output, cause } = result;
   const [finding] = findings;
   const findingLines = [
     ...(finding ? [...wrap('check.expected', finding.expected), ...wrap('check.found', finding.found)] : []),
@@ -31,7 +31,7 @@ function renderResult(result: CheckResult, { width, theme, translations }: TextS
   return [
     { lines: heading, rank: ranks.failed },
     { lines: findingLines, rank: ranks.finding },
-    { lines: why ? wrap('check.why', why) : [], rank: ranks.why },
+    { lines: listReasons(result).flatMap((reason) => wrap(...reason)), rank: cause ? ranks.finding : ranks.why },
   ];
 }
 
@@ -56,7 +56,7 @@ export function scoreNote(score: LabScore, summary: string, style: TextStyle): T
 export const hintNotes = (hints: readonly string[], total: number, style: TextStyle): TaskNote[] =>
   hints
     .map((hint, index) => ({
-      title: style.theme.strong(formatHintTitle(index + 1, total, style.translations)),
+      title: style.theme.strong(formatHintTitle(index + 1, total && Math.max(total, hints.length), style.translations)),
       parts: [{ lines: renderMarkdown(hint, style.width, style.theme), rank: ranks.summary }],
     }))
     .reverse();

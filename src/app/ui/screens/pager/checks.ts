@@ -12,14 +12,24 @@ const detailIndent = 10;
 const labelWidth = 10;
 
 function renderDetail(text: string, { width, translations }: TextStyle, key?: string): string[] {
-  const label = key === undefined ? '' : fitToWidth(translations.format(key), labelWidth);
+  const name = key === undefined ? '' : `${translations.format(key)} `;
+  const label = name && fitToWidth(name, Math.max(labelWidth, widthOf(name)));
   const mark = ' '.repeat(detailIndent) + label;
   return hangIndent(mark, wrapText(printable(text), width - widthOf(mark)));
 }
 
+/** The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it. */
+export function listReasons({ cause, why }: CheckResult): [key: string, text: string][] {
+  if (!cause) return why ? [['check.why', why]] : [];
+  return [
+    ['why.output.cause', cause.text],
+    ['why.output.where', cause.where],
+  ];
+}
+
 function renderDetails(result: CheckResult, style: TextStyle): string[] {
   const { translations } = style;
-  const { findings, why } = result;
+  const { findings } = result;
   const status = checkStatusOf(result);
   if (status === 'passed') return [];
   if (status === 'not scored') return renderDetail(translations.format('check.deferred'), style);
@@ -32,7 +42,7 @@ function renderDetails(result: CheckResult, style: TextStyle): string[] {
         ...renderDetail(found, style, 'check.found'),
       ]),
     ...(count > 0 ? renderDetail(translations.format('check.more', { count }), style) : []),
-    ...(why ? renderDetail(why, style, 'check.why') : []),
+    ...listReasons(result).flatMap(([key, text]) => renderDetail(text, style, key)),
   ];
 }
 
@@ -56,9 +66,14 @@ export function renderCheckResult(result: CheckResult, style: TextStyle): string
   ];
 }
 
-/** Returns no lines if no known mistake matches. */
-export function renderLikelyMistake({ likelyMistake }: LabScore, { width, theme, translations }: TextStyle): string[] {
-  if (likelyMistake === undefined) return [];
+/** The known mistake that matches, and the pointer to `why`. Returns no lines if there is neither. */
+export function renderLikelyMistake(
+  { likelyMistake, suggestsWhy }: LabScore,
+  { width, theme, translations }: TextStyle,
+): string[] {
   const label = { text: `${translations.format('check.likelyMistake')} `, style: theme.warning };
-  return wrapSpans([label, { text: printable(likelyMistake) }], width);
+  return [
+    ...(likelyMistake === undefined ? [] : wrapSpans([label, { text: printable(likelyMistake) }], width)),
+    ...(suggestsWhy ? wrapText(translations.format('why.output.suggestion'), width) : []),
+  ];
 }

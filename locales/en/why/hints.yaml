@@ -1,0 +1,5 @@
+# Hints that start from the present state, in Markdown.
+link: '{text} See for yourself:'
+linkOnHost: '{text} See for yourself on `{host}`:'
+cause: '{text} Look at {where}.'
+requirement: 'The first requirement that is not met is "{title}". Expected: {expected}. Found: {found}.'

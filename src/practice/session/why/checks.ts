@@ -1,0 +1,133 @@
+// Follows a failed check to its cause, by asking about the objects, requests or connections that it waits for.
+import type { ClusterState } from '#cluster/index.ts';
+import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { listRequiredAccess } from '../../labs/checks/authz.ts';
+import { type CheckClientSpec, CheckClients, checkClientName } from '../../labs/checks/client.ts';
+import { type ConvergeSpec, runTestSteps } from '../../labs/checks/converge.ts';
+import type { CheckSpec } from '../../labs/checks/kind.ts';
+import { listRequiredConnections } from '../../labs/checks/probe.ts';
+import type { CheckTarget } from '../../labs/checks/target.ts';
+import type { CheckResult, Lab } from '../../labs/index.ts';
+import { findCommandFailure } from '../../why/explainers.ts';
+import { followChain } from '../../why/index.ts';
+import { askAbout } from '../../why/subjects.ts';
+import type { Chain, Question, WhyContext } from '../../why/types.ts';
+import { workloadResources } from '../../why/workloads/index.ts';
+import { createLabWorld } from '../world.ts';
+import { isAuthz, isDns, isOnObjects, isProbe, listAwaitedTargets } from './awaited.ts';
+import { copyCluster, createWhyContext, traceCommand } from './context.ts';
+
+/** How long a change may take to have its effect, in milliseconds. Most checks wait at least as long. */
+const settleTime = 45_000;
+/** Limits the time for a check with many objects or connections. */
+const maxQuestions = 6;
+
+/** Includes the controllers of selected Pods, which may be unable to create any, and the Service of EndpointSlices. */
+function listTargetObjects({ resource, namespace, name, selector }: CheckTarget, { client }: WhyContext): KubeObject[] {
+  const service = resource.startsWith('endpointslices') ? /service-name=([^,]+)/.exec(selector ?? '')?.[1] : undefined;
+  if (service) return [client.find('services', service, namespace) ?? []].flat();
+  if (name !== undefined) return [client.find(resource, name, namespace) ?? []].flat();
+  const objects = client.list(resource, { namespace, ...(selector && { labelSelector: selector }) });
+  if (resource !== 'pods' || !selector) return objects;
+  const owners = workloadResources
+    .flatMap((each): KubeObject[] => client.list(each, { namespace }))
+    .filter(
+      ({ metadata, spec }) =>
+        !metadata.ownerReferences && parseSelector(selector).matches(spec.template?.metadata?.labels ?? {}),
+    );
+  return [...owners, ...objects.filter(({ metadata }) => !metadata.deletionTimestamp)];
+}
+
+function* askAboutObjects(spec: ConvergeSpec, result: CheckResult, lab: Lab, given: WhyContext): Generator<Chain> {
+  const targets = listAwaitedTargets(spec, result);
+  const context = targets.length > 0 ? prepareContext(spec, lab, given) : undefined;
+  if (!context) return;
+  const questions = targets
+    .flatMap((target) => listTargetObjects(target, context))
+    .flatMap((object) => askAbout(object) ?? []);
+  for (const question of questions.slice(0, maxQuestions)) yield followChain(question, context);
+}
+
+/** Runs the commands with which the check changes its copy. Returns undefined if one of them fails. */
+function prepareContext(
+  spec: Pick<ConvergeSpec, 'first' | 'title'>,
+  { files }: Lab,
+  context: WhyContext,
+): WhyContext | undefined {
+  if (!spec.first) return context;
+  const cluster = copyCluster(context.cluster.state);
+  if (runTestSteps(spec, createLabWorld(cluster), files)) return undefined;
+  cluster.advance(cluster.now + settleTime);
+  return createWhyContext(cluster.state);
+}
+
+function* askAboutClients(
+  tests: readonly { from: CheckClientSpec; command: readonly string[] }[],
+  { cluster: { state } }: WhyContext,
+): Generator<Chain> {
+  if (tests.length === 0) return;
+  const cluster = copyCluster(state);
+  const clients = new CheckClients(createLabWorld(cluster));
+  for (const { from, command } of tests.slice(0, maxQuestions)) {
+    // The client starts first, so that the trace has only its own connections.
+    if ('cannot' in clients.run(from, ['true'])) continue;
+    const trace = traceCommand(cluster, {
+      line: command.join(' '),
+      host: from.host ?? 'base',
+      // biome-ignore lint/correctness/useYield: the client advances the clock itself
+      *start(_, write) {
+        const result = clients.run(from, command);
+        if ('cannot' in result) return 0;
+        write(result.stdout + result.stderr);
+        return result.status;
+      },
+    });
+    const context = createWhyContext(cluster.state);
+    const question = findCommandFailure(trace, context);
+    if (question) yield followChain(question, context);
+  }
+}
+
+function* askAboutCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Generator<Chain> {
+  if (!context.cluster.transport) yield followChain({ about: 'apiServer', host: 'base' }, context);
+  else if (isOnObjects(spec)) yield* askAboutObjects(spec, result, lab, context);
+  else if (isAuthz(spec)) {
+    const questions = listRequiredAccess(spec).map((attributes): Question => ({ about: 'access', attributes }));
+    for (const question of questions) yield followChain(question, context);
+  } else if (isProbe(spec))
+    yield* askAboutClients(listRequiredConnections(spec, createLabWorld(context.cluster), result.findings), context);
+  else if (isDns(spec)) {
+    const prepared = prepareContext(spec, lab, context);
+    const failed = spec.lookups.filter(({ name }) =>
+      result.findings.some(({ expected }) => expected.startsWith(`${name} resolves from`)),
+    );
+    if (prepared)
+      yield* askAboutClients(
+        failed.map(({ from, name }) => ({ from, command: ['nslookup', name] })),
+        prepared,
+      );
+  }
+}
+
+/** Returns the chain to the cause of a failed check, without the steps that only work in the check's own copy. */
+export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {
+  try {
+    for (const chain of askAboutCheck(spec, result, lab, context))
+      if (chain.cause)
+        return { ...chain, steps: chain.steps.filter(({ command }) => !command.includes(checkClientName)) };
+  } catch (error) {
+    if (!(error instanceof ApiError || error instanceof ConnectionRefusedError)) throw error;
+  }
+  return undefined;
+}
+
+/** Returns the context for `explainCheck`, in which the user's latest changes have had their effect. */
+export function createCheckContext(state: ClusterState): WhyContext {
+  const context = createWhyContext(state);
+  context.cluster.advance(context.cluster.now + settleTime);
+  context.cluster.catchUp();
+  return context;
+}

@@ -1,0 +1,96 @@
+// End-to-end tests of `cka-lab why`, and of the causes in checks and hints. Each command is a process of its own.
+// @module-tag long
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { cleanProcessEnv } from '../../environment.ts';
+import { node, shippedPackageDir } from '../../shipped/package.ts';
+
+/** `type` returns a command's standard output and standard error. */
+function openHome(): { home: string; type(line: string, input?: string): string } {
+  const home = mkdtempSync(join(tmpdir(), 'why-'));
+  onTestFinished(() => rmSync(home, { recursive: true, force: true }));
+  const env = { ...cleanProcessEnv, CKA_LAB_HOME: join(home, 'lab'), HOME: home, NO_COLOR: '1' };
+  const type = (line: string, input = ''): string => {
+    const [program = '', ...words] = line.split(' ');
+    const args = [join(shippedPackageDir, 'bin', `${program}.js`), ...words];
+    const { stdout, stderr } = spawnSync(node, args, { cwd: home, env, encoding: 'utf8', input });
+    return stdout + stderr;
+  };
+  return { home, type };
+}
+
+const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, imag: nginx}]}}
+`;
+const unknownField = `Cause: A Pod has no field spec.containers[0].imag. Check its spelling and its indentation.
+Where: pod/web -n default, spec.containers[0].imag
+`;
+
+it('explains the last failure in the own shell and on a host, and changes nothing', () => {
+  const { home, type } = openHome();
+  writeFileSync(join(home, 'web.yaml'), manifest);
+  expect(type('cka-lab why -- kubectl create -f web.yaml')).toBe(unknownField);
+  expect(type('kubectl create -f -', manifest)).toContain('configmap/a created');
+  expect(type('cka-lab why')).toBe(`This command failed: kubectl create -f -\n${unknownField}`);
+  type('cka-lab ssh base kubectl get configmap b');
+  expect(type('cka-lab why')).toMatch(
+    /^This command failed: ssh base kubectl get configmap b\n1\. ConfigMap b does not exist/,
+  );
+
+  const kubeconfig = readFileSync(join(home, 'lab', 'kubeconfig'), 'utf8');
+  for (const line of ['config set-context --current --namespace=x', 'config set-context a --kubeconfig=other'])
+    expect(type(`cka-lab why -- kubectl ${line}`)).toMatch(/^The command succeeds on a copy/);
+  expect(readFileSync(join(home, 'lab', 'kubeconfig'), 'utf8')).toBe(kubeconfig);
+  expect(readdirSync(home)).not.toContain('other');
+});
+
+it('shows one more link per call in troubleshooting, where a check only points to it', () => {
+  const { type } = openHome();
+  type('cka-lab start ts-service-selector');
+  const { steps, cause } = JSON.parse(type('cka-lab why --json'));
+  expect(cause).not.toBeNull();
+  for (const [index, { host, command }] of steps.entries()) {
+    const shown = type('cka-lab why');
+    expect(shown).toContain(`${index + 1}. ${host}$ ${command}\n`);
+    expect(shown).not.toMatch(new RegExp(`^(${index + 2}\\. |Cause:)`, 'm'));
+  }
+  expect(type('cka-lab why')).toContain('\nCause: ');
+  const check = type('cka-lab check');
+  expect(check).toContain(' why` to trace a failure, one link at a time.');
+  expect(check).not.toContain('Cause:');
+});
+
+it('gives the cause in a failed check, and hints for the mistake that was made', () => {
+  const { type } = openHome();
+  type('cka-lab start ca-rbac-sa-deployer');
+  const first = type('cka-lab hint');
+  expect(first).toMatch(/^Hint 1 of 3\n/);
+  const script = type('cka-lab solution --script');
+  type('cka-lab ssh base bash -s', script.replace(/--serviceaccount[= ][\w-]+:/, '--serviceaccount=default:'));
+  const { checks } = JSON.parse(type('cka-lab check --json'));
+  const { cause, why } = checks.find((check: { cause: unknown }) => check.cause);
+  expect(cause.text).toMatch(/^The subject of RoleBinding \S+ is ServiceAccount default\//);
+  expect(cause.where).toMatch(/^rolebinding\/\S+ -n \S+, subjects\[0\]\.namespace$/);
+  expect(why).toEqual(expect.any(String));
+  expect(type('cka-lab check')).toMatch(/^ +Cause: +The subject of RoleBinding/m);
+  expect(type('cka-lab hint')).toMatch(/^Hint 2 of 3\nServiceAccount \S+ is not allowed to /);
+  expect(type('cka-lab hint')).toMatch(/^Hint 3 of 3\nRoleBinding \S+ grants its role only to /);
+  const last = type('cka-lab hint');
+  expect(last).toMatch(/^Hint 4 of 4\nThe subject of RoleBinding /);
+  expect(type('cka-lab hint')).toBe(last);
+  expect(JSON.parse(type('cka-lab status --json')).lab.hintsShown).toBe(4);
+});
+
+it('is not available in a test or an exam', () => {
+  const { type } = openHome();
+  type('cka-lab test');
+  expect(type('cka-lab why')).toMatch(/^cka-lab: A test is in progress/);
+  type('cka-lab submit');
+  type('cka-lab stop');
+  type('cka-lab exam start mock-a');
+  expect(type('cka-lab why -- kubectl get pods')).toMatch(/^cka-lab: An exam is in progress/);
+});
