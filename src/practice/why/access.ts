@@ -92,13 +92,9 @@ function findSubjectDefect(
     );
   const isSameName = near.name === identity.name || groups.includes(near.name);
   const field = !isSameName ? 'name' : near.kind === 'ServiceAccount' && identity.namespace ? 'namespace' : 'kind';
-  return defect(
-    isSameName ? 1 : 1.5,
-    evidence,
-    text,
-    locate(binding, `subjects[${index}].${field}`),
-    pod ? locatePodField(pod, 'serviceAccountName', context) : { text: sentence('access.caller') },
-  );
+  const caller = pod ? locatePodField(pod, 'serviceAccountName', context) : { text: sentence('access.caller') };
+  const at = locate(binding, `subjects[${index}].${field}`);
+  return isSameName ? defect(1, evidence, text, at) : defect(1.5, evidence, text, at, caller);
 }
 
 function findScopeDefect(binding: KubeObject, attributes: AuthorizationAttributes): Defect | undefined {

@@ -80,18 +80,20 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const [account, permissions, binding, nothingElse] = lab.checks;
     const forbidden = (resource: string): string =>
       `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
+    const noBinding =
+      'Cause: No binding grants ServiceAccount shipyard/crane-bot a role that allows it to create deployments. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       10/10 ✓ passed ${account?.title}
       0/40 ✗ failed ${permissions?.title}
         ${['deployments', 'statefulsets', 'daemonsets'].map(forbidden).join(' ')}
-        Why: ${permissions?.why}
+        ${noBinding}
       0/15 ✗ failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
-        Why: ${binding?.why}
+        Why it matters: ${binding?.why}
       0/35 ✗ failed ${nothingElse?.title}
         ${forbidden('deployments')}
-        Why: ${nothingElse?.why}
+        ${noBinding}
       10 of 100 points (time 0:00, target 4:00)
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
