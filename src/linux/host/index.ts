@@ -58,6 +58,7 @@ export {
 } from './logFiles.ts';
 export { linesOfEntry, appendJournalEntry, lastOccurrenceOf, readJournal } from './journal.ts';
 export {
+  kernelBootSteps,
   loadModule,
   normalizeModuleName,
   listSysctlFiles,

@@ -125,16 +125,23 @@ function applyParameterFiles(host: HostState, kernel: KernelState, paths: readon
     for (const { name, value } of parseSysctlFile(readFile(host, path))) setParameter(kernel, name, value);
 }
 
-/** Loads modules before applying parameters, because some parameters exist only once their module is loaded. */
+/** By the unit that runs each step. Modules come first, because some parameters exist only once theirs is loaded. */
+export const kernelBootSteps: Readonly<Record<string, (host: HostState, kernel: KernelState) => void>> = {
+  'systemd-modules-load'(host, kernel) {
+    for (const path of listConfigFiles(host, configDirectories('modules-load.d')))
+      for (const name of linesOf(readFile(host, path), /^[#;]/)) loadModule(kernel, name);
+  },
+  'systemd-sysctl': (host, kernel) => applyParameterFiles(host, kernel, listSysctlFiles(host)),
+};
+
 export function bootKernel(host: HostState): void {
   const kernel: KernelState = {
     parameters: { ...defaultParameters },
     modules: [],
     swaps: listFstabSwaps(host).filter((area) => !isSwapMasked(host, area)),
   };
-  for (const path of listConfigFiles(host, configDirectories('modules-load.d')))
-    for (const name of linesOf(readFile(host, path), /^[#;]/)) loadModule(kernel, name);
-  applyParameterFiles(host, kernel, listSysctlFiles(host));
+  for (const [unit, run] of Object.entries(kernelBootSteps))
+    if (unitFileState(host, unit) !== 'masked') run(host, kernel);
   host.kernel = kernel;
 }
 

@@ -11,6 +11,35 @@ async function onNode(lines: readonly string[]): Promise<string> {
   return screen;
 }
 
+it('the units that configure the kernel at boot can be run again', async () => {
+  expect(
+    await onNode([
+      'echo ip_vs | sudo tee /etc/modules-load.d/ipvs.conf; echo vm.swappiness=7 | sudo tee /etc/sysctl.d/swap.conf',
+      'sudo systemctl start systemd-modules-load; lsmod | grep -c ^ip_vs',
+      'sudo systemctl restart systemd-modules-load; lsmod | grep -c ^ip_vs',
+      'sudo systemctl stop procps; systemctl is-active systemd-sysctl systemd-modules-load',
+      'sudo systemctl start systemd-sysctl.service; sysctl vm.swappiness',
+      'sudo systemctl restart systemd-networkd systemd-netwrokd',
+    ]),
+  ).toBe(`$ echo ip_vs | sudo tee /etc/modules-load.d/ipvs.conf; echo vm.swappiness=7 | sudo tee /etc/sysctl.d/swap.conf
+ip_vs
+vm.swappiness=7
+$ sudo systemctl start systemd-modules-load; lsmod | grep -c ^ip_vs
+0
+$ sudo systemctl restart systemd-modules-load; lsmod | grep -c ^ip_vs
+1
+$ sudo systemctl stop procps; systemctl is-active systemd-sysctl systemd-modules-load
+inactive
+active
+$ sudo systemctl start systemd-sysctl.service; sysctl vm.swappiness
+vm.swappiness = 7
+$ sudo systemctl restart systemd-networkd systemd-netwrokd
+Failed to restart systemd-networkd.service: Unit systemd-networkd.service not found.
+Failed to restart systemd-netwrokd.service: Unit systemd-netwrokd.service not found.
+cka-lab: the unit systemd-networkd.service is not simulated. This is a limit of the lab.
+`);
+});
+
 it('parameters and modules', async () => {
   expect(
     await onNode([

@@ -18,6 +18,7 @@ import {
   wantedBy,
 } from '#linux/host/index.ts';
 import { signalName } from '#linux/shell/index.ts';
+import { bootUnitStateOf, switchBootUnit } from './bootUnits.ts';
 import { isRoot, type SystemctlContext, authRequiredMessage, printDiagnostic, type SystemctlVerb } from './context.ts';
 import { swapUnits, switchSwap } from './otherUnits.ts';
 
@@ -65,7 +66,7 @@ function checkExecutable({ host, machine }: SystemctlContext, unit: string): voi
 }
 
 function startOne(context: SystemctlContext, unit: string, verb: string): number {
-  if (switchSwap(context, unit, true)) return 0;
+  if (switchSwap(context, unit, true) || switchBootUnit(context, unit, true)) return 0;
   warnOfChange(context, unit);
   const fault = startUnit(context.host, unit, context.machine.now());
   if (!fault) {
@@ -77,7 +78,7 @@ function startOne(context: SystemctlContext, unit: string, verb: string): number
 }
 
 function stopOne(context: SystemctlContext, unit: string): number {
-  if (switchSwap(context, unit, false)) return 0;
+  if (switchSwap(context, unit, false) || switchBootUnit(context, unit, false)) return 0;
   if (!isLoaded(context, unit)) {
     printDiagnostic(context, `Failed to stop ${unitFileNameOf(unit)}: Unit ${unitFileNameOf(unit)} not loaded.`);
     return 5;
@@ -88,6 +89,7 @@ function stopOne(context: SystemctlContext, unit: string): number {
 }
 
 function restartOne(context: SystemctlContext, unit: string): number {
+  switchBootUnit(context, unit, false);
   const state = unitFileState(context.host, unit);
   if (state !== undefined && state !== 'masked') stopUnit(context.host, unit, context.machine.now());
   return startOne(context, unit, context.verb);
@@ -166,7 +168,10 @@ function disableOne(context: SystemctlContext, unit: string): boolean {
 }
 
 function maskOne(context: SystemctlContext, unit: string): boolean {
-  const isGenerated = unit === 'swap.target' || swapUnits(context).some(({ name }) => name === unit);
+  const isGenerated =
+    unit === 'swap.target' ||
+    bootUnitStateOf(context.host, unit) !== undefined ||
+    swapUnits(context).some(({ name }) => name === unit);
   if (fragmentPathOf(context.host, unit) === undefined && !isGenerated)
     printDiagnostic(context, `Unit ${unitFileNameOf(unit)} does not exist, proceeding anyway.`);
   const known = context.host.files[adminUnitFilePath(unit)];

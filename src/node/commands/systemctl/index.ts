@@ -12,6 +12,7 @@ import { outputFormats } from '../journalFormats.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { rebootHost } from '../power.ts';
 import type { SystemctlContext, SystemctlVerb } from './context.ts';
+import { reportMissingUnits } from './bootUnits.ts';
 import { mutatingVerbs } from './changes.ts';
 import { listDependencies } from './dependencies.ts';
 import { edit } from './edit.ts';
@@ -194,7 +195,9 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     options,
   };
   if (units.length > 0 && context.units.length === 0) return verb.startsWith('is-') ? 4 : 0;
-  return yield* handler(context);
+  const exitStatus = yield* handler(context);
+  if (exitStatus !== 0) reportMissingUnits(context);
+  return exitStatus;
 }
 
 export const systemctlVerbs = (): readonly string[] => Object.keys(verbs);

@@ -15,6 +15,7 @@ import {
 } from '#linux/host/index.ts';
 import { compileGlob, write } from '#linux/shell/index.ts';
 import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
+import { bootUnitStateOf } from './bootUnits.ts';
 import { loadedDefinition } from './changes.ts';
 import { type ListedUnit, otherUnits, swapUnits } from './otherUnits.ts';
 
@@ -31,7 +32,7 @@ export const activeStateOf = (host: HostState, unit: string): SystemdUnit['activ
 const isActive: SystemctlVerb = function* (context) {
   const { host, units } = context;
   const swapState = (unit: string): string | undefined => swapUnits(context).find(({ name }) => name === unit)?.active;
-  const states = units.map((unit) => swapState(unit) ?? activeStateOf(host, unit));
+  const states = units.map((unit) => swapState(unit) ?? bootUnitStateOf(host, unit) ?? activeStateOf(host, unit));
   yield* printUnlessQuiet(context, states);
   if (states.includes('active')) return 0;
   return units.some((unit) => isKnown(host, unit) || swapState(unit)) ? 3 : 4;
