@@ -1,11 +1,11 @@
 // The nginx image's entrypoint script, which renders templates and enables IPv6 on the default server before nginx
 // starts.
+import { tryOr } from '#lib/errors.ts';
 import { parseResolvConf } from '#linux/shell/index.ts';
 import { getWriteError } from '../../requirements.ts';
 import type { FileChange, ContainerStartContext } from '../../program.ts';
 
 const site = '/etc/nginx/conf.d/default.conf';
-const templates = '/etc/nginx/templates';
 
 interface EntrypointResult {
   /** The script's log lines, in order. */
@@ -19,13 +19,14 @@ const localResolversOf = (start: ContainerStartContext): Record<string, string> 
     ? { NGINX_LOCAL_RESOLVERS: parseResolvConf(start.file('/etc/resolv.conf')).servers.join(' ') }
     : {};
 
-/** Like `envsubst`, but substitutes only variables that are set. */
+/** Like `envsubst`, but substitutes only variables that are set and that match NGINX_ENVSUBST_FILTER. */
 function substituteEnv(start: ContainerStartContext, template: string): string {
-  const env = { ...start.env, ...localResolversOf(start) };
-  return template.replace(
-    /\$(?:\{(\w+)\}|(\w+))/g,
-    (whole, braced?: string, bare?: string) => env[braced ?? bare ?? ''] ?? whole,
-  );
+  const env: Record<string, string> = { ...start.env, ...localResolversOf(start) };
+  const filter = tryOr(() => new RegExp(env.NGINX_ENVSUBST_FILTER ?? ''), undefined);
+  return template.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
+    const name = braced ?? bare ?? '';
+    return filter?.test(name) ? (env[name] ?? whole) : whole;
+  });
 }
 
 function enableIPv6(start: ContainerStartContext, packaged: string): EntrypointResult {
@@ -45,10 +46,14 @@ function enableIPv6(start: ContainerStartContext, packaged: string): EntrypointR
 }
 
 function renderTemplates(start: ContainerStartContext): EntrypointResult {
-  const names = (start.file(`${templates}/`) ?? '').split('\n').filter((name) => name.endsWith('.template'));
+  const directoryOf = (name: string, fallback: string): string => (start.env[name] || fallback).replace(/\/+$/, '');
+  const templates = directoryOf('NGINX_ENVSUBST_TEMPLATE_DIR', '/etc/nginx/templates');
+  const output = directoryOf('NGINX_ENVSUBST_OUTPUT_DIR', '/etc/nginx/conf.d');
+  const suffix = start.env.NGINX_ENVSUBST_TEMPLATE_SUFFIX || '.template';
+  const names = (start.file(`${templates}/`) ?? '').split('\n').filter((name) => name.endsWith(suffix));
   const pairs = names.map((name) => ({
     from: `${templates}/${name}`,
-    to: `/etc/nginx/conf.d/${name.replace(/\.template$/, '')}`,
+    to: `${output}/${name.slice(0, -suffix.length)}`,
   }));
   const isOverwritten = (path: string): boolean =>
     (start.changes?.() ?? []).some((change) => change.path === path && change.at > start.at + 1);
