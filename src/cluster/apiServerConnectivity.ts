@@ -23,6 +23,7 @@ import {
   parseHostsFile,
   readFile,
 } from '#linux/host/index.ts';
+import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
 import { servingHosts } from './profiles/etcdConnection.ts';
 import { commandLineFor } from './profiles/programs.ts';
 
@@ -125,7 +126,8 @@ function dial(
 
 /** Returns the TLS error if the client does not trust the API server's certificate. */
 function findCertificateError(access: ApiAccess, host: HostState, now: Instant): string | undefined {
-  const served = commandLineFor('kube-apiserver', [host]).file('tls-cert-file');
+  const served =
+    commandLineFor('kube-apiserver', [host]).file('tls-cert-file') ?? findSelfSignedCertificate([host])?.cert;
   if (served === undefined || access.isInsecure) return undefined;
   const name = /^https:\/\/([^:/]+)/.exec(access.server)?.[1] ?? '';
   const reason = findServerCertificateError(served, { authorities: access.authority ?? '', name }, now);

@@ -6,16 +6,19 @@ import type { HostState } from '#linux/host/index.ts';
 import type { ClusterState } from './state.ts';
 import { type Pki, createProfilePki } from './profiles/index.ts';
 import { commandLineFor } from './profiles/programs.ts';
+import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
 import type { Instant } from '#lib/sim/index.ts';
 
 /**
- * Returns the files named by --tls-cert-file and --tls-private-key-file, or those at the default paths if the API
- * server is not running.
+ * Returns the files named by --tls-cert-file and --tls-private-key-file, what the API server generates without
+ * them, or the files at the default paths if it is not running.
  */
 export function servingCertAndKey({ hosts, pki }: Pick<ClusterState, 'pki'> & { hosts: readonly HostState[] }): {
   cert: string;
   key: string;
 } {
+  const generated = findSelfSignedCertificate(hosts);
+  if (generated) return generated;
   const flags = commandLineFor('kube-apiserver', hosts);
   const readDefault = (path: string): string =>
     hosts.map(({ files }) => files[path]?.text).find((text) => text !== undefined) ?? (pki.files[path] as string);

@@ -306,13 +306,13 @@ export function syncNode(host: HostState, context: ComponentContext): Instant | 
   if (!own) return undefined;
   let node = own;
   const wanted = labelsOf(host);
+  // Every status update resets the architecture and the operating system. The hostname is only added.
+  const { 'kubernetes.io/hostname': _, ...platform } = wanted;
+  const labels = { ...wanted, ...node.metadata.labels, ...platform };
   const annotation = 'volumes.kubernetes.io/controller-managed-attach-detach';
-  if (
-    Object.keys(wanted).some((key) => node.metadata.labels?.[key] === undefined) ||
-    !node.metadata.annotations?.[annotation]
-  )
+  if (!deepEqual(labels, node.metadata.labels) || !node.metadata.annotations?.[annotation])
     node = client.update('nodes', node, (draft) => {
-      draft.metadata.labels = { ...wanted, ...draft.metadata.labels };
+      draft.metadata.labels = labels;
       draft.metadata.annotations = { ...draft.metadata.annotations, [annotation]: 'true' };
     });
   const status = statusOf(host, node.status, now);
