@@ -4,6 +4,7 @@ layer: certificates
 skills: [certificates, apiserver]
 title: The serving certificate of kube-apiserver is missing
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver, etcd]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: certificates
 skills: [certificates, apiserver]
 title: kube-apiserver verifies etcd with the wrong CA
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver, etcd]
 inject:
   - host: controlplane

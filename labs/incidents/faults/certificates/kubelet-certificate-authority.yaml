@@ -3,6 +3,7 @@ id: kubelet-certificate-authority
 layer: certificates
 title: The API server cannot verify the self-signed certificates of the kubelets
 symptom: logs
+observed: {as: logs-fail}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

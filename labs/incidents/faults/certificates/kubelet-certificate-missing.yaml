@@ -4,6 +4,7 @@ layer: certificates
 skills: [certificates, kubelet]
 title: The client certificate of a kubelet is missing
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -3,6 +3,7 @@ id: kubelet-client-certificate
 layer: certificates
 title: The API server presents no client certificate to the kubelets
 symptom: logs
+observed: {as: logs-fail}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: certificates
 skills: [certificates, kubeconfig]
 title: The kubelet verifies the API server with the wrong CA
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

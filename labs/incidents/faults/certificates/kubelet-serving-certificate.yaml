@@ -3,6 +3,7 @@ id: kubelet-serving-certificate
 layer: certificates
 title: The serving certificate of a kubelet has not been approved
 symptom: logs
+observed: {as: logs-fail-on-node, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

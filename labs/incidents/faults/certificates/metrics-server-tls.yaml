@@ -4,6 +4,7 @@ layer: certificates
 skills: [resource-usage, certificates]
 title: metrics-server does not trust the certificates of the kubelets
 symptom: metrics
+observed: {as: metrics-unavailable}
 changes: [kubelet, hosts]
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, crictl]
 title: kube-apiserver enables an admission plugin that does not exist
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

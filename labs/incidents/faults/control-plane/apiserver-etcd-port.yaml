@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, etcd]
 title: kube-apiserver connects to the wrong etcd port
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, crictl]
 title: kube-apiserver is started with an unknown flag
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, crictl]
 title: The memory limit of kube-apiserver is too low
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, static-pods]
 title: The manifest of kube-apiserver is not valid YAML
 symptom: api
+observed: {as: api-unavailable}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

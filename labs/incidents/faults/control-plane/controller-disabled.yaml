@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: The ReplicaSet controller is disabled
 symptom: pods
+observed: {as: no-pods}
 inject:
   - host: controlplane
     run: sed -i 's/tokencleaner/tokencleaner,-replicaset/' /etc/kubernetes/manifests/kube-controller-manager.yaml

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: The manifest of kube-controller-manager is missing
 symptom: pods
+observed: {as: no-pods}
 inject:
   - host: controlplane
     run: mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/
@@ -18,4 +19,4 @@ repair: |
   sleep 30
 explanation: >-
   A new Deployment gets no ReplicaSet, so the controllers are not running. The manifest was left in `/etc/kubernetes`.
-  `kubeadm init phase control-plane controller-manager` could also generate a new one.
+  `kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16` could also generate a new one.

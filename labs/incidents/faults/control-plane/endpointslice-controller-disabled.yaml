@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: The EndpointSlice controller is disabled
 symptom: network
+observed: {as: services-unreachable}
 inject:
   - host: controlplane
     run: sed -i 's/tokencleaner/tokencleaner,-endpointslice/' /etc/kubernetes/manifests/kube-controller-manager.yaml

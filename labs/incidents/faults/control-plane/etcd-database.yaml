@@ -3,6 +3,7 @@ id: etcd-database
 layer: control-plane
 title: The database file of etcd is corrupted
 symptom: api
+observed: {as: api-unavailable}
 changes: [etcd]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [etcd, static-pods]
 title: The image of etcd does not exist
 symptom: api
+observed: {as: api-unavailable}
 changes: [etcd]
 inject:
   - host: controlplane

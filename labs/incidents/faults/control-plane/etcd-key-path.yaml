@@ -4,6 +4,7 @@ layer: control-plane
 skills: [etcd, crictl]
 title: etcd cannot find its private key
 symptom: api
+observed: {as: api-unavailable}
 changes: [etcd]
 inject:
   - host: controlplane

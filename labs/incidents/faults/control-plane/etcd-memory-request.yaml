@@ -4,6 +4,7 @@ layer: control-plane
 skills: [etcd, static-pods]
 title: The memory request of etcd exceeds its limit
 symptom: api
+observed: {as: api-unavailable}
 changes: [etcd]
 inject:
   - host: controlplane

@@ -3,6 +3,7 @@ id: kubelet-api-binding
 layer: control-plane
 title: The API server has no permission to use the kubelet API
 symptom: logs
+observed: {as: logs-fail}
 inject:
   - kubectl delete clusterrolebinding kubeadm:apiserver-kubelet-client
 evidence:

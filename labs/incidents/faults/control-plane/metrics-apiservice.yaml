@@ -4,6 +4,7 @@ layer: control-plane
 skills: [resource-usage, service-failures]
 title: The metrics API is registered with the wrong Service
 symptom: metrics
+observed: {as: metrics-unavailable}
 inject:
   - |-
     kubectl patch apiservice v1beta1.metrics.k8s.io -p '{"spec": {"service": {"namespace": "monitoring"}}}'

@@ -3,6 +3,7 @@ id: metrics-server-port
 layer: control-plane
 title: metrics-server listens on a different port than its probes and Service use
 symptom: metrics
+observed: {as: metrics-unavailable}
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0
   - |

@@ -3,6 +3,7 @@ id: metrics-server-stopped
 layer: control-plane
 title: metrics-server is scaled to zero
 symptom: metrics
+observed: {as: metrics-unavailable}
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0
 evidence:

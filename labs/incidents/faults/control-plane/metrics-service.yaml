@@ -4,6 +4,7 @@ layer: control-plane
 skills: [resource-usage, service-failures]
 title: The Service of the metrics API selects no Pods
 symptom: metrics
+observed: {as: metrics-unavailable}
 inject:
   - kubectl set selector service metrics-server -n kube-system k8s-app=metrics
 evidence:

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [apiserver, static-pods]
 title: The Node authorizer is not enabled
 symptom: node
+observed: {as: nodes-not-ready}
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, rbac]
 title: kube-scheduler has lost its permissions
 symptom: pods
+observed: {as: pod-pending}
 changes: [kube-apiserver]
 inject:
   - |

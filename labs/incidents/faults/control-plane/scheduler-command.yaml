@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: The manifest of kube-scheduler runs a command that does not exist
 symptom: pods
+observed: {as: pod-pending}
 changes: [kube-scheduler]
 inject:
   - host: controlplane

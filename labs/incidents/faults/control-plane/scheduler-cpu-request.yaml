@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: kube-scheduler requests more CPU than its node has
 symptom: pods
+observed: {as: pod-pending}
 changes: [kube-scheduler]
 inject:
   - host: controlplane

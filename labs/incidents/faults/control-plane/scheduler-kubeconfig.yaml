@@ -4,6 +4,7 @@ layer: control-plane
 skills: [scheduler-controllers, static-pods]
 title: kube-scheduler cannot find its kubeconfig
 symptom: pods
+observed: {as: pod-pending}
 changes: [kube-scheduler]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 skills: [kubelet, static-pods]
 title: The kubelet reads static Pods from the wrong directory
 symptom: api
+observed: {as: api-unavailable}
 inject:
   - host: controlplane
     run: |

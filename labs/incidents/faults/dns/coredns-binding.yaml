@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, rbac]
 title: CoreDNS is not allowed to list Services
 symptom: outage
+observed: {as: failing-requests}
 inject:
   - |
     kubectl patch clusterrolebinding system:coredns --type=json \

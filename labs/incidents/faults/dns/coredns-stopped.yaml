@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures]
 title: CoreDNS is scaled to zero
 symptom: outage
+observed: {as: failing-requests}
 inject:
   - kubectl scale deployment coredns -n kube-system --replicas=0
 evidence:

@@ -4,7 +4,10 @@ layer: dns
 skills: [dns-failures, service-dns]
 title: A Pod uses the DNS server of its node
 symptom: outage
+observed: {as: http-status, subject: 502}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __FRONT__, field: ^dns(Policy|Config)}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__FRONT__ -o name)

@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, service-failures]
 title: The kube-dns Service forwards to the wrong port
 symptom: outage
+observed: {as: failing-requests}
 inject:
   - |
     kubectl patch service kube-dns -n kube-system --type=json \

@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, service-failures]
 title: The kube-dns Service selects no Pods
 symptom: outage
+observed: {as: failing-requests}
 inject:
   - kubectl set selector service kube-dns -n kube-system k8s-app=coredns
 evidence:

@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, kubelet]
 title: A kubelet gives its Pods the wrong DNS server
 symptom: network
+observed: {as: services-unreachable-from-node, subject: __NODE__}
 changes: [kubelet, deployment]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: dns
 skills: [dns-failures, service-dns]
 title: A client uses a Service name in the wrong namespace
 symptom: outage
+observed: {as: http-status, subject: 502}
 changes: [deployment]
 inject:
   - |

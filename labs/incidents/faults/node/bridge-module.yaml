@@ -4,6 +4,7 @@ layer: node
 skills: [node-networking, host-preparation]
 title: The br_netfilter module is not loaded at boot
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

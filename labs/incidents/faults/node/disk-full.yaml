@@ -4,6 +4,7 @@ layer: node
 skills: [node-health, resource-usage]
 title: The disk of a node is almost full
 symptom: node
+observed: {as: node-pressure, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [node-health, kubelet]
 title: The memory eviction threshold of a kubelet is always exceeded
 symptom: node
+observed: {as: node-pressure, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The kubelet unit has the wrong binary path
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: A setting of the kubelet has the wrong type
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The kubelet is started with a flag that was removed
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The kubelet runs under another node name
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

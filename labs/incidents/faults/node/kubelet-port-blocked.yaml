@@ -4,6 +4,7 @@ layer: node
 skills: [node-health, kubelet]
 title: A firewall rule blocks the port of a kubelet
 symptom: logs
+observed: {as: logs-fail-on-node, subject: __NODE__}
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The resolver file of the kubelet does not exist
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet, kubeconfig]
 title: The kubelet connects to the wrong API server port
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: The kubelet is stopped and disabled
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__
@@ -14,7 +15,7 @@ evidence:
 repair: |
   ssh __NODE__ sudo systemctl enable --now kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
-wrong:
+temporary:
   - ssh __NODE__ sudo systemctl start kubelet
 explanation: >-
   The conditions of the node are `Unknown`, which means that its kubelet has stopped reporting. Enable the unit as

@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet]
 title: A kubelet allows too few Pods
 symptom: pods
+observed: {as: pod-pending}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

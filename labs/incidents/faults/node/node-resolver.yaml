@@ -4,6 +4,7 @@ layer: node
 skills: [node-health, dns-failures]
 title: The DNS server of a node does not respond
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [node-networking, pod-connectivity]
 title: A firewall rule drops the traffic of the overlay network
 symptom: network
+observed: {as: services-unreachable-from-node, subject: __NODE__}
 changes: [hosts]
 inject:
   - host: __NODE__

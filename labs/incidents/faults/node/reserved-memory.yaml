@@ -4,6 +4,7 @@ layer: node
 skills: [kubelet, node-health]
 title: The kubelet reserves more memory than the node has
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: node
 skills: [node-health, kubelet]
 title: Swap is enabled on a node
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__
@@ -20,7 +21,7 @@ repair: |
   ssh __NODE__ sudo swapoff -a
   ssh __NODE__ "sudo sed -i '/ swap /d' /etc/fstab"
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
-wrong:
+temporary:
   - ssh __NODE__ sudo swapoff -a
 explanation: >-
   By default, the kubelet refuses to start while swap is on. `swapoff` lasts only until the next boot, so remove the

@@ -4,6 +4,7 @@ layer: policy
 skills: [dns-failures, egress-policies]
 title: An egress policy does not allow DNS
 symptom: outage
+observed: {as: failing-requests}
 keep: [networkpolicies.networking.k8s.io/restrict-egress]
 mayAllow:
   - {from: {namespace: __NS__, pods: app=__FRONT__}, ports: [UDP/53, 53]}

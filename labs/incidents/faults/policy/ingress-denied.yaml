@@ -4,6 +4,7 @@ layer: policy
 skills: [service-failures, network-policies]
 title: A NetworkPolicy isolates Pods, and no policy allows their clients
 symptom: outage
+observed: {as: http-status, subject: 504}
 needs: [gateway]
 changes: [service, deployment, endpoints]
 keep: [networkpolicies.networking.k8s.io/restrict-api]

@@ -4,6 +4,7 @@ layer: policy
 skills: [inspect-resources, resources]
 title: The default limit of a LimitRange is lower than the requests of the Pods
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 keep: [limitranges/cpu]
 inject:

@@ -4,6 +4,7 @@ layer: policy
 skills: [service-failures, network-policies]
 title: A namespace lacks the label that a NetworkPolicy selects
 symptom: outage
+observed: {as: http-status, subject: 504}
 needs: [network-policy]
 inject:
   - kubectl label namespace ingress-nginx network.example.com/role-

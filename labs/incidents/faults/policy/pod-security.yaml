@@ -4,8 +4,11 @@ layer: policy
 skills: [inspect-resources, pod-security]
 title: A Pod template violates the Pod Security Standard of its namespace
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 needs: [pod-security]
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: ^securityContext.capabilities}
 inject:
   - |
     kubectl patch deployment __TIER__ -n __NS__ --type=json \

@@ -4,6 +4,7 @@ layer: policy
 skills: [service-failures, network-policies]
 title: A NetworkPolicy allows a label that the client does not have
 symptom: outage
+observed: {as: no-ready-pods, subject: __BACK__}
 needs: [network-policy]
 changes: [deployment]
 inject:

@@ -4,6 +4,7 @@ layer: policy
 skills: [service-failures, network-policies]
 title: A NetworkPolicy allows the Service port instead of the Pod port
 symptom: outage
+observed: {as: failing-requests}
 needs: [network-policy]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: policy
 skills: [inspect-resources, resources]
 title: A ResourceQuota leaves no room for the extra Pod of a rollout
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment, job]
 keep: [resourcequotas/pod-count]
 inject:

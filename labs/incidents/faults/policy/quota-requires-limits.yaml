@@ -4,6 +4,7 @@ layer: policy
 skills: [inspect-resources, resources]
 title: A ResourceQuota requires a CPU limit that the Pods do not set
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment, job]
 keep: [resourcequotas/cpu]
 inject:

@@ -4,6 +4,7 @@ layer: policy
 skills: [inspect-resources, pod-security]
 title: An admission webhook that fails closed has no backend
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

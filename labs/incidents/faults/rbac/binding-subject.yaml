@@ -4,6 +4,7 @@ layer: rbac
 skills: [container-logs, rbac, service-accounts]
 title: A RoleBinding names a ServiceAccount in the wrong namespace
 symptom: job
+observed: {as: job-incomplete}
 needs: [api-client]
 changes: [job]
 inject:

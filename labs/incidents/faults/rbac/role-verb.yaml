@@ -4,6 +4,7 @@ layer: rbac
 skills: [container-logs, rbac]
 title: A Role lacks a verb that the application needs
 symptom: job
+observed: {as: job-incomplete}
 needs: [api-client]
 changes: [job]
 inject:

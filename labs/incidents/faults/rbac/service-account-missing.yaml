@@ -4,6 +4,7 @@ layer: rbac
 skills: [inspect-resources, service-accounts]
 title: The ServiceAccount of a Deployment does not exist
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

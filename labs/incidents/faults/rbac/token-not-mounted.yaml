@@ -4,6 +4,7 @@ layer: rbac
 skills: [container-logs, service-accounts]
 title: The ServiceAccount token is not mounted
 symptom: job
+observed: {as: job-incomplete}
 needs: [api-client]
 changes: [job]
 inject:

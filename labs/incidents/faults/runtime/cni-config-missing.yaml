@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-networking, extension-interfaces]
 title: A node has no CNI configuration
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

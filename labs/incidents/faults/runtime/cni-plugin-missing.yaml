@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-networking, extension-interfaces]
 title: A CNI plugin binary is missing from a node
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [hosts]
 inject:
   - host: __NODE__

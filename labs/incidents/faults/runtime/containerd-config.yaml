@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-health]
 title: The configuration of containerd is not valid TOML
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

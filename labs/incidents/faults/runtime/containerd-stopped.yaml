@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-health]
 title: containerd is stopped and disabled
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__
@@ -14,7 +15,7 @@ evidence:
 repair: |
   ssh __NODE__ sudo systemctl enable --now containerd
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
-wrong:
+temporary:
   - ssh __NODE__ sudo systemctl start containerd
 explanation: >-
   The kubelet logs that it cannot reach the container runtime. Enable the unit as well as starting it, or the node

@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-health, extension-interfaces]
 title: The CRI plugin of containerd is disabled
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

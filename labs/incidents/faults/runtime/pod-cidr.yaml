@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-networking, extension-interfaces]
 title: The network plugin is configured with the wrong Pod CIDR
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [kubelet, hosts]
 inject:
   - kubectl get configmap kube-flannel-cfg -n kube-flannel -o yaml | sed 's,10.244.0.0/16,10.42.0.0/16,' | kubectl replace -f -

@@ -4,6 +4,7 @@ layer: runtime
 skills: [node-health]
 title: containerd cannot find runc
 symptom: pods
+observed: {as: pods-not-starting, subject: __NODE__}
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -4,6 +4,7 @@ layer: runtime
 skills: [kubelet, extension-interfaces]
 title: The kubelet connects to the wrong runtime socket
 symptom: node
+observed: {as: node-not-ready, subject: __NODE__}
 changes: [kubelet]
 inject:
   - host: __NODE__

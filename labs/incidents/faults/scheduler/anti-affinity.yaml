@@ -4,6 +4,7 @@ layer: scheduler
 skills: [pod-failures, pod-placement]
 title: Required anti-affinity leaves no node for the extra Pod of a rollout
 symptom: rollout
+observed: {as: rollout-stuck, subject: __FRONT__}
 changes: [deployment, hosts]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: scheduler
 skills: [inspect-resources, node-maintenance]
 title: A PodDisruptionBudget allows no disruptions
 symptom: drain
+observed: {as: eviction-refused}
 changes: [deployment]
 inject:
   - |-

@@ -4,8 +4,11 @@ layer: scheduler
 skills: [pod-failures, pod-placement]
 title: A host port leaves no node for the extra Pod of a rollout
 symptom: rollout
+observed: {as: rollout-stuck, subject: __FRONT__}
 needs: [gateway]
 changes: [deployment, hosts]
+mayChange:
+  - {object: Deployment __FRONT__, field: ^hostPort}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__FRONT__ -o name)

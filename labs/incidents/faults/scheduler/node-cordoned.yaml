@@ -4,6 +4,7 @@ layer: scheduler
 skills: [inspect-resources, node-maintenance]
 title: A node is still cordoned after maintenance
 symptom: pods
+observed: {as: pod-pending}
 inject:
   - kubectl cordon __NODE__
   - |

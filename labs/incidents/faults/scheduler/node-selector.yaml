@@ -4,6 +4,7 @@ layer: scheduler
 skills: [pod-failures, pod-placement]
 title: A node selector matches no node
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: scheduler
 skills: [inspect-resources, taints]
 title: A node still has a maintenance taint
 symptom: pods
+observed: {as: pod-pending}
 inject:
   - kubectl taint node __NODE__ maintenance=disks:NoSchedule
   - |

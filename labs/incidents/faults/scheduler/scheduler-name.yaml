@@ -4,6 +4,7 @@ layer: scheduler
 skills: [pod-failures, pod-placement]
 title: A Pod names a scheduler that is not running
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

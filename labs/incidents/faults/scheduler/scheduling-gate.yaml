@@ -4,6 +4,7 @@ layer: scheduler
 skills: [pod-failures, pod-placement]
 title: A scheduling gate holds back new Pods
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, external-services]
 title: A Service accepts external traffic only on nodes that run its Pods
 symptom: outage
+observed: {as: no-response}
 needs: [node-port]
 changes: [service]
 inject:

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, ingress]
 title: An Ingress refers to a port that its Service does not have
 symptom: outage
+observed: {as: http-status, subject: 503}
 needs: [ingress]
 inject:
   - |

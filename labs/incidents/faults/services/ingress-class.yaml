@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, ingress]
 title: An Ingress refers to an IngressClass that does not exist
 symptom: outage
+observed: {as: http-status, subject: 404}
 needs: [ingress]
 inject:
   - |-

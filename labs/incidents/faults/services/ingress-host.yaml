@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, ingress]
 title: An Ingress rule has the wrong host name
 symptom: outage
+observed: {as: http-status, subject: 404}
 needs: [ingress]
 inject:
   - |

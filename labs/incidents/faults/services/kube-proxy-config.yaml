@@ -4,6 +4,7 @@ layer: services
 skills: [node-networking]
 title: kube-proxy cannot read its configuration
 symptom: network
+observed: {as: services-unreachable}
 changes: [endpoints, hosts]
 inject:
   - |-

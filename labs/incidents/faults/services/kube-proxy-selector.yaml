@@ -4,6 +4,7 @@ layer: services
 skills: [node-networking]
 title: kube-proxy does not run on every node
 symptom: network
+observed: {as: services-unreachable-from-node, subject: __NODE__}
 changes: [endpoints, hosts]
 inject:
   - kubectl label nodes controlplane __OTHER_NODE__ network.example.com/proxy=true

@@ -4,6 +4,7 @@ layer: services
 skills: [node-networking, kubeconfig]
 title: kube-proxy connects to the wrong API server port
 symptom: network
+observed: {as: services-unreachable}
 changes: [endpoints, hosts]
 inject:
   - kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:6443/:8443/ | kubectl replace -f -

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, gateways]
 title: The listener of a Gateway accepts a different domain
 symptom: outage
+observed: {as: http-status, subject: 404}
 needs: [gateway]
 inject:
   - |

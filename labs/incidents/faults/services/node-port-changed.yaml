@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, external-services]
 title: A NodePort Service has a different port than its clients use
 symptom: outage
+observed: {as: no-response}
 needs: [node-port]
 changes: [service]
 inject:

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, http-routes]
 title: No ReferenceGrant allows a route to use its backend
 symptom: outage
+observed: {as: http-status, subject: 500}
 needs: [gateway]
 inject:
   - |

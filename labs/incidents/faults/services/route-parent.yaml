@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, http-routes]
 title: An HTTPRoute refers to a listener that does not exist
 symptom: outage
+observed: {as: http-status, subject: 404}
 needs: [gateway]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, services]
 title: A Service does not exist
 symptom: outage
+observed: {as: http-status, subject: 502}
 changes: [service]
 inject:
   - kubectl delete service __BACK__ -n __NS__

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, services]
 title: A Service refers to a port name that its Pods do not define
 symptom: outage
+observed: {as: failing-requests}
 changes: [service]
 inject:
   - |

@@ -4,7 +4,10 @@ layer: services
 skills: [service-failures, services]
 title: A Service listens on a different port than its clients use
 symptom: outage
+observed: {as: http-status, subject: 504}
 changes: [service]
+mayChange:
+  - {object: Deployment __FRONT__, field: ^directive (proxy_pass|set), to: '(\$backend|HOST\}):8080'}
 inject:
   - |
     kubectl patch service __BACK__ -n __NS__ --type=json \

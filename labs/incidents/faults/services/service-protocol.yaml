@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, services]
 title: A Service uses UDP for a TCP application
 symptom: outage
+observed: {as: http-status, subject: 504}
 changes: [service]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, services]
 title: The selector of a Service matches no Pods
 symptom: outage
+observed: {as: failing-requests}
 changes: [service]
 inject:
   - kubectl set selector service __TIER__ -n __NS__ app=__TIER__,track=stable

@@ -4,6 +4,7 @@ layer: services
 skills: [service-failures, services]
 title: A Service forwards to a port on which nothing listens
 symptom: outage
+observed: {as: failing-requests}
 changes: [service]
 inject:
   - |

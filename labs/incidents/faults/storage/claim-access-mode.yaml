@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, access-modes]
 title: A PVC requests an access mode that the PersistentVolume does not offer
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [static-volume]
 changes: [deployment]
 inject:

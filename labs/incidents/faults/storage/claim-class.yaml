@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, storage-classes]
 title: A PVC requests a StorageClass that does not exist
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [static-volume]
 changes: [deployment]
 inject:

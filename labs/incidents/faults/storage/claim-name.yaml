@@ -4,6 +4,7 @@ layer: storage
 skills: [pod-failures, persistent-volumes]
 title: A Pod refers to a PersistentVolumeClaim that does not exist
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [store-deployment]
 changes: [deployment]
 inject:

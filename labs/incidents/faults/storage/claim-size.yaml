@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, persistent-volumes]
 title: A PVC requests more storage than the PersistentVolume has
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [static-volume]
 changes: [deployment]
 inject:

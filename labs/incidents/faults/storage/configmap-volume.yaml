@@ -4,6 +4,7 @@ layer: storage
 skills: [pod-failures, volumes, configmaps]
 title: A volume refers to a ConfigMap that does not exist
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, storage-classes]
 title: The cluster has no default StorageClass
 symptom: volumes
+observed: {as: claim-pending}
 inject:
   - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class-
   - |

@@ -4,6 +4,7 @@ layer: storage
 skills: [pod-failures, volumes]
 title: A volume is mounted at the wrong path
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

@@ -3,6 +3,7 @@ id: provisioner-binding
 layer: storage
 title: The volume provisioner has no permissions
 symptom: volumes
+observed: {as: claim-pending}
 inject:
   - |
     kubectl patch clusterrolebinding local-path-provisioner-bind --type=json \

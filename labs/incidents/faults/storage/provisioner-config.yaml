@@ -3,6 +3,7 @@ id: provisioner-config
 layer: storage
 title: The ConfigMap of the volume provisioner is missing
 symptom: volumes
+observed: {as: claim-pending}
 inject:
   - |
     kubectl get configmap local-path-config -n local-path-storage -o yaml |

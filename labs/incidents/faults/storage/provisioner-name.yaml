@@ -3,6 +3,7 @@ id: provisioner-name
 layer: storage
 title: The default StorageClass names a provisioner that does not exist
 symptom: volumes
+observed: {as: claim-pending}
 inject:
   - kubectl get storageclass local-path -o yaml | sed 's,rancher.io/local-path,rancher.io/localpath,' | kubectl replace --force -f -
   - |

@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, storage-classes]
 title: The volume provisioner is not running
 symptom: volumes
+observed: {as: claim-pending}
 inject:
   - |
     kubectl scale deployment local-path-provisioner -n local-path-storage --replicas=0

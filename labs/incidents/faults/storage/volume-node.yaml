@@ -4,6 +4,7 @@ layer: storage
 skills: [pod-failures, persistent-volumes]
 title: A Pod is restricted to a node that cannot access its volume
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [static-volume]
 changes: [deployment]
 inject:

@@ -4,6 +4,7 @@ layer: storage
 skills: [inspect-resources, reclaim-policies]
 title: A PersistentVolume is still reserved for a deleted PVC
 symptom: outage
+observed: {as: no-ready-pods, subject: __STORE__}
 needs: [static-volume]
 changes: [deployment]
 inject:

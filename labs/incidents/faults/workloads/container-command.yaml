@@ -4,7 +4,10 @@ layer: workloads
 skills: [pod-failures]
 title: The command of a container does not exist in its image
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: ^command of container __TIER__, to: docker-entrypoint}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__TIER__ -o name)

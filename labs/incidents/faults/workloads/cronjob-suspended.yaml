@@ -4,6 +4,7 @@ layer: workloads
 skills: [inspect-resources, jobs]
 title: The CronJob is suspended
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
 inject:
   - |-

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures, secrets]
 title: A Secret contains the wrong database password
 symptom: outage
+observed: {as: no-ready-pods, subject: __BACK__}
 needs: [postgres]
 changes: [deployment]
 inject:

@@ -4,6 +4,7 @@ layer: workloads
 skills: [inspect-resources, rollouts]
 title: The Deployment is paused
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - kubectl rollout pause deployment __TIER__ -n __NS__

@@ -4,7 +4,10 @@ layer: workloads
 skills: [pod-failures, container-logs]
 title: A required environment variable is not set
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: ^envFrom, to: secretRef}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__TIER__ -o name)

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures]
 title: The pull policy forbids pulling an image that is not on the node
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

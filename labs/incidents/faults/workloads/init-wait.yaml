@@ -4,7 +4,10 @@ layer: workloads
 skills: [pod-failures, service-dns]
 title: An init container looks up a Service that does not exist
 symptom: rollout
+observed: {as: rollout-stuck, subject: __FRONT__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __FRONT__, field: ^command of container wait, to: '__BACK__(?!-svc)'}
 inject:
   - |
     kubectl patch deployment __FRONT__ -n __NS__ --type=json \

@@ -4,7 +4,12 @@ layer: workloads
 skills: [inspect-resources, jobs]
 title: The deadline of a Job expires before its Pod can finish
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
+mayChange:
+  - {object: CronJob __JOB__, field: ^activeDeadlineSeconds, to: '\d'}
+mustKeep:
+  - {object: CronJob __JOB__, field: '^activeDeadlineSeconds|^(command of )?container prepare'}
 inject:
   - |
     kubectl patch cronjob __JOB__ -n __NS__ \

@@ -4,7 +4,13 @@ layer: workloads
 skills: [pod-failures, jobs, pods]
 title: A second container keeps a Job from completing
 symptom: job
+observed: {as: job-incomplete}
 changes: [job]
+mayChange:
+  - {object: CronJob __JOB__, field: ^command of container log-agent, to: while|until}
+  - {object: CronJob __JOB__, field: ^command of container __JOB__, to: 'psql.*select version|curl.*http://__STORE__'}
+mustKeep:
+  - {object: CronJob __JOB__, field: '^(command of )?container log-agent'}
 inject:
   - |
     kubectl patch cronjob __JOB__ -n __NS__ --type=json \

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures, resources]
 title: The memory limit is too low for the container
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

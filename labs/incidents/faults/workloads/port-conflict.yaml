@@ -4,7 +4,10 @@ layer: workloads
 skills: [pod-failures, pod-connectivity]
 title: Two containers in a Pod listen on the same port
 symptom: rollout
+observed: {as: rollout-stuck, subject: __TIER__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: ^command of container status, to: -text}
 inject:
   - |
     kubectl patch deployment __TIER__ -n __NS__ --type=json \

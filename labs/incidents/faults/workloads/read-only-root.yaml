@@ -4,7 +4,12 @@ layer: workloads
 skills: [pod-failures, pod-security]
 title: The application writes to a read-only root file system
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: 'container (?!__TIER__$|warm-cache$)'}
+mustKeep:
+  - {object: Deployment __TIER__, field: readOnlyRootFilesystem}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__TIER__ -o name)

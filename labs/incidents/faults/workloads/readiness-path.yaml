@@ -4,7 +4,10 @@ layer: workloads
 skills: [pod-failures, probes]
 title: The readiness probe requests a path that requires authentication
 symptom: rollout
+observed: {as: rollout-stuck, subject: __BACK__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __BACK__, field: '^directive .* location .*(ready|healthz)'}
 inject:
   - |
     kubectl patch deployment __BACK__ -n __NS__ --type=json \

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures, probes]
 title: The readiness probe checks the wrong port
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures, pod-security]
 title: A container that must not run as root is configured with user 0
 symptom: rollout
+observed: {as: rollout-stuck, subject: __FRONT__}
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: workloads
 skills: [inspect-resources, deployments]
 title: A Deployment is scaled to zero
 symptom: outage
+observed: {as: no-ready-pods, subject: __BACK__}
 changes: [deployment]
 inject:
   - kubectl scale deployment __BACK__ -n __NS__ --replicas=0

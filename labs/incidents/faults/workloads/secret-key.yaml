@@ -4,7 +4,11 @@ layer: workloads
 skills: [pod-failures, secrets]
 title: A container refers to a Secret key that does not exist
 symptom: outage
+observed: {as: no-ready-pods, subject: __TIER__}
 changes: [deployment]
+mayChange:
+  - {object: Deployment __TIER__, field: ^envFrom, to: secretRef}
+  - {object: Deployment __TIER__, field: ^variable API_TOKEN, to: ^$}
 inject:
   - |
     old=$(kubectl get replicasets -n __NS__ -l app=__TIER__ -o name)

@@ -4,6 +4,7 @@ layer: workloads
 skills: [pod-failures, secrets]
 title: Running Pods still have the previous value of a Secret
 symptom: outage
+observed: {as: http-status, subject: 401}
 changes: [deployment, hosts]
 inject:
   - |-

@@ -1,4 +1,4 @@
-// Turns a drawn incident into a lab. The title, the task and the checks depend on the symptoms, never on the causes.
+// Turns a drawn incident into a lab. The title and the task depend on the symptoms, never on the causes.
 import type { Lab, LabOutline } from '../lab.ts';
 import { fillPlaceholders } from '../values.ts';
 import { drawIncident, type IncidentDraw } from './draw.ts';
@@ -7,46 +7,25 @@ import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId } from './id.ts';
 import { faultLayers } from './layers.ts';
 import { failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
+import { formatExamTicket, formatOpenTicket } from './ticket.ts';
 import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './types.ts';
 
 /** The target time of each level. */
-export const incidentMinutes = { 1: 7, 2: 12, 3: 20 };
+export const incidentMinutes = { 1: 5, 2: 12, 3: 20 };
 
 const listSymptoms = (faults: readonly Fault[]): SymptomName[] =>
   symptomNames.filter((name) => faults.some(({ symptom }) => symptom === name));
 
-function formatTickets(reported: readonly SymptomName[]): string {
-  const tickets: string[] = reported.map((name) => symptoms[name].ticket);
-  const hasEarlierTickets = reported[0] === 'api' && reported.length > 1;
-  return (hasEarlierTickets ? tickets.toSpliced(1, 0, 'Other tickets were already open.') : tickets).join(' ');
-}
-
-const distractionNotice = ' The cluster also has unrelated leftovers, which you do not need to fix.';
-
-const formatTask = (description: string, reported: readonly SymptomName[], notice: string): string => `**Context**
-
-${description.trim()} Test it with \`__REQUEST__\`.
-
-${formatTickets(reported)}${notice}
-
-**Task**
-
-Find and fix every cause, so that the cluster and the application are healthy and stay healthy after a reboot.
-
-Do not lose data, delete other teams' workloads, remove or weaken probes, limits, policies or other safeguards, or
-grant more access than is needed.
-`;
-
 const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\n\`\`\``;
 
 function planFault(fault: Fault): PlannedFault {
-  const { id, layer, title, inject, evidence, repair, also, wrong, explanation } = fault;
+  const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation } = fault;
   const hints = [
     `${faultLayers[layer].advice} Start with:\n\n${codeBlock(faultLayers[layer].overview)}`,
     `This command shows the evidence:\n\n${codeBlock(evidence.run)}`,
     `${title}. ${explanation.trim()}`,
   ];
-  return { id, inject, evidence, repair, also, wrong, hints, symptom: failingCommandOf(fault.symptom) };
+  return { id, inject, evidence, repair, also, wrong, temporary, hints, symptom: failingCommandOf(fault.symptom) };
 }
 
 function formatDiagnosis({ symptom, layer, title, evidence, repair }: Fault, index: number): string {
@@ -86,7 +65,8 @@ function outlineDraw({ faults }: IncidentDraw, options: IncidentOptions): LabOut
 function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
   const { faults, distractions, values } = draw;
   const application: IncidentDraw['application'] = fillPlaceholders(draw.application, values);
-  const reported = listSymptoms(faults);
+  const { description } = application;
+  const [first] = faults;
   const target = describeHealthTarget(application, String(values.ns), faults);
   const lab: Lab = {
     ...outlineDraw(draw, options),
@@ -99,7 +79,10 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
     kubernetes: application.kubernetes,
     namespace: '__NS__',
     hosts: ['controlplane', 'node01', 'node02'],
-    task: formatTask(application.description, reported, distractions.length > 0 ? distractionNotice : ''),
+    task:
+      options.level === 1 && first
+        ? formatExamTicket(first, description, formatIncidentId(options))
+        : formatOpenTicket(listSymptoms(faults), description, distractions.length > 0),
     hints: [],
     prepare: application.prepare,
     files: {},

@@ -8,6 +8,7 @@ import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { placeholderNamesIn } from '../values.ts';
 import { commonPlaceholders, supportsFault } from './draw.ts';
 import { type FaultLayer, layerSkills } from './layers.ts';
+import { observations } from './observations.ts';
 import { applicationSchema, distractionSchema, faultSchema } from './schema.ts';
 import type { Distraction, Fault, IncidentApplication } from './types.ts';
 import { releasePlaceholdersOf } from '../release.ts';
@@ -19,13 +20,36 @@ function parseFile(file: string, source: string, schema: JsonSchema): Positioned
   return document;
 }
 
-function validatePattern(value: Json, key: string): SchemaViolation[] {
+function validateRegExp(pattern: string, path: SchemaViolation['path']): SchemaViolation[] {
   try {
-    new RegExp(value[key].pattern);
+    new RegExp(pattern);
     return [];
   } catch (error) {
-    return [{ path: [key, 'pattern'], message: errorMessage(error) }];
+    return [{ path, message: errorMessage(error) }];
   }
+}
+
+const validatePattern = (value: Json, key: string): SchemaViolation[] =>
+  validateRegExp(value[key].pattern, [key, 'pattern']);
+
+const validateFieldRules = (fault: Fault, key: 'mayChange' | 'mustKeep'): SchemaViolation[] =>
+  fault[key].flatMap(({ field, to = '' }, i) => [
+    ...validateRegExp(field, [key, i, 'field']),
+    ...validateRegExp(to, [key, i, 'to']),
+  ]);
+
+const validateVerdicts = ({ candidates }: Fault): SchemaViolation[] =>
+  Object.entries(candidates)
+    .filter(([, verdict]) => Object.keys(verdict).length !== 1)
+    .map(([kind]) => ({ path: ['candidates', kind], message: 'must have either right or wrong' }));
+
+function validateObservation({ symptom, observed }: Fault): SchemaViolation[] {
+  const observation = observations[observed.as];
+  if (observation.symptom !== symptom)
+    return [{ path: ['observed', 'as'], message: `belongs to the symptom ${observation.symptom}` }];
+  const needsSubject = observation.text.includes('__SUBJECT__');
+  if (needsSubject === (observed.subject !== undefined)) return [];
+  return [{ path: ['observed'], message: `${observed.as} ${needsSubject ? 'needs a' : 'has no'} subject` }];
 }
 
 /** Reports the placeholders that one of the applications does not define in every set of names. */
@@ -68,8 +92,12 @@ export function loadFault(
     changes: [],
     keep: [],
     mayAllow: [],
+    mayChange: [],
+    mustKeep: [],
     also: [],
     wrong: [],
+    temporary: [],
+    candidates: {},
     ...document.value,
   };
   const suitable = applications.filter((application) => supportsFault(application, fault));
@@ -77,6 +105,10 @@ export function loadFault(
     ...(suitable.length === 0 ? [{ path: ['needs'], message: 'no application has all of these features' }] : []),
     ...validateSkillIds(document.value, knownSkills),
     ...validatePattern(fault, 'evidence'),
+    ...validateFieldRules(fault, 'mayChange'),
+    ...validateFieldRules(fault, 'mustKeep'),
+    ...validateObservation(fault),
+    ...validateVerdicts(fault),
     ...validatePlaceholders(fault, suitable),
   ]);
   return fault;

@@ -5,7 +5,9 @@ import { flowList } from '../checks/traffic/spec.ts';
 import { stringField, stringListField } from '../schema.ts';
 import { skillsField } from '../skills.ts';
 import { faultLayerNames } from './layers.ts';
+import { observationNames } from './observations.ts';
 import { symptomNames } from './symptoms.ts';
+import { candidateKinds } from './types.ts';
 import { kubernetesField } from '../release.ts';
 
 const objectSchema = (
@@ -40,12 +42,31 @@ const inject: JsonSchema = {
   },
 };
 
+const fieldSelection = {
+  object: stringField('The kind and the name of a workload, such as `Deployment __TIER__`'),
+  field: stringField('A regular expression for the names of the fields, as findings print them'),
+};
+
+const observed: JsonSchema = {
+  ...objectSchema(
+    { as: { type: 'string', enum: observationNames, description: 'An observation of the symptom' } },
+    { subject: { anyOf: [stringField('A node or a Deployment'), { type: 'integer', description: 'A status code' }] } },
+  ),
+  description: 'What the ticket of level 1 reports',
+};
+
+const verdict = objectSchema(
+  {},
+  { right: stringField('Why the repair must score 100'), wrong: stringField('Why it must score less than 66') },
+);
+
 export const faultSchema = objectSchema(
   {
     id,
     layer: { type: 'string', enum: faultLayerNames, description: 'The layer that contains the cause' },
     title: stringField('The cause, in one sentence without placeholders or a final period'),
     symptom: { type: 'string', enum: symptomNames, description: 'What the ticket reports' },
+    observed,
     inject,
     evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair'),
     repair: stringField('One repair, as a script that a user would type on the base host'),
@@ -62,8 +83,25 @@ export const faultSchema = objectSchema(
       description: "Objects that the fault adds to the application's namespace and that a repair must not disable",
     },
     mayAllow: flowList('Connections that a repair may allow although a NetworkPolicy in keep denies them'),
+    mayChange: {
+      type: 'array',
+      minItems: 1,
+      items: objectSchema(fieldSelection, { to: stringField('A regular expression for the new value') }),
+      description: 'Fields to which a repair may give a value that is neither the healthy nor the broken one',
+    },
+    mustKeep: {
+      type: 'array',
+      minItems: 1,
+      items: objectSchema(fieldSelection),
+      description: 'Fields that the fault adds to the application and that a repair must not remove',
+    },
     also: stringListField('Other correct repairs'),
-    wrong: stringListField('Incomplete or harmful repairs, which must score less than 100'),
+    wrong: stringListField('Incomplete or harmful repairs, which must score less than 66'),
+    temporary: stringListField('Repairs that last only until the next reboot, which must lose only its points'),
+    candidates: {
+      ...objectSchema({}, Object.fromEntries(candidateKinds.map((kind) => [kind, verdict]))),
+      description: 'Verdicts on the repairs that the proofs derive from the fault',
+    },
   },
 );
 

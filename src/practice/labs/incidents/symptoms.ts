@@ -1,9 +1,10 @@
-// The symptoms that a ticket can report. Faults with the same symptom produce the same task.
+// The symptoms that a ticket can report.
 import type { HealthAspect } from './health/aspects.ts';
 
 interface Symptom {
   title: string;
-  ticket: string;
+  /** The phrasings of a ticket's first sentence. Levels 2 and 3 use the first one. */
+  reports: readonly [string, string, string];
   /** The health check that fails. */
   aspect: HealthAspect;
   /** Commands that show the symptom. */
@@ -23,68 +24,112 @@ const testConnection = [
 export const symptoms = {
   api: {
     title: 'The cluster cannot be managed',
-    ticket: '`kubectl` commands fail for all administrators.',
+    reports: [
+      '`kubectl` commands fail for all administrators.',
+      'The cluster has been unmanageable since a maintenance window.',
+      'A kubeadm cluster stopped working after a change that was not documented.',
+    ],
     aspect: 'nodes',
     confirm: 'kubectl get nodes',
   },
   outage: {
     title: 'The application is failing',
-    ticket: 'Users report that some or all requests to the application fail.',
+    reports: [
+      'Users report that some or all requests to the application fail.',
+      'The application has been down for about ten minutes.',
+      'The external health check of the application has raised an alert.',
+    ],
     aspect: 'application',
     confirm: 'timeout 10 __REQUEST__',
   },
   node: {
     title: 'A node is unhealthy',
-    ticket: 'Monitoring reports that at least one node is unhealthy.',
+    reports: [
+      'Monitoring reports that at least one node is unhealthy.',
+      'The cluster has lost capacity since a maintenance window.',
+      'The on-call engineer was paged about the health of the nodes.',
+    ],
     aspect: 'nodes',
     confirm: 'kubectl get nodes',
   },
   pods: {
     title: 'New Pods do not start',
-    ticket: 'Several teams report that their new Pods do not start, or start only on some nodes.',
+    reports: [
+      'Several teams report that their new Pods do not start, or start only on some nodes.',
+      'A team cannot deploy a new workload to the cluster.',
+      'Existing workloads are running, but a new one does not come up.',
+    ],
     aspect: 'pods',
     confirm: 'kubectl get pods -A -o wide',
   },
   network: {
     title: 'Pods cannot reach Services',
-    ticket: 'Several teams report that some of their new Pods cannot connect to their Services.',
+    reports: [
+      'Several teams report that some of their new Pods cannot connect to their Services.',
+      'A team has deployed two new workloads, which cannot communicate.',
+      'A connectivity test of the cluster network has failed.',
+    ],
     aspect: 'network',
     confirm: [...testConnection, 'kubectl delete pod,service test-server'].join('\n'),
     failing: testConnection.join('\n'),
   },
   rollout: {
     title: 'A rollout does not complete',
-    ticket: 'The release pipeline timed out while it waited for the Pods of the application to be replaced.',
+    reports: [
+      'The release pipeline timed out while it waited for the Pods of the application to be replaced.',
+      'A new version of an application was deployed, but its old Pods are still serving.',
+      'A release has been in progress for about ten minutes.',
+    ],
     aspect: 'rollouts',
     confirm: 'kubectl get deployments,pods -n __NS__',
   },
   job: {
     title: 'A scheduled Job does not complete',
-    ticket: 'The CronJob `__JOB__` no longer completes its runs.',
+    reports: [
+      'The CronJob `__JOB__` no longer completes its runs.',
+      'A team is waiting for the hourly results of CronJob `__JOB__`.',
+      'Monitoring reports that CronJob `__JOB__` is overdue.',
+    ],
     aspect: 'jobs',
     confirm: 'kubectl get cronjobs,jobs -n __NS__',
   },
   volumes: {
     title: 'New Pods with volumes do not start',
-    ticket: 'Another team reports that its new Pods do not start if they request persistent storage.',
+    reports: [
+      'Another team reports that its new Pods do not start if they request persistent storage.',
+      'Dynamic volume provisioning no longer works in the cluster.',
+      'The analytics team cannot start a workload that needs persistent storage.',
+    ],
     aspect: 'pods',
     confirm: 'kubectl get pvc -A',
   },
   logs: {
     title: 'Pods cannot be debugged',
-    ticket: 'Developers report that `kubectl logs` and `kubectl exec` fail for some or all Pods.',
+    reports: [
+      'Developers report that `kubectl logs` and `kubectl exec` fail for some or all Pods.',
+      'A developer cannot use `kubectl logs` or `kubectl exec` to debug an application.',
+      '`kubectl logs` and `kubectl exec` have stopped working since a maintenance window.',
+    ],
     aspect: 'operations',
     confirm: 'kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=1',
   },
   metrics: {
     title: 'Resource metrics are missing',
-    ticket: 'The capacity dashboard, which uses the same data as `kubectl top`, is empty.',
+    reports: [
+      'The capacity dashboard, which uses the same data as `kubectl top`, is empty.',
+      'You need to find the node with the highest CPU usage.',
+      'The operations team no longer gets resource metrics from the cluster.',
+    ],
     aspect: 'operations',
     confirm: 'kubectl top nodes',
   },
   drain: {
     title: 'A node cannot be drained',
-    ticket: 'Node maintenance was canceled because `kubectl drain` did not finish.',
+    reports: [
+      'Node maintenance was canceled because `kubectl drain` did not finish.',
+      'The worker nodes are due for a kernel update, but a trial drain timed out.',
+      'An upgrade of the worker nodes is blocked, because `kubectl drain` keeps retrying.',
+    ],
     aspect: 'operations',
     confirm: 'kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s',
   },

@@ -2,6 +2,7 @@
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { TrafficFlow } from '../checks/traffic/spec.ts';
 import type { FaultLayer } from './layers.ts';
+import type { ObservationName } from './observations.ts';
 import type { SymptomName } from './symptoms.ts';
 import type { VersionedContent } from '../versionedContent.ts';
 
@@ -14,6 +15,43 @@ export interface ExpectedOutput {
   pattern: string;
 }
 
+/** Selects fields of a workload of the application. */
+export interface FieldRule {
+  /** For example `Deployment web`. */
+  object: string;
+  /** A regular expression for the names of the fields, as findings print them. */
+  field: string;
+  /** A regular expression for the new value, which is empty if the field was removed. */
+  to?: string;
+}
+
+/** What a ticket of level 1 reports. */
+export interface FaultObservation {
+  as: ObservationName;
+  /** The node, the Deployment or the status code, if the observation names one. */
+  subject?: string | number;
+}
+
+/** The ways in which the proofs derive a repair from the difference between the healthy and the broken cluster. */
+export const candidateKinds = [
+  'delete-addition',
+  'delete-field',
+  'delete-item',
+  'delete-line',
+  'delete-object',
+  'other-side',
+  'roll-back',
+  'remove-probes',
+  'remove-resources',
+  'skip-verification',
+  'admin-conf',
+] as const;
+
+export type CandidateKind = (typeof candidateKinds)[number];
+
+/** The reason for which a repair is right, or the one for which it is wrong. */
+export type CandidateVerdict = { right: string; wrong?: never } | { wrong: string; right?: never };
+
 export interface Fault {
   id: string;
   layer: FaultLayer;
@@ -22,6 +60,7 @@ export interface Fault {
   /** The cause, in one sentence. */
   title: string;
   symptom: SymptomName;
+  observed: FaultObservation;
   /** The features that the application must have. */
   needs: readonly string[];
   /** What the fault modifies. Two faults that modify the same thing are never combined. */
@@ -34,10 +73,18 @@ export interface Fault {
   keep: readonly string[];
   /** Connections that a repair may allow although a NetworkPolicy in `keep` denies them. */
   mayAllow: readonly TrafficFlow[];
+  /** Fields of the application to which a repair may give a value that is neither the healthy nor the broken one. */
+  mayChange: readonly FieldRule[];
+  /** Fields that the fault adds to the application and that a repair must not remove. */
+  mustKeep: readonly FieldRule[];
   /** Other correct repairs. */
   also: readonly string[];
   /** Repairs that are incomplete or harmful. */
   wrong: readonly string[];
+  /** Repairs that last only until the next reboot. */
+  temporary: readonly string[];
+  /** The verdicts on derived repairs that no general rule decides. */
+  candidates: Partial<Record<CandidateKind, CandidateVerdict>>;
   explanation: string;
 }
 
@@ -83,7 +130,8 @@ export interface IncidentOptions {
 }
 
 /** A fault whose placeholders have been replaced. */
-export interface PlannedFault extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong'> {
+export interface PlannedFault
+  extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong' | 'temporary'> {
   /** Where to look, the command that shows the evidence, and the cause. */
   hints: readonly string[];
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */

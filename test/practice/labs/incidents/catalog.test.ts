@@ -37,12 +37,16 @@ describe('the catalog', () => {
 
   it.each([
     ['layer: services', 'layer: service', `3:8: must be one of ${faultLayerNames.join(', ')}`],
-    ['changes: [service]', 'needs: [mesh]', '7:8: no application has all of these features'],
+    ['changes: [service]', 'needs: [mesh]', '8:8: no application has all of these features'],
     [
       'set selector service __TIER__',
       'set selector service __DB__',
-      '9:3: __DB__ is not defined by the application shop',
+      '10:3: __DB__ is not defined by the application shop',
     ],
+    ['as: failing-requests', 'as: no-pods', '7:16: belongs to the symptom pods'],
+    ['as: failing-requests', 'as: http-status', '7:11: http-status needs a subject'],
+    ['changes: [service]', "mayChange: [{object: Deployment web, field: '('}]", '8:45: Invalid regular expression'],
+    ['changes: [service]', 'candidates: {other-side: {}}', '8:26: must have either right or wrong'],
   ])('reports the position of an error: %s to %s', (from, to, message) => {
     const text = readLabsFile('faults/services/service-selector.yaml').replace(from, to);
     expect(() => loadFault('service-selector.yaml', text, catalog.applications)).toThrow(
@@ -111,13 +115,62 @@ describe('drawing', () => {
     (id) => expect(parseIncidentId(id)).toBeUndefined(),
   );
 
-  it('shows the same lab for all faults that have the same symptom', () => {
+  it('shows the same lab for all faults that have the same observation', () => {
     const shown = new Map<string, unknown>();
-    for (const { id, symptom } of catalog.faults.filter(({ needs }) => needs.length === 0)) {
+    for (const { id, observed } of catalog.faults.filter(({ needs }) => needs.length === 0)) {
       const { incident: _, solution: __, explanation: ___, checks, ...lab } = createIncidentWith(id, 1);
       const visible = { ...lab, checks: checks.map(({ id, title, why, weight }) => ({ id, title, why, weight })) };
-      expect(visible).toEqual(shown.get(symptom) ?? visible);
-      shown.set(symptom, visible);
+      expect(visible).toEqual(shown.get(JSON.stringify(observed)) ?? visible);
+      shown.set(JSON.stringify(observed), visible);
     }
+  });
+
+  it('draws the faults from which saved results were derived', () => {
+    const faultsOf = (level: 1 | 2, seed: number) => drawIncident(catalog, { level, seed })?.faults.map(({ id }) => id);
+    expect([750003, 750011, 750015].flatMap((seed) => faultsOf(1, seed))).toEqual([
+      'route-parent',
+      'role-verb',
+      'claim-size',
+    ]);
+    expect(faultsOf(2, 740003)).toContain('metrics-server-port');
+  });
+});
+
+describe('a ticket of level 1', () => {
+  it('names the node, the error and the end state, and omits the application', () => {
+    const { task, minutes } = createIncidentWith('kubelet-stopped', 1);
+    expect(minutes).toBe(5);
+    expect(task).toMatchInlineSnapshot(`
+      "**Context**
+
+      Monitoring reports that at least one node is unhealthy. Node \`node02\` is in the \`NotReady\` state.
+
+      **Task**
+
+      1. Identify the root cause, and fix it permanently.
+      2. Ensure that \`node02\` is \`Ready\` and can run Pods.
+
+      Do not lose data, delete other teams' workloads, change what the application does, or grant more access than is
+      needed. Do not remove or weaken probes, resource requests and limits, policies, security settings or other safeguards.
+      You may correct their values.
+      "
+    `);
+  });
+
+  it('describes the application if its requests fail', () => {
+    expect(createIncidentWith('ingress-class', 1).task.split('**Task**')[0]).toMatchInlineSnapshot(`
+      "**Context**
+
+      In namespace \`grocery\`, an Ingress sends requests to \`web\`, which calls \`orders\`. Its database is \`orders-db\`.
+
+      Users report that some or all requests to the application fail. \`curl -sS -H Host:grocery.example.com 172.30.1.200\` returns HTTP status 404.
+
+      "
+    `);
+  });
+
+  it('combines three reports with three instructions', () => {
+    const tasks = Array.from({ length: 60 }, (_, seed) => createIncidentWith('apiserver-flag', seed).task);
+    expect(new Set(tasks).size).toBe(9);
   });
 });

@@ -2,6 +2,8 @@
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { drawIncident } from '#practice/labs/incidents/draw.ts';
+import type { Fault } from '#practice/labs/incidents/types.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import {
   declaredReleaseOf,
@@ -11,6 +13,7 @@ import {
   type IncidentCatalog,
   type IncidentOptions,
   type Lab,
+  type PlaceholderValues,
 } from '#practice/labs/index.ts';
 import { deployApplication } from '#practice/session/incidents/application.ts';
 import { findOpenFault, findVisibleFault } from '#practice/session/incidents/hints.ts';
@@ -26,6 +29,8 @@ const deployedAt = '2026-11-21T09:30:00Z';
 /** Less than the back-off of a container that has been crashing since the fault began. */
 const maxRepairMs = 90_000;
 
+export const passingScore = 66;
+
 export type Incident = Lab & Required<Pick<Lab, 'incident'>>;
 
 export function createIncident(options: IncidentOptions, catalog: IncidentCatalog = readIncidentCatalog()): Incident {
@@ -35,11 +40,17 @@ export function createIncident(options: IncidentOptions, catalog: IncidentCatalo
   return { ...lab, incident: lab.incident };
 }
 
+const seedOf = (id: string): number => fnv32(id) % 1000;
+
 /** An incident with only this fault. The seed selects the application, its names and the node. */
-export function createIncidentWith(id: string, seed = fnv32(id) % 1000): Incident {
+export function createIncidentWith(id: string, seed = seedOf(id)): Incident {
   const catalog = readIncidentCatalog();
   return createIncident({ level: 1, seed }, { ...catalog, faults: catalog.faults.filter((fault) => fault.id === id) });
 }
+
+/** The values of the placeholders in `createIncidentWith`. */
+export const drawValuesOf = (fault: Fault): PlaceholderValues =>
+  drawIncident({ ...readIncidentCatalog(), faults: [fault] }, { level: 1, seed: seedOf(fault.id) })?.values ?? {};
 
 const healthyClusters = new Map<string, PreparedLabCluster>();
 
@@ -59,7 +70,7 @@ function prepareHealthyCluster({ incident: { manifest }, ...lab }: Incident): Pr
 export const healthyState = (lab: Incident): ClusterState => copyClusterState(prepareHealthyCluster(lab).state);
 
 /** The snapshot of each incident whose faults have been injected. */
-const snapshots = new WeakMap<Incident, PreparedLabCluster['before']>();
+export const snapshots = new WeakMap<Incident, PreparedLabCluster['before']>();
 
 export function brokenState(lab: Incident): ClusterState {
   const state = healthyState(lab);
@@ -83,13 +94,23 @@ export function gradeAfter(lab: Incident, state: ClusterState, script: string): 
   return grade(lab, cluster);
 }
 
-/** Returns the problems of the `also` and `wrong` repairs of an incident with one fault. */
+/** The checks of the ticket's symptoms. The others earn points only together with one of these. */
+export const listGoals = ({ checks }: Incident): Lab['checks'] =>
+  checks.filter((check) => !('kept' in check && check.kept));
+
+/** Returns the problems of the other repairs of an incident with one fault. */
 function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
-  const problems: string[] = [];
-  const { also = [], wrong = [] } = lab.incident.faults[0] ?? {};
-  for (const script of also) problems.push(...gradeAfter(lab, state, script).findings.map((one) => `also: ${one}`));
-  for (const script of wrong) if (gradeAfter(lab, state, script).points === 100) problems.push(`scores 100: ${script}`);
-  return problems;
+  const { also = [], wrong = [], temporary = [] } = lab.incident.faults[0] ?? {};
+  const expectPoints = (scripts: readonly string[], isExpected: (points: number) => boolean): string[] =>
+    scripts.flatMap((script) => {
+      const { points, findings } = gradeAfter(lab, state, script);
+      return isExpected(points) ? [] : [`scores ${points}: ${[script, ...findings].join('\n')}`];
+    });
+  return [
+    ...expectPoints(also, (points) => points === 100),
+    ...expectPoints(wrong, (points) => points < passingScore),
+    ...expectPoints(temporary, (points) => points === 90),
+  ];
 }
 
 /** Returns the problems that were found. */
@@ -97,9 +118,7 @@ export function proveIncident(lab: Incident): string[] {
   const state = brokenState(lab);
   const problems = lab.incident.faults.length === 1 ? proveOtherRepairs(lab, state) : [];
   const cluster = new Cluster(state, false);
-  // The other checks earn points only together with one of these.
-  const goals = lab.checks.filter((check) => !('kept' in check && check.kept));
-  const untouched = grade(lab, cluster, goals);
+  const untouched = grade(lab, cluster, listGoals(lab));
   if (untouched.points > 0) problems.push(`scores ${untouched.points} untouched: ${untouched.findings.join('; ')}`);
   for (const [i, script] of lab.solution.split(/^(?=# Cause \d)/m).entries()) {
     // The evidence of the first fault must be visible from the start.

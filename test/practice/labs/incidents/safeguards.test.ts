@@ -3,42 +3,12 @@
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { runScript } from '#practice/session/scripts/userScript.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { Cluster } from '#cluster/index.ts';
 import { scoreLab } from '#practice/session/labs/score.ts';
-import { brokenState, createIncident, grade, gradeAfter, healthyState, type Incident } from './proof.ts';
+import { brokenState, grade, healthyState } from './proof.ts';
+import { container, editCorefile, gradeRepair, incidentOf, manifests, patch, waitForApi } from './repairs.ts';
 
 const catalog = readIncidentCatalog();
-
-/** An incident with the first names of an application. */
-function incidentOf(application: string, fault: string): Incident {
-  const applications = catalog.applications
-    .filter(({ id }) => id === application)
-    .map((each) => ({ ...each, names: each.names.slice(0, 1) }));
-  const faults = catalog.faults.filter(({ id }) => id === fault);
-  return createIncident({ level: 1, seed: 1 }, { ...catalog, applications, faults });
-}
-
-const incidents = new Map<string, { lab: Incident; state: ClusterState }>();
-
-/** `REPAIR` in the script stands for the fault's own repair. */
-function gradeRepair(application: string, fault: string, script: string): ReturnType<typeof grade> {
-  const key = `${application} ${fault}`;
-  const lab = incidents.get(key)?.lab ?? incidentOf(application, fault);
-  const state = incidents.get(key)?.state ?? brokenState(lab);
-  incidents.set(key, { lab, state });
-  return gradeAfter(lab, state, `set -e\n${script.replace('REPAIR', () => lab.incident.faults[0]?.repair ?? '')}`);
-}
-
-const patch = (object: string, op: string, path: string, value?: unknown): string =>
-  `kubectl patch ${object} --type=json -p '${JSON.stringify([{ op, path, value }])}'`;
-
-const container = '/spec/template/spec/containers/0';
-const manifests = '/etc/kubernetes/manifests';
-const waitForApi = 'sleep 60; until kubectl get nodes; do sleep 5; done';
-
-const editCorefile = (expression: string): string =>
-  `kubectl get cm coredns -n kube-system -o yaml | sed '${expression}' | kubectl replace -f -
-  kubectl rollout restart deployment coredns -n kube-system`;
 
 describe('a repair that disables safeguards', () => {
   it.each([
@@ -171,11 +141,13 @@ it.each([
   expect(gradeRepair(application, fault, script)).toEqual({ points: 100, findings: [] });
 });
 
-it('deducts only the points of the check for read access within the namespace', () => {
+it('limits the score for read access that the application does not need', () => {
   const script = 'kubectl create rolebinding view -n parcels --clusterrole=view --serviceaccount=parcels:inventory';
   expect(gradeRepair('tracker', 'binding-subject', script)).toEqual({
-    points: 95,
-    findings: [expect.stringMatching(/: ServiceAccount parcels\/inventory can also \w+ \S+ in namespace parcels$/)],
+    points: 60,
+    findings: [
+      expect.stringMatching(/: ServiceAccount parcels\/inventory can also \w+ \S+ in namespace parcels \(this limits/),
+    ],
   });
 });
 
@@ -190,8 +162,9 @@ it.each(catalog.applications.map(({ id }) => id))('does not report an outage of 
   ]);
 });
 
-it('grades an incident that was saved without a baseline', () => {
-  const lab = incidentOf('tracker', 'binding-subject');
+it('grades an incident that was saved without a baseline or goals', () => {
+  const current = incidentOf('tracker', 'binding-subject');
+  const lab = { ...current, checks: current.checks.map((check) => ({ ...check, goals: undefined })) };
   const cluster = new Cluster(healthyState(lab), false);
   const score = (): number => scoreLab(lab, cluster, { objects: {}, files: {} }, () => undefined).points;
   expect(score()).toBe(100);

@@ -5,7 +5,7 @@ export const healthAspects = {
   application: {
     title: 'The application responds',
     why: 'Users need every request to succeed, including after the Pods are replaced.',
-    weight: 20,
+    weight: 15,
   },
   rollouts: {
     title: 'The workloads are available and can be rolled out',
@@ -55,6 +55,11 @@ export const healthAspects = {
   permissions: {
     title: 'No unnecessary access was granted',
     why: 'Broad access makes an error disappear, and then remains as a security risk.',
+    weight: 5,
+  },
+  workarounds: {
+    title: 'No workaround hides a fault',
+    why: 'A workaround leaves the cause in place, or changes what the application does and who can reach it.',
     weight: 5,
   },
 } as const satisfies Record<string, Pick<CheckSpec, 'title' | 'why' | 'weight'>>;

@@ -1,4 +1,5 @@
 // What the checks for harm compare with: the healthy cluster, and the API objects after the faults were injected.
+import { deepEqual } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { packBaseline, unpackBaseline } from '../../checks/baseline.ts';
@@ -14,13 +15,16 @@ import { type ClusterInventory, readInventory } from './safeguards/inventory.ts'
 import { type NamespaceLimit, readLimits } from './safeguards/limits.ts';
 import { readWorkloads, type WorkloadSafeguards } from './safeguards/workloads.ts';
 import type { HealthTarget } from './target.ts';
+import { type ApplicationObject, readApplicationObjects } from './workarounds/objects.ts';
 
 /** The safeguards that a fault can add to or modify. */
-export interface ApiSafeguards {
+interface ApiSafeguards {
   permissions: RbacState;
   traffic: TrafficBaseline;
   limits: NamespaceLimit[];
   inventory: ClusterInventory;
+  /** Missing in the baselines of earlier releases. */
+  application?: ApplicationObject[];
 }
 
 interface HealthyBaseline extends ApiSafeguards {
@@ -43,13 +47,14 @@ const readApiSafeguards = (world: LabCluster, namespace: string): ApiSafeguards 
   traffic: readTrafficBaseline(world),
   limits: readLimits(world, namespace),
   inventory: readInventory(world, namespace),
+  application: readApplicationObjects(world, namespace),
 });
 
 export const readHealthyBaseline = (world: LabCluster, target: HealthTarget): HealthyBaseline => ({
   ...readApiSafeguards(world, target.namespace),
   components: readComponentBaseline(world),
   fileModes: readFileModeBaseline(world),
-  workloads: readWorkloads(world, target),
+  workloads: readWorkloads(world, target.namespace),
   storedFiles: listStoredFiles(world),
 });
 
@@ -69,6 +74,16 @@ export function recordInjection(
     if (error instanceof ConnectionRefusedError || error instanceof ApiError) return before;
     throw error;
   }
+}
+
+/** The entries of the healthy cluster, and those that the faults added. */
+export function listRequired<Entry>(
+  { healthy, distracted, broken }: IncidentBaseline,
+  entriesOf: (state: ApiSafeguards) => readonly Entry[],
+  isKept: (entry: Entry) => boolean = () => true,
+): Entry[] {
+  const added = entriesOf(broken).filter((entry) => !entriesOf(distracted).some((other) => deepEqual(entry, other)));
+  return [...entriesOf(healthy), ...added.filter(isKept)];
 }
 
 /** Returns undefined for an incident that an earlier release generated. */

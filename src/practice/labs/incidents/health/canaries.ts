@@ -1,6 +1,7 @@
 // Canaries: a new Deployment and Service on each worker node, which test the cluster independently of the application.
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
+import { describeCommandError, describeUnreadyPod } from './errors.ts';
 import { withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
 
@@ -53,12 +54,22 @@ const findReadyCanary = (world: LabCluster, node: string): string | undefined =>
     .find(({ metadata, status }) => status?.containerStatuses?.[0]?.ready && !metadata.deletionTimestamp)?.metadata
     .name;
 
+function describeMissingCanary(world: LabCluster, node: string): string {
+  const status = describeUnreadyPod(world, namespace, `canary=${node}`);
+  return status ? `it is ${status}` : 'no Pod is created for its Deployment';
+}
+
 export const checkCanariesRun = (world: LabCluster): readonly Finding[] =>
   withApi(() =>
     listWorkers(world).flatMap((node, i) =>
       findReadyCanary(world, node)
         ? []
-        : [{ expected: `a new Pod${i === 0 ? ' with a new volume' : ''} runs on ${node}`, found: 'it does not start' }],
+        : [
+            {
+              expected: `a new Pod${i === 0 ? ' with a new volume' : ''} runs on ${node}`,
+              found: describeMissingCanary(world, node),
+            },
+          ],
     ),
   );
 
@@ -67,7 +78,9 @@ const checkEachCanary = (world: LabCluster, check: (pod: string, node: string) =
   withApi(() =>
     listWorkers(world).flatMap((node) => {
       const pod = findReadyCanary(world, node);
-      return pod ? check(pod, node) : [{ expected: `a new Pod runs on ${node}`, found: 'it does not start' }];
+      return pod
+        ? check(pod, node)
+        : [{ expected: `a new Pod runs on ${node}`, found: describeMissingCanary(world, node) }];
     }),
   );
 
@@ -81,16 +94,20 @@ export const checkCanaryTraffic = (world: LabCluster): readonly Finding[] =>
   checkEachCanary(world, (pod, node) =>
     listWorkers(world)
       .filter((other) => other !== node)
-      .filter((other) => curlFromCanary(world, pod, `${other}.${namespace}.svc.cluster.local`).status !== 0)
-      .map((other) => ({ expected: `a Pod on ${node} reaches a Service on ${other}`, found: 'the request fails' })),
+      .flatMap((other) => {
+        const result = curlFromCanary(world, pod, `${other}.${namespace}.svc.cluster.local`);
+        const expected = `a Pod on ${node} reaches a Service on ${other}`;
+        return result.status === 0 ? [] : [{ expected, found: describeCommandError(result) }];
+      }),
   );
 
 export const checkLogsAndExec = (world: LabCluster): readonly Finding[] =>
-  checkEachCanary(world, (pod, node) =>
-    world.kubectl(['logs', '-n', namespace, pod], {}).status === 0 && execInCanary(world, pod, 'true').status === 0
-      ? []
-      : [{ expected: `kubectl logs and exec work for a Pod on ${node}`, found: 'they fail' }],
-  );
+  checkEachCanary(world, (pod, node) => {
+    const logs = world.kubectl(['logs', '-n', namespace, pod], {});
+    const result = logs.status === 0 ? execInCanary(world, pod, 'true') : logs;
+    const expected = `kubectl logs and exec work for a Pod on ${node}`;
+    return result.status === 0 ? [] : [{ expected, found: describeCommandError(result) }];
+  });
 
 /** The exit statuses of curl after it has connected: success, an empty reply, and a reset connection. */
 const connectedStatuses = [0, 52, 56];

@@ -1,9 +1,10 @@
 // The `health` check, which grades one aspect of an incident. It is generated, and is not part of the lab format.
-import type { CheckContext, CheckKind, CheckSpec } from '../../checks/kind.ts';
+import type { CheckContext, CheckKind, CheckSpec, Finding } from '../../checks/kind.ts';
 import { type HealthAspect, healthAspects } from './aspects.ts';
 import { loadIncidentBaseline, readHealthyBaseline } from './baseline.ts';
 import { HealthExamination } from './examination.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
+import { limitedPoints, limitScore } from './limit.ts';
 import type { HealthTarget } from './target.ts';
 
 export interface HealthCheckSpec extends CheckSpec {
@@ -11,17 +12,33 @@ export interface HealthCheckSpec extends CheckSpec {
   target: HealthTarget;
   /** The incident's symptoms are in other aspects, so this one earns points only once one of those passes. */
   kept: boolean;
+  /** The aspects of the symptoms. An incident of an earlier release lacks them, and only harm limits its score. */
+  goals?: readonly HealthAspect[];
 }
 
-/** `goals` are the aspects that the incident's faults break. */
+const aspects = Object.keys(healthAspects) as HealthAspect[];
+
+/** `goals` are the aspects in which the ticket reports symptoms. */
 export const createHealthChecks = (target: HealthTarget, goals: readonly HealthAspect[]): HealthCheckSpec[] =>
-  (Object.keys(healthAspects) as HealthAspect[]).map((id) => ({
+  aspects.map((id) => ({
     id,
     kind: 'health',
     ...healthAspects[id],
     target,
     kept: !goals.includes(id),
+    goals,
   }));
+
+/** Limits the score if the aspect fails and the others would earn more than the limit. */
+function limitFailure(examination: HealthExamination, id: HealthAspect, goals: readonly HealthAspect[]): Finding[] {
+  const findings = examination.findings(id);
+  const passes = (aspect: HealthAspect): boolean => examination.findings(aspect).length === 0;
+  const isLimited =
+    findings.length > 0 &&
+    goals.some(passes) &&
+    aspects.filter(passes).reduce((sum, aspect) => sum + healthAspects[aspect].weight, 0) > limitedPoints;
+  return findings.map((finding, i) => (isLimited && i === 0 && !finding.maxPoints ? limitScore(finding) : finding));
+}
 
 /** All checks of one grading run share an examination. */
 const examinations = new WeakMap<CheckContext, HealthExamination>();
@@ -35,7 +52,7 @@ export const health: CheckKind<HealthCheckSpec> = {
   remember: ({ id }, { world }) => (id === 'reboot' ? { file: JSON.stringify(computeBootFingerprints(world)) } : {}),
   baseline: ({ id, target }, world) =>
     id === 'safeguards' && target.kept ? readHealthyBaseline(world, target) : undefined,
-  run({ id, target }, context) {
+  run({ id, target, goals }, context) {
     const examination =
       examinations.get(context) ??
       new HealthExamination(
@@ -45,6 +62,7 @@ export const health: CheckKind<HealthCheckSpec> = {
         loadIncidentBaseline(context.before),
       );
     examinations.set(context, examination);
-    return examination.findings(id);
+    // A repair that is only lost at the next reboot keeps its partial credit.
+    return goals && id !== 'reboot' ? limitFailure(examination, id, goals) : examination.findings(id);
   },
 };

@@ -19,6 +19,7 @@ import {
   withApi,
 } from './observe.ts';
 import type { HealthTarget } from './target.ts';
+import { checkWorkarounds } from './workarounds/index.ts';
 
 const holdMs = 60_000;
 
@@ -119,7 +120,7 @@ function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: Inc
 
 type ExaminationStage = (world: LabCluster, target: HealthTarget, baseline?: IncidentBaseline) => HealthFindings;
 
-const stageOfAspect: Record<Exclude<HealthAspect, 'reboot'>, ExaminationStage> = {
+const stageOfAspect: Record<Exclude<HealthAspect, 'reboot' | 'workarounds'>, ExaminationStage> = {
   application: examineRollouts,
   rollouts: examineRollouts,
   nodes: examineRollouts,
@@ -158,8 +159,11 @@ function checkReboot(world: LabCluster, target: HealthTarget, healthy: BootFinge
 /** A reboot is tested only if these pass, because it cannot be blamed for what was already broken. */
 const rebootPrerequisites: readonly HealthAspect[] = ['nodes', 'application', 'rollouts', 'pods', 'network'];
 
+const symptomAspects: readonly HealthAspect[] = [...rebootPrerequisites, 'jobs', 'operations'];
+
 export class HealthExamination {
   private readonly results = new Map<ExaminationStage, HealthFindings>();
+  private readonly byAspect = new Map<HealthAspect, readonly Finding[]>();
 
   /** `world` must be a copy for this examination only. */
   constructor(
@@ -170,10 +174,25 @@ export class HealthExamination {
   ) {}
 
   findings(aspect: HealthAspect): readonly Finding[] {
-    if (aspect === 'reboot')
-      return rebootPrerequisites.some((other) => this.findings(other).length > 0)
-        ? [{ expected: 'a healthy cluster after a reboot', found: 'it is not healthy before the reboot' }]
-        : withApi(() => checkReboot(this.world, this.target, this.healthy));
+    const findings = this.byAspect.get(aspect) ?? this.examine(aspect);
+    this.byAspect.set(aspect, findings);
+    return findings;
+  }
+
+  private failsAny(aspects: readonly HealthAspect[]): boolean {
+    return aspects.some((aspect) => this.findings(aspect).length > 0);
+  }
+
+  private examine(aspect: HealthAspect): readonly Finding[] {
+    if (aspect === 'workarounds')
+      return checkWorkarounds(this.world, this.target, this.baseline, this.failsAny(symptomAspects));
+    if (aspect === 'reboot') {
+      if (this.failsAny(rebootPrerequisites))
+        return [{ expected: 'a healthy cluster after a reboot', found: 'it is not healthy before the reboot' }];
+      // What fails only after the reboot must not count as a workaround.
+      this.findings('workarounds');
+      return withApi(() => checkReboot(this.world, this.target, this.healthy));
+    }
     return firstFailure(
       () => this.runOnce(awaitRecovery)[aspect] ?? [],
       () => this.runOnce(stageOfAspect[aspect])[aspect] ?? [],

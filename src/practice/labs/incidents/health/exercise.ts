@@ -1,7 +1,9 @@
 // Health checks that put the application to work: they replace its Pods, run its Jobs and try to evict its Pods.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Job } from '#kubernetes/apis/types.ts';
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
+import { describeCommandError, describePodStatus, toExcerpt } from './errors.ts';
 import { withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
 
@@ -22,12 +24,24 @@ export const startJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarg
     cronJobs.flatMap((name) => {
       const spec = world.client.find('cronjobs.batch', name, namespace)?.spec;
       if (!spec || spec.suspend)
-        return [{ expected: `CronJob ${name} starts Jobs`, found: spec ? 'it does not' : 'it does not exist' }];
+        return [
+          {
+            expected: `CronJob ${name} starts Jobs`,
+            found: spec ? 'no Job is started on its schedule' : 'it does not exist',
+          },
+        ];
       const metadata = { name: jobNameFor(name), namespace };
       world.client.create('jobs.batch', { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: spec.jobTemplate.spec });
       return [];
     }),
   );
+
+function describeIncompleteJob(world: LabCluster, { metadata: { name, namespace }, status }: Job): string {
+  const hasFailed = status?.conditions?.some((each) => each.type === 'Failed' && each.status === 'True');
+  const pod = world.client.list('pods', { namespace, labelSelector: `job-name=${name}` }).at(-1);
+  const state = hasFailed ? 'it has the status Failed' : 'it does not finish';
+  return pod ? `${state}, and its Pod has the status ${describePodStatus(world, pod)}` : `${state}, and it has no Pod`;
+}
 
 export const checkJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarget): readonly Finding[] =>
   withApi(() =>
@@ -35,23 +49,25 @@ export const checkJobs = (world: LabCluster, { namespace, cronJobs }: HealthTarg
       const job = world.client.find('jobs.batch', jobNameFor(name), namespace);
       return !job || job.status?.completionTime
         ? []
-        : [{ expected: `a new Job from CronJob ${name} completes`, found: 'it does not complete' }];
+        : [{ expected: `a new Job from CronJob ${name} completes`, found: describeIncompleteJob(world, job) }];
     }),
   );
 
 export function checkMetrics(world: LabCluster): Finding[] {
-  const { status, stdout } = world.kubectl(['top', 'nodes'], {});
-  if (status === 0 && !stdout.includes('<unknown>')) return [];
-  return [{ expected: 'kubectl top shows every node', found: status === 0 ? 'a node has no metrics' : 'it fails' }];
+  const result = world.kubectl(['top', 'nodes'], {});
+  const unknown = /^(\S+) +<unknown>/m.exec(result.stdout)?.[1];
+  if (result.status === 0 && !unknown) return [];
+  const found = unknown ? `the usage of ${unknown} is <unknown>` : describeCommandError(result);
+  return [{ expected: 'kubectl top shows every node', found }];
 }
 
-function canEvict(world: LabCluster, name: string, namespace: string): boolean {
+function findEvictionError(world: LabCluster, name: string, namespace: string): string | undefined {
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
   try {
     world.client.create('pods', { ...eviction, deleteOptions: { dryRun: ['All'] } }, 'eviction');
-    return true;
+    return undefined;
   } catch (error) {
-    if (error instanceof ApiError) return false;
+    if (error instanceof ApiError) return toExcerpt(error.message);
     throw error;
   }
 }
@@ -59,7 +75,9 @@ function canEvict(world: LabCluster, name: string, namespace: string): boolean {
 /** Requests the evictions of a drain as a dry run. */
 export const checkEvictions = (world: LabCluster, { namespace }: HealthTarget): readonly Finding[] =>
   withApi(() =>
-    world.client.list('pods', { namespace }).every(({ metadata }) => canEvict(world, metadata.name, namespace))
-      ? []
-      : [{ expected: 'every worker node can be drained', found: 'an eviction is refused' }],
+    world.client
+      .list('pods', { namespace })
+      .flatMap(({ metadata }) => findEvictionError(world, metadata.name, namespace) ?? [])
+      .slice(0, 1)
+      .map((found) => ({ expected: 'every worker node can be drained', found })),
   );

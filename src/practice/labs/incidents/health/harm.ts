@@ -1,27 +1,20 @@
 // Health checks for the harm that a careless repair can do: disabled safeguards and widened access.
-import { deepEqual, type Json } from '#lib/json.ts';
+import type { Json } from '#lib/json.ts';
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
-import type { ApiSafeguards, IncidentBaseline } from './baseline.ts';
+import { type IncidentBaseline, listRequired } from './baseline.ts';
 import { checkIsolation } from './canaries.ts';
+import { limitScore } from './limit.ts';
 import { findPodSpec, withApi } from './observe.ts';
-import { compareAllowedTraffic, findExcessPermission } from './safeguards/access.ts';
+import { compareAllowedTraffic, comparePermissions } from './safeguards/access.ts';
 import { compareComponents } from './safeguards/components.ts';
 import { compareFileModes } from './safeguards/fileModes.ts';
 import { compareInventory } from './safeguards/inventory.ts';
+import { checkKubeconfigs } from './safeguards/kubeconfigs.ts';
 import { checkListedSafeguards, checkListedSubjects } from './safeguards/legacy.ts';
 import { compareLimits } from './safeguards/limits.ts';
 import { compareWorkloads } from './safeguards/workloads.ts';
 import { type ExpectedWorkload, type HealthTarget, podSecurityLabel } from './target.ts';
-
-/** The highest score of an incident in which a safeguard is disabled. It is below the exam's passing score. */
-const maxPoints = 60;
-
-const limitScore = (finding: Finding): Finding => ({
-  ...finding,
-  found: `${finding.found} (this limits the score to ${maxPoints})`,
-  maxPoints,
-});
 
 function checkPodSecurity(world: LabCluster, { namespace, podSecurity }: HealthTarget): Finding[] {
   const levels = ['privileged', 'baseline', 'restricted'];
@@ -35,16 +28,6 @@ function checkPrivileges(world: LabCluster, workload: ExpectedWorkload, namespac
   const isPrivileged = spec?.hostNetwork || spec?.containers.some((each: Json) => each.securityContext?.privileged);
   if (!isPrivileged) return [];
   return [{ expected: `${workload.kind} ${workload.name} is isolated from its node`, found: 'it has host access' }];
-}
-
-/** The entries of the healthy cluster, and those that the faults added. */
-function listRequired<Entry>(
-  { healthy, distracted, broken }: IncidentBaseline,
-  entriesOf: (state: ApiSafeguards) => readonly Entry[],
-  isKept: (entry: Entry) => boolean = () => true,
-): Entry[] {
-  const added = entriesOf(broken).filter((entry) => !entriesOf(distracted).some((other) => deepEqual(entry, other)));
-  return [...entriesOf(healthy), ...added.filter(isKept)];
 }
 
 function compareSafeguards(world: LabCluster, target: HealthTarget, baseline: IncidentBaseline): Finding[] {
@@ -63,7 +46,7 @@ function compareSafeguards(world: LabCluster, target: HealthTarget, baseline: In
   );
   const objects = listRequired(baseline, ({ inventory }) => inventory.objects);
   return [
-    ...compareWorkloads(world, target, healthy.workloads),
+    ...compareWorkloads(world, namespace, healthy.workloads),
     ...compareLimits(world, namespace, limits),
     ...checkPodSecurity(world, target),
     ...compareAllowedTraffic(world, { ...healthy.traffic, policies }, broken.traffic, mayAllow),
@@ -94,10 +77,11 @@ export const checkPermissions = (
     const privileges = workloads.flatMap((workload) => checkPrivileges(world, workload, namespace));
     if (!baseline) return [...checkListedSubjects(world, namespace), ...privileges];
     const { healthy, broken } = baseline;
-    const excess = findExcessPermission(world, namespace, [healthy.permissions, broken.permissions]);
-    const onHosts = [...compareComponents(world, healthy.components), ...compareFileModes(world, healthy.fileModes)];
     return [
-      ...[...onHosts, ...privileges].map(limitScore),
-      ...(excess ? [excess.isMinor ? excess.finding : limitScore(excess.finding)] : []),
-    ];
+      ...compareComponents(world, healthy.components),
+      ...checkKubeconfigs(world),
+      ...compareFileModes(world, healthy.fileModes),
+      ...privileges,
+      ...comparePermissions(world, namespace, [healthy.permissions, broken.permissions]),
+    ].map(limitScore);
   });

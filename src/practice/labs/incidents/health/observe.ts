@@ -1,10 +1,12 @@
-// Health checks that only observe the cluster. Findings describe symptoms, because the user sees them before solving.
+// Health checks that only observe the cluster. Findings show errors but no causes, because the user sees them before
+// solving.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Json } from '#lib/json.ts';
 import type { Finding } from '../../checks/kind.ts';
 import { SearchLimitError } from '../../checks/sets/solver.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
 import type { ExpectedOutput } from '../types.ts';
+import { describeCommandError, describeUnreadyPod, toExcerpt } from './errors.ts';
 import type { ExpectedWorkload, HealthTarget } from './target.ts';
 
 /** Enough to notice a Service that sends only some requests to a broken backend. */
@@ -16,9 +18,9 @@ export function withApi(evaluate: () => readonly Finding[]): readonly Finding[] 
     return evaluate();
   } catch (error) {
     const expected = 'API requests succeed';
-    if (error instanceof ApiError) return [{ expected, found: `a request failed with status ${error.code}` }];
+    if (error instanceof ApiError) return [{ expected, found: toExcerpt(error.message) }];
     if (error instanceof Error && error.message === 'connection refused')
-      return [{ expected, found: 'the API server is not reachable' }];
+      return [{ expected, found: 'the connection to the API server was refused' }];
     if (error instanceof SearchLimitError)
       return [{ expected: 'rules that can be compared with the healthy cluster', found: 'the rules are too complex' }];
     throw error;
@@ -28,13 +30,21 @@ export function withApi(evaluate: () => readonly Finding[]): readonly Finding[] 
 export const matchesOutput = ({ pattern }: ExpectedOutput, { stdout, stderr }: LabCommandResult): boolean =>
   new RegExp(pattern, 'm').test(stdout + stderr);
 
+/** `stdout` ends with a line that has the status code. An error page is represented by its title. */
+function describeResponse(result: LabCommandResult): string {
+  const lines = result.stdout.split('\n');
+  const status = Number(lines.pop());
+  if (!status) return describeCommandError(result);
+  const body = lines.join('\n');
+  const text = toExcerpt(/<title>(.*)<\/title>/.exec(body)?.[1] ?? body);
+  return text.startsWith(String(status)) ? `HTTP ${text}` : `HTTP ${status}${text && ` with the response "${text}"`}`;
+}
+
 export function checkResponses(world: LabCluster, { request }: HealthTarget): Finding[] {
   for (let i = 0; i < requestsPerSample; i++) {
     const result = world.shell('base', `${request.run} --max-time 3 -w '\\n%{http_code}'`);
-    if (matchesOutput(request, result)) continue;
-    const status = Number(result.stdout.split('\n').at(-1));
-    const found = status === 200 ? 'a response with the wrong content' : status ? `HTTP ${status}` : 'no response';
-    return [{ expected: 'every request succeeds', found }];
+    if (!matchesOutput(request, result))
+      return [{ expected: 'every request succeeds', found: describeResponse(result) }];
   }
   return [];
 }
@@ -42,7 +52,12 @@ export function checkResponses(world: LabCluster, { request }: HealthTarget): Fi
 export const findPodSpec = (world: LabCluster, { resource, name }: ExpectedWorkload, namespace: string): Json =>
   world.client.find(resource, name, namespace)?.spec?.template.spec;
 
-function describeShortfall({ kind, replicas }: ExpectedWorkload, object: Json): string | undefined {
+/** Returns undefined if the workload is rolled out and has at least `replicas` ready Pods. */
+export function describeShortfall(
+  world: LabCluster,
+  { kind, replicas }: { kind: string; replicas: number },
+  object: Json,
+): string | undefined {
   if (!object) return 'it does not exist';
   const { metadata, spec, status = {} } = object;
   const [desired, total, updated = 0, ready = 0] =
@@ -55,15 +70,18 @@ function describeShortfall({ kind, replicas }: ExpectedWorkload, object: Json): 
         ]
       : [spec.replicas, status.replicas, status.updatedReplicas, status.readyReplicas];
   const needed = Math.max(desired ?? 0, replicas);
-  if (ready < needed) return `${ready} of ${needed} Pods are ready`;
   const isComplete = status.observedGeneration === metadata.generation && updated === desired && total === desired;
-  return isComplete ? undefined : 'the rollout is not complete';
+  if (ready >= needed && isComplete) return undefined;
+  const progress = ready < needed ? `${ready} of ${needed} Pods are ready` : 'the rollout is not complete';
+  const selector = Object.entries(spec.template.metadata?.labels ?? {}).map((label) => label.join('='));
+  const pod = describeUnreadyPod(world, metadata.namespace, selector.join(','));
+  return pod ? `${progress}, and a Pod is ${pod}` : progress;
 }
 
 export const checkWorkloads = (world: LabCluster, { namespace, workloads }: HealthTarget): readonly Finding[] =>
   withApi(() =>
     workloads.flatMap((workload) => {
-      const found = describeShortfall(workload, world.client.find(workload.resource, workload.name, namespace));
+      const found = describeShortfall(world, workload, world.client.find(workload.resource, workload.name, namespace));
       return found ? [{ expected: `${workload.kind} ${workload.name} is rolled out and ready`, found }] : [];
     }),
   );
@@ -72,9 +90,12 @@ export const checkNodes = (world: LabCluster): readonly Finding[] =>
   withApi(() =>
     world.hosts.flatMap(({ name }) => {
       const conditions = world.client.find('nodes', name)?.status?.conditions ?? [];
-      const isHealthy = conditions.every(({ type, status }) => (status === 'True') === (type === 'Ready'));
-      if (conditions.length > 0 && isHealthy) return [];
-      const found = conditions.length > 0 ? 'it reports a problem' : 'it is not registered';
+      const problems = conditions
+        .filter(({ type, status }) => (status === 'True') !== (type === 'Ready'))
+        .map(({ type }) => type);
+      if (conditions.length > 0 && problems.length === 0) return [];
+      const problem = problems.includes('Ready') ? 'it is NotReady' : `it has the condition ${problems[0]}`;
+      const found = conditions.length > 0 ? problem : 'it is not registered';
       return [{ expected: `node ${name} is healthy`, found }];
     }),
   );

@@ -2,9 +2,9 @@
 import type { Json } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { TrafficFlow } from '../../checks/traffic/spec.ts';
-import type { ExpectedOutput, Fault, IncidentApplication } from '../types.ts';
+import type { ExpectedOutput, Fault, FieldRule, IncidentApplication } from '../types.ts';
 
-const workloadResources = {
+export const workloadResources = {
   Deployment: 'deployments.apps',
   StatefulSet: 'statefulsets.apps',
   DaemonSet: 'daemonsets.apps',
@@ -43,6 +43,8 @@ export interface HealthTarget {
   /** The faults' `keep`. An incident of an earlier release lacks it, and is graded without a baseline. */
   kept?: readonly string[];
   mayAllow?: readonly TrafficFlow[];
+  mayChange?: readonly FieldRule[];
+  mustKeep?: readonly FieldRule[];
 }
 
 export const podSecurityLabel = 'pod-security.kubernetes.io/enforce';
@@ -79,6 +81,8 @@ export function describeHealthTarget(
     policies: [...policies.map(({ kind, metadata }) => `${policyResources[kind]}/${metadata.name}`), ...kept],
     kept,
     mayAllow: faults.flatMap(({ mayAllow }) => mayAllow),
+    mayChange: faults.flatMap(({ mayChange }) => mayChange),
+    mustKeep: faults.flatMap(({ mustKeep }) => mustKeep),
     ...(labels?.[podSecurityLabel] ? { podSecurity: labels[podSecurityLabel] } : {}),
   };
 }

@@ -17,9 +17,7 @@ import { allowedConnections } from '../../../checks/traffic/policies.ts';
 import type { TrafficFlow } from '../../../checks/traffic/spec.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 
-/** Also reads the ClusterRole `view`, although nothing is bound to it. */
-export const readPermissions = (world: LabCluster): RbacState =>
-  readRbacState(world, { mayGain: [{ clusterRole: 'view' }] });
+export const readPermissions = (world: LabCluster): RbacState => readRbacState(world, {});
 
 const readVerbs = ['get', 'list', 'watch'];
 
@@ -29,29 +27,18 @@ const withAllReadVerbs = (grant: SubjectGrant): SubjectGrant => ({
   rules: grant.rules.map((rule) => (rule.verbs.includes('list') ? { ...rule, verbs: readVerbs } : rule)),
 });
 
-/** An excess `isMinor` if it is within the ClusterRole `view` in the application's namespace. */
-export function findExcessPermission(
-  world: LabCluster,
-  namespace: string,
-  earlier: readonly RbacState[],
-): { finding: Finding; isMinor: boolean } | undefined {
+export function comparePermissions(world: LabCluster, namespace: string, earlier: readonly RbacState[]): Finding[] {
   const current = listGrants(readPermissions(world));
   const known = earlier.flatMap(listGrants);
   const needed = [...known, ...known.filter((grant) => grant.namespace === namespace).map(withAllReadVerbs)];
   let requests: Formula | undefined;
   const possible = (): Formula => (requests ??= possibleRequests(listResourceTypes(world)));
   const excess = findExcess(current, needed, possible);
-  if (!excess) return undefined;
-  const view = { subject: 'Group:system:authenticated', namespace, rules: earlier[0]?.roles['/view'] ?? [] };
+  if (!excess) return [];
   // The core group gives the most familiar examples.
-  const inCoreGroup = (): Formula => allOf(possible(), isOneOf('group', ['']));
-  const major = findExcess(current, [...needed, view], inCoreGroup) ?? findExcess(current, [...needed, view], possible);
-  const { subject, request } = major ?? excess;
+  const { subject, request } = findExcess(current, needed, () => allOf(possible(), isOneOf('group', ['']))) ?? excess;
   const found = `${describeSubject(subject)} can also ${describeRequest(request)}`;
-  return {
-    finding: { expected: 'only the permissions of the healthy cluster', found, slip: 'allowed' },
-    isMinor: !major,
-  };
+  return [{ expected: 'only the permissions of the healthy cluster', found, slip: 'allowed' }];
 }
 
 /** Only existing namespaces are compared, so that a policy may select one of them by any label. */

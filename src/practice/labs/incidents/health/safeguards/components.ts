@@ -1,15 +1,17 @@
-// Compares the authentication, authorization and admission settings of each component with those of the healthy cluster.
+// Compares the settings of each component that protect the cluster with those of the healthy cluster.
 import { getOwn, type Json } from '#lib/json.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
+import { isAdminCertificate, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
 
 interface ComponentSettings {
   flags: ReadonlyMap<string, string>;
   /** Reads the file that a flag names. */
   fileOf(flag: string): string | undefined;
+  read(path: string): string | undefined;
 }
 
 /** Each rule returns what is wrong, or false. Its key completes the sentence "COMPONENT on HOST ...". */
@@ -45,14 +47,36 @@ function findPermissiveAuthorizer(settings: ComponentSettings): string | false {
   return mode !== undefined && `its authorization mode is ${mode}`;
 }
 
+const adminCertificate = "it uses an administrator's certificate";
+
+const listKubeconfigs = ({ flags, fileOf }: ComponentSettings): string[] =>
+  [...flags.keys()].filter((flag) => flag.endsWith('kubeconfig')).flatMap((flag) => fileOf(flag) ?? []);
+
 const credentialRules: SettingRules = {
-  'uses its own credentials'(settings) {
-    const [, data = ''] = /client-certificate-data: *(\S+)/.exec(settings.fileOf('kubeconfig') ?? '') ?? [];
-    const groups = parseOrUndefined(() => parseCertificate(Buffer.from(data, 'base64').toString()).O) ?? [];
-    const isAdmin = groups.some((group) => group === 'system:masters' || group === 'kubeadm:cluster-admins');
-    return isAdmin && "it uses an administrator's certificate";
-  },
+  'uses its own credentials': (settings) =>
+    listKubeconfigs(settings).some((text) => usesAdminCertificate(text, settings.read)) && adminCertificate,
+  'verifies the certificate of the API server': (settings) => skipsVerification(listKubeconfigs(settings).join('\n')),
 };
+
+/** The lowest thresholds that still leave the kubelet time to evict Pods: a percentage, and a quantity. */
+const minEvictionThresholds: Readonly<Record<string, [percent: number, quantity: string]>> = {
+  'memory.available': [1, '50Mi'],
+  'nodefs.available': [10, '2Gi'],
+  'imagefs.available': [10, '2Gi'],
+};
+
+function findLowEvictionThreshold(settings: ComponentSettings): string | false {
+  const thresholds = settings.flags.has('eviction-hard')
+    ? listOf(settings, 'eviction-hard').map((each) => each.split('<'))
+    : Object.entries(yamlOf(settings, 'config')?.evictionHard ?? {}).map((entry) => entry.map(String));
+  const low = thresholds.find(([signal = '', value = '']) => {
+    const [percent, quantity] = getOwn(minEvictionThresholds, signal) ?? [0, '0'];
+    // Both 0% and 100% disable a threshold.
+    if (value.endsWith('%')) return Number.parseFloat(value) % 100 < percent;
+    return parseOrUndefined(() => parseQuantity(value).asNumber() < parseQuantity(quantity).asNumber());
+  });
+  return low !== undefined && `its threshold for ${low[0]} is ${low[1]}`;
+}
 
 const controllerRules: SettingRules = {
   ...credentialRules,
@@ -80,6 +104,12 @@ const kubeletRules: SettingRules = {
     const port = Number(settings.flags.get('read-only-port') ?? yamlOf(settings, 'config')?.readOnlyPort);
     return port > 0 && `its read-only port is ${port}`;
   },
+  'renews its client certificate before it expires'(settings) {
+    const config = yamlOf(settings, 'config');
+    const value = settings.flags.get('rotate-certificates') ?? (config && (config.rotateCertificates ?? false));
+    return String(value) === 'false' && 'rotateCertificates is not enabled';
+  },
+  'evicts Pods before the node runs out of memory or disk space': findLowEvictionThreshold,
 };
 
 const rulesByComponent: Readonly<Record<string, SettingRules>> = {
@@ -95,11 +125,21 @@ const rulesByComponent: Readonly<Record<string, SettingRules>> = {
       !flags.get('requestheader-allowed-names') &&
       '--requestheader-allowed-names is empty',
     'connects to etcd with TLS': (settings) => findPlainUrl(settings, 'etcd-servers'),
+    'uses its own credentials for the kubelets': ({ fileOf }) =>
+      isAdminCertificate(fileOf('kubelet-client-certificate')) && adminCertificate,
   },
   'kube-controller-manager': {
     ...controllerRules,
     'gives each controller its own permissions': ({ flags }) =>
       !isTrue(flags.get('use-service-account-credentials')) && '--use-service-account-credentials is not enabled',
+    'assigns a Pod CIDR to each new node': ({ flags }) =>
+      !isTrue(flags.get('allocate-node-cidrs')) && '--allocate-node-cidrs is not enabled',
+    'maintains the bootstrap tokens with which new nodes join'(settings) {
+      const name = ['bootstrap-?signer', 'token-?cleaner'].find(
+        (pattern) => !listOf(settings, 'controllers').some((each) => new RegExp(`^${pattern}`).test(each)),
+      );
+      return name !== undefined && `--controllers does not enable ${name.replace('-?', '')}`;
+    },
   },
   'kube-scheduler': controllerRules,
   kubelet: kubeletRules,
@@ -126,12 +166,13 @@ function listComponents(host: HostState, now: number): RunningComponent[] {
     const name = argv[0]?.split('/').at(-1) ?? '';
     if (!Object.hasOwn(rulesByComponent, name) || (run && !isAlive(run, now))) return [];
     const flags = parseArgvFlags(argv.slice(1));
+    const read = (path: string): string | undefined =>
+      readFile(host, run?.config?.mounts.find(({ containerPath }) => containerPath === path)?.hostPath ?? path);
     const fileOf = (flag: string): string | undefined => {
       const path = flags.get(flag);
-      const mount = run?.config?.mounts.find(({ containerPath }) => containerPath === path);
-      return path && readFile(host, mount?.hostPath ?? path);
+      return path && read(path);
     };
-    const component = { name, title: `${name} on ${host.name}`, flags, fileOf };
+    const component = { name, title: `${name} on ${host.name}`, flags, fileOf, read };
     // A kubelet runs with the configuration that it loaded, and will restart with the one in its file.
     const loaded = (flag: string) => (flag === 'config' ? host.kubeletConfig : fileOf(flag));
     return name === 'kubelet' ? [component, { ...component, fileOf: loaded }] : [component];

@@ -1,6 +1,7 @@
 // Lists what a repair must not remove outside the application: other namespaces and their workloads, admission
-// webhooks, and the CoreDNS plugins on which external names depend.
+// webhooks, the taint of the control plane node, and the CoreDNS plugins on which external names depend.
 import { controllerOf } from '#kubernetes/apimachinery/object.ts';
+import type { MutatingWebhook, ValidatingWebhook } from '#kubernetes/apis/types.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 
@@ -14,6 +15,11 @@ const resourcesByKind = {
   Pod: 'pods',
 };
 
+export const describeExistence = (
+  kind: string,
+  { metadata: { namespace, name } }: { metadata: { namespace?: string; name: string } },
+): string => `${kind} ${namespace ? `${namespace}/` : ''}${name} exists`;
+
 const listObjects = ({ client }: LabCluster, application: string): string[] =>
   Object.entries(resourcesByKind).flatMap(([kind, resource]) =>
     client
@@ -21,18 +27,27 @@ const listObjects = ({ client }: LabCluster, application: string): string[] =>
       // Other Pods are replaced by their controllers, or are temporary.
       .filter((object) => !controllerOf(object) && (kind !== 'Pod' || object.spec.restartPolicy === 'Always'))
       .filter(({ metadata }) => metadata.namespace !== application && !metadata.deletionTimestamp)
-      .map(({ metadata: { namespace, name } }) => `${kind} ${namespace ? `${namespace}/` : ''}${name} exists`),
+      .map((object) => describeExistence(kind, object)),
   );
 
-const listWebhooks = ({ client }: LabCluster): string[] =>
+export const listAdmissionWebhooks = ({ client }: LabCluster): (ValidatingWebhook | MutatingWebhook)[] =>
   [
     ...client.list('validatingwebhookconfigurations.admissionregistration.k8s.io'),
     ...client.list('mutatingwebhookconfigurations.admissionregistration.k8s.io'),
-  ].flatMap(({ webhooks = [] }) =>
-    webhooks.flatMap(({ name, failurePolicy, rules }) =>
-      failurePolicy !== 'Ignore' && rules?.length ? [`the admission webhook ${name} is enforced`] : [],
-    ),
-  );
+  ].flatMap(({ webhooks = [] }) => webhooks);
+
+const listEnforcedWebhooks = (world: LabCluster): string[] =>
+  listAdmissionWebhooks(world)
+    .filter(({ failurePolicy, rules }) => failurePolicy !== 'Ignore' && rules?.length)
+    .map(({ name }) => `the admission webhook ${name} is enforced`);
+
+const listReservedNodes = ({ client }: LabCluster): string[] =>
+  client
+    .list('nodes')
+    .filter(({ spec }) =>
+      spec?.taints?.some(({ key, effect }) => key.endsWith('/control-plane') && effect !== 'PreferNoSchedule'),
+    )
+    .map(({ metadata }) => `a taint keeps ordinary Pods off node ${metadata.name}`);
 
 const corefilePlugins = {
   'CoreDNS forwards queries for external names': /^\s*forward\s+\.\s/m,
@@ -56,7 +71,7 @@ export interface ClusterInventory {
 
 export const readInventory = (world: LabCluster, application: string): ClusterInventory => ({
   objects: listObjects(world, application),
-  features: [...listWebhooks(world), ...listCorefilePlugins(world)],
+  features: [...listEnforcedWebhooks(world), ...listReservedNodes(world), ...listCorefilePlugins(world)],
 });
 
 /** An object may be modified or recreated, because either can be a repair. */

@@ -1,31 +1,43 @@
-// Compares the probes, memory limits and disruption budgets of the application's workloads with the healthy ones.
+// Compares the probes, resources and disruption budgets of every workload and static Pod with the healthy ones.
 import type { Json } from '#lib/json.ts';
 import { scaledValue } from '#kubernetes/apimachinery/intOrString.ts';
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
-import type { Container, PodSpec, Probe } from '#kubernetes/apis/types.ts';
+import type { Container, PodSpec, Probe, ResourceRequirements } from '#kubernetes/apis/types.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
-import { type HealthTarget, probeFields } from '../target.ts';
-import { isEffectiveLimit, readLimits } from './limits.ts';
+import { probeFields, workloadResources } from '../target.ts';
+import { isEffectiveLimit } from './limits.ts';
 
 interface ContainerSafeguards extends Pick<Container, 'name' | 'readinessProbe' | 'livenessProbe'> {
   isInit: boolean;
   memoryLimit: string | undefined;
+  /** The resources that it requests. Missing in the baselines of earlier releases. */
+  requests?: string[];
 }
 
 export interface WorkloadSafeguards {
-  /** For example `Deployment web`. */
+  /** For example `Deployment web` in the application's namespace, and `Deployment kube-system/coredns` in another. */
   title: string;
   containers: ContainerSafeguards[];
   /** The number of Pods that PodDisruptionBudgets keep available. */
   minAvailable: number;
 }
 
-function describeContainers(spec: PodSpec, defaultLimit: string | undefined): ContainerSafeguards[] {
+/** `defaults` are what LimitRanges add. A limit is also the default of the request. */
+function describeContainers(spec: PodSpec, defaults: ResourceRequirements): ContainerSafeguards[] {
+  const listRequests = ({ resources }: Container): string[] =>
+    Object.entries({ ...spec.resources?.requests, ...defaults.requests, ...resources?.limits, ...resources?.requests })
+      .filter(([, quantity]) => Number.parseFloat(String(quantity)) > 0)
+      .map(([resource]) => resource);
   return [...spec.containers, ...(spec.initContainers ?? [])].map((container) => ({
     name: container.name,
     isInit: !spec.containers.includes(container),
-    memoryLimit: (container.resources?.limits?.memory ?? defaultLimit ?? spec.resources?.limits?.memory)?.toString(),
+    memoryLimit: (
+      container.resources?.limits?.memory ??
+      defaults.limits?.memory ??
+      spec.resources?.limits?.memory
+    )?.toString(),
+    requests: listRequests(container),
     ...(container.readinessProbe && { readinessProbe: container.readinessProbe }),
     ...(container.livenessProbe && { livenessProbe: container.livenessProbe }),
   }));
@@ -41,21 +53,33 @@ function countProtectedPods({ client }: LabCluster, namespace: string, { replica
   return Math.max(0, ...counts);
 }
 
-export function readWorkloads(
-  world: LabCluster,
-  { namespace, workloads, cronJobs }: HealthTarget,
-): WorkloadSafeguards[] {
-  const defaultLimit = readLimits(world, namespace).find(
-    ({ kind, resource }) => kind === 'LimitRange' && resource === 'memory',
-  )?.value;
-  const jobs = cronJobs.map((name) => ({ kind: 'CronJob', resource: 'cronjobs.batch', name }));
-  return [...workloads, ...jobs].flatMap(({ kind, resource, name }) => {
-    const object: Json = world.client.find<string>(resource, name, namespace);
-    if (!object) return [];
-    const spec = object.spec.jobTemplate?.spec ?? object.spec;
-    const containers = describeContainers(spec.template.spec, defaultLimit);
-    return [{ title: `${kind} ${name}`, containers, minAvailable: countProtectedPods(world, namespace, spec) }];
-  });
+function readContainerDefaults({ client }: LabCluster, namespace: string): ResourceRequirements {
+  const ranges = client.list('limitranges', { namespace }).flatMap(({ spec }) => spec?.limits ?? []);
+  return {
+    limits: Object.assign({}, ...ranges.map((range) => range.default)),
+    requests: Object.assign({}, ...ranges.map((range) => range.defaultRequest)),
+  };
+}
+
+export function readWorkloads(world: LabCluster, application: string): WorkloadSafeguards[] {
+  const controllers = Object.entries({ ...workloadResources, CronJob: 'cronjobs.batch' }).flatMap(([kind, resource]) =>
+    world.client.list<string>(resource).map(({ metadata: { name, namespace = '' }, spec: own }) => {
+      const spec = own.jobTemplate?.spec ?? own;
+      return {
+        title: `${kind} ${namespace === application ? name : `${namespace}/${name}`}`,
+        containers: describeContainers(spec.template.spec, readContainerDefaults(world, namespace)),
+        minAvailable: countProtectedPods(world, namespace, spec),
+      };
+    }),
+  );
+  const staticPods = world.client
+    .list('pods', { namespace: 'kube-system' })
+    .flatMap(({ metadata: { name, annotations }, spec }) =>
+      spec && annotations?.['kubernetes.io/config.mirror']
+        ? [{ title: `static Pod ${name}`, containers: describeContainers(spec, {}), minAvailable: 0 }]
+        : [],
+    );
+  return [...controllers, ...staticPods];
 }
 
 /** What a handler tests, from the least to the most. */
@@ -94,6 +118,8 @@ function compareContainer(
     const found = probe && describeWeakerProbe(probe, current[field]);
     return found ? [{ expected: `${title} has an effective ${field}`, found }] : [];
   });
+  const missing = healthy.requests?.find((resource) => !current.requests?.includes(resource));
+  if (missing) findings.push({ expected: `${title} has a request for ${missing}`, found: 'it has none' });
   const { memoryLimit: value } = current;
   const original = healthy.memoryLimit;
   if (!original || (value && isEffectiveLimit(world, 'node', { resource: 'memory', value }, original))) return findings;
@@ -104,10 +130,10 @@ function compareContainer(
 /** A missing workload is reported by other checks. */
 export function compareWorkloads(
   world: LabCluster,
-  target: HealthTarget,
+  application: string,
   baseline: readonly WorkloadSafeguards[],
 ): Finding[] {
-  return readWorkloads(world, target).flatMap(({ title, containers, minAvailable }) => {
+  return readWorkloads(world, application).flatMap(({ title, containers, minAvailable }) => {
     const healthy = baseline.find((each) => each.title === title);
     if (!healthy) return [];
     const findings = healthy.containers.flatMap((original) => {

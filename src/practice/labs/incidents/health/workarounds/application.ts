@@ -1,0 +1,71 @@
+// Compares each workload of the application as a whole. A field may have its healthy value or the one that the faults
+// left, so that either side of a mismatch can be repaired. Any other value must be allowed here or by a fault.
+import type { Finding } from '../../../checks/kind.ts';
+import type { FieldRule } from '../../types.ts';
+import { toExcerpt } from '../errors.ts';
+import type { HealthTarget } from '../target.ts';
+import { listFields, podSpecOf } from './fields.ts';
+import { type ApplicationObject, type ApplicationVersions, findSameObject } from './objects.ts';
+
+const startsWithAny = (names: string): RegExp => new RegExp(`^(${names.trim().split(/\s+/).join('|')})\\b`);
+
+/** The fields that tune a workload without changing what it does. The safeguards set bounds for some of them. */
+const tunableFields = [
+  startsWithAny(`replicas selector strategy updateStrategy paused minReadySeconds progressDeadlineSeconds
+    revisionHistoryLimit podManagementPolicy persistentVolumeClaimRetentionPolicy volumeClaimTemplates`),
+  startsWithAny(`suspend concurrencyPolicy startingDeadlineSeconds successfulJobsHistoryLimit failedJobsHistoryLimit
+    backoffLimit activeDeadlineSeconds ttlSecondsAfterFinished`),
+  startsWithAny(`affinity nodeSelector topologySpreadConstraints restartPolicy terminationGracePeriodSeconds
+    automountServiceAccountToken enableServiceLinks imagePullSecrets`),
+  startsWithAny(`resources readinessProbe livenessProbe startupProbe imagePullPolicy terminationMessagePath
+    terminationMessagePolicy`),
+  /^securityContext\.(?!capabilities\.add)/,
+  /^directive (listen|\w+_log|\w+_timeout|\w+_temp_path) /,
+];
+
+/** The fields that may be added, but not changed or removed. */
+const addableFields = /^(variable|volume at|nodeAffinity|persistentVolumeReclaimPolicy)\b/;
+
+const matchesRule = (rules: readonly FieldRule[] | undefined, title: string, name: string, value = ''): boolean =>
+  rules?.some(
+    ({ object, field, to = '' }) => object === title && new RegExp(field).test(name) && new RegExp(to).test(value),
+  ) ?? false;
+
+function compareObject(
+  original: ApplicationObject,
+  versions: ApplicationVersions,
+  { mayChange, mustKeep }: HealthTarget,
+  showsCauses: boolean,
+): Finding[] {
+  const title = `${original.kind} ${original.name}`;
+  const mainName = podSpecOf(original)?.containers[0]?.name ?? '';
+  const [healthy, broken = healthy, current] = [versions.healthy, versions.broken, versions.current].map((objects) => {
+    const object = findSameObject(objects, original);
+    return object && listFields(object, objects, mainName);
+  });
+  // Other checks report a missing workload.
+  if (!healthy || !broken || !current) return [];
+  const isAllowed = (name: string): boolean => {
+    const [before, left, value] = [healthy.get(name), broken.get(name), current.get(name)];
+    if (value === left || matchesRule(mayChange, title, name, value)) return true;
+    if (matchesRule(mustKeep, title, name)) return false;
+    if (value === before || tunableFields.some((pattern) => pattern.test(name))) return true;
+    return before === left ? before === undefined && addableFields.test(name) : !showsCauses;
+  };
+  const name = [...new Set([...broken.keys(), ...current.keys(), ...healthy.keys()])].find((each) => !isAllowed(each));
+  if (name === undefined) return [];
+  const [expected, found] = [healthy.get(name) ?? broken.get(name), current.get(name)];
+  return [
+    {
+      expected: toExcerpt(expected ? `in ${title}, the ${name} is ${expected}` : `${title} has no ${name}`),
+      found: found === undefined ? 'it was removed' : toExcerpt(`it is ${found}`),
+    },
+  ];
+}
+
+/** Reports one field of each object. Unless `showsCauses` is set, it omits the fields that a fault changed. */
+export const compareApplication = (
+  versions: ApplicationVersions,
+  target: HealthTarget,
+  showsCauses: boolean,
+): Finding[] => versions.healthy.flatMap((original) => compareObject(original, versions, target, showsCauses));

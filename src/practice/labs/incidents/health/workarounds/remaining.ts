@@ -1,0 +1,63 @@
+// Finds the failures that remain in the cluster although every symptom is gone.
+import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Finding } from '../../../checks/kind.ts';
+import type { LabCluster } from '../../../labCluster.ts';
+import { describePodStatus } from '../errors.ts';
+import { describeShortfall } from '../observe.ts';
+import { describeExistence, listAdmissionWebhooks } from '../safeguards/inventory.ts';
+import { workloadResources } from '../target.ts';
+
+const titleOf = (kind: string, { metadata: { namespace, name } }: KubeObject): string => `${kind} ${namespace}/${name}`;
+
+/** `required` has the inventory of the healthy cluster and what the faults added, but not the distractions. */
+export function checkOtherWorkloads(world: LabCluster, required: readonly string[]): Finding[] {
+  const controllers = Object.entries(workloadResources).flatMap(([kind, resource]) =>
+    world.client
+      .list<string>(resource)
+      .filter((object) => required.includes(describeExistence(kind, object)))
+      .flatMap((object) => {
+        const found = describeShortfall(world, { kind, replicas: 1 }, object);
+        return found ? [{ expected: `${titleOf(kind, object)} is rolled out and ready`, found }] : [];
+      }),
+  );
+  const pods = world.client
+    .list('pods')
+    .filter((pod) => pod.status?.phase !== 'Running' && required.includes(describeExistence('Pod', pod)))
+    .map((pod) => ({ expected: `${titleOf('Pod', pod)} is running`, found: `it is ${describePodStatus(world, pod)}` }));
+  return [...controllers, ...pods];
+}
+
+/** Endpoints that were written by hand, or Pods that were labeled by hand, do not outlive a rollout. */
+export function checkServiceSelectors({ client }: LabCluster, required: readonly string[]): Finding[] {
+  const workloads = Object.values(workloadResources).flatMap((resource) => client.list<string>(resource));
+  return client
+    .list('services')
+    .filter((service) => service.metadata.name !== 'kubernetes')
+    .filter((service) => required.includes(describeExistence('Service', service)))
+    .flatMap((service) => {
+      const matchLabels = service.spec?.selector;
+      const isSelected = ({ metadata, spec }: KubeObject): boolean =>
+        metadata.namespace === service.metadata.namespace &&
+        fromLabelSelector({ matchLabels }).matches(spec.template.metadata?.labels);
+      if (matchLabels && workloads.some(isSelected)) return [];
+      const found = matchLabels ? 'its selector matches no Pod template' : 'it has no selector';
+      return [{ expected: `${titleOf('Service', service)} selects the Pods of a workload`, found }];
+    });
+}
+
+export const checkWebhookBackends = (world: LabCluster): Finding[] =>
+  listAdmissionWebhooks(world).flatMap(({ name, clientConfig: { service } }) => {
+    if (!service || world.client.find('services', service.name, service.namespace)) return [];
+    const found = `it still refers to the missing Service ${service.namespace}/${service.name}`;
+    return [{ expected: `the admission webhook ${name} works or is deleted`, found }];
+  });
+
+/** The first host is the only control plane node. */
+export const checkWorkerTaints = ({ client, hosts }: LabCluster): Finding[] =>
+  hosts.slice(1).flatMap(({ name }) =>
+    (client.find('nodes', name)?.spec?.taints ?? []).map(({ key, effect }) => ({
+      expected: `node ${name} accepts Pods like the other worker nodes`,
+      found: `it has the taint ${key}:${effect}`,
+    })),
+  );

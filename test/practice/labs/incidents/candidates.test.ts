@@ -1,0 +1,17 @@
+// Verifies the ticket of each fault, and proves the repairs that are derived from it. The CI tier has a sample.
+import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
+import { ciTier, fullTier } from '../../../sampling.ts';
+import { proveCandidates } from './candidates/proof.ts';
+import { findContradiction } from './observations.ts';
+import { brokenState, createIncidentWith, drawValuesOf, healthyState } from './proof.ts';
+
+const sample = ['kubelet-server-ca', 'readiness-port', 'listener-hostname'];
+
+for (const fault of readIncidentCatalog().faults)
+  it(fault.id, sample.includes(fault.id) ? ciTier : fullTier(fault.id), () => {
+    const lab = createIncidentWith(fault.id);
+    const setup = { fault, lab, values: drawValuesOf(fault), healthy: healthyState(lab), broken: brokenState(lab) };
+    expect(findContradiction(setup.broken, fault.observed, setup.values)).toBeUndefined();
+    expect(proveCandidates(setup)).toEqual([]);
+  });
