@@ -305,8 +305,6 @@ export function labScreen(app: App): AppScreen {
   return {
     ...screen,
     tick: () => assignment.tick(),
-    // As in the exam, the user must find the right page.
-    listPages: () => (assignment.isTest ? [] : (screen.listPages?.() ?? [])),
     close: () => {
       screen.close?.();
       if (attempt !== undefined) reviews.recordPresence('pause', attempt);

@@ -50,7 +50,7 @@ function workActions(app: App, work: WorkScreenState): Action[] {
   };
   return [
     ...work.assignment.actions(),
-    ...(work.assignment.commands ? [whyAction(app)] : []),
+    ...(work.assignment.commands && !work.assignment.isTest ? [whyAction(app)] : []),
     docsAction(() => app.docs.open(work)),
     { name: 'work.wholeTask', letter: 'a', keys: ['ctrl-t'], run: toggleTask },
     { name: 'work.insertName', letter: 'i', keys: ['shift-tab'], run: () => work.insertName(1) },
@@ -99,7 +99,7 @@ export function workScreen(app: App, work: WorkScreenState, more: Partial<AppScr
   return {
     ticks: true,
     view: () => <Work work={work} />,
-    listPages: () => (assignment.lab ? app.session.pages.forTask(assignment.lab) : []),
+    listPages: () => (assignment.lab && !assignment.isTest ? app.session.pages.forTask(assignment.lab) : []),
     close: () => tabs.close(),
     ...more,
   };

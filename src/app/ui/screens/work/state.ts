@@ -22,6 +22,8 @@ export interface Assignment extends Pick<ShellOptions, 'follow'>, Pick<TerminalO
   readonly text: string;
   /** Selects the pages at which the documentation opens. */
   readonly lab?: Pick<Lab, 'pages' | 'competency' | 'skills'>;
+  /** A test has no help: `why` is not offered, and the user must find the right page. */
+  readonly isTest?: boolean;
   /** True if there is no task to solve. */
   readonly isFree?: boolean;
   /** The first line of the task in a full-screen editor, where the header is not visible. Defaults to the title. */
