@@ -323,3 +323,37 @@ describe.skipIf(process.platform === 'win32')('shell', { tags: 'long' }, () => {
     );
   });
 });
+
+it('a test is graded once, by whatever ends it, and its result can be disputed', { tags: 'long' }, () => {
+  const run = (line: string): string => type(`cka-lab ${line}`, { env: { CKA_LAB_HOME: join(home, 'modes') } });
+  const countEvidence = (): number => JSON.parse(run('readiness --json')).unseen.tasks;
+  const id = 'gen-rbac-2-1';
+  expect(run('submit')).toBe(
+    '2> cka-lab: No test is in progress. Run `cka-lab test` to start one. In practice, run `cka-lab check` to check your work.\n=> 1\n',
+  );
+  expect(run('test gen-rbac --seed 1').split('\n').slice(-3)).toEqual([
+    'This is a test, with no checks or hints. Run `cka-lab submit` when you are done.',
+    'If you stop it or open something else, it is graded as it is.',
+    '',
+  ]);
+  expect(JSON.parse(run('status --json'))).toMatchObject({ mode: 'lab', lab: { id, mode: 'test' } });
+  expect(run('check')).toBe(
+    '2> cka-lab: A test is in progress, so `cka-lab check` is not available. Run `cka-lab submit` to have the test graded. The task then continues as practice.\n=> 1\n',
+  );
+  expect(run('stop')).toBe(
+    `The test ${id} ended and was graded as it was: 0 of 100 points.\nStopped ${id}. Switched to the sandbox cluster.\n`,
+  );
+  expect(countEvidence()).toBe(1);
+  expect(
+    run('dispute'),
+  ).toBe(`Withdrew the result of the test ${id} (0 of 100 points). It no longer counts toward your estimate. To restore it, run \`cka-lab dispute 1 --undo\`.
+Wrote ~/cka-lab-dispute-${id}.md
+Read the file before you attach it to a bug report.
+`);
+  expect(countEvidence()).toBe(0);
+  expect(run('dispute --undo')).toBe(`Restored the result of the test ${id} (0 of 100 points).\n`);
+  expect(run('test gen-rbac --seed 1').split('\n').at(-2)).toBe(
+    'You have recently seen this task or one like it, so it opened as practice and not as a test.',
+  );
+  expect([JSON.parse(run('status --json')).lab.mode, countEvidence()]).toEqual(['practice', 1]);
+});

@@ -44,7 +44,7 @@ it('shows the score per check, hints below the task, and the solution on request
   await type(keys.f3);
   expect(frame()).toMatch(/── Hint 1 of 2 ─+\n Look at `kubectl create --help`\./);
   await type(keys.f4);
-  expect(frame()).toContain('Show the solution? It costs 100 points.  y Yes  n No');
+  expect(frame()).toContain('You have not solved this lab yet. Show the solution?  y Yes  n No');
   await type('y');
   expect(frame()).toMatchSnapshot('solution');
   await type(keys.escape, keys.f6);

@@ -4,9 +4,17 @@ import { type Action, isFunctionKey } from '#app/ui/frame/actions.ts';
 /** The actions that may have each key. F8 and F9 also close what they opened. */
 const actionsByKey: Readonly<Record<string, readonly string[]>> = {
   f1: ['help'],
-  f2: ['lab.check', 'steps.check'],
-  f3: ['lab.hint', 'lab.hintsLeft', 'tutorial.hint', 'steps.unfold', 'steps.fold'],
-  f4: ['lab.solution', 'review.solution', 'drill.solution', 'drill.skip', 'tutorial.answer', 'tutorial.giveUp'],
+  f2: ['lab.check', 'lab.submit', 'steps.check'],
+  f3: ['lab.noHelp', 'lab.hint', 'lab.hintsLeft', 'tutorial.hint', 'steps.unfold', 'steps.fold'],
+  f4: [
+    'lab.noHelp',
+    'lab.solution',
+    'review.solution',
+    'drill.solution',
+    'drill.skip',
+    'tutorial.answer',
+    'tutorial.giveUp',
+  ],
   f5: ['exam.previous', 'tutorial.previous', 'steps.previous'],
   f6: ['back', 'home', 'lab.list', 'exam.tasks', 'drill.end', 'drill.list', 'steps.course'],
   f7: ['lab.next', 'menu.next', 'exam.next', 'tutorial.next', 'tutorial.finish', 'steps.next'],

@@ -78,7 +78,7 @@ it('leaves eight rows to the terminal at 80x24, and lists all failed checks', as
   expect(frame()).toMatchSnapshot();
   const countTerminalRows = () =>
     frame().split('\n').length -
-    3 -
+    2 -
     frame()
       .split('\n')
       .findIndex((row) => row.includes('[1 base]'));

@@ -30,7 +30,7 @@ it('shows the whole task until the terminal needs the rows, and again on Ctrl-T'
 });
 
 it('hides the documentation links before any part of the task', async () => {
-  const { frame, type, deps } = await openLongLab(80, 25, 6);
+  const { frame, type, deps } = await openLongLab(80, 24, 6);
   Object.assign(deps.session.opened().lab, { docs: [{ title: 'Pods', url: 'https://kubernetes.io/docs/' }] });
   await type('x');
   expect(frame()).toMatch(/^ cka-lab.*\n Namespace.*• step 6\n\n Documentation\n Pods: \S+\n── \[1 base\] {2}\+ ─+\n/s);

@@ -57,7 +57,7 @@ function listTestActions(app: App, { selected, selectedFamily }: LabSearch): Act
       name: 'labs.test',
       letter: 'e',
       keys: ['ctrl-t'],
-      priority: 7,
+      priority: selectedFamily ? 8 : 3,
       run: () => app.busy('', () => openTest(app, app.session.progress.pickTest({ subject }).task)),
     },
   ];
