@@ -7,6 +7,8 @@ import { indexOfElement, orderMerged, sameElement } from './strategicOrder.ts';
 export interface SchemaLookup {
   /** For lists of objects, the field that identifies an element. */
   readonly mergeKey?: string | undefined;
+  /** x-kubernetes-list-map-keys, by which kustomize merges. */
+  readonly listKeys?: readonly string[] | undefined;
   /** x-kubernetes-patch-strategy: 'merge', 'replace', 'retainKeys'. */
   readonly strategy: readonly string[];
   child(field: string): SchemaLookup | undefined;
@@ -211,3 +213,16 @@ function mergeMaps(
  */
 export const strategicMergePatch = (original: Json, patch: Json, schema: SchemaLookup | undefined): Json =>
   mergeMaps(deepCopy(original), deepCopy(patch), schema);
+
+/** Returns what is left of a patch after upstream has merged it, which removes the directives and the lists they order. */
+export function consumePatch(patch: Json): Json {
+  if (Array.isArray(patch)) return patch.map(consumePatch);
+  if (!isObject(patch)) return patch;
+  const isConsumed = (key: string): boolean =>
+    key === patchDirectives.retainKeys ||
+    key.startsWith(patchDirectives.elementOrder) ||
+    Object.hasOwn(patch, patchDirectives.elementOrder + key);
+  return Object.fromEntries(
+    Object.entries(patch).flatMap(([key, value]) => (isConsumed(key) ? [] : [[key, consumePatch(value)]])),
+  );
+}

@@ -182,6 +182,7 @@ export function createPatchLookup(schema: OpenApiSchema): SchemaLookup {
   const strategy = schema['x-kubernetes-patch-strategy'] ?? here['x-kubernetes-patch-strategy'];
   return {
     mergeKey,
+    listKeys: schema['x-kubernetes-list-map-keys'] ?? here['x-kubernetes-list-map-keys'],
     strategy: strategy ? strategy.split(',') : [],
     child: (field: string) => {
       const child = getOwn(properties, field) ?? additionalProperties;

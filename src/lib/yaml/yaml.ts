@@ -15,6 +15,9 @@ export const parseYaml = (text: string): Json => new YamlParser(text).document()
 /** Like `parseYaml`, but follows the newer go-yaml, in which `yes` and `on` are strings. */
 export const parseYamlStrictly = (text: string): Json => new YamlParser(text, resolveStrictly).document();
 
+/** Like `parseYamlStrictly`, but as kustomize looks up the fields of a patch: a repeated key has its first value. */
+export const parseYamlPatch = (text: string): Json => new YamlParser(text, resolveStrictly, true).document();
+
 /** An invalid document separator. Files are split before parsing, and only a comment may follow `---` on its line. */
 export class SeparatorError extends Error {
   constructor(

@@ -46,6 +46,8 @@ export interface YamlStyle {
   width: number;
   /** Prints whole numbers in float format too: `1e+06`. */
   hasFloats?: boolean;
+  /** Prints keys in their own order instead of sorting them. */
+  keepsOrder?: boolean;
 }
 
 interface AllowedStyles {
@@ -200,7 +202,7 @@ class Printer {
     const keys = Object.keys(value).filter((key) => value[key] !== undefined);
     const pad = ' '.repeat(indent);
     return keys
-      .sort(naturalOrder)
+      .sort(this.style.keepsOrder ? () => 0 : naturalOrder)
       .map((key) => {
         const written = scalarText(key, indent, indent + 2, true, this.style.width);
         const isSimple = Buffer.byteLength(key) <= longestSimpleKey;

@@ -37,9 +37,12 @@ class Mapping {
   private readonly own: Record<string, Json> = {};
   private readonly lent: Record<string, Json> = Object.create(null);
 
+  constructor(private readonly keepsFirstKey: boolean) {}
+
   add(key: { value: Json; isMerge: boolean }, value: Json): void {
     if (!key.isMerge) {
-      this.own[keyText(key.value, value)] = value;
+      const name = keyText(key.value, value);
+      if (!this.keepsFirstKey || !Object.hasOwn(this.own, name)) this.own[name] = value;
       return;
     }
     const sources = Array.isArray(value) ? value : [value];
@@ -76,6 +79,8 @@ export class YamlParser {
   constructor(
     text: string,
     private readonly resolve: typeof resolvePlain = resolvePlain,
+    /** Of a repeated key, the first value is kept instead of the last. */
+    private readonly keepsFirstKey = false,
   ) {
     this.scanner = new YamlScanner(text);
   }
@@ -206,7 +211,7 @@ export class YamlParser {
 
   private blockMapping(): Json {
     const { mark } = this.scanner.next();
-    const mapping = new Mapping();
+    const mapping = new Mapping(this.keepsFirstKey);
     const part = (): Json => (this.is('key', 'value', 'blockEnd') ? null : this.node(true, true));
     while (!this.takes('blockEnd')) {
       if (!this.is('key', 'value')) this.fail('did not find expected key', mark);
@@ -230,7 +235,7 @@ export class YamlParser {
   /** Parses a single-entry mapping in a flow sequence, such as `[a: b]`. */
   private pair(): Json {
     this.scanner.next();
-    const mapping = new Mapping();
+    const mapping = new Mapping(this.keepsFirstKey);
     const key = this.key(() => (this.is('value', ',', ']') ? null : this.node(false, false)));
     this.add(mapping, key, this.takes('value') && !this.is(',', ']') ? this.node(false, false) : null);
     return mapping.value;
@@ -238,7 +243,7 @@ export class YamlParser {
 
   private flowMapping(): Json {
     const { mark } = this.scanner.next();
-    const mapping = new Mapping();
+    const mapping = new Mapping(this.keepsFirstKey);
     for (let isFirst = true; !this.takes('}'); isFirst = false) {
       if (!isFirst && !this.takes(',')) this.fail("did not find expected ',' or '}'", mark);
       if (this.is('}')) continue;

@@ -1,6 +1,8 @@
 // Strategic merge as kustomize implements it: uses the kind's schema if known, and puts a list's patched items before
 // its other items.
-import { deepCopy, getOwn, type Json, isObject } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { toStyledYaml } from '#lib/yaml/yamlPrint.ts';
+import { CommandError } from '../errors.ts';
 import type { SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
 
 /**
@@ -24,22 +26,59 @@ function withoutDirectives(value: Json): Json {
   return out;
 }
 
-function mergeItems(live: Json[], patch: Json[], key: string, items: Lookup): Json {
+const keyValuesOf = (item: Json, keys: readonly string[]): string[] => keys.map((key) => String(item?.[key] ?? ''));
+
+/**
+ * Items match if all their keys are equal. Of several keys, such as a port and its protocol, one that only one side sets
+ * makes kustomize drop the patch's item. An item without any key deletes the items that have one.
+ */
+function mergeItems(live: Json[] | undefined, patch: Json[], keys: readonly string[], items: Lookup): Json {
   if (patch.some((item) => item?.$patch === 'replace')) return withoutDirectives(patch);
-  const known = new Map<Json, Json>(live.map((item) => [item?.[key], item]));
+  const hasKey = (item: Json): boolean => keyValuesOf(item, keys).some(Boolean);
+  if (!live) {
+    const keyless = patch.findIndex((item) => !hasKey(item));
+    return withoutDirectives(keyless < 0 ? patch : patch.filter((item, i) => i <= keyless || !hasKey(item)));
+  }
+  let rest = live;
   const merged: Json[] = [];
+  const seen: string[][] = [];
   for (const item of patch) {
-    const old = known.get(item?.[key]);
-    known.delete(item?.[key]);
-    if (item?.$patch === 'delete') continue;
-    const value = old === undefined ? withoutDirectives(item) : mergeValue(old, item, items);
+    const values = keyValuesOf(item, keys);
+    if (seen.some((other) => deepEqual(other, values))) continue;
+    seen.push(values);
+    const old = hasKey(item) ? rest.find((each) => deepEqual(keyValuesOf(each, keys), values)) : undefined;
+    const overlaps = (other: string[]): boolean =>
+      other.some((value, i) => value === values[i]) &&
+      other.every((value, i) => value === values[i] || !value || !values[i]);
+    if (old === undefined && keys.length > 1 && rest.some((each) => overlaps(keyValuesOf(each, keys)))) continue;
+    rest = rest.filter((each) => (hasKey(item) ? each !== old : !hasKey(each)));
+    const value = hasKey(item) ? mergeValue(old, item, items) : undefined;
     if (value !== undefined) merged.push(value);
   }
-  return [...merged, ...live.filter((item) => known.has(item?.[key])).map(deepCopy)];
+  return [...merged, ...rest.map(deepCopy)];
+}
+
+const nodeKindOf = (value: Json): string =>
+  Array.isArray(value) ? 'SequenceNode' : isObject(value) ? 'MappingNode' : 'ScalarNode';
+
+function checkPatch(live: Json, patch: Json): void {
+  const [expected, found] = [nodeKindOf(live), nodeKindOf(patch)];
+  if (live !== undefined && live !== null && expected !== found) {
+    const contents = toStyledYaml(patch, {
+      listIndent: 0,
+      width: Number.POSITIVE_INFINITY,
+      keepsOrder: true,
+    }).trimEnd();
+    throw new CommandError(`wrong node kind: expected ${expected} but got ${found}: node contents:\n${contents}`);
+  }
+  const strategy = isObject(patch) ? patch.$patch : undefined;
+  if (strategy !== undefined && !['delete', 'merge', 'replace'].includes(strategy))
+    throw new CommandError(`unknown patch strategy '${strategy}'`);
 }
 
 /** Returns the patched value, or undefined if the patch deletes it. */
 export function mergeValue(live: Json, patch: Json, schema: Lookup): Json {
+  checkPatch(live, patch);
   if (isObject(patch)) {
     if (patch.$patch === 'delete') return undefined;
     if (patch.$patch === 'replace' || !isObject(live)) return withoutDirectives(patch);
@@ -52,7 +91,7 @@ export function mergeValue(live: Json, patch: Json, schema: Lookup): Json {
     }
     return out;
   }
-  if (Array.isArray(patch) && Array.isArray(live) && schema?.mergeKey && schema.strategy?.includes('merge'))
-    return mergeItems(live, patch, schema.mergeKey, schema.items());
+  if (Array.isArray(patch) && schema?.mergeKey && schema.strategy?.includes('merge'))
+    return mergeItems(live ?? undefined, patch, schema.listKeys ?? [schema.mergeKey], schema.items());
   return Array.isArray(patch) ? withoutDirectives(patch) : patch;
 }

@@ -4,7 +4,7 @@ import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
 import { deepEqual, type Json, isObject } from '#lib/json.ts';
-import { parseYamlStrictly, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
+import { parseYamlPatch, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
@@ -23,7 +23,7 @@ function parse(text: string): ParsedPatch {
     // A list in brackets must be valid JSON; only a block list is parsed as YAML.
     if (text.startsWith('[')) JSON.parse(text);
     const documents = splitYamlDocuments(text)
-      .map(parseYamlStrictly)
+      .map(parseYamlPatch)
       .filter((d) => d !== null);
     if (documents.length === 1 && Array.isArray(documents[0]))
       return documents[0].every(isObject) ? { operations: documents[0] } : undefined;

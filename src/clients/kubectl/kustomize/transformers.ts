@@ -172,7 +172,8 @@ function splitImage(image: string): ImageName {
 function renameImage(image: Json, { name, newName, newTag, tagSuffix, digest }: Json): Json {
   if (typeof image !== 'string') return image;
   const current = splitImage(image);
-  if (current.name !== name) return image;
+  // The name may include the tag and the digest.
+  if (![current.name, `${current.name}:${current.tag}`, image].includes(name)) return image;
   const imageName = newName || current.name;
   if (newTag && digest) return `${imageName}:${newTag}@${digest}`;
   if (digest) return `${imageName}@${digest}`;
