@@ -92,6 +92,13 @@ export class DiscoveryMapper implements RestMapper {
     );
   }
 
+  staleGroupVersions(): string[] {
+    const served = this.groupVersions();
+    return [...this.groups()]
+      .flatMap(({ name: group, versions }) => versions.map((version) => formatGroupVersion({ group, version })))
+      .filter((each) => !served.includes(each));
+  }
+
   all(): RestMapping[] {
     return this.withDiscoveryAttempts(1, () => this.preferred());
   }

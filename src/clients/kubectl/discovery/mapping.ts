@@ -50,6 +50,8 @@ export interface RestMapper {
    * unavailable.
    */
   groupVersions(): readonly string[];
+  /** Returns the group versions whose aggregated API server is unavailable. */
+  staleGroupVersions(): readonly string[];
   /** Discards cached discovery data so that newly created kinds are found. */
   reset(): void;
 }

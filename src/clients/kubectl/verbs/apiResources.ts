@@ -103,6 +103,9 @@ export const apiResources: KubectlVerb = {
     else if (output === '' || output === 'wide')
       call.environment.stdout(tableText(found, output === 'wide', !flags.bool('no-headers')));
     else printStructured(call, found);
-    return 0;
+    const stale = call.factory.mapper().staleGroupVersions();
+    if (stale.length === 0) return 0;
+    const reasons = stale.map((each) => `${each}: stale GroupVersion discovery: ${each}`).sort(byCodePoint);
+    throw new CommandError(`unable to retrieve the complete list of server APIs: ${reasons.join(', ')}`);
   },
 };

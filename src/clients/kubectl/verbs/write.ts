@@ -54,13 +54,20 @@ export function createInfo(call: KubectlCall, info: ResourceInfo, body: Json, qu
   });
 }
 
-export const replaceInfo = (
+/** A body without a resourceVersion gets the live object's, because custom resources allow no unconditional update. */
+export function replaceInfo(
   call: KubectlCall,
   info: ResourceInfo,
   body: Json,
   subresource?: string,
   query = writeQuery(call),
-): Json => call.factory.request('PUT', pathOfInfo(info, subresource), { body, query });
+): Json {
+  const path = pathOfInfo(info, subresource);
+  const live = body.metadata?.resourceVersion ? undefined : call.factory.response('GET', path);
+  const resourceVersion = live?.code === 200 ? live.body.metadata?.resourceVersion : undefined;
+  const sent = resourceVersion ? { ...body, metadata: { ...body.metadata, resourceVersion } } : body;
+  return call.factory.request('PUT', path, { body: sent, query });
+}
 
 export function patchInfo(
   call: KubectlCall,

@@ -12,7 +12,7 @@ import { toCompactJson } from '#lib/go/json.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ApiError, badRequest, createApiError, invalid } from '../../apimachinery/status.ts';
-import { strategicMergePatch } from '../../apimachinery/strategicMerge.ts';
+import { consumePatch, strategicMergePatch } from '../../apimachinery/strategicMerge.ts';
 import { handleServerSideApply } from '../apply.ts';
 import type { ApiHandlerResult, ResourceContext } from '../context.ts';
 import { decodeObject } from '../decodeBody.ts';
@@ -48,7 +48,8 @@ const patchers: Readonly<Record<string, Patcher>> = {
 /** Rejects the whole patch if it has a type mismatch. The error does not include a field path. */
 function checkTypes(result: Json, patch: Json, schema: OpenApiSchema): void {
   const typeError = findConversionError(result, schema);
-  if (typeError) throw invalid({ group: '', resource: '' }, '', [invalidValue('patch', goValue(patch), typeError)]);
+  if (typeError)
+    throw invalid({ group: '', resource: '' }, '', [invalidValue('patch', goValue(consumePatch(patch)), typeError)]);
 }
 
 function objectPatch(patch: Json, before = ''): Json {
@@ -141,10 +142,11 @@ function sortTouchedKeys(value: Json, patch: Json): Json {
 function invalidPatchError({ request }: ResourceContext, result: Json, reason: string): ApiError {
   const { body, headers } = request;
   const isStrategic = (headers?.contentType ?? strategic) === strategic;
+  const prefix = isStrategic && reason.startsWith('illegal base64') ? 'error decoding from json: ' : '';
   const text = (): string =>
     toCompactJson(sortTouchedKeys(inFieldOrder(result), Array.isArray(body) ? touchedPaths(body) : body), false);
   return invalid({ group: '', resource: '' }, '', [
-    invalidValue('patch', isStrategic ? goValue(body) : text(), reason),
+    invalidValue('patch', isStrategic ? goValue(consumePatch(body)) : text(), `${prefix}${reason}`),
   ]);
 }
 

@@ -12,6 +12,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind } from '../shared/resources.ts';
+import { findScaleTarget } from './scaleTarget.ts';
 import { normalizeDesiredReplicas } from './limits.ts';
 import { type HpaHistoryByKey, getOrCreateHistory, type HpaHistory, recordScaleEvent } from './history.ts';
 import { MetricError, type ReplicaProposal, proposeReplicas, type HpaScaleTarget } from './metrics.ts';
@@ -83,11 +84,12 @@ class HpaSync {
     const { client } = this.context;
     const { scaleTargetRef } = this.hpa.spec;
     try {
-      const at = resourceOfKind(client, { apiVersion: scaleTargetRef.apiVersion ?? 'v1', kind: scaleTargetRef.kind });
+      const at = findScaleTarget(client, scaleTargetRef);
       if (!at)
         throw new Error(
           `no matches for kind "${scaleTargetRef.kind}" in group "${scaleTargetRef.apiVersion?.split('/')[0] ?? ''}"`,
         );
+      if (!at.isScalable) throw new Error('the server could not find the requested resource');
       const found = client.get(at.resource, scaleTargetRef.name, this.hpa.metadata.namespace);
       this.condition(
         'AbleToScale',

@@ -18,7 +18,7 @@ export function dryRunApply(call: KubectlCall, info: ResourceInfo, current: Json
     // Always include annotations, even if empty, as the last applied configuration does. Otherwise they would appear to
     // have been removed.
     const { metadata } = info.object;
-    const patch = createApplyPatch(info, current, {
+    const patch = createApplyPatch(call, info, current, {
       ...info.object,
       metadata: { ...metadata, annotations: metadata?.annotations ?? {} },
     });
@@ -30,6 +30,6 @@ export function dryRunApply(call: KubectlCall, info: ResourceInfo, current: Json
     };
     return patchInfo(call, info, patch.type, body, { query });
   } catch (error) {
-    throw addSource('applying', info.source, error);
+    throw addSource('patching', info.source, error);
   }
 }

@@ -1,5 +1,6 @@
 // Client-side apply of one object: a three-way patch from the last applied, desired and live configurations.
-import { goQuote } from '#lib/go/goFormat.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote, goValue } from '#lib/go/goFormat.ts';
 import { createThreeWayJSONMergePatch, mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
@@ -7,12 +8,12 @@ import { createThreeWayMergePatch } from '#kubernetes/apimachinery/strategicDiff
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import type { KubectlCall, Program } from '../../call.ts';
-import { addSource } from '../../errors.ts';
+import { addSource, CommandError } from '../../errors.ts';
 import { getDryRunStrategy, sortedKeys } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { type DeletedObject, waitUntilGone } from '../delete/wait.ts';
 import { assertNoApplyConflicts } from './conflicts.ts';
-import { compactJson, lastAppliedOf, withConfiguration } from '../lastApplied.ts';
+import { compactJson, lastAppliedAnnotation, lastAppliedOf, withConfiguration } from '../lastApplied.ts';
 import { createInfo, patchInfo, pathOfInfo, writeQuery } from '../write.ts';
 
 /**
@@ -31,15 +32,39 @@ interface Patch {
   body: Json;
 }
 
+function computePatch({ object }: ResourceInfo, current: Json, modified: Json): Patch {
+  const original = lastAppliedOf(current);
+  const schema = patchLookupForKind(object.apiVersion, object.kind);
+  if (schema) return { type: 'strategic', body: createThreeWayMergePatch(original, modified, current, schema) };
+  const body = createThreeWayJSONMergePatch(original, modified, current);
+  if (modified.kind !== current.kind) throw new CommandError(`precondition failed for: ${goValue(body)}`);
+  return { type: 'merge', body };
+}
+
 /**
  * Computes the patch that makes `current` match the file. `modified` is the file's object, with or without the
  * last-applied annotation.
  */
-export function createApplyPatch(info: ResourceInfo, current: Json, modified = withConfiguration(info.object)): Patch {
-  const original = lastAppliedOf(current);
-  const schema = patchLookupForKind(info.object.apiVersion, info.object.kind);
-  if (schema) return { type: 'strategic', body: createThreeWayMergePatch(original, modified, current, schema) };
-  return { type: 'merge', body: createThreeWayJSONMergePatch(original, modified, current) };
+export function createApplyPatch(
+  call: KubectlCall,
+  info: ResourceInfo,
+  current: Json,
+  modified = withConfiguration(info.object),
+): Patch {
+  try {
+    return computePatch(info, current, modified);
+  } catch (error) {
+    const reason = errorMessage(error);
+    // Upstream tries a strategic merge patch with each of its schemas.
+    if (patchLookupForKind(info.object.apiVersion, info.object.kind))
+      for (const spec of ['openapi v3', 'openapi'])
+        call.environment.stderr(`warning: error calculating patch from ${spec} spec: ${reason}\n`);
+    const original = current.metadata.annotations?.[lastAppliedAnnotation] ?? '';
+    const [wanted, live] = [modified, current].map((object) => compactJson(sortedKeys(object)));
+    throw new CommandError(
+      `creating patch with:\noriginal:\n${original}\nmodified:\n${wanted}\n\ncurrent:\n${live}\n\nfor: ${reason}`,
+    );
+  }
 }
 
 const isEmpty = (patch: Patch): boolean => Object.keys(patch.body).length === 0;
@@ -89,15 +114,15 @@ function send(call: KubectlCall, info: ResourceInfo, patch: Patch): Json {
 
 /** Computes the patch. With --overwrite=false, throws if it conflicts with changes to the live object. */
 function createCheckedPatch(call: KubectlCall, info: ResourceInfo, live: Json): Patch {
-  const patch = createApplyPatch(info, live);
   const schema = patchLookupForKind(info.object.apiVersion, info.object.kind);
   try {
+    const patch = createApplyPatch(call, info, live);
     if (schema && !call.flags.bool('overwrite'))
       assertNoApplyConflicts(call, patch.body, withConfiguration(info.object), live, schema);
+    return patch;
   } catch (error) {
     throw wrapPatchError(error, info);
   }
-  return patch;
 }
 
 /** Patches the live object to match the file. */

@@ -122,7 +122,9 @@ export function applyCustomDefaults(value: Json, schema: StructuralSchema): void
   }
   for (const field of Object.keys(value)) {
     const child = fieldSchema(schema, field);
-    if (child) applyCustomDefaults(value[field], child);
+    if (!child) continue;
+    if (value[field] === null && !child.nullable && schema.additionalProperties !== true) delete value[field];
+    else applyCustomDefaults(value[field], child);
   }
 }
 
