@@ -199,7 +199,7 @@ drills:
     goal: On `controlplane`, find the version to which kubeadm can upgrade the cluster, and write it to `/tmp/__FILE__.txt`.
     tip: '`kubeadm upgrade plan` does not upgrade anything. Near the end, it prints the `kubeadm upgrade apply` command.'
     prepare:
-      - ssh controlplane apt-get install -y --allow-change-held-packages kubeadm=__K8S_LATEST__-1.1
+      - ssh controlplane 'apt-get install -y --allow-change-held-packages kubeadm=__K8S_LATEST__-1.1 && apt-mark hold kubeadm'
     checks:
       - kind: host
         host: controlplane

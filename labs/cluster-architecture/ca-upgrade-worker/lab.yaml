@@ -38,7 +38,7 @@ hints:
   - The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`. Then run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
 prepare:
   - ssh __NODE__ 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
-  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1'
+  - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
   - ssh __NODE__ systemctl restart kubelet
   - >-
     ssh controlplane 'kubectl get configmap kubelet-config -n kube-system -o yaml

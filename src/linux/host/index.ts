@@ -106,6 +106,7 @@ export {
   reservedPids,
 } from './processes.ts';
 export {
+  additionalSchedulerName,
   findRunOfProgram,
   hasUncheckedApiClient,
   invalidateRunIndex,
@@ -179,6 +180,7 @@ export {
   exitStatusName,
   stopUnit,
   type UnitExit,
+  hasBadSetting,
 } from './units.ts';
 export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
 export { uidOf } from './users.ts';
@@ -190,3 +192,4 @@ export {
   kubeletReleaseOf,
   kubeletVersionOf,
 } from './release.ts';
+export { programFilesByPackage } from './disk/packageFiles.ts';

@@ -61,11 +61,14 @@ export function* expandText(shell: Shell, text: string): ShellProgram<string> {
   return (yield* expandHereDocument(shell, document.body)).slice(0, -1);
 }
 
+/** One pass, so that an escaped backslash does not go on to join two lines. */
+const unescapeHereDocument = (text: string): string => text.replace(/\\(?:([$`\\])|\n)/g, '$1');
+
 export function* expandHereDocument(shell: Shell, body: HereDocBody): ShellProgram<string> {
-  if (!body.parts) return body.text.replace(/\\([$`\\])/g, '$1').replace(/\\\n/g, '');
+  if (!body.parts) return unescapeHereDocument(body.text);
   let out = '';
   for (const part of body.parts) {
-    if (part.type === 'Literal') out += part.text.replace(/\\([$`\\])/g, '$1').replace(/\\\n/g, '');
+    if (part.type === 'Literal') out += unescapeHereDocument(part.text);
     else out += (yield* piecesOf(shell, part, true)).map(({ text }) => text).join('');
   }
   return out;

@@ -1,5 +1,6 @@
 // Daemon binaries, sockets and directories installed by packages. Commands that the user runs are provided by the shell
 // instead.
+import { textAfterLast } from '#lib/strings.ts';
 import type { HostState } from '../state.ts';
 import { directoryEntry, type BaseFileSource, executableFile, socketFile } from './tree.ts';
 
@@ -12,24 +13,40 @@ const ifInstalled = (names: string, source: BaseFileSource): BaseFileSource => {
 const ifUnitActive = (unit: string, source: BaseFileSource) => (host: HostState) =>
   host.units[unit]?.active === 'active' ? (typeof source === 'function' ? source(host) : source) : undefined;
 
-const plugins = { bridge: 3_989_666, 'host-local': 3_002_530, loopback: 2_957_474, portmap: 3_555_490 };
+const containerd = {
+  '/usr/bin/containerd': 44_113_480,
+  '/usr/bin/containerd-shim-runc-v2': 8_052_920,
+  '/usr/bin/runc': 12_476_040,
+};
+const docker = { '/usr/bin/dockerd': 84_201_736 };
+
+/** The size of each program, by package and path. */
+export const programFilesByPackage: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  containerd,
+  'containerd.io': containerd,
+  'cri-dockerd': { '/usr/bin/cri-dockerd': 47_505_408 },
+  'docker-ce': docker,
+  'docker.io': docker,
+  haproxy: { '/usr/sbin/haproxy': 2_898_920 },
+  kubelet: { '/usr/bin/kubelet': 60_338_472 },
+  'kubernetes-cni': {
+    '/opt/cni/bin/bridge': 3_989_666,
+    '/opt/cni/bin/host-local': 3_002_530,
+    '/opt/cni/bin/loopback': 2_957_474,
+    '/opt/cni/bin/portmap': 3_555_490,
+  },
+};
+
+const ownersOf = (path: string): string =>
+  Object.entries(programFilesByPackage)
+    .flatMap(([name, files]) => (path in files ? [name] : []))
+    .join(' ');
 
 export const packageFiles: Readonly<Record<string, BaseFileSource>> = {
-  '/usr/bin/kubelet': ifInstalled('kubelet', executableFile('kubelet', 60_338_472)),
-  '/usr/bin/containerd': ifInstalled('containerd containerd.io', executableFile('containerd', 44_113_480)),
-  '/usr/bin/containerd-shim-runc-v2': ifInstalled(
-    'containerd containerd.io',
-    executableFile('containerd-shim-runc-v2', 8_052_920),
-  ),
-  '/usr/bin/cri-dockerd': ifInstalled('cri-dockerd', executableFile('cri-dockerd', 47_505_408)),
-  '/usr/bin/dockerd': ifInstalled('docker-ce docker.io', executableFile('dockerd', 84_201_736)),
-  '/usr/sbin/haproxy': ifInstalled('haproxy', executableFile('haproxy', 2_898_920)),
-  '/usr/bin/runc': ifInstalled('containerd containerd.io', executableFile('runc', 12_476_040)),
   ...Object.fromEntries(
-    Object.entries(plugins).map(([name, size]) => [
-      `/opt/cni/bin/${name}`,
-      ifInstalled('kubernetes-cni', executableFile(name, size)),
-    ]),
+    Object.values(programFilesByPackage)
+      .flatMap((files) => Object.entries(files))
+      .map(([path, size]) => [path, ifInstalled(ownersOf(path), executableFile(textAfterLast(path, '/'), size))]),
   ),
   '/run/cri-dockerd.sock': ifInstalled('cri-dockerd', ifUnitActive('cri-docker', socketFile())),
   '/run/containerd/containerd.sock': ifInstalled('containerd containerd.io', ifUnitActive('containerd', socketFile())),

@@ -14,13 +14,15 @@ import {
   uninstall,
 } from './installed.ts';
 import { comparePackageVersions, type AvailablePackageVersion, listAvailableVersions } from './repositories.ts';
-import { runPostInstall, runPackageRemoval } from './maintainerScripts.ts';
+import { installPackages, runPackageRemoval } from './maintainerScripts.ts';
 import { updatePackageLists } from './update.ts';
 
 class AptError extends Error {
   /** A `cka-lab:` line to print after the error. */
   notice: string | undefined;
 }
+
+const heldPackagesError = 'Held packages were changed and -y was used without --allow-change-held-packages.';
 
 const unknownPackageError = (name: string): AptError =>
   Object.assign(new AptError(`Unable to locate package ${name}`), { notice: explainMissingPackage(name) });
@@ -113,9 +115,8 @@ function selectPackage(
 const list = (title: string, names: readonly string[]): string[] =>
   names.length > 0 ? [title, `  ${[...names].sort().join(' ')}`] : [];
 
-/** Performs the installation; earlier steps do not change the host. Running programs are not restarted. */
-function installPackages(machine: HostMachine, call: CommandCall, all: readonly PackageSelection[]): void {
-  const packages = getPackageTable(machine);
+/** Performs the installation; earlier steps do not change the host. */
+function installSelected(machine: HostMachine, call: CommandCall, all: readonly PackageSelection[]): void {
   all.forEach(({ name, offer }, i) =>
     printLines(call, `Get:${i + 1} ${offer.from.replace(/ +Packages$/, '')}  ${name} ${offer.version}`),
   );
@@ -126,12 +127,11 @@ function installPackages(machine: HostMachine, call: CommandCall, all: readonly 
       `Preparing to unpack .../${name}_${offer.version}_amd64.deb ...`,
       `Unpacking ${name} (${offer.version})${old ? ` over (${old.version})` : ''} ...`,
     );
-    packages[name] = { ...old, version: offer.version };
   }
   for (const { name, offer } of all) printLines(call, `Setting up ${name} (${offer.version}) ...`);
-  runPostInstall(
+  installPackages(
     machine,
-    all.map(({ name }) => name),
+    all.map(({ name, offer }) => ({ name, version: offer.version })),
   );
 }
 
@@ -179,13 +179,12 @@ function* applyChanges(
     `${newer.length} upgraded, ${fresh.length} newly installed, ${again.length > 0 ? `${again.length} reinstalled, ` : ''}${older.length > 0 ? `${older.length} downgraded, ` : ''}0 to remove and ${left.length} not upgraded.`,
   );
   if (wanted.length === 0 || simulates) return;
-  if (yes && changedHeld.length > 0 && !held)
-    throw new AptError('Held packages were changed and -y was used without --allow-change-held-packages.');
+  if (yes && changedHeld.length > 0 && !held) throw new AptError(heldPackagesError);
   if (yes && older.length > 0 && !downgrades)
     throw new AptError('Packages were downgraded and -y was used without --allow-downgrades.');
   if (!yes && changedHeld.length + older.length > 0) yield* confirmContinue(call);
   yield { for: 'instant', at: machine.now() + 2_000 + 1_500 * wanted.length };
-  installPackages(machine, call, wanted);
+  installSelected(machine, call, wanted);
 }
 
 function* confirmContinue(call: CommandCall): ShellProgram<void> {
@@ -198,7 +197,7 @@ function* remove(
   call: CommandCall,
   words: readonly string[],
   purges: boolean,
-  { simulates }: AptGetOptions,
+  { yes, held, simulates }: AptGetOptions,
 ): ShellProgram<void> {
   const machine = machineOf(call);
   const packages = getAllInstalledPackages(machine);
@@ -213,12 +212,14 @@ function* remove(
       ...(installed.some((name) => name === 'kubelet' || name === 'cri-tools') && packages.kubeadm ? ['kubeadm'] : []),
     ]),
   ].sort();
+  const changedHeld = all.filter((name) => packages[name]?.held);
   printLines(
     call,
     ...list(
       'The following packages will be REMOVED:',
       all.map((name) => name + (purges ? '*' : '')),
     ),
+    ...list('The following held packages will be changed:', changedHeld),
     `0 upgraded, 0 newly installed, ${all.length} to remove and ${listUpgradablePackages(machine).length} not upgraded.`,
   );
   if (simulates)
@@ -226,6 +227,8 @@ function* remove(
   if (all.length === 0 || simulates) return;
   if (all.some((name) => essential.includes(name)))
     throw new AptError('Removing essential system-critical packages is not permitted. This might break the system.');
+  if (yes && changedHeld.length > 0 && !held) throw new AptError(heldPackagesError);
+  if (!yes && changedHeld.length > 0) yield* confirmContinue(call);
   yield { for: 'instant', at: machine.now() + 1_500 };
   for (const name of all) {
     printLines(call, `Removing ${name} (${packages[name]?.version}) ...`);

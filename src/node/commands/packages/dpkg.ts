@@ -3,10 +3,10 @@ import { machineOf } from '../commandEnvironment.ts';
 import { getOwn } from '#lib/json.ts';
 import { type CommandCall, type ShellCommand, isRealOption, reportUnsimulated } from '#linux/shell/index.ts';
 import { readDebArchive } from './archive.ts';
-import { packagesProviding } from './debian.ts';
+import { listFiles, searchFiles, verifyFiles } from './dpkgFiles.ts';
 import { getAllInstalledPackages, matchesPackagePattern, getPackageTable } from './installed.ts';
 import { packageDescriptions } from './repositories.ts';
-import { runPostInstall } from './maintainerScripts.ts';
+import { installPackages } from './maintainerScripts.ts';
 
 function selectPackages(call: CommandCall, patterns: readonly string[]): string[] {
   const names = Object.keys(getAllInstalledPackages(machineOf(call))).sort();
@@ -98,29 +98,9 @@ function install(call: CommandCall, paths: readonly string[]): number {
     out.push(
       `Preparing to unpack ${path} ...\nUnpacking ${name} (${version})${old ? ` over (${old})` : ''} ...\nSetting up ${name} (${version}) ...\n`,
     );
-    packages[name] = { ...packages[name], version };
-    runPostInstall(machine, [name]);
+    installPackages(machine, [found]);
   }
   return 0;
-}
-
-/** `-S`: the package that a program belongs to. */
-function search(call: CommandCall, paths: readonly string[]): number {
-  const packages = getAllInstalledPackages(machineOf(call));
-  let code = 0;
-  for (const path of paths) {
-    const program = path.replace(/^(\/usr)?\/s?bin\//, '');
-    const owner = [...packagesProviding(program), program === 'crictl' ? 'cri-tools' : program].find((name) =>
-      getOwn(packages, name),
-    );
-    if (owner && call.shell.machine.program(program))
-      call.out.push(`${owner}: ${path.startsWith('/') ? path : `/usr/bin/${path}`}\n`);
-    else {
-      call.err.push(`dpkg-query: no path found matching pattern ${path.startsWith('/') ? path : `*${path}*`}\n`);
-      code = 1;
-    }
-  }
-  return code;
 }
 
 function architecture({ out }: CommandCall): number {
@@ -134,8 +114,12 @@ const verbs: Readonly<Record<string, (call: CommandCall, words: readonly string[
   '-l': listPackages,
   '--list': listPackages,
   '--get-selections': selections,
-  '-S': search,
-  '--search': search,
+  '-L': listFiles,
+  '--listfiles': listFiles,
+  '-S': searchFiles,
+  '--search': searchFiles,
+  '-V': verifyFiles,
+  '--verify': verifyFiles,
   '--print-architecture': architecture,
   '-s': status,
   '--status': status,
@@ -198,7 +182,7 @@ export const dpkgQuery: ShellCommand = function* (call) {
     );
   const [verb = '', ...words] = call.args;
   const handler = getOwn(verbs, verb);
-  if (handler && verb !== '--get-selections') return handler(call, words);
+  if (handler && verb !== '--get-selections' && handler !== verifyFiles) return handler(call, words);
   if (isRealDpkgOption(call, verb)) return reportUnsimulated(call, verb);
   call.err.push(
     verb === '' ? 'dpkg-query: error: need an action option\n' : `dpkg-query: error: unknown option ${verb}\n`,

@@ -1,4 +1,4 @@
-// The side effects of installing or removing a package: its services are started now and at boot, or stopped.
+// Installs and removes the files of packages, and starts or stops their services.
 import { getOwn } from '#lib/json.ts';
 import {
   unitKeyOf,
@@ -10,6 +10,8 @@ import {
   unitFilesByPackage,
 } from '#linux/host/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
+import { getPackageTable } from './installed.ts';
+import { isConfigFile, listProgramFiles } from './ownedFiles.ts';
 
 const isUnit = (path: string): boolean => /^\/usr\/lib\/systemd\/system\/[^/]+\.service$/.test(path);
 const unitNameOf = (path: string): string => unitKeyOf(path.slice(path.lastIndexOf('/') + 1));
@@ -22,19 +24,38 @@ const packagedContainerdConfigs: Readonly<Record<string, string>> = { 'container
 
 const containerdConfigPath = '/etc/containerd/config.toml';
 
-export function runPostInstall(machine: HostMachine, names: readonly string[]): void {
+/** Writes the files of a package, and returns the paths that were missing. */
+function unpack(machine: HostMachine, name: string, isNew: boolean): string[] {
+  const { host } = machine;
+  restorePackageFiles(host, name);
+  // The base disk has the original programs.
+  for (const path of listProgramFiles(name)) delete host.files[path];
+  const files = Object.entries(getOwn(unitFilesByPackage, name) ?? {}).filter(
+    ([path]) => !isConfigFile(path) || (isNew && !host.files[path]),
+  );
+  const missing = files.map(([path]) => path).filter((path) => !host.files[path]);
+  for (const [path, file] of files) {
+    const old = host.files[path];
+    if (old?.text !== file.text || old.mode !== file.mode || old.link !== file.link)
+      host.files[path] = { ...file, ...(old ? { at: machine.now() } : {}) };
+  }
+  return missing;
+}
+
+/** Installs, upgrades or reinstalls packages. Each of these releases a hold. Running programs are not restarted. */
+export function installPackages(machine: HostMachine, versions: readonly { name: string; version: string }[]): void {
   const { host, hostname, environment } = machine;
-  for (const name of names) restorePackageFiles(host, name);
-  const config = names.map((name) => getOwn(packagedContainerdConfigs, name)).find(Boolean);
-  if (config && !host.files[containerdConfigPath])
-    host.files[containerdConfigPath] = { text: config, mode: 0o644, owner: 'root' };
-  const missing = names
-    .flatMap((name) => Object.entries(getOwn(unitFilesByPackage, name) ?? {}))
-    .filter(([path]) => !host.files[path]);
-  if (missing.length === 0) return;
-  for (const [path, file] of missing) host.files[path] = { ...file };
-  reloadUnits(host, machine.now());
-  for (const [path] of missing)
+  const packages = getPackageTable(machine);
+  const missing = versions.flatMap(({ name, version }) => {
+    const isNew = packages[name] === undefined;
+    packages[name] = { version };
+    const config = getOwn(packagedContainerdConfigs, name);
+    if (config && !host.files[containerdConfigPath])
+      host.files[containerdConfigPath] = { text: config, mode: 0o644, owner: 'root' };
+    return unpack(machine, name, isNew);
+  });
+  if (missing.length > 0) reloadUnits(host, machine.now());
+  for (const path of missing)
     if (isUnit(path) && unitFileState(host, unitNameOf(path)) === 'enabled')
       startUnit(host, unitNameOf(path), machine.now());
   environment.touch(hostname);

@@ -81,17 +81,26 @@ function oneLine(lines: readonly string[], objectType: 'addr' | 'link'): string[
   return lines.flatMap((line, i) => (/^ {4}inet/.test(line) ? [`${index}: ${name}${line}\\${lines[i + 1]}`] : []));
 }
 
-/** Lists all interfaces, or only `device`. Returns undefined if that device does not exist. */
+/** The link type that `ip link show type` selects. The network card has none. */
+function typeOf({ name, peer }: NetworkLink): string | undefined {
+  if (peer !== undefined) return 'veth';
+  return name === 'cni0' ? 'bridge' : /^(flannel\.|vxlan)/.test(name) ? 'vxlan' : undefined;
+}
+
+/** Lists all interfaces, or only `device` or those of a `type`. Returns undefined if that device does not exist. */
 function links(
   network: NetworkEnvironment,
   options: ReadonlySet<string>,
   objectType: 'addr' | 'link',
   device: string | undefined,
+  type: string | undefined,
 ): string[] | undefined {
   const all = network.links();
   if (device !== undefined && device !== 'lo' && !all.some(({ name }) => name === device)) return undefined;
   const only4 = options.has('4') && objectType === 'addr';
-  const isShown = (name: string): boolean => device === undefined || name === device;
+  const isShown = (name: string): boolean =>
+    (device === undefined || name === device) &&
+    (type === undefined || all.some((link) => link.name === name && typeOf(link) === type));
   if (options.has('brief'))
     return [
       ...(isShown('lo') ? [briefLoopback(objectType, only4)] : []),
@@ -120,9 +129,13 @@ function show(
   call: CommandCall,
   options: ReadonlySet<string>,
   object: keyof typeof ipCommands,
-  words: readonly string[],
+  given: readonly string[],
 ): string[] | number {
   const network = networkEnvironmentOf(call);
+  const typeAt = object === 'route' || isBusybox(call) ? -1 : given.indexOf('type');
+  if (typeAt === given.length - 1 && typeAt >= 0)
+    return reportSyntaxError(call, 'Command line is not complete. Try option "help"');
+  const [words, type] = typeAt < 0 ? [given] : [given.toSpliced(typeAt, 2), given[typeAt + 1]];
   const selector = words.find((word) => ipSelectors.split(' ').includes(word));
   if (selector) return reportUnsimulated(call, `${object} show ${selector}`, 'Filter the whole list with grep.');
   if (object === 'route') {
@@ -134,7 +147,7 @@ function show(
       .map(({ text }) => text);
   }
   const device = words.find((word) => word !== 'dev');
-  const found = links(network, options, object === 'link' ? 'link' : 'addr', device);
+  const found = links(network, options, object === 'link' ? 'link' : 'addr', device, type);
   if (found) return found;
   call.err.push(isBusybox(call) ? `ip: can't find device '${device}'\n` : `Device "${device}" does not exist.\n`);
   return 1;
