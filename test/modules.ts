@@ -63,6 +63,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'kubernetes/apimachinery',
       'kubernetes/client',
       'kubernetes/etcd',
+      'kubernetes/scheduler',
       'clients',
       'linux',
     ],

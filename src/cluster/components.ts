@@ -29,6 +29,7 @@ import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kub
 import { installableComponents } from '#kubernetes/addons/controllers/index.ts';
 import { kubelet, type PodNetworkFactory } from '#node/kubelet/index.ts';
 import { findHostOfNode, findRunOfProgram, type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { additionalScheduler } from './additionalSchedulers.ts';
 import { listMasterLeases } from './apiServers.ts';
 import { usesLeaderElection, leaderOf, leaderCredentialOf } from './election/candidates.ts';
 import { type LeaderElectionDeps, createLeaderElector } from './election/elector.ts';
@@ -154,7 +155,7 @@ export function createClusterComponents(
     );
   for (const controller of listApiServerControllers(deps.server)) add(controller, 'kube-apiserver', 'kube-apiserver');
   add(localPathProvisioner, 'local-path-provisioner', 'local-path-provisioner');
-  for (const component of installableComponents) add(component, 'containers', component.name);
+  for (const component of [...installableComponents, additionalScheduler]) add(component, 'containers', component.name);
   const credential = leaderCredentialOf('kube-scheduler', hosts);
   add({ ...createScheduler(), credential }, 'kube-scheduler', 'kube-scheduler', credential);
   add(createLeaderElector({ ...deps, hosts }), 'machine', 'leader-election');

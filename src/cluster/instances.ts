@@ -85,10 +85,12 @@ export function listComponentInstances(
     if (of && (of.name !== name || of.namespace !== namespace)) return [];
     const pod = podOn(nodeNameOf(host), namespace, name);
     if (!pod || (of && pod.metadata.uid !== of.uid)) return [];
+    const file = (path: string): string | undefined => run.past?.read?.[path] ?? undefined;
     return [
       {
         pod,
-        flags: new CommandLine(parseArgvFlags(run.argv)),
+        flags: new CommandLine(parseArgvFlags(run.argv), file),
+        file,
         argv: run.argv,
         env: run.env,
         since: run.startedAt,

@@ -1,13 +1,13 @@
 // Reads the API server's startup configuration: its flags and the files on its host that they reference.
 import type { ApiServerFlags } from '#kubernetes/apiserver/flags.ts';
 import { type HostState, findProgramByArgv, initialReleaseOf, writeFile } from '#linux/host/index.ts';
-import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
+import { type RunningProgram, getProgramCommandLine, findRunningInstance, toHostPath } from './profiles/programs.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
 
 /** Cached per process, because every request reads the flags and they do not change while it runs. */
 const flagsCache = new WeakMap<readonly string[], ApiServerFlags>();
 
-/** Returns the API server's flags. Uses kubeadm's defaults for unset flags or if it is not running. */
+/** Returns the API server's flags. A server that has no container, or is not running, has kubeadm's settings. */
 export function readApiServerFlags(hosts: readonly HostState[]): ApiServerFlags {
   const running = findRunningInstance('kube-apiserver', hosts);
   if (!running) return defaultFlags(initialReleaseOf(hosts[0]));
@@ -47,13 +47,21 @@ function parsePortRange(text: string): ApiServerFlags['nodePorts'] {
   return { first, last: text.includes('+') ? first + second : second };
 }
 
+const upstreamDefaults = { authorization: 'AlwaysAllow', admission: '', serviceCIDR: '10.0.0.0/24' };
+const kubeadmDefaults = { authorization: 'Node,RBAC', admission: 'NodeRestriction', serviceCIDR: '10.96.0.0/12' };
+
 /** `fallback` is the release of a server that runs without an image, or whose tag is not a version. */
 function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiServerFlags {
   const tag = (running && imageOf(running)?.replace(/^.*:/, '')) ?? '';
   const version = /^v1\.\d+\./.test(tag) ? tag : fallback.build.gitVersion;
   const host = running?.host;
   const flags = getProgramCommandLine<'kube-apiserver'>(running);
-  const [policy, path] = [flags.file('audit-policy-file'), flags.text('audit-log-path')];
+  const run = running && findProgramByArgv(running.host, running.arguments)?.run;
+  const defaults = run ? upstreamDefaults : kubeadmDefaults;
+  const [policy, logPath] = [flags.file('audit-policy-file'), flags.text('audit-log-path')];
+  // A log outside the container's mounts never reaches the host.
+  const path = logPath && run?.config ? toHostPath(run, logPath) : logPath;
+  const authorizationModes = flags.list('authorization-mode', defaults.authorization);
   const [encryption, reloadsEncryption] = [
     flags.file('encryption-provider-config'),
     flags.isOn('encryption-provider-config-automatic-reload', false),
@@ -61,18 +69,19 @@ function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiS
   return {
     version,
     release: releaseOf(version),
-    authorizationModes: flags.list('authorization-mode', 'Node,RBAC'),
+    authorizationModes,
     admission: {
-      enabled: flags.list('enable-admission-plugins', 'NodeRestriction'),
+      enabled: flags.list('enable-admission-plugins', defaults.admission),
       disabled: flags.list('disable-admission-plugins'),
     },
     tolerationSeconds: {
       notReady: flags.number('default-not-ready-toleration-seconds', 300),
       unreachable: flags.number('default-unreachable-toleration-seconds', 300),
     },
-    serviceCIDR: flags.text('service-cluster-ip-range') ?? '10.96.0.0/12',
+    serviceCIDR: flags.text('service-cluster-ip-range') ?? defaults.serviceCIDR,
     nodePorts: parsePortRange(flags.text('service-node-port-range') ?? '30000-32767'),
-    anonymousAuth: flags.isOn('anonymous-auth', true),
+    // Upstream refuses to combine anonymous authentication with AlwaysAllow.
+    anonymousAuth: flags.isOn('anonymous-auth', true) && !authorizationModes.includes('AlwaysAllow'),
     tokens: flags.file('token-auth-file'),
     bootstrapTokens: flags.isOn('enable-bootstrap-token-auth', false),
     runtimeConfig: flags.toggles('runtime-config'),

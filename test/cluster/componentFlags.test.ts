@@ -165,7 +165,7 @@ it.each([
   ],
 ] as const)('the scheduler has the profile {schedulerName: %s}', async (profile, line, screen) => {
   const file = '/etc/kubernetes/scheduler.yaml';
-  const written = `printf 'apiVersion: kubescheduler.config.k8s.io/v1\\nkind: KubeSchedulerConfiguration\\nprofiles: [{schedulerName: ${profile}}]\\n' > ${file}`;
+  const written = `printf 'apiVersion: kubescheduler.config.k8s.io/v1\\nkind: KubeSchedulerConfiguration\\nclientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}\\nprofiles: [{schedulerName: ${profile}}]\\n' > ${file}`;
   const mounted = `sed -i '/[pP]ath: /s#/scheduler.conf##; s#FileOrCreate#Directory#' ${manifest('kube-scheduler')}`;
   expect(
     await typedOn('controlplane', [written, mounted, setFlagCommand('kube-scheduler', `--config=${file}`), line]),

@@ -2,7 +2,8 @@
 import { type Json, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { Credential } from '#kubernetes/client/index.ts';
-import { parseLeaderElectionFlags } from '#kubernetes/client/leaderElection.ts';
+import { type LeaderElectionConfig, parseLeaderElectionFlags } from '#kubernetes/client/leaderElection.ts';
+import { readSchedulerOptions } from '#kubernetes/scheduler/index.ts';
 import {
   type LeaderElectionCandidate,
   findCommandLine,
@@ -84,24 +85,31 @@ function userFromCertificate(certificate: string): NonNullable<LeaderElectionCan
   }
 }
 
+/** Returns a program's kubeconfig path and election settings. The scheduler can also have them in its configuration file. */
+export function readCandidateOptions(
+  program: LeaderElectedProgram,
+  running: RunningProgram,
+): { kubeconfig: string | undefined; election: LeaderElectionConfig | undefined } {
+  if (program === 'kube-scheduler') return readSchedulerOptions(getProgramCommandLine<typeof program>(running));
+  const flags = getProgramCommandLine<typeof program>(running);
+  return { kubeconfig: flags.text('kubeconfig'), election: parseLeaderElectionFlags(program, flags) };
+}
+
 function createCandidate(
   { host, arguments: argv }: RunningProgram,
   program: LeaderElectedProgram,
   now: Instant,
 ): LeaderElectionCandidate {
   const { run } = findProgramByArgv(host, argv) ?? {};
-  const flags = getProgramCommandLine<typeof program>({ host, arguments: argv });
+  const { kubeconfig, election } = readCandidateOptions(program, { host, arguments: argv });
   // A component in a container has read its files through its volume mounts.
-  const access = loadCurrentContext(
-    flags.text('kubeconfig'),
-    (path) => run?.past?.read?.[path] ?? readFile(host, path),
-  );
+  const access = loadCurrentContext(kubeconfig, (path) => run?.past?.read?.[path] ?? readFile(host, path));
   const { server = '', authority, isInsecure, certificate, token } = access ?? {};
   return {
     ...(run ? { run: run.id } : {}),
     identity: `${host.name}_${seededUuid('leader', program, host.name, run?.id ?? String(now))}`,
     startedAt: run ? run.startedAt + startupDelayMs : now,
-    renewsEvery: parseLeaderElectionFlags(program, flags)?.retryPeriod ?? 0,
+    renewsEvery: election?.retryPeriod ?? 0,
     ...(certificate ? { user: userFromCertificate(certificate) } : {}),
     ...(access
       ? {

@@ -17,7 +17,6 @@ import { credentialFromKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import {
   tryAcquireLease,
   type LeaderElectionConfig,
-  parseLeaderElectionFlags,
   lastRenewalTime,
   leasesResource,
   LeaseRequestError,
@@ -32,7 +31,6 @@ import {
   findProgramByArgv,
   type ApiClientStatus,
 } from '#linux/host/index.ts';
-import { getProgramCommandLine } from '../profiles/programs.ts';
 import { type Instant, type RequeueAt, seededInt } from '#lib/sim/index.ts';
 import { createLoopbackClient, wasStoppedGracefully } from '../apiServers.ts';
 import type { EnqueueReconcile } from '../hostLifecycle.ts';
@@ -42,6 +40,7 @@ import {
   leaderElectionProcessName,
   listCandidateKeys,
   listLeaderKeys,
+  readCandidateOptions,
   usesLeaderElection,
 } from './candidates.ts';
 import { updateDeniedWatches } from './deniedRequests.ts';
@@ -87,10 +86,7 @@ export const createLeaderElector = (deps: LeaderElectionDeps): Component => ({
     const argv = host && findCommandLine(host, program);
     const candidate = host?.candidates?.[program];
     if (!argv || !candidate) return undefined;
-    const election = parseLeaderElectionFlags(
-      program,
-      getProgramCommandLine<typeof program>({ host, arguments: argv }),
-    );
+    const { election } = readCandidateOptions(program, { host, arguments: argv });
     return reconcileCandidate({
       deps,
       host,

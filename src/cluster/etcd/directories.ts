@@ -8,7 +8,7 @@ import {
   findProgramByArgv,
   readFile,
 } from '#linux/host/index.ts';
-import { getProgramCommandLine } from '../profiles/programs.ts';
+import { getProgramCommandLine, toHostPath } from '../profiles/programs.ts';
 import type { Instant } from '#lib/sim/index.ts';
 
 export interface RunningEtcd {
@@ -19,14 +19,6 @@ export interface RunningEtcd {
   pod: HostPod | undefined;
   /** The data directory's path on the host. Undefined if it is in the container's writable layer. */
   directory: string | undefined;
-}
-
-/** Maps a container path to its host path through the container's mounts. */
-function toHostPath({ config }: ContainerRun, path: string): string | undefined {
-  const [mount] = (config?.mounts ?? [])
-    .filter(({ containerPath }) => `${path}/`.startsWith(`${containerPath}/`))
-    .sort((a, b) => b.containerPath.length - a.containerPath.length);
-  return mount && `${mount.hostPath}${path.slice(mount.containerPath.length)}`;
 }
 
 export function inspectRunningEtcd(host: HostState, argv: readonly string[]): RunningEtcd {

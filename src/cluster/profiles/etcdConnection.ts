@@ -4,7 +4,7 @@ import { parseIpAddress } from '#lib/formats/ip.ts';
 import { hostnameMismatch } from '#lib/pki/certificateVerification.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
-import { findCommandLine, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
+import { findCommandLine, findProgramByArgv, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
 import { listRunningInstances, type RunningProgram, getProgramCommandLine } from './programs.ts';
 
 /** The reason that the API server cannot use etcd, as it appears in its log. */
@@ -17,6 +17,8 @@ export interface EtcdConnectionError {
 const hostOf = (url: string): string => url.replace(/^\w+:\/\//, '').replace(/\/$/, '');
 
 interface Endpoint {
+  /** Empty if the URL has none. */
+  scheme: string;
   /** The host name or IP address as it is written in the URL. */
   name: string;
   /** Undefined if the name does not resolve. */
@@ -26,56 +28,71 @@ interface Endpoint {
 
 /** Control plane Pods use the host network, so they resolve names with their host's /etc/hosts. */
 function resolveEndpoint(url: string, host: HostState): Endpoint {
+  const [, scheme = ''] = /^(\w+):\/\//.exec(url) ?? [];
   const [, name = '', port = '443'] = /^(.*?)(?::(\d+))?$/.exec(hostOf(url)) ?? [];
-  if (parseIpAddress(name.replace(/^\[(.*)\]$/, '$1'))) return { name, ip: name, port };
+  if (parseIpAddress(name.replace(/^\[(.*)\]$/, '$1'))) return { scheme, name, ip: name, port };
   const entry = parseHostsFile(readFile(host, '/etc/hosts') ?? '').find(({ names }) =>
     names.some((each) => each.toLowerCase() === name.toLowerCase()),
   );
-  return { name, ip: entry?.address, port };
+  return { scheme, name, ip: entry?.address, port };
 }
 
-function dialError({ name, ip, port }: Endpoint, host: HostState): string {
+const hasKnownScheme = ({ scheme }: Endpoint): boolean => /^(https?)?$/.test(scheme);
+
+function dialError(endpoint: Endpoint, host: HostState): string {
+  const { scheme, name, ip, port } = endpoint;
+  if (!hasKnownScheme(endpoint)) return `dial tcp: address ${scheme}://${name}:${port}: too many colons in address`;
   if (ip !== undefined) return `dial tcp ${ip}:${port}: connect: connection refused`;
   const nameserver = /^nameserver\s+(\S+)/m.exec(readFile(host, '/etc/resolv.conf') ?? '')?.[1] ?? '127.0.0.1';
   return `dial tcp: lookup ${name} on ${nameserver}:53: no such host`;
 }
 
-/** Whether the CA signed the certificate. Passes if either one is not configured. */
-function isTrusted(certificate: string | undefined, authority: string | undefined): boolean {
-  if (certificate === undefined || authority === undefined) return true;
-  return tryOr(() => isSignedByCa(certificate, authority), false);
-}
+/** A missing CA stands for the system's trust store, which has no CA of the cluster. */
+const isTrusted = (certificate: string | undefined, authority: string | undefined): boolean =>
+  certificate !== undefined && authority !== undefined && tryOr(() => isSignedByCa(certificate, authority), false);
+
+/** Without a scheme, the client uses TLS if it has any TLS setting. */
+const usesTls = ({ scheme }: Endpoint, server: ProgramCommandLine<'kube-apiserver'>): boolean =>
+  scheme === '' ? Boolean(server.text('etcd-cafile') || server.text('etcd-certfile')) : scheme === 'https';
 
 function findHandshakeError(
   server: ProgramCommandLine<'kube-apiserver'>,
   etcd: ProgramCommandLine<'etcd'>,
-  name: string | undefined,
+  endpoint: Endpoint,
+  listener: Endpoint,
 ): string | undefined {
   const refused = (reason: string): string => `transport: authentication handshake failed: ${reason}`;
+  const isSecure = listener.scheme === 'https';
+  if (!usesTls(endpoint, server)) return isSecure ? 'error reading server preface: EOF' : undefined;
+  if (!isSecure) return refused('tls: first record does not look like a TLS handshake');
   const certificate = etcd.file('cert-file');
-  const mismatch = certificate === undefined || name === undefined ? undefined : hostnameMismatch(certificate, name);
+  const mismatch = certificate === undefined ? undefined : hostnameMismatch(certificate, endpoint.name);
   if (mismatch) return refused(`tls: failed to verify certificate: ${mismatch}`);
   if (!isTrusted(certificate, server.file('etcd-cafile')))
     return refused('tls: failed to verify certificate: x509: certificate signed by unknown authority');
-  const requiresClientCert = etcd.text('client-cert-auth') === 'true';
-  return requiresClientCert && !isTrusted(server.file('etcd-certfile'), etcd.file('trusted-ca-file'))
-    ? refused('remote error: tls: bad certificate')
-    : undefined;
+  if (!etcd.isOn('client-cert-auth', false)) return undefined;
+  const own = server.file('etcd-certfile');
+  if (own === undefined) return 'error reading server preface: remote error: tls: certificate required';
+  return isTrusted(own, etcd.file('trusted-ca-file')) ? undefined : refused('remote error: tls: bad certificate');
 }
 
-/** Whether an etcd member listens on the endpoint, as seen from the host `from`. */
-function listensAt({ ip, port }: Endpoint, from: HostState, etcd: RunningProgram): boolean {
-  if (ip === undefined) return false;
+/** The address of the network namespace that a program runs in: its Pod's, or its host's. */
+const networkAddressOf = ({ host, arguments: argv }: RunningProgram): string =>
+  findProgramByArgv(host, argv)?.pod?.sandbox?.ip ?? host.facts.address;
+
+/** Returns the listener of an etcd member that the API server reaches at the endpoint. */
+function findListener(endpoint: Endpoint, server: RunningProgram, etcd: RunningProgram): Endpoint | undefined {
+  const { ip, port } = endpoint;
+  if (ip === undefined || !hasKnownScheme(endpoint)) return undefined;
   const isLoopback = ip.startsWith('127.') || ip === '[::1]';
-  if (isLoopback && etcd.host !== from) return false;
-  const listeners = getProgramCommandLine<'etcd'>(etcd)
-    .list('listen-client-urls')
-    .map((url) => resolveEndpoint(url, etcd.host));
-  return listeners.some(
-    (each) =>
-      each.port === port &&
-      (each.ip === ip || (each.ip === '0.0.0.0' && (isLoopback || ip === etcd.host.facts.address))),
-  );
+  const address = networkAddressOf(etcd);
+  if (isLoopback && (etcd.host !== server.host || address !== networkAddressOf(server))) return undefined;
+  return getProgramCommandLine<'etcd'>(etcd)
+    .list('listen-client-urls', 'http://127.0.0.1:2379')
+    .map((url) => resolveEndpoint(url, etcd.host))
+    .find(
+      (each) => each.port === port && (each.ip === ip || (each.ip === '0.0.0.0' && (isLoopback || ip === address))),
+    );
 }
 
 interface EtcdLookup {
@@ -90,12 +107,13 @@ export function findEtcd(server: RunningProgram, hosts: readonly HostState[]): E
   const endpoints = declared.map((url) => resolveEndpoint(url, server.host));
   const tried = listRunningInstances('etcd', hosts).flatMap((etcd) => {
     // Without configured addresses, as in the `plain` profile, the API server uses any running etcd.
-    const isImplicit =
-      declared.length === 0 || getProgramCommandLine<'etcd'>(etcd).text('listen-client-urls') === undefined;
-    const names = isImplicit
-      ? [undefined]
-      : endpoints.filter((endpoint) => listensAt(endpoint, server.host, etcd)).map(({ name }) => name);
-    return names.map((name) => ({ etcd, error: findHandshakeError(flags, getProgramCommandLine<'etcd'>(etcd), name) }));
+    if (declared.length === 0) return [{ etcd, error: undefined }];
+    return endpoints.flatMap((endpoint) => {
+      const listener = findListener(endpoint, server, etcd);
+      return listener
+        ? [{ etcd, error: findHandshakeError(flags, getProgramCommandLine<'etcd'>(etcd), endpoint, listener) }]
+        : [];
+    });
   });
   const etcd = tried.find(({ error }) => error === undefined)?.etcd;
   if (etcd) return { etcd };
@@ -105,7 +123,7 @@ export function findEtcd(server: RunningProgram, hosts: readonly HostState[]): E
       address,
       error:
         tried[0]?.error ??
-        `transport: Error while dialing: ${dialError(resolveEndpoint(address, server.host), server.host)}`,
+        `transport: Error while dialing: ${dialError(resolveEndpoint(declared[0] ?? address, server.host), server.host)}`,
     },
   };
 }

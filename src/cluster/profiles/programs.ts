@@ -2,7 +2,14 @@
 import { CommandLine, type ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { parseEncryptionConfig } from '#kubernetes/componentconfig/encryption.ts';
 import { hasValidCertificates, isValidPrivateKey } from '#kubernetes/componentconfig/pem.ts';
-import { findCommandLine, parseArgvFlags, type HostState, isActive, findProgramByArgv } from '#linux/host/index.ts';
+import {
+  type ContainerRun,
+  findCommandLine,
+  parseArgvFlags,
+  type HostState,
+  isActive,
+  findProgramByArgv,
+} from '#linux/host/index.ts';
 import type { ControlPlaneProgram } from './profile.ts';
 import type { ConfigurableProgram, DeclaredFlags } from '#lib/settings/index.ts';
 
@@ -28,6 +35,14 @@ export function findRunningInstance(
     if (found) return { host, arguments: found };
   }
   return undefined;
+}
+
+/** Maps a container path to its host path through the container's mounts. */
+export function toHostPath({ config }: ContainerRun, path: string): string | undefined {
+  const [mount] = (config?.mounts ?? [])
+    .filter(({ containerPath }) => `${path}/`.startsWith(`${containerPath}/`))
+    .sort((a, b) => b.containerPath.length - a.containerPath.length);
+  return mount && `${mount.hostPath}${path.slice(mount.containerPath.length)}`;
 }
 
 /** Flags cannot change while a program runs, so they are parsed once per start. */

@@ -6,7 +6,7 @@ import type { ConfigurableProgram, DeclaredFlag } from '#lib/settings/index.ts';
 /** `Name` is the flags that can be read. */
 export class CommandLine<Name extends string = string> {
   constructor(
-    private readonly flags: ReadonlyMap<string, string>,
+    private readonly flags: { get(name: Name): string | undefined },
     /** Reads a file on the program's host. */
     private readonly read: (path: string, flag: string) => string | undefined = () => undefined,
   ) {}

@@ -40,6 +40,8 @@ export interface ComponentInstance {
   readonly pod: KubeObject;
   /** The flags it was started with. */
   readonly flags: CommandLine;
+  /** Returns a file that it loaded at startup. */
+  file(path: string): string | undefined;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly since: Instant;

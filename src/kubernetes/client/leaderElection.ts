@@ -16,16 +16,17 @@ export interface LeaderElectionConfig {
   retryPeriod: number;
 }
 
-/** Returns undefined if leader election is disabled with --leader-elect=false. */
+/** Returns undefined if leader election is disabled. `config` is the `leaderElection` field of a configuration file. */
 export function parseLeaderElectionFlags(
   program: string,
   flags: ComponentCommandLine,
+  config: { leaderElect?: boolean; resourceName?: string; resourceNamespace?: string } = {},
 ): LeaderElectionConfig | undefined {
-  if (!flags.isOn('leader-elect', true)) return undefined;
+  if (!flags.isOn('leader-elect', config.leaderElect ?? true)) return undefined;
   return {
     lock: {
-      namespace: flags.text('leader-elect-resource-namespace') ?? 'kube-system',
-      name: flags.text('leader-elect-resource-name') ?? program,
+      namespace: flags.text('leader-elect-resource-namespace') ?? (config.resourceNamespace || 'kube-system'),
+      name: flags.text('leader-elect-resource-name') ?? (config.resourceName || program),
     },
     leaseDuration: flags.duration('leader-elect-lease-duration', 15_000),
     renewDeadline: flags.duration('leader-elect-renew-deadline', 10_000),
@@ -77,7 +78,7 @@ function isLeaseValid(
 
 /**
  * Acquires the Lease if it is free or expired, or rewrites this candidate's Lease if a renewal was missed (`isLate`).
- * If another candidate holds it, returns its expiry time.
+ * If another candidate holds it, returns its expiry time. `isAlive` replaces the expiry for holders that never renew.
  */
 export function tryAcquireLease(
   client: Client,
@@ -85,6 +86,7 @@ export function tryAcquireLease(
   elector: Elector,
   now: Instant,
   isLate = false,
+  isAlive?: (holder: string) => boolean,
 ): Instant | undefined {
   const known = wrapLeaseError('Error retrieving lease lock', () =>
     client.find(leasesResource, lock.name, lock.namespace),
@@ -92,7 +94,7 @@ export function tryAcquireLease(
   const spec: Json = known?.spec ?? {};
   const isOwn = spec.holderIdentity === elector.identity;
   if (isOwn && !isLate) return undefined;
-  if (!isOwn && spec.holderIdentity && isLeaseValid(elector, spec, now))
+  if (!isOwn && spec.holderIdentity && (isAlive?.(spec.holderIdentity) ?? isLeaseValid(elector, spec, now)))
     return (elector.seen?.at ?? now) + spec.leaseDurationSeconds * 1000;
   const { leads = now, transitions = known ? (spec.leaseTransitions ?? 0) + 1 : 0 } = elector;
   const record = {

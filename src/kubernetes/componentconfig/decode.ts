@@ -4,7 +4,7 @@ import { jsonKind } from '#lib/go/goJson.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { ConfigFileError, parseWith } from './errors.ts';
+import { ConfigFileError, parseWith, tryLoad } from './errors.ts';
 import types from './facts/types.json' with { type: 'json' };
 import { strictDecodingError, type Unmarshaled, unmarshalStruct } from './structs.ts';
 
@@ -114,7 +114,7 @@ export const unmarshalConfig = (document: Json, kind: ConfigKind): Unmarshaled =
   unmarshalStruct(document ?? {}, kind, types[kind]);
 
 /** Cached, because the start of a component is replayed for every probe and connection. */
-const decodeShared = memoizeByText((text: string, kind: ConfigKind): Json => {
+const decodeShared = memoizeByText((text: string, kind: ConfigKind): Unmarshaled => {
   const { apiVersions, scheme, isLenient, hasDefaultType } = codecs[kind];
   const document = parseWith(parseYaml, text);
   const given = hasDefaultType ? readTypeMeta(document) : requireTypeMeta(document, text);
@@ -122,8 +122,14 @@ const decodeShared = memoizeByText((text: string, kind: ConfigKind): Json => {
   if (meta.kind !== kind || !apiVersions.includes(meta.apiVersion)) throw notRegistered(meta, scheme);
   const { value, unknownFields } = unmarshalConfig(document, kind);
   if (unknownFields.length > 0 && !isLenient) throw new ConfigFileError(strictDecodingError(unknownFields));
-  return value;
+  return { value, unknownFields };
 });
 
 /** Returns the fields of a configuration file, without null fields. Throws a ConfigFileError. */
-export const decodeConfig = (text: string, kind: ConfigKind): Json => deepCopy(decodeShared(text, kind));
+export const decodeConfig = (text: string, kind: ConfigKind): Json => deepCopy(decodeShared(text, kind).value);
+
+/** Returns the error that a component logs before it decodes a valid file again, ignoring unknown fields. */
+export function findStrictDecodingError(text: string, kind: ConfigKind): string | undefined {
+  const fields = tryLoad(() => decodeShared(text, kind)).value?.unknownFields ?? [];
+  return fields.length > 0 ? strictDecodingError(fields) : undefined;
+}

@@ -4,7 +4,7 @@ import { decodeConfig } from './decode.ts';
 import { aggregateText, ConfigFileError, type FileReader, notFoundText, readRequired, wrapError } from './errors.ts';
 import { checkKeyPair, hasValidCertificates } from './pem.ts';
 
-const noConfiguration = 'no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
+export const noConfiguration = 'no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
 
 /** A relative path in a configuration file is relative to the directory of that file. */
 export const resolvePath = (path: string, configPath: string): string =>
@@ -18,8 +18,9 @@ const invalidConfiguration = (problems: readonly string[]): Error =>
 
 /** Reads the file without checking that its current context is usable. */
 export function decodeKubeconfig(path: string, read: FileReader): Json {
-  const text = readRequired(read, path, 'stat');
-  return wrapError(`error loading config file ${JSON.stringify(path)}`, () => decodeConfig(text, 'Config'));
+  const context = `error loading config file ${JSON.stringify(path)}`;
+  const text = readRequired((file) => wrapError(context, () => read(file)), path, 'stat');
+  return wrapError(context, () => decodeConfig(text, 'Config'));
 }
 
 /** Throws a ConfigFileError if client-go cannot build a client from the file. */

@@ -20,7 +20,11 @@ export const findProfileForPod = (pod: Pod, profiles: readonly SchedulerProfile[
 
 const created = (pod: Pod): number => parseTime(pod.metadata.creationTimestamp);
 
-function waitingPods(name: string, context: ComponentContext, mayHelp: (pod: Pod) => boolean = () => true): string[] {
+export function waitingPods(
+  name: string,
+  context: ComponentContext,
+  mayHelp: (pod: Pod) => boolean = () => true,
+): string[] {
   const profiles = getSchedulerProfiles(context, name);
   const pods = context.client
     .list('pods', { fieldSelector: 'spec.nodeName=' })

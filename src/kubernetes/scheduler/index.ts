@@ -4,7 +4,7 @@ import { formatTime, splitKey } from '../apimachinery/object.ts';
 import { ApiError, isNotFound } from '../apimachinery/status.ts';
 import type { Pod, PodCondition } from '../apis/types.ts';
 import { type Component, type ComponentContext, recordEvent, featuresOf } from '../client/index.ts';
-import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { earliest, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { SchedulingFailureCache, isControllerOwned } from './failureCache.ts';
 import { createSchedulingCycle, type Diagnosis, runCycle } from './cycle.ts';
 import type { SchedulerLister, NodeInfo } from './framework.ts';
@@ -14,9 +14,10 @@ import { bindVolumes, isVolumeBindingPending } from './plugins/volumeBinding.ts'
 import { findVictims, type PreemptionResult } from './preemption.ts';
 import { type SchedulerProfile, getSchedulerProfiles } from './profiles.ts';
 import { createCachingLister, createNodeInfo, priorityOf, takeSnapshot } from './snapshot.ts';
-import { findProfileForPod, createSchedulerWatches } from './eventHandlers.ts';
+import { findProfileForPod, createSchedulerWatches, waitingPods } from './eventHandlers.ts';
 
 export { findAdmissionFailures } from './admission.ts';
+export { readSchedulerOptions } from './options.ts';
 export { requestsOf } from './amounts.ts';
 export { matchesNodeSelector } from './selectors.ts';
 export type { InsufficientResource } from './plugins/nodeResourcesFit.ts';
@@ -51,6 +52,12 @@ export function createScheduler(): Component {
     watches: createSchedulerWatches(name, failureCache),
     reconcile: (key, context) => schedule(name, key, failureCache, context),
   };
+}
+
+/** Tries every Pod that waits for one of the profiles of the context's scheduler. */
+export function scheduleWaitingPods(context: ComponentContext): RequeueAt {
+  const name = 'default-scheduler';
+  return earliest(waitingPods(name, context).map((key) => schedule(name, key, new SchedulingFailureCache(), context)));
 }
 
 function schedule(

@@ -26,6 +26,8 @@ export interface SettingsDeclaration {
   partial: readonly string[];
   /** These only tune performance, or do nothing upstream, so no lab can show a difference. */
   unobservable: readonly string[];
+  /** Guides set these and expect no visible effect, as with log rotation. One line reports all of them. */
+  accepted?: readonly string[];
   /**
    * The values for which the lab is right. For a simulated setting, the default is every value. For any other, it is
    * the flag's default (flagDefaults.json) or the zero value.
@@ -41,6 +43,9 @@ export interface SettingsDeclaration {
 
 /** The formats that the API server supports, or a list of them. */
 export const contentType = /^(application\/(json|vnd\.kubernetes\.protobuf),? ?)+$/;
+
+/** The logging and profiling flags that most Kubernetes programs have. */
+export const diagnosticFlags = ['--contention-profiling', '--profiling', '--v', '--vmodule'] as const;
 
 export const anyValue = /^/;
 

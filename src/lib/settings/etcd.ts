@@ -21,7 +21,9 @@ export const etcdSettings = {
   ],
   // Traffic between members is not simulated.
   partial: [
+    '--auto-tls',
     '--listen-peer-urls',
+    '--peer-auto-tls',
     '--peer-cert-file',
     '--peer-client-cert-auth',
     '--peer-key-file',
@@ -30,6 +32,7 @@ export const etcdSettings = {
     '--wal-dir',
   ],
   unobservable: ['--backend-batch-interval', '--backend-batch-limit', '--compaction-batch-limit'],
+  accepted: ['--log-level'],
   supportedValues: {
     '--client-cert-auth': /^(true|false)$/,
     '--experimental-initial-corrupt-check': 'true',

@@ -1,6 +1,7 @@
 // The settings that each program declares, and the types that let code read only those. To read a new setting, add it
 // to `simulated` or `partial` in the program's file.
 import type { Json } from '../json.ts';
+import { addonSettings } from './addons.ts';
 import { containerdSettings } from './containerd.ts';
 import { etcdSettings } from './etcd.ts';
 import { kubeApiserverSettings } from './kubeApiserver.ts';
@@ -17,6 +18,7 @@ export const settingsDeclarations = {
   kubelet: kubeletSettings,
   'kube-proxy': kubeProxySettings,
   containerd: containerdSettings,
+  ...addonSettings,
 };
 
 export type ConfigurableProgram = keyof typeof settingsDeclarations;

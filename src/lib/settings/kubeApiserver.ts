@@ -1,5 +1,5 @@
 // The settings of kube-apiserver.
-import { isIpAddress, type SettingsDeclaration } from './declaration.ts';
+import { diagnosticFlags, isIpAddress, type SettingsDeclaration } from './declaration.ts';
 
 export const kubeApiserverSettings = {
   simulated: [
@@ -63,6 +63,13 @@ export const kubeApiserverSettings = {
     '--http2-max-streams-per-connection',
     '--watch-cache-sizes',
   ],
+  accepted: [
+    ...diagnosticFlags,
+    '--audit-log-compress',
+    '--audit-log-maxage',
+    '--audit-log-maxbackup',
+    '--audit-log-maxsize',
+  ],
   supportedValues: {
     // Only the tokens of the first issuer are accepted.
     '--service-account-issuer': /^[^,]*$/,
@@ -88,7 +95,6 @@ export const kubeApiserverSettings = {
   },
   assumed: [
     '--allow-privileged',
-    '--authorization-mode',
     '--client-ca-file',
     '--kubelet-preferred-address-types',
     '--proxy-client-cert-file',

@@ -1,7 +1,7 @@
 // The settings of kube-controller-manager.
 import { inNetwork, parseIpPrefix } from '../formats/ip.ts';
 import { textBefore } from '../strings.ts';
-import type { SettingsDeclaration, ValueMatcher } from './declaration.ts';
+import { diagnosticFlags, type SettingsDeclaration, type ValueMatcher } from './declaration.ts';
 import { leaderElectedSettings as shared } from './leaderElected.ts';
 
 /** The Service range matters only if it overlaps the Pod range, from which it is then excluded. */
@@ -73,6 +73,7 @@ export const kubeControllerManagerSettings = {
     '--min-resync-period',
     '--mirroring-concurrent-service-endpoint-syncs',
   ],
+  accepted: diagnosticFlags,
   supportedValues: {
     ...shared.supportedValues,
     '--cluster-cidr': (value) => value.split(',').every(parseIpPrefix),

@@ -1,5 +1,5 @@
 // The settings of kube-proxy.
-import { contentType, type SettingsDeclaration } from './declaration.ts';
+import { contentType, diagnosticFlags, type SettingsDeclaration } from './declaration.ts';
 
 export const kubeProxySettings = {
   simulated: ['--config', 'clientConnection.kubeconfig', 'clusterCIDR', 'mode'],
@@ -20,6 +20,7 @@ export const kubeProxySettings = {
     'windowsRunAsService',
     'winkernel',
   ],
+  accepted: [...diagnosticFlags, 'enableProfiling', 'ipvs.strictARP', 'logging.verbosity'],
   supportedValues: {
     '--kube-api-content-type': contentType,
     'clientConnection.acceptContentTypes': contentType,

@@ -1,5 +1,5 @@
 // The settings of kube-scheduler.
-import { anyValue, contentType, type SettingsDeclaration } from './declaration.ts';
+import { anyValue, contentType, diagnosticFlags, type SettingsDeclaration } from './declaration.ts';
 import { leaderElectedSettings as shared } from './leaderElected.ts';
 
 /** The plugins that filter or score nodes. The others, such as DefaultPreemption, cannot be disabled. */
@@ -10,6 +10,10 @@ export const kubeSchedulerSettings = {
   simulated: [
     ...shared.simulated,
     '--config',
+    'clientConnection.kubeconfig',
+    'leaderElection.leaderElect',
+    'leaderElection.resourceName',
+    'leaderElection.resourceNamespace',
     'profiles.plugins.filter.disabled.name',
     'profiles.plugins.filter.enabled.name',
     'profiles.plugins.multiPoint.disabled.name',
@@ -19,7 +23,7 @@ export const kubeSchedulerSettings = {
     'profiles.plugins.score.enabled.weight',
     'profiles.schedulerName',
   ],
-  partial: [...shared.partial, 'clientConnection.kubeconfig'],
+  partial: shared.partial,
   unobservable: [
     ...shared.unobservable,
     'clientConnection.acceptContentTypes',
@@ -29,23 +33,18 @@ export const kubeSchedulerSettings = {
     'percentageOfNodesToScore',
     'profiles.percentageOfNodesToScore',
   ],
+  accepted: [...diagnosticFlags, 'enableContentionProfiling', 'enableProfiling'],
   supportedValues: {
     ...shared.supportedValues,
     'clientConnection.acceptContentTypes': contentType,
     'clientConnection.burst': '100',
     'clientConnection.contentType': contentType,
-    'clientConnection.kubeconfig': (value, { flags }) => value === flags.get('kubeconfig'),
     'clientConnection.qps': '50',
     enableContentionProfiling: 'true',
     enableProfiling: 'true',
-    // The flag overrides the field, and a scheduler that runs as an ordinary Pod never elects a leader.
-    'leaderElection.leaderElect': (value, { flags }) =>
-      flags.has('leader-elect') || value === String(flags.has('kubeconfig')),
     'leaderElection.leaseDuration': '15s',
     'leaderElection.renewDeadline': '10s',
     'leaderElection.resourceLock': 'leases',
-    'leaderElection.resourceName': 'kube-scheduler',
-    'leaderElection.resourceNamespace': 'kube-system',
     'leaderElection.retryPeriod': '2s',
     podInitialBackoffSeconds: '1',
     podMaxBackoffSeconds: '10',

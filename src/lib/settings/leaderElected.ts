@@ -2,10 +2,11 @@
 import { contentType, type SettingsDeclaration, type ValueMatcher } from './declaration.ts';
 
 const isOwnKubeconfig: ValueMatcher = (value, { flags, config }) =>
-  value === (flags.get('kubeconfig') ?? config?.clientConnection?.kubeconfig);
+  value === (config?.clientConnection?.kubeconfig ?? flags.get('kubeconfig'));
 
 export const leaderElectedSettings = {
   simulated: [
+    '--bind-address',
     '--kube-api-burst',
     '--kube-api-qps',
     '--kubeconfig',
@@ -20,7 +21,6 @@ export const leaderElectedSettings = {
   partial: [
     '--authentication-kubeconfig',
     '--authorization-kubeconfig',
-    '--bind-address',
     '--client-ca-file',
     '--requestheader-client-ca-file',
     '--tls-cert-file',
@@ -31,7 +31,6 @@ export const leaderElectedSettings = {
     '--kube-api-content-type': contentType,
     '--authentication-kubeconfig': isOwnKubeconfig,
     '--authorization-kubeconfig': isOwnKubeconfig,
-    '--bind-address': '127.0.0.1',
     '--client-ca-file': /(?<!\/etcd)\/ca\.crt$/,
     '--requestheader-client-ca-file': /\/front-proxy-ca\.crt$/,
   },

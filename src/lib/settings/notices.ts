@@ -82,9 +82,13 @@ const settingVariable = /^((HTTPS?|https?)_(PROXY|proxy)|ETCD_(?!.*(SERVICE_(HOS
 /** These are not settings, or are checked separately. */
 const skippedNames = /^(--feature-gates|featureGates(\..*)?|apiVersion|kind)$/;
 
-function listUnsupportedSettings(program: ConfigurableProgram, settings: StartupSettings): string[] {
+/** Returns the subject of each notice, and the settings that share one line. */
+function listUnsupportedSettings(
+  program: ConfigurableProgram,
+  settings: StartupSettings,
+): { subjects: string[]; withoutEffect: string[] } {
   const declaration: SettingsDeclaration = settingsDeclarations[program];
-  const { simulated, unobservable, supportedValues, assumed = [], simulatedGates = [] } = declaration;
+  const { simulated, unobservable, supportedValues, accepted = [], assumed = [], simulatedGates = [] } = declaration;
   const { flags, config = {}, defaultConfig = {}, env = {}, changedGates = [] } = settings;
   const defaults = new Map<string, string>(
     Object.entries(flagDefaultsOf(program)).map(([name, value]) => [`--${name}`, value]),
@@ -102,19 +106,32 @@ function listUnsupportedSettings(program: ConfigurableProgram, settings: Startup
   // A field can also be set with a flag of the same words.
   const toWords = (name: string): string => name.replaceAll('-', '').toLowerCase();
   const isGiven = (name: string): boolean => given.some(([other]) => toWords(other) === toWords(name));
-  return [
-    ...given
-      .flatMap((setting) => findUnsupportedValues(declaration, setting, defaults.get(setting[0]), settings))
-      .map((setting) => `the ${program} setting ${formatSetting(setting)}`),
-    ...assumed.filter((name) => !isGiven(name)).map((name) => `running ${program} without ${name}`),
-    ...changedGates
-      .filter(([name]) => !simulatedGates.includes(name))
-      .map((gate) => `the ${program} feature gate ${gate.join('=')}`),
-  ];
+  // Without a configuration file, the missing file is the mistake, not each field that it would have.
+  const missing = assumed.filter((name) => !isGiven(name) && (name.startsWith('--') || settings.config !== undefined));
+  const unsupported = given.flatMap((setting) =>
+    findUnsupportedValues(declaration, setting, defaults.get(setting[0]), settings),
+  );
+  return {
+    subjects: [
+      ...unsupported
+        .filter(([name]) => !accepted.includes(name))
+        .map((setting) => `the ${program} setting ${formatSetting(setting)}`),
+      ...missing.map((name) => `running ${program} without ${name}`),
+      ...changedGates
+        .filter(([name]) => !simulatedGates.includes(name))
+        .map((gate) => `the ${program} feature gate ${gate.join('=')}`),
+    ],
+    withoutEffect: unsupported.filter(([name]) => accepted.includes(name)).map(formatSetting),
+  };
 }
 
+const toLine = (text: string): string => printable(text).replaceAll('\n', '\\n');
+
 /** Returns the notices for a program that has started, each as one line without the newline. */
-export const listSettingNotices = (program: ConfigurableProgram, settings: StartupSettings): string[] =>
-  [...new Set(listUnsupportedSettings(program, settings))].map((subject) =>
-    formatLimitNotice(printable(subject).replaceAll('\n', '\\n')).trimEnd(),
-  );
+export function listSettingNotices(program: ConfigurableProgram, settings: StartupSettings): string[] {
+  const { subjects, withoutEffect } = listUnsupportedSettings(program, settings);
+  const notices = [...new Set(subjects)].map((subject) => formatLimitNotice(toLine(subject)).trimEnd());
+  if (withoutEffect.length === 0) return notices;
+  const list = toLine(withoutEffect.join(', '));
+  return [...notices, `cka-lab: ${program} accepts these settings, but they have no effect in the lab: ${list}`];
+}

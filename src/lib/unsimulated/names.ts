@@ -39,7 +39,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
 
 /** Programs of the base system, which nearly every host and image has. */
 export const basePrograms: readonly string[] = words(`addgroup adduser blkid chpasswd chroot flock ionice
-  logger losetup mkfifo mknod nsenter passwd renice shred stty taskset unshare`);
+  logger losetup mkfifo mknod nsenter passwd renice shred stty systemd-analyze taskset unshare`);
 
 export const kubectlPlugins: readonly string[] = words(
   'argo cert-manager convert ctx ingress-nginx krew neat node-shell ns stern tree view-secret who-can',

@@ -20,6 +20,9 @@ type HostPods = HostState['pods'];
 const indexes = new WeakMap<HostPods, RunIndex>();
 const none: readonly ContainerLocation[] = [];
 
+/** The component of a kube-scheduler container that runs beside the cluster's scheduler, and must not be taken for it. */
+export const additionalSchedulerName = 'additional-scheduler';
+
 const apiClientPrograms = [
   'coredns',
   'kube-controller-manager',
@@ -65,7 +68,7 @@ function indexOf(pods: HostPods): RunIndex {
       const run = containers[name]?.run;
       if (!run) continue;
       const program = programOf(run);
-      add(program, { uid, name });
+      if (run.component !== additionalSchedulerName) add(program, { uid, name });
       if (run.component !== undefined) index.components.push({ uid, name });
       if (isApiClient(program, run)) index.apiClients.push({ uid, name, program });
     }

@@ -1,5 +1,7 @@
 // Delivers signals to a host's processes and records the resulting exits for systemd and the kubelet.
 import type { Instant } from '#lib/sim/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { recordNotices } from './notices.ts';
 import { nextPid } from './pids.ts';
 import type { HostProcess } from './processes.ts';
 import { stopSandbox } from './sandbox.ts';
@@ -79,6 +81,8 @@ export function sendSignal(host: HostState, process: HostProcess, signal: string
   const { unit, pod: uid, run, pid } = process;
   const pod = host.pods[uid ?? ''];
   const end = exitForSignal(process, signal);
+  if (signal === 'STOP' && (pod || unit !== undefined))
+    recordNotices(host, [formatLimitNotice('pausing a service or a container with SIGSTOP').trimEnd()]);
   if (run) signalRun(run, signal, now);
   else if (pod && end) {
     if (process.container === undefined) killSandbox(pod, now);

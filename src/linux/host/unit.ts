@@ -25,6 +25,8 @@ export interface UnitDefinition {
   startLimit?: { within: number; burst: number };
   /** The directives that have no effect here and are reported, as `Key=value`. */
   unsimulated?: string[];
+  /** Why systemd refuses to start the unit. */
+  badSetting?: string;
 }
 
 /** The runtime state of a systemd unit. Its definition and whether it is enabled are stored in files. */

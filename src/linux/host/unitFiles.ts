@@ -3,6 +3,7 @@ import type { HostFile, HostState } from './state.ts';
 import type { UnitDefinition } from './unit.ts';
 import { listDirectory, readFile } from './files.ts';
 import { listUnsimulatedDirectives, type UnitDirective } from './unitDirectives.ts';
+import { parseUnitFile, splitSystemdWords } from './unitSyntax.ts';
 
 const adminUnitDir = '/etc/systemd/system';
 const packagedUnitDir = '/usr/lib/systemd/system';
@@ -51,27 +52,25 @@ const textAt = (host: HostState, path: string): string => {
   return readFile(host, link ?? path) ?? '';
 };
 
-/** Parses a unit file into its settings, in order. A trailing backslash continues a line. */
-function parseUnitFile(text: string): UnitDirective[] {
-  let section = '';
-  return text
-    .replace(/\\\n/g, ' ')
-    .split('\n')
-    .flatMap((raw): UnitDirective[] => {
-      const line = raw.trim();
-      const heading = /^\[(.+)\]$/.exec(line)?.[1];
-      if (heading) section = heading;
-      const equals = line.indexOf('=');
-      return heading || equals < 0 || /^[#;]/.test(line)
-        ? []
-        : [[section, line.slice(0, equals).trim(), line.slice(equals + 1).trim()]];
-    });
-}
+const listUnitFiles = (host: HostState, unit: string, directories?: readonly string[]): string[] =>
+  [fragmentPathOf(host, unit), ...dropInsOf(host, unit, directories)].filter((path) => path !== undefined);
 
-const readUnitFiles = (host: HostState, unit: string, directories?: readonly string[]): string[] =>
-  [fragmentPathOf(host, unit), ...dropInsOf(host, unit, directories)].flatMap((path) =>
-    path === undefined ? [] : [textAt(host, path)],
+const readDirectives = (host: HostState, unit: string, directories?: readonly string[]): UnitDirective[] =>
+  listUnitFiles(host, unit, directories).flatMap((path) => parseUnitFile(textAt(host, path)).directives);
+
+/** Returns what systemd logs about the lines that it ignores when it loads a unit. */
+export const listUnitDiagnostics = (host: HostState, unit: string): string[] =>
+  listUnitFiles(host, unit).flatMap((path) =>
+    parseUnitFile(textAt(host, path)).diagnostics.map((text) => `${path}:${text}`),
   );
+
+/** Returns the values of a list in the Service section. An empty value resets the list. */
+function listServiceValues(directives: readonly UnitDirective[], wanted: string): string[] {
+  const values = directives
+    .filter(([section, key]) => section === 'Service' && key === wanted)
+    .map(([, , value]) => value);
+  return values.slice(values.lastIndexOf('') + 1);
+}
 
 export const defaultStartLimit = { within: 10_000, burst: 5 } as const;
 
@@ -86,7 +85,7 @@ export function readUnitDefinition(host: HostState, unit: string, directories?: 
     environmentFiles: [],
   };
   const lists = { Environment: definition.environment, EnvironmentFile: definition.environmentFiles } as const;
-  const directives = readUnitFiles(host, unit, directories).flatMap(parseUnitFile);
+  const directives = readDirectives(host, unit, directories);
   const unsimulated = listUnsimulatedDirectives(unitFileNameOf(unit), directives);
   if (unsimulated.length > 0) definition.unsimulated = unsimulated;
   for (const [section, key, value] of directives) {
@@ -106,6 +105,9 @@ export function readUnitDefinition(host: HostState, unit: string, directories?: 
     if (value === '') lists[key].length = 0;
     else lists[key].push(...(key === 'Environment' ? splitSystemdWords(value) : [value]));
   }
+  if (definition.type !== 'oneshot' && listServiceValues(directives, 'ExecStart').length > 1)
+    definition.badSetting =
+      'Service has more than one ExecStart= setting, which is only allowed for Type=oneshot services.';
   return definition;
 }
 
@@ -123,12 +125,6 @@ const parseTimespan = (text: string): number =>
   [...text.matchAll(/([\d.]+)\s*([a-z]*)/g)].reduce(
     (sum, [, count, unit]) => sum + Number(count) * (unitMillis[unit || 's'] ?? 0),
     0,
-  );
-
-/** Splits text into words as systemd does, honoring quotes. */
-export const splitSystemdWords = (text: string): string[] =>
-  [...text.matchAll(/(?:[^\s"']|"[^"]*"|'[^']*')+/g)].map(([word]) =>
-    word.replace(/"([^"]*)"|'([^']*)'/g, (_, double, single) => double ?? single),
   );
 
 function loadEnvironment(
@@ -191,19 +187,16 @@ export function hasChangedOnDisk(host: HostState, unit: string): boolean {
 
 /** The unit names listed under any of the keys in a section of the unit's files. */
 const listReferencedUnits = (host: HostState, unit: string, inSection: string, keys: readonly string[]): string[] =>
-  readUnitFiles(host, unit)
-    .flatMap(parseUnitFile)
+  readDirectives(host, unit)
     .filter(([section, key]) => section === inSection && keys.includes(key))
     .flatMap(([, , value]) => value.split(/\s+/).filter(Boolean));
 
 /** The command lines that systemd runs to start a service, in order. */
 export function startCommandsOf(host: HostState, unit: string): string[] {
-  const all = readUnitFiles(host, unit).flatMap(parseUnitFile);
-  return ['ExecStartPre', 'ExecStart', 'ExecStartPost'].flatMap((wanted) => {
-    const values = all.filter(([section, key]) => section === 'Service' && key === wanted).map(([, , value]) => value);
-    // An empty value resets the list.
-    return values.slice(values.lastIndexOf('') + 1).map((value) => value.replace(/^[-:+!]+/, ''));
-  });
+  const directives = readDirectives(host, unit);
+  return ['ExecStartPre', 'ExecStart', 'ExecStartPost']
+    .flatMap((key) => listServiceValues(directives, key))
+    .map((value) => value.replace(/^[-:+!]+/, ''));
 }
 
 /** The targets listed in the unit's `WantedBy=`. */

@@ -1,4 +1,5 @@
 // Starts, stops and restarts a host's systemd services, and tracks their command lines.
+import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { HostState } from './state.ts';
 import type { SystemdUnit, UnitDefinition } from './unit.ts';
@@ -9,6 +10,7 @@ import {
   expandExecStart,
   readUnitDefinition,
   listDropInDirectories,
+  listUnitDiagnostics,
   unitFileNameOf,
   unitKeyOf,
   unitFileState,
@@ -25,6 +27,18 @@ function getOrCreateUnit(host: HostState, key: string, since: Instant): SystemdU
 const listDirectiveNotices = (key: string, { definition }: SystemdUnit): string[] =>
   (definition?.unsimulated ?? []).map((directive) => formatSettingNotice(unitFileNameOf(key), directive));
 
+/** Reads a unit's files, and logs what is wrong with them. */
+function loadUnit(host: HostState, key: string, unit: SystemdUnit, at: Instant): void {
+  unit.definition = readUnitDefinition(host, key);
+  const { badSetting } = unit.definition;
+  for (const text of listUnitDiagnostics(host, key)) logUnitMessage(host, at, key, text);
+  if (badSetting) logUnitMessage(host, at, key, `${unitFileNameOf(key)}: ${badSetting} Refusing.`);
+}
+
+/** Whether systemd refuses the definition that it last loaded. */
+export const hasBadSetting = (host: HostState, unit: string): boolean =>
+  getOwn(host.units, unitKeyOf(unit))?.definition?.badSetting !== undefined;
+
 /** Reloads the files of all units, like `systemctl daemon-reload`. */
 export function reloadUnits(host: HostState, at: Instant): void {
   host.reloadedAt = at;
@@ -32,13 +46,13 @@ export function reloadUnits(host: HostState, at: Instant): void {
   // A masked unit keeps its previous definition.
   for (const [key, unit] of Object.entries(host.units)) {
     if (['masked', undefined].includes(unitFileState(host, key))) continue;
-    unit.definition = readUnitDefinition(host, key);
+    loadUnit(host, key, unit, at);
     recordNotices(host, listDirectiveNotices(key, unit));
   }
 }
 
-/** Why a unit failed to start: it is masked, does not exist, has no usable command line, or reached its start limit. */
-export type UnitStartError = 'masked' | 'not-found' | 'no-program' | 'too-often';
+/** Why a unit failed to start: it is masked, does not exist, is invalid, has no usable command line, or reached its start limit. */
+export type UnitStartError = 'masked' | 'not-found' | 'bad-setting' | 'no-program' | 'too-often';
 
 /** Returns whether the start limit has been reached. If not, records this start. */
 function hitsStartLimit(unit: SystemdUnit, at: Instant): boolean {
@@ -55,8 +69,12 @@ export function startUnit(host: HostState, unit: string, at: Instant): UnitStart
   if (state === undefined) return 'not-found';
   if (state === 'masked') return 'masked';
   const known = getOrCreateUnit(host, key, at);
+  if (!known.definition && known.active !== 'active') {
+    loadUnit(host, key, known, at);
+    known.readAt = at;
+  }
+  if (hasBadSetting(host, key)) return 'bad-setting';
   if (known.active === 'active') return undefined;
-  if (!known.definition) Object.assign(known, { definition: readUnitDefinition(host, key), readAt: at });
   logUnitNotices(host, key, at, listDirectiveNotices(key, known));
   if (!key.endsWith('.socket')) return startLoaded(host, key, known as LoadedUnit, at);
   // Socket activation is immediate: the service starts with its socket instead of on the first connection.

@@ -176,6 +176,7 @@ function predictScript(start: ContainerStartContext, image: Image): ContainerPro
       ),
     ...listeningBehaviorOf(world),
     ...(child?.component ? { component: child.component } : {}),
+    ...(child?.listNotices ? { listNotices: child.listNotices } : {}),
     ...(child?.counts ? { counts: true } : {}),
     changes: (until): FileChange[] => upTo(until).files.written.filter((change) => change.at <= until),
     waits: result.halted === 'input',

@@ -78,6 +78,8 @@ export interface ContainerStartContext {
   changes?(): readonly FileChange[];
   /** Returns the permission bits of a mounted file, if they differ from the default. */
   mode?(path: string): number | undefined;
+  /** Whether the ownership and mode of a mounted host file keep the container's user from reading it. */
+  isReadDenied?(path: string): boolean;
   /** Returns the paths of the mounted files that `file` can read, for directory listings. */
   paths?(): readonly string[];
   /** The same for the files in /proc, which few programs list. */
@@ -235,6 +237,13 @@ interface ContainerProcess {
   user?: number;
 }
 
+/** Where and how a program that is configured with addresses serves a port. */
+interface PortBinding {
+  /** `0.0.0.0` stands for every address. */
+  addresses: readonly string[];
+  scheme: string;
+}
+
 export interface ContainerProgram {
   /** SIGHUP makes the program reread its files. */
   reloads?: true;
@@ -271,7 +280,7 @@ export interface ContainerProgram {
    * The listening ports and when each opened. `mute` marks a protocol other than HTTP. `tls` marks a port on which
    * `converse` returns a certificate for the method `tls`.
    */
-  ports: readonly { port: number; since: Instant; mute?: true; tls?: true }[];
+  ports: readonly ({ port: number; since: Instant; mute?: true; tls?: true } & Partial<PortBinding>)[];
   /** The processes as `ps` shows them, if there are several or the process title differs from the command line. */
   processes?: readonly ContainerProcess[];
   /** Handles an HTTP request on one of the listening ports. */

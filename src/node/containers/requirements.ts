@@ -2,17 +2,19 @@
 // reason and exits.
 import { hasCapability } from '#linux/host/index.ts';
 import type { Image } from './images/image.ts';
-import type { ContainerProgram, ContainerStartContext } from './program.ts';
+import type { ContainerProgram, ContainerProgramMount, ContainerStartContext } from './program.ts';
 import { createFailingProgram } from './serving.ts';
 
-/** Returns the errno and message for a path that is not writable, or undefined if it is writable. */
-export function getWriteError(
-  { mounts = [], readOnly, user }: ContainerStartContext,
-  path: string,
-): string | undefined {
-  const mount = mounts
+/** Returns the innermost mount that contains the path. */
+export const findMount = ({ mounts = [] }: ContainerStartContext, path: string): ContainerProgramMount | undefined =>
+  mounts
     .filter((each) => path === each.path || path.startsWith(`${each.path}/`))
     .sort((a, b) => b.path.length - a.path.length)[0];
+
+/** Returns the errno and message for a path that is not writable, or undefined if it is writable. */
+export function getWriteError(start: ContainerStartContext, path: string): string | undefined {
+  const { readOnly, user } = start;
+  const mount = findMount(start, path);
   if (mount ? mount.readOnly : readOnly) return '30: Read-only file system';
   return mount || !user || user.uid === 0 || /^\/(tmp|var\/tmp|dev)(\/|$)/.test(path)
     ? undefined

@@ -1,8 +1,10 @@
 // The files that the kubelet generates for every container: /etc/resolv.conf, /etc/hosts and /etc/hostname.
 import type { HostAlias, Pod, PodSpec } from '#kubernetes/apis/types.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import { exists, followLinks, type HostState, readFile } from '#linux/host/index.ts';
 import { getKubeletSetting } from './settings.ts';
-import type { PodSyncContext } from './podSyncContext.ts';
+import { recordNodeEvent } from './nodeEvents.ts';
+import { type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
 
 /** The Pod's short hostname, as it appears in its /etc/hosts. */
 const shortNameOf = (spec: PodSpec, pod: Pod): string =>
@@ -27,13 +29,29 @@ export function validatePodHostname({ spec, pod, host }: PodSyncContext): string
   return `failed to construct FQDN from pod hostname and cluster domain, FQDN ${name} is too long (64 characters is the max, ${name.length} characters requested)`;
 }
 
-/** The kubelet's cluster DNS settings. */
+/** The kubelet's cluster DNS settings, which have no defaults. A hollow node has no files, and uses kubeadm's. */
 function clusterDns(host: HostState): { servers: string[]; domain: string } {
-  const servers = getKubeletSetting(host, 'cluster-dns', 'clusterDNS') ?? '10.96.0.10';
+  if (host.runtime === 'hollow') return { servers: ['10.96.0.10'], domain: 'cluster.local' };
+  const servers = String(getKubeletSetting(host, 'cluster-dns', 'clusterDNS') ?? '').split(',');
   return {
-    servers: Array.isArray(servers) ? servers : String(servers).split(','),
-    domain: getKubeletSetting(host, 'cluster-domain', 'clusterDomain') ?? 'cluster.local',
+    servers: servers.filter((server) => parseIpAddress(server)),
+    domain: getKubeletSetting(host, 'cluster-domain', 'clusterDomain') ?? '',
   };
+}
+
+const wantsClusterDns = ({ dnsPolicy = 'ClusterFirst', hostNetwork }: PodSpec): boolean =>
+  dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
+
+/** Call for a new sandbox: warns if the Pod gets the node's resolver because no cluster DNS server is configured. */
+export function recordMissingClusterDns(sync: PodSyncContext): void {
+  const { spec, host, pod, record, context } = sync;
+  if (!wantsClusterDns(spec) || clusterDns(host).servers.length > 0) return;
+  const reason = 'MissingClusterDNS';
+  const message =
+    'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.';
+  recordNodeEvent(host, context, reason, message, 'Warning');
+  const name = `${pod.metadata.name}_${pod.metadata.namespace}(${record.uid})`;
+  recordPodEvent(sync, { type: 'Warning', reason, message: `pod: "${name}". ${message}` });
 }
 
 /** The kubelet opens its resolver file for every new sandbox, whatever the Pod's DNS policy. */
@@ -44,8 +62,8 @@ export function findResolverFileError(host: HostState): string | undefined {
 
 export function resolvConf({ spec, pod, host }: PodSyncContext): string {
   const policy = spec.dnsPolicy ?? 'ClusterFirst';
-  const inCluster = policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && !spec.hostNetwork);
   const { servers: known, domain } = clusterDns(host);
+  const inCluster = wantsClusterDns(spec) && known.length > 0;
   const own = spec.dnsConfig ?? {};
   const fromHost = policy !== 'None' && !inCluster;
   const outside =
@@ -53,7 +71,7 @@ export function resolvConf({ spec, pod, host }: PodSyncContext): string {
   if (fromHost && !spec.dnsConfig) return outside;
   const namespace = pod.metadata.namespace ?? 'default';
   const searches: string[] = [
-    ...(inCluster ? [`${namespace}.svc.${domain}`, `svc.${domain}`, domain] : []),
+    ...(inCluster && domain ? [`${namespace}.svc.${domain}`, `svc.${domain}`, domain] : []),
     ...(own.searches ?? []),
   ];
   const servers: string[] = [

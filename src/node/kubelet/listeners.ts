@@ -6,6 +6,7 @@ import type { PortListener } from '#lib/wire/index.ts';
 import type { ContainerRun, HostState } from '#linux/host/index.ts';
 import { catchUpPod, podForRecord } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
+import { isBoundTo } from './probeTarget.ts';
 import { type RequestMode, predictProgram } from './programs.ts';
 import {
   allContainers,
@@ -46,10 +47,11 @@ function runningPrograms(
   });
 }
 
-function listenerOf(sync: PodSyncContext, port: number, at: number): PortListener | undefined {
+function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback = false): PortListener | undefined {
   const mode: RequestMode = { isReal: false };
+  const address = isLoopback ? '127.0.0.1' : (sync.record.sandbox?.ip ?? '');
   for (const { container, run, program } of runningPrograms(sync, mode, at)) {
-    const found = program.ports.find((each) => each.port === port && each.since <= at);
+    const found = program.ports.find((each) => each.port === port && each.since <= at && isBoundTo(each, address));
     if (!found) continue;
     const { respond, converse } = program;
     // Handles a request and, unless it is only a prediction, records its effects on the server's run.
@@ -135,7 +137,7 @@ export function findHostListener(
     const found =
       targetPort === undefined
         ? undefined
-        : listenerOf(createPodSyncContext(host, pod, record, context), targetPort, at);
+        : listenerOf(createPodSyncContext(host, pod, record, context), targetPort, at, isLoopback);
     if (found) return found;
   }
   return undefined;

@@ -130,6 +130,17 @@ function isWriteDenied(sync: PodSyncContext, container: Container, volume: Volum
   return uid !== 0 && (modeOn(sync, volume, directory) & 0o002) === 0 && uidOf(sync.host, owner) !== String(uid);
 }
 
+/** Whether the container's user cannot read a mounted host file. Every host file belongs to the group `root`. */
+export function isReadDenied(sync: PodSyncContext, container: Container, path: string): boolean {
+  const { uid, groups } = containerUserOf(sync.spec, container);
+  const place = uid === 0 ? undefined : resolveVolumeLocation(sync, container, path);
+  const directory = place && hostDirectory(sync, place.volume);
+  const file = place && directory !== undefined ? fileAt(sync.host, pathOn(directory, place.inside)) : undefined;
+  if (!file) return false;
+  const readBit = uidOf(sync.host, file.owner) === String(uid) ? 0o400 : groups.includes(0) ? 0o040 : 0o004;
+  return (file.mode & readBit) === 0;
+}
+
 /** The ownership and permissions of a volume's directory. */
 function ownership(
   sync: PodSyncContext,

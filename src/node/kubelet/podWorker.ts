@@ -8,7 +8,7 @@ import { advanceContainer, finalizeExitedRun } from './containerWorker.ts';
 import { enforceStorageLimits } from './eviction.ts';
 import { setUpPodNetwork } from './podNetwork.ts';
 import { networkNotReadyMessage } from './node.ts';
-import { resolvConf } from './kubeletFiles.ts';
+import { resolvConf, recordMissingClusterDns } from './kubeletFiles.ts';
 import { resizePod } from './resize.ts';
 import { backfillRuntimeConfigs, buildSandboxConfig } from './runtimeConfig.ts';
 import { findSandboxError } from './sandboxErrors.ts';
@@ -103,6 +103,7 @@ function ensureSandbox(sync: PodSyncContext): boolean {
       return false;
     }
     if (Object.keys(record.containers).length > 0) resetForNewSandbox(sync);
+    recordMissingClusterDns(sync);
     sync.runtime.runPodSandbox(record, {
       id: seededHex(context.seed, 'sandbox', record.uid, ...(record.sandboxes ? [record.sandboxes] : [])),
       readyAt:

@@ -1,6 +1,7 @@
 // Startup, readiness and liveness probes. While the result cannot change, the next probe is not scheduled.
 import { getOwn } from '#lib/json.ts';
-import type { Container, Probe } from '#kubernetes/apis/types.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import type { Container, HTTPGetAction, Probe } from '#kubernetes/apis/types.ts';
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import { execWithTimeout, type ContainerProgram } from '../containers/index.ts';
 import { type ContainerSlot, type ProbeRecord, nodeNameOf } from '#linux/host/index.ts';
@@ -8,6 +9,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient, WebRequest } from '#lib/wire/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { resolveContainerPort, buildHttpGetRequest, toRequestPath } from './httpGet.ts';
+import { isBoundTo, isPodAddress, resolveProbeHost } from './probeTarget.ts';
 import { predictProgram, buildProgramStart } from './programs.ts';
 import { stopContainerRun } from './termination.ts';
 import { allContainers, recordPodEvent, type PodSyncContext, tryApiRequest } from './podSyncContext.ts';
@@ -147,23 +149,69 @@ export function resumeProbes({ spec, record, now }: Pick<PodSyncContext, 'spec' 
   }
 }
 
+const connectFromNode = (
+  { context, host, pod, now }: PodSyncContext,
+  ip: string,
+  port: number,
+): ReturnType<NetworkClient['connect']> | undefined =>
+  context.network?.(pod, host.facts.address, nodeNameOf(host)).connect(ip, port, now);
+
+/** Returns why the kubelet cannot connect to a probe's address, or undefined if it can. */
+function findDialError(
+  sync: PodSyncContext,
+  program: ContainerProgram | undefined,
+  ip: string,
+  port: number,
+): string | undefined {
+  const isOpen = (each: ContainerProgram['ports'][number]): boolean =>
+    each.port === port && each.since <= sync.now && isBoundTo(each, ip);
+  if (!parseIpAddress(ip)) return `dial tcp: lookup ${ip}: no such host`;
+  const ownOutcome = program?.ports.some(isOpen) ? 'open' : 'refused';
+  const outcome = isPodAddress(sync, ip) ? ownOutcome : connectFromNode(sync, ip, port)?.outcome;
+  if (outcome === 'open') return undefined;
+  const reasons = { refused: 'connect: connection refused', unreachable: 'connect: no route to host' };
+  return `dial tcp ${ip}:${port}: ${getOwn(reasons, outcome ?? 'refused') ?? 'i/o timeout'}`;
+}
+
+function runHttpProbe(
+  sync: PodSyncContext,
+  container: Container,
+  get: HTTPGetAction,
+  program: ContainerProgram | undefined,
+): string | undefined {
+  const port = resolveContainerPort(container, get.port);
+  const ip = resolveProbeHost(sync, get.host);
+  const scheme = (get.scheme ?? 'HTTP').toLowerCase();
+  const errorPrefix = `Get "${scheme}://${get.host || ip}:${port}${toRequestPath(get.path)}"`;
+  const dialError = findDialError(sync, program, ip, port);
+  if (dialError) return `${errorPrefix}: ${dialError}`;
+  const target = isPodAddress(sync, ip) ? program : undefined;
+  const served = target?.ports.find((each) => each.port === port)?.scheme ?? scheme;
+  if (served === 'http' && scheme === 'https') return `${errorPrefix}: http: server gave HTTP response to HTTPS client`;
+  const status =
+    served === scheme
+      ? httpProbeStatus(sync, target, ip, port, buildHttpGetRequest(sync, container, get, 'probe'))
+      : 400;
+  if (status === 'silent')
+    return `${errorPrefix}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
+  return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
+}
+
 /**
  * The HTTP status of the program's response, or `silent` if it uses another protocol or accepts connections without
  * responding.
  */
 function httpProbeStatus(
-  { context, host, pod, now }: PodSyncContext,
+  sync: PodSyncContext,
   program: ContainerProgram | undefined,
   ip: string,
   port: number,
   request: WebRequest,
 ): number | 'silent' {
   if (program?.ports.findLast((each) => each.port === port)?.mute) return 'silent';
-  const found = program?.answersElsewhere
-    ? context.network?.(pod, host.facts.address, nodeNameOf(host)).connect(ip, port, now)
-    : undefined;
+  const found = !program || program.answersElsewhere ? connectFromNode(sync, ip, port) : undefined;
   if (found?.outcome === 'open') return found.listener.respond?.(request).status ?? 'silent';
-  return program?.respond?.(port, request.path, now, request).status ?? 200;
+  return program?.respond?.(port, request.path, sync.now, request).status ?? 200;
 }
 
 interface ProbeResult {
@@ -180,7 +228,10 @@ export function runProbe(
   program: ContainerProgram | undefined,
 ): ProbeResult {
   const run = getOwn(sync.record.containers, container.name)?.run;
-  if (!probe.exec) return { problem: runNetworkProbe(sync, container, probe, program) };
+  if (!probe.exec) {
+    const isRemote = !isPodAddress(sync, resolveProbeHost(sync, (probe.httpGet ?? probe.tcpSocket)?.host));
+    return { problem: runNetworkProbe(sync, container, probe, program), isRemote };
+  }
   if (!program || !run) return {};
   catchUpPod(sync);
   const start = buildProgramStart(sync, container, run);
@@ -216,27 +267,10 @@ function runNetworkProbe(
 ): string | undefined {
   const { now, record } = sync;
   const listening = (port: number): boolean => Boolean(program?.ports.some((p) => p.port === port && p.since <= now));
-  const refused = (ip: string, port: number): string => `dial tcp ${ip}:${port}: connect: connection refused`;
-  if (probe.httpGet) {
-    const { path, scheme = 'HTTP', host } = probe.httpGet;
-    const port = resolveContainerPort(container, probe.httpGet.port);
-    const ip = host || (record.sandbox?.ip ?? '');
-    const errorPrefix = `Get "${scheme.toLowerCase()}://${ip}:${port}${toRequestPath(path)}"`;
-    if (!listening(port)) return `${errorPrefix}: ${refused(ip, port)}`;
-    const status = httpProbeStatus(
-      sync,
-      program,
-      ip,
-      port,
-      buildHttpGetRequest(sync, container, probe.httpGet, 'probe'),
-    );
-    if (status === 'silent')
-      return `${errorPrefix}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
-    return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
-  }
+  if (probe.httpGet) return runHttpProbe(sync, container, probe.httpGet, program);
   if (probe.tcpSocket) {
-    const port = resolveContainerPort(container, probe.tcpSocket.port);
-    return listening(port) ? undefined : refused(probe.tcpSocket.host || (record.sandbox?.ip ?? ''), port);
+    const { host, port } = probe.tcpSocket;
+    return findDialError(sync, program, resolveProbeHost(sync, host), resolveContainerPort(container, port));
   }
   if (probe.grpc) {
     const { port } = probe.grpc;

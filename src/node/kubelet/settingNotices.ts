@@ -18,7 +18,7 @@ export function logSettingNotices(host: HostState, now: Instant): void {
   const release = installedReleaseOf(host, 'kubelet');
   const notices = listSettingNotices('kubelet', {
     flags,
-    config,
+    ...(flags.has('config') ? { config } : {}),
     env: unitEnvironmentOf(host, 'kubelet'),
     address: host.facts.address,
     changedGates: listChangedFeatureGates(release, config.featureGates, flags.get('feature-gates')),

@@ -4,6 +4,7 @@ import { textBefore } from '#lib/strings.ts';
 import { readHostKubeconfig } from './kubeconfig.ts';
 import { parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
+import { findStrictDecodingError } from '#kubernetes/componentconfig/decode.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { hasValidCertificates, loadCABundle } from '#kubernetes/componentconfig/pem.ts';
@@ -114,12 +115,12 @@ function validateNodeLabels(text = ''): string | undefined {
 const decodeError = (host: HostState, path: string): string | undefined =>
   tryLoad(() => decodeKubeconfig(path, (file) => readFile(host, file))).error;
 
-/** Whether the kubeconfig has credentials that are present and not expired. */
+/** Whether the kubeconfig has a server, and credentials that are present and not expired. */
 function isUsable(host: HostState, path: string, now: Instant): boolean {
   const access = readHostKubeconfig(host, path);
   const isKnown =
     access?.token !== undefined || (hasValidCertificates(access?.certificate ?? '') && isPem(access?.key));
-  return isKnown && decodeError(host, path) === undefined && expiredIn(host, path, now) === undefined;
+  return isKnown && Boolean(access?.server) && decodeError(host, path) === undefined && expiredIn(host, path, now) === undefined;
 }
 
 /** The expiry time of a kubeconfig's client certificate if it has expired. Undefined if it is valid or unreadable. */
@@ -189,6 +190,12 @@ export function findStartupError(host: HostState, argv: readonly string[], now: 
   }
   const mistrusted = kubeconfig && validateKubeconfigCa(host, kubeconfig);
   if (mistrusted) return failed(mistrusted, { check: 'kubeconfig', path: kubeconfig });
+  const mode = flags.get('authorization-mode') ?? (config.authorization?.mode || 'Webhook');
+  if (mode !== 'Webhook' && mode !== 'AlwaysAllow')
+    return failed(`failed to run Kubelet: unknown authorization mode ${mode}`, {
+      check: 'config',
+      path: flags.get('config') ?? '',
+    });
   const resourceError = resourceSettingsError(flags, config);
   if (resourceError) return failed(`failed to run Kubelet: ${resourceError}`);
   const swaps = host.kernel?.swaps ?? [];
@@ -222,7 +229,8 @@ function portTaken(host: HostState, now: Instant): number | undefined {
  */
 function logUnusableKubeconfig(host: HostState, now: Instant): void {
   const path = kubeletFlagsOf(host).get('kubeconfig') ?? '';
-  const unreadable = readFile(host, path) === undefined ? undefined : decodeError(host, path);
+  const read = (file: string): string | undefined => readFile(host, file);
+  const unreadable = read(path) === undefined ? undefined : tryLoad(() => loadKubeconfig(path, read)).error;
   if (unreadable)
     logKubeletMessage(host, now, 'E', 'bootstrap.go:241', 'Unhandled Error', {
       err: `unable to read existing bootstrap client config from ${path}: ${unreadable}`,
@@ -234,6 +242,13 @@ function logUnusableKubeconfig(host: HostState, now: Instant): void {
   logKubeletMessage(host, now, 'E', 'bootstrap.go:266', 'Unhandled Error', { err, logger: 'UnhandledError' });
 }
 
+/** The kubelet ignores unknown fields, so this line is the only clue to a misspelled one. */
+function logUnknownFields(host: HostState, now: Instant): void {
+  const err = findStrictDecodingError(readKubeletConfigFile(host), 'KubeletConfiguration');
+  if (err)
+    logKubeletMessage(host, now, 'I', 'codec.go:103', 'Using lenient decoding as strict decoding failed', { err });
+}
+
 /**
  * Starts the kubelet and writes its startup log to the journal. On failure, returns the exit code and systemd's
  * messages.
@@ -242,6 +257,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
   const argv = host.processes.kubelet ?? [];
   const startupError = findStartupError(host, argv, now);
   if (startupError && 'noProgram' in startupError) return buildSpawnFailure('kubelet', startupError.noProgram);
+  logUnknownFields(host, now);
   // Errors in the flags and the configuration are detected first, before the version is logged.
   const own = host.packages?.kubelet?.version.replace(/-.*$/, '');
   if (own) host.kubeletVersion = `v${own}`;

@@ -19,6 +19,10 @@ const bridgeValues: Readonly<Record<string, RegExp>> = {
   type: anyValue,
 };
 
+/** The plugin's other fields. It ignores any field that it does not have. */
+const unsimulatedBridgeFields =
+  /^(args|capabilities|disableContainerInterface|dns|enabledad|forceAddress|ipMasqBackend|macspoofchk|portIsolation|preserveDefaultVlan|runtimeConfig|vlan|vlanTrunk)$/;
+
 const supportedVersions = /^(0\.[1-4]\.0|0\.3\.1|1\.[01]\.0)$/;
 
 /** `config` is a valid configuration or configuration list. Other plugins get their files from their agents. */
@@ -26,7 +30,10 @@ export function listCniNotices(config: Json): string[] {
   const plugins: Json[] = Array.isArray(config.plugins) ? config.plugins : [config];
   const fields = plugins
     .flatMap((plugin) => (plugin?.type === 'bridge' ? Object.entries(plugin) : []))
-    .filter(([name, value]) => !getOwn(bridgeValues, name)?.test(JSON.stringify(value)));
+    .filter(
+      ([name, value]) =>
+        unsimulatedBridgeFields.test(name) || getOwn(bridgeValues, name)?.test(JSON.stringify(value)) === false,
+    );
   if (config.cniVersion && !supportedVersions.test(config.cniVersion)) fields.push(['cniVersion', config.cniVersion]);
   return fields.map(([name, value]) =>
     formatSettingNotice('CNI', typeof value === 'object' ? name : `${name}=${value}`),

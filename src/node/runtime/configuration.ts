@@ -11,7 +11,7 @@ import {
 } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { parseToml, type TomlTable, TomlError, getTomlValue } from './toml.ts';
-import { listContainerdNotices } from './settingNotices.ts';
+import { listContainerdNotices, removeUnknownKeys } from './settingNotices.ts';
 import type { DeclaredKey } from '#lib/settings/index.ts';
 
 const path = '/etc/containerd/config.toml';
@@ -136,13 +136,6 @@ function loadProxySettings(host: HostState): void {
 /** Loads the configuration when containerd starts. Returns the exit code if containerd cannot continue. */
 export function startContainerd(host: HostState, at: Instant): { code: number } | undefined {
   const source = readFile(host, path) ?? '';
-  const fault = findConfigError(source);
-  if (!fault) {
-    host.runtimeConfig = source;
-    loadProxySettings(host);
-    logUnitNotices(host, 'containerd', at, listContainerdNotices(host, parseToml(source)));
-    return undefined;
-  }
   const pid = mainPid(host, 'containerd');
   const logLine = (line: string): void =>
     appendJournalEntry(host, at, {
@@ -151,6 +144,18 @@ export function startContainerd(host: HostState, at: Instant): { code: number } 
       ...(pid === undefined ? {} : { pid }),
       text: line,
     });
+  const fault = findConfigError(source);
+  if (!fault) {
+    host.runtimeConfig = source;
+    loadProxySettings(host);
+    const { known, unknown } = removeUnknownKeys(parseToml(source));
+    for (const key of unknown)
+      logLine(
+        `time="${new Date(at).toISOString()}" level=warning msg="Ignoring unknown key in TOML" error="strict mode: fields in the document are missing in the target struct" key=${JSON.stringify(key)}`,
+      );
+    logUnitNotices(host, 'containerd', at, listContainerdNotices(host, known));
+    return undefined;
+  }
   if (fault.position)
     logLine(
       `time="${new Date(at).toISOString().replace('Z', '000000Z')}" level=error msg="Failure unmarshaling TOML" ${fault.position}`,

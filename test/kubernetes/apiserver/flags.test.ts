@@ -26,7 +26,10 @@ function startWithFlags(flags: readonly string[], files: Record<string, string> 
       .filter((line) => !flags.some((flag) => line.includes(`- ${flag.split('=')[0]}=`))) ?? [];
   const at = lines.findIndex((line) => line.endsWith('- kube-apiserver'));
   lines.splice(at + 1, 0, ...flags.map((flag) => `    - ${flag}`));
-  (host.files[manifest] as { text: string }).text = lines.join('\n');
+  (host.files[manifest] as { text: string }).text = lines
+    .join('\n')
+    .replace('    volumeMounts:\n', '$&    - {name: log, mountPath: /var/log}\n')
+    .replace('  volumes:\n', '$&  - {name: log, hostPath: {path: /var/log}}\n');
   it.cluster.touch(host.name);
   it.cluster.advance(it.cluster.now + 60_000);
   return it;
@@ -108,8 +111,10 @@ describe('the API server started with', () => {
     expect(pod.spec.tolerations.map((each: Json) => each.tolerationSeconds)).toEqual([20, 30]);
   });
 
-  test('--authorization-mode=AlwaysAllow authorizes every request', () => {
-    expect(startWithFlags(['--authorization-mode=AlwaysAllow']).said('GET', path, undefined, anonymous)).toBe('200');
+  test('--authorization-mode=AlwaysAllow turns anonymous authentication off', () => {
+    expect(startWithFlags(['--authorization-mode=AlwaysAllow']).said('GET', path, undefined, anonymous)).toMatch(
+      /^401/,
+    );
   });
 
   test('--enable-admission-plugins runs those plugins', () => {

@@ -1,7 +1,9 @@
 // Changes one setting of a program in a kubeadm cluster, and restarts the program.
 import { Cluster } from '#cluster/index.ts';
+import type { ProfileName } from '#cluster/profiles/index.ts';
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import type { Json } from '#lib/json.ts';
+import type { AddonProgram } from '#lib/settings/addons.ts';
 import type { ConfigurableProgram } from '#lib/settings/index.ts';
 import { parseYaml, toYaml } from '#lib/yaml/yaml.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
@@ -13,8 +15,8 @@ export interface RootSession {
   run(line: string): Promise<string>;
 }
 
-export async function openRootSession(): Promise<RootSession> {
-  const driver = new TerminalDriver(new Cluster(initialClusterState('kubeadm')));
+export async function openRootSession(profile: ProfileName = 'kubeadm'): Promise<RootSession> {
+  const driver = new TerminalDriver(new Cluster(initialClusterState(profile)));
   await driver.session(['ssh controlplane', 'sudo -i', 'export KUBECONFIG=/etc/kubernetes/admin.conf']);
   return {
     cluster: driver.cluster,
@@ -50,6 +52,10 @@ async function setStaticPodFlag({ run }: RootSession, program: string, name: str
     container.volumeMounts.push({ name: 'config', mountPath: schedulerDirectory });
     pod.spec.volumes.push({ name: 'config', hostPath: { path: schedulerDirectory, type: 'DirectoryOrCreate' } });
   }
+  if (name === '--audit-log-path' && value) {
+    container.volumeMounts.push({ name: 'log', mountPath: '/var/log' });
+    pod.spec.volumes.push({ name: 'log', hostPath: { path: '/var/log' } });
+  }
   await run(write(path, toYaml(pod)));
 }
 
@@ -70,6 +76,50 @@ async function configureKubeProxy({ run }: RootSession, name: string, value: Jso
   await run('kubectl -n kube-system delete pods -l k8s-app=kube-proxy');
 }
 
+/** The profile that has each add-on, and its namespace and workload. */
+const addonWorkloads: Record<AddonProgram, [ProfileName, string, string]> = {
+  coredns: ['standard', 'kube-system', 'deployment/coredns'],
+  flanneld: ['nocni', 'kube-flannel', 'daemonset/kube-flannel-ds'],
+  'ingress-nginx': ['ing', 'ingress-nginx', 'deployment/ingress-nginx-controller'],
+  'local-path-provisioner': ['standard', 'local-path-storage', 'deployment/local-path-provisioner'],
+  'metrics-server': ['standard', 'kube-system', 'deployment/metrics-server'],
+  'nginx-gateway': ['gw', 'nginx-gateway', 'deployment/nginx-gateway'],
+};
+
+const isAddon = (program: ConfigurableProgram): program is AddonProgram => program in addonWorkloads;
+
+export const openSessionFor = (program: ConfigurableProgram): Promise<RootSession> =>
+  program === 'flanneld'
+    ? openFlannelSession()
+    : openRootSession(isAddon(program) ? addonWorkloads[program][0] : 'kubeadm');
+
+async function openFlannelSession(): Promise<RootSession> {
+  const session = await openRootSession('nocni');
+  await session.run(
+    'curl -sL https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml | sed s/10.244/10.120/ | kubectl apply -f -; sleep 60',
+  );
+  return session;
+}
+
+/** Recreates the workload, so that no Pod keeps the old settings. Only flannel has a configuration file. */
+async function configureAddon({ run }: RootSession, program: AddonProgram, name: string, value: Json): Promise<void> {
+  const [, namespace, workload] = addonWorkloads[program];
+  const replace = async (object: string, change: (object: Json) => void): Promise<void> => {
+    const parsed = JSON.parse(await run(`kubectl -n ${namespace} get ${object} -o json`));
+    change(parsed);
+    await run(`kubectl replace --force -f - <<'END'\n${JSON.stringify(parsed)}\nEND`);
+  };
+  if (!name.startsWith('--'))
+    await replace('configmap/kube-flannel-cfg', ({ data }) => {
+      data['net-conf.json'] = JSON.stringify(mergePatch(JSON.parse(data['net-conf.json']), value));
+    });
+  await replace(workload, ({ spec }) => {
+    const [container] = spec.template.spec.containers;
+    if (name.startsWith('--')) container.args = withFlag(container.args ?? [], name, value);
+  });
+  await run('sleep 30');
+}
+
 async function configureKubelet({ run }: RootSession, name: string, value: Json): Promise<void> {
   const path = '/var/lib/kubelet/config.yaml';
   if (name.startsWith('--'))
@@ -88,7 +138,8 @@ export async function configure(
   name: string,
   value: Json,
 ): Promise<void> {
-  if (program === 'kubelet') await configureKubelet(session, name, value);
+  if (isAddon(program)) await configureAddon(session, program, name, value);
+  else if (program === 'kubelet') await configureKubelet(session, name, value);
   else if (program === 'kube-proxy') await configureKubeProxy(session, name, value);
   else if (program === 'containerd' && name.startsWith('$')) {
     const directory = '/etc/systemd/system/containerd.service.d';

@@ -22,6 +22,7 @@ it('docs/settings.md lists the declared settings', async () => {
     formatList('Simulated', declaration.simulated),
     formatList('Simulated feature gates', declaration.simulatedGates),
     formatList('Partly simulated, and reported', declaration.partial),
+    formatList('Accepted without effect', declaration.accepted),
     formatList('Not observable', declaration.unobservable),
   ]);
   await expect(introduction + sections.join('')).toMatchFileSnapshot(page);

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { listNotices } from '#cluster/notices.ts';
 import { type ConfigurableProgram, settingsDeclarations } from '#lib/settings/index.ts';
 import { ciTier } from '../../sampling.ts';
-import { configure, openRootSession } from './configure.ts';
+import { configure, openSessionFor } from './configure.ts';
+import { addonEffects } from './effects/addons.ts';
 import { etcdEffects } from './effects/etcd.ts';
 import { kubeApiserverEffects } from './effects/kubeApiserver.ts';
 import { kubeControllerManagerEffects, kubeSchedulerEffects } from './effects/leaderElected.ts';
@@ -18,6 +19,7 @@ const effects: [ConfigurableProgram, Record<string, EffectRow>][] = [
   ['kubelet', kubeletEffects],
   ['kube-proxy', kubeProxyEffects],
   ['containerd', containerdEffects],
+  ...addonEffects,
 ];
 
 it('every simulated setting has a row', () => {
@@ -29,7 +31,7 @@ it('every simulated setting has a row', () => {
 for (const [program, rows] of effects)
   describe(program, ciTier, () => {
     it.each(Object.entries(rows))('%s', async (name, { value, setup = '', flags = {}, probe, shows }) => {
-      const session = await openRootSession();
+      const session = await openSessionFor(program);
       await session.run(setup);
       for (const [flag, text] of Object.entries(flags)) await configure(session, program, flag, text);
       expect(await session.run(`N=1; ${probe}`)).not.toMatch(shows);

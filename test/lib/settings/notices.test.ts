@@ -11,7 +11,7 @@ import { listSettingNotices } from '#lib/settings/notices.ts';
 import { selectableReleases } from '#releases/index.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { ciTier, fullTier } from '../../sampling.ts';
-import { configure, nestValue, openRootSession } from './configure.ts';
+import { configure, nestValue, openRootSession, openSessionFor } from './configure.ts';
 import { componentLog, pki } from './effects/row.ts';
 
 const notice = (subject: string): string => `cka-lab: ${subject} is not simulated. This is a limit of the lab.`;
@@ -28,17 +28,23 @@ describe.each([
   ['kube-proxy', 'KubeProxyConfiguration'],
   ['kube-scheduler', 'KubeSchedulerConfiguration'],
 ] as const)('the configuration of %s', (program, kind) => {
-  const { simulated, partial, unobservable, supportedValues }: SettingsDeclaration = settingsDeclarations[program];
+  const {
+    simulated,
+    partial,
+    unobservable,
+    accepted = [],
+    supportedValues,
+  }: SettingsDeclaration = settingsDeclarations[program];
   const paths = listFieldPaths(types[kind], kind);
   const overlaps = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
   it('has every field that is declared', () => {
-    const names = [...simulated, ...partial, ...unobservable, ...Object.keys(supportedValues)];
+    const names = [...simulated, ...partial, ...unobservable, ...accepted, ...Object.keys(supportedValues)];
     expect(names.filter((name) => !/^[-$]/.test(name) && !paths.some((path) => overlaps(path, name)))).toEqual([]);
   });
 
   it('has no field that is ignored without being declared', () => {
-    const declared = [...simulated, ...unobservable, 'featureGates', 'profiles.pluginConfig.name'];
+    const declared = [...simulated, ...unobservable, ...accepted, 'featureGates', 'profiles.pluginConfig.name'];
     const isReported = (path: string): boolean =>
       listSettingNotices(program, { flags: new Map(), config: nestValue(path, 'changed'), address: '' }).includes(
         notice(`the ${program} setting ${path}=changed`),
@@ -55,7 +61,7 @@ for (const release of selectableReleases)
 type Change = [program: ConfigurableProgram, name: string, value: Json];
 
 async function listNoticesAfter(...change: Change): Promise<string[]> {
-  const session = await openRootSession();
+  const session = await openSessionFor(change[0]);
   await configure(session, ...change);
   return listNotices(session.cluster.state);
 }
@@ -88,7 +94,10 @@ describe('a changed setting', ciTier, () => {
       { profiles: [{ pluginConfig: [scoringStrategy] }] },
       'the kube-scheduler setting profiles.pluginConfig.args.scoringStrategy',
     ],
-    ['etcd', '--log-level', 'debug', 'the etcd setting --log-level=debug'],
+    ['etcd', '--max-wals', 9, 'the etcd setting --max-wals=9'],
+    ['metrics-server', '--kubelet-port', 10255, 'the metrics-server setting --kubelet-port=10255'],
+    ['flanneld', 'Backend', { Backend: { Type: 'host-gw' } }, 'the flanneld setting Backend.Type=host-gw'],
+    ['nginx-gateway', '--snippets-filters', true, 'the nginx-gateway setting --snippets-filters=true'],
     ['etcd', '--feature-gates', 'LeaseCheckpoint=true', 'the etcd feature gate LeaseCheckpoint=true'],
     ['kubelet', '--node-ip', '172.30.9.9', 'the kubelet setting --node-ip=172.30.9.9'],
     ['kubelet', 'enableServer', { enableServer: false }, 'the kubelet setting enableServer=false'],

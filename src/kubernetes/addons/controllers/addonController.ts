@@ -4,7 +4,7 @@ import { formatKlogHeader } from '#lib/go/klog.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type { ObjectOf, ResourceName } from '../../apis/types.ts';
-import type { Component, ComponentContext, ComponentInstance } from '../../client/index.ts';
+import type { Client, Component, ComponentContext, ComponentInstance } from '../../client/index.ts';
 import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 
 /** Returns the objects in the controller's informer cache for a resource. */
@@ -18,6 +18,8 @@ export interface AddonController {
   optionalWatches?: readonly string[];
   /** Components in other Pods that this controller communicates with. */
   notifies?: readonly string[];
+  /** Returns the client of an instance that does not use its Pod's ServiceAccount. */
+  connect?(instance: ComponentInstance, context: ComponentContext): Client | undefined;
   /** Reconciles on behalf of one running instance. */
   sync(instance: ComponentInstance, cache: InformerCache, context: ComponentContext): RequeueAt;
 }
@@ -31,7 +33,8 @@ const startupDelayMs = 1_000;
  * rethrown to trigger a retry.
  */
 function listWatchedResources(
-  { client, log }: ComponentInstance,
+  client: Client,
+  { log }: ComponentInstance,
   { watches, optionalWatches = [] }: AddonController,
   now: number,
 ): InformerCache {
@@ -61,9 +64,9 @@ function listWatchedResources(
 
 function syncInstance(instance: ComponentInstance, controller: AddonController, context: ComponentContext): RequeueAt {
   const ready = instance.since + startupDelayMs;
-  return context.now < ready
-    ? ready
-    : controller.sync(instance, listWatchedResources(instance, controller, context.now), context);
+  if (context.now < ready) return ready;
+  const client = controller.connect?.(instance, context) ?? instance.client;
+  return controller.sync(instance, listWatchedResources(client, instance, controller, context.now), context);
 }
 
 export function createAddonComponent(controller: AddonController): Component {

@@ -3,6 +3,7 @@
 import { deepEqual, type Json } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
+import { findMetricsServerFlags } from '../../client/metricsServerFlags.ts';
 import { isAuthenticationConfigMap, isProxyClientRejected } from './requestHeader.ts';
 
 const resource = 'apiservices.apiregistration.k8s.io';
@@ -20,22 +21,21 @@ const unavailable = (reason: string, message: string): AvailabilityResult => ({ 
 const readyEndpointsOf = (slice: KubeObject): Json[] =>
   (slice.endpoints ?? []).filter((endpoint: Json) => endpoint.conditions?.ready !== false);
 
-export const isMetricsServer = (image = ''): boolean => /(^|\/)metrics-server[:@]/.test(image);
-
-const runsMetricsServer = ({ spec }: KubeObject): boolean =>
-  spec.containers.some(({ image }: Json) => isMetricsServer(image));
+const runsMetricsServer = ({ spec }: KubeObject): boolean => findMetricsServerFlags(spec) !== undefined;
 
 const isReady = ({ status }: KubeObject): boolean =>
   (status?.conditions ?? []).some((c: Json) => c.type === 'Ready' && c.status === 'True');
 
-/** Lists the metrics-server Pods among the ready endpoints of these EndpointSlices. */
-const listMetricsServers = (slices: readonly KubeObject[], client: Client): KubeObject[] =>
-  slices
-    .flatMap(readyEndpointsOf)
-    .flatMap(({ targetRef }) =>
-      targetRef?.kind === 'Pod' ? (client.find('pods', targetRef.name, targetRef.namespace) ?? []) : [],
-    )
-    .filter(runsMetricsServer);
+/** Lists the ready endpoints of these EndpointSlices at whose port a metrics-server Pod listens. */
+const listMetricsServers = (slices: readonly KubeObject[], portName: string, client: Client): KubeObject[] =>
+  slices.flatMap((slice) => {
+    const { port } = slice.ports.find((each: Json) => (each.name ?? '') === portName);
+    return readyEndpointsOf(slice)
+      .flatMap(({ targetRef }) =>
+        targetRef?.kind === 'Pod' ? (client.find('pods', targetRef.name, targetRef.namespace) ?? []) : [],
+      )
+      .filter(({ spec }) => findMetricsServerFlags(spec)?.port === port);
+  });
 
 function checkAvailability({ spec }: KubeObject, context: ComponentContext): AvailabilityResult {
   const { client } = context;
@@ -58,7 +58,7 @@ function checkAvailability({ spec }: KubeObject, context: ComponentContext): Ava
       'MissingEndpoints',
       `endpointslices for ${where} have no addresses with port name ${JSON.stringify(listening.name ?? '')}`,
     );
-  const servers = spec.group === 'metrics.k8s.io' ? listMetricsServers(named, client) : [];
+  const servers = spec.group === 'metrics.k8s.io' ? listMetricsServers(named, listening.name ?? '', client) : [];
   // An EndpointSlice lists a Pod that is not ready while its controller is not working.
   const code =
     servers.length === 0 ? undefined : isProxyClientRejected(context) ? 401 : servers.some(isReady) ? 200 : 500;

@@ -6,7 +6,7 @@ import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { MetricsScraper, NodeUsageSummary, ResourceContext, CpuMemoryUsage } from '../context.ts';
 import type { RegistryHooks } from '../registry/hooks.ts';
-import { isMetricsServer } from './availability.ts';
+import { findMetricsServerFlags } from '../../client/metricsServerFlags.ts';
 
 const group = 'metrics.k8s.io';
 /** The scrape interval in milliseconds (--metric-resolution). */
@@ -62,16 +62,13 @@ function buildMetricsObject(
   };
 }
 
-const skipsTlsVerification = ({ command = [], args = [] }: Json): boolean =>
-  [...command, ...args].some((word) => /^--kubelet-insecure-tls(=true)?$/.test(word));
-
 /** The metrics-server Pods. They verify the kubelets with the cluster CA, unless --kubelet-insecure-tls is set. */
 function listScrapers({ server }: ResourceContext): MetricsScraper[] {
   const namespace = server.storage.get(servicesInfo, undefined, `v1beta1.${group}`)?.spec.service?.namespace;
   return server.storage.list(podsInfo, namespace).flatMap(({ spec, status }) => {
-    const container = spec.containers.find(({ image }: Json) => isMetricsServer(image));
-    if (!container || !status?.podIP) return [];
-    const authority = skipsTlsVerification(container)
+    const flags = findMetricsServerFlags(spec);
+    if (!flags || !status?.podIP) return [];
+    const authority = flags.skipsTlsVerification
       ? undefined
       : (server.storage.get(configMapsInfo, namespace, 'kube-root-ca.crt')?.data?.['ca.crt'] ?? '');
     return [{ address: status.podIP, authority }];

@@ -1,6 +1,7 @@
 // The systemctl subcommands that change state: which units run, and which start at boot.
 import { getOwn } from '#lib/json.ts';
 import {
+  hasBadSetting,
   readUnitDefinition,
   unitFileNameOf,
   fragmentPathOf,
@@ -38,6 +39,11 @@ function warnOfChange({ host, call }: SystemctlContext, unit: string): void {
 const startErrors: Readonly<Record<UnitStartError, { text(verb: string, unit: string): string; status: number }>> = {
   masked: { text: (verb, unit) => `Failed to ${verb} ${unit}: Unit ${unit} is masked.`, status: 1 },
   'not-found': { text: (verb, unit) => `Failed to ${verb} ${unit}: Unit ${unit} not found.`, status: 5 },
+  'bad-setting': {
+    text: (verb, unit) =>
+      `Failed to ${verb} ${unit}: Unit ${unit} has a bad unit file setting.\nSee system logs and 'systemctl status ${unit}' for details.`,
+    status: 1,
+  },
   'too-often': {
     text: (_, unit) =>
       `Job for ${unit} failed because the control process exited with error code.\n${formatDetailsHint(unit)}`,
@@ -91,7 +97,8 @@ function stopOne(context: SystemctlContext, unit: string): number {
 function restartOne(context: SystemctlContext, unit: string): number {
   switchBootUnit(context, unit, false);
   const state = unitFileState(context.host, unit);
-  if (state !== undefined && state !== 'masked') stopUnit(context.host, unit, context.machine.now());
+  if (state !== undefined && state !== 'masked' && !hasBadSetting(context.host, unit))
+    stopUnit(context.host, unit, context.machine.now());
   return startOne(context, unit, context.verb);
 }
 

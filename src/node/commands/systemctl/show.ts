@@ -1,6 +1,7 @@
 // systemctl show: prints a unit's properties in the same order as systemd.
 import { getOwn } from '#lib/json.ts';
 import {
+  hasBadSetting,
   dropInsOf,
   unitFileNameOf,
   fragmentPathOf,
@@ -100,7 +101,14 @@ function properties(context: SystemctlContext, name: string): Record<string, str
     ...(wanted.length > 0 ? { WantedBy: wanted.join(' ') } : {}),
     ...(documentation.length > 0 ? { Documentation: documentation.join(' ') } : {}),
     Description: description,
-    LoadState: state === undefined ? 'not-found' : state === 'masked' ? 'masked' : 'loaded',
+    LoadState:
+      state === undefined
+        ? 'not-found'
+        : state === 'masked'
+          ? 'masked'
+          : hasBadSetting(host, key)
+            ? 'bad-setting'
+            : 'loaded',
     ActiveState: activeStateOf(host, key),
     SubState: subStateOf(host, key),
     FragmentPath: fragmentPathOf(host, key) ?? '',

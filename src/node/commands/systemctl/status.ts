@@ -1,6 +1,7 @@
 // systemctl status: prints each unit's status block and its latest journal entries.
 import { getOwn } from '#lib/json.ts';
 import {
+  hasBadSetting,
   cgroupOf,
   dropInsOf,
   unitFileNameOf,
@@ -32,6 +33,8 @@ function formatLoadState({ host }: SystemctlContext, unit: string): string {
   const state = unitFileState(host, unit);
   if (state === undefined) return `not-found (Reason: Unit ${unitFileNameOf(unit)} not found.)`;
   if (state === 'masked') return `masked (Reason: Unit ${unitFileNameOf(unit)} is masked.)`;
+  if (hasBadSetting(host, unit))
+    return `bad-setting (Reason: Unit ${unitFileNameOf(unit)} has a bad unit file setting.)`;
   return `loaded (${fragmentPathOf(host, unit)}; ${state}${state === 'static' ? '' : '; preset: enabled'})`;
 }
 

@@ -4,10 +4,12 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConfigFileError, readRequired, tryLoad, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
+import type { DeclaredConfig, DeclaredFlags } from '#lib/settings/index.ts';
 import { syncCommand } from '#linux/shell/index.ts';
 import type { ProgramLogLine, ContainerProgram, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { failWithMessage } from '../shell/tools/common.ts';
+import { defineAddonProgram } from './declaredSettings.ts';
 import type { Image } from './image.ts';
 import { createInClusterClient } from './kubectl/connect.ts';
 import { formatKlogPrefix } from './timestamps.ts';
@@ -50,15 +52,25 @@ const netConfStructs = {
     EnableIPv6: 'bool',
     EnableNFTables: 'bool',
     SubnetLen: 'uint',
+    SubnetMin: 'string',
+    SubnetMax: 'string',
+    Backend: 'subnet.Backend',
   },
+  Backend: { Type: 'string', VNI: 'int', Port: 'int', MTU: 'int', GBP: 'bool', DirectRouting: 'bool' },
 };
 
-function readPodNetwork({ file }: ContainerStartContext): string {
-  const text = wrapError('failed to read net conf', () => readRequired(file, '/etc/kube-flannel/net-conf.json'));
+const backendTypes = ['alloc', 'extension', 'host-gw', 'ipip', 'ipsec', 'tencent-vpc', 'udp', 'vxlan', 'wireguard'];
+
+type FlannelFlags = DeclaredFlags<'flanneld'>;
+
+function readNetConf({ file }: ContainerStartContext, flags: FlannelFlags): DeclaredConfig<'flanneld'> {
+  const path = flags.get('net-config-path') ?? '/etc/kube-flannel/net-conf.json';
+  const text = wrapError('failed to read net conf', () => readRequired(file, path));
   return wrapError('error parsing subnet config', () => {
-    const { Network: network = '' } = unmarshalJson(text, 'subnet.Config', netConfStructs);
+    const config = unmarshalJson(text, 'subnet.Config', netConfStructs);
+    const { Network: network } = config;
     if (network && !parseIpPrefix(network)) throw new ConfigFileError(`invalid CIDR address: ${network}`);
-    return network;
+    return config;
   });
 }
 
@@ -68,13 +80,22 @@ interface SubnetLease {
 }
 
 /** Returns this node's subnet, or the error message that flanneld exits with. */
-function acquireLease(start: ContainerStartContext): SubnetLease | string {
+function acquireLease(start: ContainerStartContext, flags: FlannelFlags): SubnetLease | string {
   if (start.file(bridgeFilter) === undefined)
     return `Failed to check br_netfilter: stat ${bridgeFilter}: no such file or directory`;
   const node = fetchNode(start);
   if (typeof node === 'string') return node;
-  const { value: network, error } = tryLoad(() => readPodNetwork(start));
+  const { value: config, error } = tryLoad(() => readNetConf(start, flags));
   if (error !== undefined) return `Failed to create SubnetManager: ${error}`;
+  const { Network: network = '', Backend: { Type: backend = '' } = { Type: 'udp' } } = config;
+  const device = flags.get('iface');
+  if (
+    device !== undefined &&
+    !start.links?.().some(({ name, inet }) => name === device || inet?.startsWith(`${device}/`))
+  )
+    return 'Failed to find interface to use that matches the interfaces and/or regexes provided';
+  if (!backendTypes.includes(backend.toLowerCase()))
+    return `Error fetching backend: unknown backend type: ${backend.toLowerCase()}`;
   const podCIDR: string | undefined = node.spec.podCIDR;
   const refused = (reason: string): string => `Error registering network: failed to acquire lease: ${reason}`;
   const [whole, own] = [parseIpPrefix(network), parseIpPrefix(podCIDR ?? '')];
@@ -115,26 +136,26 @@ const readyLog = [
   [1_181, 'main.go:488', 'Running backend.'],
 ] as const;
 
-const health = (port: number, path: string) =>
-  port === 8081 && /^\/(healthz|readyz)$/.test(path)
+const health = (path: string) =>
+  /^\/(healthz|readyz)$/.test(path)
     ? { status: 200, body: 'OK' }
     : { status: 404, body: '404 page not found\n' };
 
-function flanneld(start: ContainerStartContext): ContainerProgram {
+function run(start: ContainerStartContext, flags: FlannelFlags): ContainerProgram {
   // A process that has already run past startup has its lease.
-  const leased = (start.past?.until ?? 0) >= start.at + startsIn ? undefined : acquireLease(start);
+  const leased = (start.past?.until ?? 0) >= start.at + startsIn ? undefined : acquireLease(start, flags);
   const isFailing = typeof leased === 'string';
   const lines = toLogLines(start, [
     ...initialLog,
     ...(isFailing ? [[1_070, 'main.go:384', leased] as const] : [...setupLog(start), ...readyLog]),
   ]);
-  const port = Number(start.argv.find((word) => word.startsWith('--healthz-port='))?.split('=')[1] ?? 0);
+  const port = Number(flags.get('healthz-port') ?? 0);
   const program = createServingProgram(start, {
     component: 'flannel',
     ports: port && !isFailing ? [port] : [],
     startsIn,
     stopsIn: 100,
-    respond: (on, path) => health(on, path),
+    respond: (_, path) => health(path),
   });
   if (isFailing)
     return {
@@ -153,6 +174,8 @@ function flanneld(start: ContainerStartContext): ContainerProgram {
     provides: start.at + startsIn,
   };
 }
+
+const flanneld = defineAddonProgram('flanneld', run, (start, flags) => tryLoad(() => readNetConf(start, flags)).value);
 
 /** Copies the CNI configuration: `install-conf FROM TO`. */
 const installConf = syncCommand((call) => {

@@ -6,7 +6,8 @@ import { seededBytes } from '#lib/sim/index.ts';
 import type { IngressControllerState } from '#lib/wire/proxy.ts';
 import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
-import { type Image, releaseTags, type ProgramFactory, resolveImageVersion } from './image.ts';
+import { defineAddonProgram } from './declaredSettings.ts';
+import { type Image, releaseTags, resolveImageVersion } from './image.ts';
 import { headerOf, getRequestHost } from './proxy/routeMatching.ts';
 import { type ProxyBehavior, createProxyHandlers } from './proxy/index.ts';
 import { formatAccessLogTime } from './timestamps.ts';
@@ -107,7 +108,7 @@ const unsyncedState: IngressControllerState = { proxy: { servers: [] }, fakeCert
 const servedPorts = [80, 443, 8443];
 
 /** Until the controller has synced all Ingresses, nginx does not run and the health check fails. */
-const controller: ProgramFactory = (start) => {
+const controller = defineAddonProgram('ingress-nginx', (start) => {
   const memory = (start.memory as IngressControllerState | undefined) ?? unsyncedState;
   const isReady = memory !== unsyncedState;
   const proxy = createProxyHandlers(start, memory.proxy, proxyBehavior);
@@ -140,7 +141,7 @@ const controller: ProgramFactory = (start) => {
         : proxy.converse(port, at, request),
   });
   return { ...program, asksNetwork: true };
-};
+});
 
 export const ingressController: Image = {
   repositories: {

@@ -1,10 +1,10 @@
 // The local-path-provisioner image, which provisions volumes as directories on nodes.
 import { readRequired, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
-import { parseArgvFlags } from '#linux/host/index.ts';
 import type { ContainerStartContext } from '../program.ts';
 import { createFailingProgram } from '../serving.ts';
-import type { Image, ProgramFactory } from './image.ts';
+import { defineAddonProgram } from './declaredSettings.ts';
+import type { Image } from './image.ts';
 import { createServerProgram } from './server.ts';
 import { formatIsoTime } from './timestamps.ts';
 
@@ -27,8 +27,8 @@ const provision = createServerProgram({
   log: (start) => [{ text: logLine(start, 'info', 'Provisioner started: rancher.io/local-path'), stream: 'stderr' }],
 });
 
-const run: ProgramFactory = (start) => {
-  const path = parseArgvFlags(start.argv.slice(1)).get('config');
+const run = defineAddonProgram('local-path-provisioner', (start, flags) => {
+  const path = flags.get('config');
   if (!path) return provision(start);
   const { error } = tryLoad(() => unmarshalJson(readRequired(start.file, path), 'main.ConfigData', structs));
   if (error !== undefined)
@@ -36,7 +36,7 @@ const run: ProgramFactory = (start) => {
       logLine(start, 'fatal', `Error starting daemon: fail to load config file ${path}: ${error}`),
     ]);
   return provision(start);
-};
+});
 
 export const localPathProvisioner: Image = {
   repositories: { 'rancher/local-path-provisioner': { tags: /^(master-head|v0\.0\.\d+)$/, megabytes: 17.6 } },

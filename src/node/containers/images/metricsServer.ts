@@ -1,7 +1,14 @@
 // The metrics-server image, which reports node and Pod resource usage. It is ready once it has scraped the kubelets.
+import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
+import { resolveShellPath } from '#linux/shell/index.ts';
+import { readMetricsServerFlags } from '#kubernetes/client/metricsServerFlags.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import type { ProgramLogLine, ContainerStartContext } from '../program.ts';
-import { type Image, releaseTags, type ProgramFactory } from './image.ts';
+import { getListenError, getWriteError } from '../requirements.ts';
+import { createFailingProgram } from '../serving.ts';
+import { defineAddonProgram } from './declaredSettings.ts';
+import { type Image, releaseTags } from './image.ts';
 import { createInClusterClient } from './kubectl/connect.ts';
 import { createServerProgram } from './server.ts';
 import { formatKlogPrefix } from './timestamps.ts';
@@ -13,7 +20,7 @@ const recentScrapes = 4;
 
 /** By default, kubelets serve self-signed certificates without IP SANs, which only this flag accepts. */
 const skipsTlsVerification = ({ argv }: ContainerStartContext): boolean =>
-  argv.some((word) => /^--kubelet-insecure-tls(=true)?$/.test(word));
+  readMetricsServerFlags(argv).skipsTlsVerification;
 
 /** Lists the Nodes using the Pod's ServiceAccount. */
 function listNodes(start: ContainerStartContext, at: number): { name: string; address: string }[] {
@@ -85,25 +92,46 @@ function buildScrapeErrorLog(start: ContainerStartContext, until: number): Progr
 }
 
 const runServer = createServerProgram({
-  ports: [10250],
+  ports: ({ argv }) => [readMetricsServerFlags(argv).port],
   startsIn,
   stopsIn: 100,
   answer: ({ path, start, at }) =>
     path === '/readyz' && !isReady(start, at)
       ? { status: 500, body: '[+]ping ok\n[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n' }
       : 'ok',
-  log: ({ at }) => [
+  log: ({ at, argv }) => [
     {
-      text: `${formatKlogPrefix(at + 100, 'secure_serving.go:211')} "Serving securely" address="[::]:10250"`,
+      text: `${formatKlogPrefix(at + 100, 'secure_serving.go:211')} "Serving securely" address="[::]:${readMetricsServerFlags(argv).port}"`,
       stream: 'stderr',
     },
   ],
 });
 
-const run: ProgramFactory = (start) => {
+const minResolutionMs = 10_000;
+
+function findStartupError(start: ContainerStartContext, flags: DeclaredFlags<'metrics-server'>): string | undefined {
+  const resolution = parseGoDuration(flags.get('metric-resolution') ?? '1m');
+  if (resolution < minResolutionMs)
+    return `metric-resolution should be a time duration at least 10s, but value ${formatGoDuration(resolution)} provided`;
+  const reasonOf = (error: string | undefined): string | undefined => error?.split(': ')[1]?.toLowerCase();
+  const directory = flags.get('cert-dir') ?? 'apiserver.local.config';
+  const writeError = reasonOf(getWriteError(start, resolveShellPath('/', directory)));
+  if (writeError) return `error creating self-signed certificates: mkdir ${directory}: ${writeError}`;
+  const { port } = readMetricsServerFlags(start.argv);
+  const listenError = reasonOf(getListenError(start, port));
+  const address = `0.0.0.0:${port}`;
+  return (
+    listenError &&
+    `failed to create listener: failed to listen on ${address}: listen tcp ${address}: bind: ${listenError}`
+  );
+}
+
+const run = defineAddonProgram('metrics-server', (start, flags) => {
+  const error = findStartupError(start, flags);
+  if (error) return createFailingProgram(start, 2, [`Error: ${error}`, `panic: ${error}`]);
   const program = runServer(start);
   return { ...program, logs: (until) => [...program.logs(until), ...buildScrapeErrorLog(start, until)] };
-};
+});
 
 export const metricsServer: Image = {
   repositories: { 'registry.k8s.io/metrics-server/metrics-server': { tags: releaseTags, megabytes: 22.8 } },

@@ -12,13 +12,15 @@ import { worldOf } from '../shell/tools/common.ts';
 import { generateSelfSignedCerts } from './certificates.ts';
 import { type Image, releaseTags, type ProgramFactory, resolveImageVersion } from './image.ts';
 import { createInClusterClient } from './kubectl/connect.ts';
+import { defineAddonProgram } from './declaredSettings.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { type ProxyBehavior, type ProxyRequestContext, createProxyHandlers } from './proxy/index.ts';
 import { headerOf, getRequestHost } from './proxy/routeMatching.ts';
 import { formatAccessLogTime, formatIsoTime } from './timestamps.ts';
 
 const stamp = (at: number): string => `${formatIsoTime(at).slice(0, 19)}Z`;
 
-function buildStartupLog({ at, image, env }: ContainerStartContext, flags: ReadonlyMap<string, string>): string[] {
+function buildStartupLog({ at, image, env }: ContainerStartContext, flags: DeclaredFlags<'nginx-gateway'>): string[] {
   const lock = `${env.POD_NAMESPACE}/${flags.get('leader-election-lock-name') ?? 'nginx-gateway-leader-election'}`;
   const line = (more: object): string => JSON.stringify({ level: 'info', ts: stamp(at + 200), ...more });
   return [
@@ -46,8 +48,7 @@ function buildStartupLog({ at, image, env }: ContainerStartContext, flags: Reado
 const ok: ContainerResponse = { status: 200, body: 'ok' };
 
 /** The controller is ready after the initial sync of all watched resources. */
-const controller: ProgramFactory = (start) => {
-  const flags = parseArgvFlags(start.argv);
+const controller = defineAddonProgram('nginx-gateway', (start, flags) => {
   const health = Number(flags.get('health-port') ?? 8081);
   return createServingProgram(start, {
     ports: [8443, Number(flags.get('metrics-port') ?? 9113), health],
@@ -60,7 +61,7 @@ const controller: ProgramFactory = (start) => {
         ? ok
         : { status: 500, body: '[-]readyz failed: reason withheld\nreadyz check failed\n' },
   });
-};
+});
 
 const year = 365 * 24 * 3600_000;
 

@@ -9,6 +9,11 @@ function listSharedEffects(program: string, countWork: string) {
   const burst = `kubectl create deployment d$N --image=nginx --replicas=40; sleep 1; ${countWork}; kubectl delete deployment d$N`;
   const stopApiServer = `C=$(crictl ps -q --name ${program}); mv /etc/kubernetes/manifests/kube-apiserver.yaml .; sleep 9; crictl logs $C 2>&1 | grep -ci 'leaderelection lost'; mv kube-apiserver.yaml /etc/kubernetes/manifests; sleep 90`;
   return {
+    '--bind-address': {
+      value: '0.0.0.0',
+      probe: `curl -sk https://172.30.1.2:${program === 'kube-scheduler' ? 10259 : 10257}/healthz`,
+      shows: 'ok',
+    },
     '--kube-api-burst': { value: 2, flags: { '--kube-api-qps': '1' }, probe: burst, shows: /^\d$/m },
     '--kube-api-qps': { value: 1, flags: { '--kube-api-burst': '2' }, probe: burst, shows: /^\d$/m },
     '--kubeconfig': { value: '/missing.conf', probe: componentLog(program), shows: '/missing.conf: no such file' },
@@ -140,6 +145,27 @@ export const kubeSchedulerEffects: EffectRows<'kube-scheduler'> = {
     value: `${schedulerDirectory}/missing.yaml`,
     probe: componentLog('kube-scheduler'),
     shows: 'missing.yaml: no such file',
+  },
+  'clientConnection.kubeconfig': {
+    value: { clientConnection: { kubeconfig: null } },
+    probe: componentLog('kube-scheduler'),
+    shows: 'no configuration has been provided',
+  },
+  'leaderElection.leaderElect': {
+    value: { leaderElection: { leaderElect: false } },
+    flags: { '--leader-elect': null },
+    probe: `${componentLog('kube-scheduler')} | grep -c lease`,
+    shows: /^0/,
+  },
+  'leaderElection.resourceName': {
+    value: { leaderElection: { resourceName: 'other' } },
+    probe: componentLog('kube-scheduler'),
+    shows: 'lock="kube-system/other"',
+  },
+  'leaderElection.resourceNamespace': {
+    value: { leaderElection: { resourceNamespace: 'default' } },
+    probe: componentLog('kube-scheduler'),
+    shows: 'lock="default/kube-scheduler"',
   },
   'profiles.plugins.filter.disabled.name': {
     value: withPlugins({ filter: { disabled: [{ name: 'NodeAffinity' }] } }),

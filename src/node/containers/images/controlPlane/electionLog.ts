@@ -5,7 +5,6 @@ import { type Instant, seededInt } from '#lib/sim/index.ts';
 import type { ProgramLogLine, ContainerStartContext } from '../../program.ts';
 import { buildKlogLine as line } from './program.ts';
 import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
-import type { FlagReader, LeaderElectedFlag } from '#lib/settings/index.ts';
 
 /** The ways in which the two programs' logs differ. */
 export interface ElectionLogProfile {
@@ -136,14 +135,14 @@ export const hasYetToSync = ({ standings: statuses = [] }: ContainerStartContext
   return known.length > 0 && known.every(({ is }) => is === 'refused');
 };
 
-/** Returns a function that generates the program's log up to a given time. */
+/** Returns a function that generates the program's log up to a given time. `lease` is undefined without an election. */
 export function createElectionLog(
   profile: ElectionLogProfile,
   { standings: statuses = [], at: since, key, image }: ContainerStartContext,
-  flags: FlagReader<LeaderElectedFlag>,
+  lease: { namespace: string; name: string } | undefined,
 ): (until: Instant) => ProgramLogLine[] {
-  const lock = `${flags.get('leader-elect-resource-namespace') ?? 'kube-system'}/${flags.get('leader-elect-resource-name') ?? profile.name}`;
-  const isElected = flags.get('leader-elect') !== 'false';
+  const lock = `${lease?.namespace}/${lease?.name}`;
+  const isElected = lease !== undefined;
   const attempting = (at: Instant): ProgramLogLine[] =>
     isElected ? [line(at, 'I', `leaderelection.go:258 "Attempting to acquire leader lease..." lock="${lock}"`)] : [];
   const isFirst = (is: ApiClientStatus['is'], i: number): boolean => statuses.findIndex((each) => each.is === is) === i;

@@ -1,5 +1,5 @@
 // The checks that control plane components run at startup on the files that their flags name.
-import { type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
+import { ConfigFileError, type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { loadCABundle, loadKeyPair } from '#kubernetes/componentconfig/pem.ts';
 import type { FlagReader, LeaderElectedFlag } from '#lib/settings/index.ts';
@@ -37,11 +37,24 @@ export const keyPair =
     else if (key) readRequired(read, key);
   };
 
-export const servingCertificate = keyPair('tls-cert-file', 'tls-private-key-file', 'serving-cert');
+/** A pair that etcd's transport package loads, which needs both files or neither. */
+export const etcdKeyPair =
+  <Flag extends string>(certificateFlag: Flag, keyFlag: Flag): FileCheck<Flag> =>
+  (flags, read, release) => {
+    const [certificate = '', key = ''] = [flags.get(certificateFlag), flags.get(keyFlag)];
+    if (!certificate !== !key)
+      throw new ConfigFileError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${certificate}]`);
+    keyPair(certificateFlag, keyFlag)(flags, read, release);
+  };
+
+export const servingCertificate: FileCheck<'tls-cert-file' | 'tls-private-key-file'> = (flags, read, release) => {
+  if (!flags.get('tls-cert-file') !== !flags.get('tls-private-key-file'))
+    throw new ConfigFileError('missing filename for serving cert');
+  keyPair('tls-cert-file', 'tls-private-key-file', 'serving-cert')(flags, read, release);
+};
 
 /** The files of a component that delegates authentication and authorization to the API server. */
 export const delegatedFiles: readonly FileCheck<LeaderElectedFlag>[] = [
-  fileFlag('kubeconfig', loadKubeconfig),
   servingCertificate,
   fileFlag(
     'authentication-kubeconfig',

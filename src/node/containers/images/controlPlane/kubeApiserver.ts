@@ -1,8 +1,11 @@
 // The kube-apiserver image.
 import { secureServingFlagNames, commonFlagNames } from './flags.ts';
 import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
+import { aggregateText } from '#kubernetes/componentconfig/errors.ts';
+import type { ContainerStartContext } from '../../program.ts';
+import { findWriteDenial, listSecureAddresses } from './access.ts';
 import { kubeApiserverFiles } from './kubeApiserverFiles.ts';
-import { controlPlaneImage, klog, securePortOf } from './program.ts';
+import { controlPlaneImage, klog } from './program.ts';
 import type { DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
 
 const apiServerFlagNames =
@@ -22,6 +25,26 @@ const isCidr = (text: string): boolean =>
   /^\d+(\.\d+){3}\/([12]?\d|3[0-2])$/.test(text) || /^[0-9a-f:]+\/\d+$/i.test(text);
 const modes = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
+function validateServiceAccountFlags(flags: DeclaredFlags<'kube-apiserver'>): string | undefined {
+  const hasIssuer = flags.has('service-account-issuer');
+  const errors = [
+    !hasIssuer && 'service-account-issuer is a required flag',
+    !flags.has('service-account-key-file') &&
+      'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
+    !(hasIssuer && flags.has('service-account-signing-key-file')) &&
+      '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together',
+  ];
+  return aggregateText(errors.filter((error) => error !== false)) || undefined;
+}
+
+function findAuditLogError(flags: DeclaredFlags<'kube-apiserver'>, start: ContainerStartContext): string | undefined {
+  const path = flags.get('audit-log-path');
+  if (!path || path === '-') return undefined;
+  const isDirectory = start.mounts?.some((mount) => mount.path === path.replace(/\/$/, '') && !mount.isFile);
+  const reason = isDirectory ? 'is a directory' : findWriteDenial(start, path);
+  return reason && `ensureLogFile: open ${path}: ${reason}`;
+}
+
 export const kubeApiserver = controlPlaneImage('kube-apiserver', { megabytes: 27.6 }, [48, 252], {
   flags: [commonFlagNames, secureServingFlagNames, apiServerFlagNames].join(' ').split(' '),
   files: kubeApiserverFiles,
@@ -35,10 +58,12 @@ export const kubeApiserver = controlPlaneImage('kube-apiserver', { megabytes: 27
       (flags.get('service-cluster-ip-range') ?? '').split(',').every((range) => !range || isCidr(range))
         ? undefined
         : 'service-cluster-ip-range[0] is not a valid cidr',
+    validateServiceAccountFlags,
     unknownPlugin('enable-admission-plugins'),
     unknownPlugin('disable-admission-plugins'),
   ],
-  ports: (flags) => [securePortOf(flags, 6443)],
+  findWriteError: findAuditLogError,
+  listeners: (flags) => listSecureAddresses(flags, 6443),
   // The "serving" line is not logged here: it depends on reaching etcd, which is determined outside the container.
   log: (start) => `${klog(start, 'I', 'server.go:187', 900)} Version: v${resolveKubernetesVersion(start.image)}`,
   startsIn: 2000,

@@ -6,7 +6,7 @@ import { loadEncryptionConfig } from '#kubernetes/componentconfig/encryption.ts'
 import { ConfigFileError, type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { loadPrivateKey, loadPublicKeys } from '#kubernetes/componentconfig/pem.ts';
-import { caBundle, type FileCheck, fileFlag, keyPair, readableFile, servingCertificate } from './files.ts';
+import { caBundle, etcdKeyPair, type FileCheck, fileFlag, keyPair, readableFile, servingCertificate } from './files.ts';
 import type { DeclaredFlag } from '#lib/settings/index.ts';
 
 type Flag = DeclaredFlag<'kube-apiserver'>;
@@ -76,7 +76,7 @@ export const kubeApiserverFiles: readonly FileCheck<Flag>[] = [
   admission,
   keyPair('proxy-client-cert-file', 'proxy-client-key-file', 'aggregator-proxy-cert'),
   readableFile('etcd-cafile'),
-  keyPair('etcd-certfile', 'etcd-keyfile'),
+  etcdKeyPair('etcd-certfile', 'etcd-keyfile'),
   readableFile('kubelet-certificate-authority'),
   keyPair('kubelet-client-certificate', 'kubelet-client-key'),
 ];

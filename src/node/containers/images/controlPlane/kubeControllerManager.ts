@@ -1,11 +1,17 @@
 // The kube-controller-manager image.
+import { CommandLine } from '#kubernetes/client/index.ts';
+import { parseLeaderElectionFlags } from '#kubernetes/client/leaderElection.ts';
 import { isController } from '#kubernetes/client/controllerNames.ts';
 import { readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { checkCertificates, loadPrivateKey } from '#kubernetes/componentconfig/pem.ts';
+import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { parseIpPrefix } from '#lib/formats/ip.ts';
+import { listSecureAddresses } from './access.ts';
+import { findClientConfigError, forbidAnonymous } from './delegatedAuth.ts';
 import { delegatedFiles, type FileCheck, fileFlag, keyPair } from './files.ts';
 import { delegatedAuthFlagNames, leaderElectionFlagNames, secureServingFlagNames, commonFlagNames } from './flags.ts';
 import { createElectionLog, type ElectionLogProfile } from './electionLog.ts';
-import { controlPlaneImage, securePortOf } from './program.ts';
+import { controlPlaneImage } from './program.ts';
 import type { DeclaredFlags } from '#lib/settings/index.ts';
 
 const controllerManagerFlagNames =
@@ -67,6 +73,13 @@ function validateSignerFlags(flags: DeclaredFlags<'kube-controller-manager'>): s
   return errors.length > 1 ? `[${errors.join(', ')}]` : errors[0];
 }
 
+function validateClusterCidr(flags: DeclaredFlags<'kube-controller-manager'>): string | undefined {
+  if (!new CommandLine(flags).isOn('allocate-node-cidrs', false)) return undefined;
+  const ranges = (flags.get('cluster-cidr') ?? '').split(',');
+  const index = ranges.findIndex((range) => !parseIpPrefix(range.trim()));
+  return index < 0 ? undefined : `invalid CIDR[${index}]: <nil> (invalid CIDR address: ${ranges[index]})`;
+}
+
 export const kubeControllerManager = controlPlaneImage('kube-controller-manager', { megabytes: 23.1 }, [16, 54], {
   flags: [
     commonFlagNames,
@@ -78,6 +91,7 @@ export const kubeControllerManager = controlPlaneImage('kube-controller-manager'
     .join(' ')
     .split(' '),
   files: [
+    fileFlag('kubeconfig', loadKubeconfig),
     ...delegatedFiles,
     fileFlag(
       'service-account-private-key-file',
@@ -96,6 +110,7 @@ export const kubeControllerManager = controlPlaneImage('kube-controller-manager'
   ],
   rules: [
     validateSignerFlags,
+    validateClusterCidr,
     (flags) => {
       const unknown = (flags.get('controllers') ?? '*')
         .split(',')
@@ -105,8 +120,11 @@ export const kubeControllerManager = controlPlaneImage('kube-controller-manager'
         : `"${unknown.replace(/^-/, '')}" is not in the list of known controllers`;
     },
   ],
-  ports: (flags) => [securePortOf(flags, 10257)],
-  log: (start, flags) => createElectionLog(logProfile, start, flags),
+  findClientError: (flags, start) => findClientConfigError(start, flags.get('kubeconfig')),
+  listeners: (flags) => listSecureAddresses(flags, 10257),
+  respond: (_, request) => forbidAnonymous(request),
+  log: (start, flags) =>
+    createElectionLog(logProfile, start, parseLeaderElectionFlags(logProfile.name, new CommandLine(flags))?.lock),
   shutdownLog: ['controllermanager.go:434 Requested to terminate. Exiting.'],
   startsIn: 1000,
 });

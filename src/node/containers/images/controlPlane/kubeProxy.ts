@@ -1,7 +1,7 @@
 // The kube-proxy image.
 import { parseIpPrefix } from '#lib/formats/ip.ts';
 import type { DeclaredConfig } from '#lib/settings/index.ts';
-import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
+import { decodeConfig, findStrictDecodingError } from '#kubernetes/componentconfig/decode.ts';
 import { ConfigFileError, type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { parseProgramFlags } from '#linux/host/index.ts';
@@ -71,19 +71,31 @@ function formatModeWarnings(start: ContainerStartContext): string {
   return `${mode ? '' : `${line('E', 141, defaultModeWarning)}\n`}${line('I', 144, 'Using iptables Proxier')}`;
 }
 
+function formatStartupLog(start: ContainerStartContext): string {
+  const mode = proxyModeOf(start);
+  if (mode !== 'nftables' && imageReleaseOf(start).features.warnsAboutProxyMode) return formatModeWarnings(start);
+  if (mode === 'ipvs') return `${klog(start, 'I', 'server_linux.go:194', 100)} "Using ipvs Proxier"`;
+  return mode === 'nftables'
+    ? `${klog(start, 'I', 'server_linux.go:254', 100)} "Using nftables Proxier"`
+    : `${klog(start, 'I', 'server_linux.go:49', 100)} "Using iptables proxy"`;
+}
+
+function formatDecodingWarning(start: ContainerStartContext, path: string | undefined): string {
+  const error = path && findStrictDecodingError(start.file(path) ?? '', 'KubeProxyConfiguration');
+  if (!error) return '';
+  const head = klog(start, 'I', 'options.go:503', 50);
+  return `${head} "Using lenient decoding as strict decoding failed" err=${JSON.stringify(error)}\n`;
+}
+
 export const kubeProxy = controlPlaneImage('kube-proxy', { megabytes: 25.7 }, [1, 19], {
   flags: `${commonFlagNames} ${kubeProxyFlagNames}`.split(' '),
   configKind: 'KubeProxyConfiguration',
   files: [fileFlag('config', loadConfig), fileFlag('kubeconfig', loadKubeconfig)],
-  ports: () => [10249, 10256],
-  log(start) {
-    const mode = proxyModeOf(start);
-    if (mode !== 'nftables' && imageReleaseOf(start).features.warnsAboutProxyMode) return formatModeWarnings(start);
-    if (mode === 'ipvs') return `${klog(start, 'I', 'server_linux.go:194', 100)} "Using ipvs Proxier"`;
-    return mode === 'nftables'
-      ? `${klog(start, 'I', 'server_linux.go:254', 100)} "Using nftables Proxier"`
-      : `${klog(start, 'I', 'server_linux.go:49', 100)} "Using iptables proxy"`;
-  },
-  respond: (start, path) => (path === '/proxyMode' ? { status: 200, body: proxyModeOf(start) } : undefined),
+  listeners: () => [
+    { scheme: 'http', address: '127.0.0.1', port: 10249, setting: 'metricsBindAddress' },
+    { scheme: 'http', address: '0.0.0.0', port: 10256, setting: 'healthzBindAddress' },
+  ],
+  log: (start, flags) => `${formatDecodingWarning(start, flags.get('config'))}${formatStartupLog(start)}`,
+  respond: (start, { path }) => (path === '/proxyMode' ? { status: 200, body: proxyModeOf(start) } : undefined),
   startsIn: 400,
 });

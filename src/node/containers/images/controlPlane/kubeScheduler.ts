@@ -2,15 +2,28 @@
 import { type FileReader, readRequired } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { decodeSchedulerConfig } from '#kubernetes/componentconfig/scheduler.ts';
-import { delegatedFiles, fileFlag } from './files.ts';
+import { CommandLine } from '#kubernetes/client/index.ts';
+import { readSchedulerOptions, type SchedulerOptions } from '#kubernetes/scheduler/options.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
+import { additionalSchedulerName } from '#linux/host/index.ts';
+import type { ContainerStartContext } from '../../program.ts';
+import { listSecureAddresses } from './access.ts';
+import { findClientConfigError, forbidAnonymous } from './delegatedAuth.ts';
+import { delegatedFiles, type FileCheck, fileFlag } from './files.ts';
 import { delegatedAuthFlagNames, leaderElectionFlagNames, secureServingFlagNames, commonFlagNames } from './flags.ts';
 import { createElectionLog, hasYetToSync, type ElectionLogProfile } from './electionLog.ts';
-import { controlPlaneImage, securePortOf } from './program.ts';
+import { controlPlaneImage } from './program.ts';
 
 function loadConfig(path: string, read: FileReader): void {
   const kubeconfig = decodeSchedulerConfig(readRequired(read, path)).clientConnection?.kubeconfig;
   if (kubeconfig) loadKubeconfig(kubeconfig, read);
 }
+
+const kubeconfigFlag: FileCheck<'config' | 'kubeconfig'> = (flags, ...rest) =>
+  flags.has('config') ? undefined : fileFlag('kubeconfig', loadKubeconfig)(flags, ...rest);
+
+const optionsOf = ({ file }: ContainerStartContext, flags: DeclaredFlags<'kube-scheduler'>): SchedulerOptions =>
+  readSchedulerOptions(new CommandLine(flags, file));
 
 const kinds =
   'CSIStorageCapacity:storage.k8s.io Pod DeviceClass:resource.k8s.io Namespace StorageClass:storage.k8s.io CSIDriver:storage.k8s.io PersistentVolume Node CSINode:storage.k8s.io VolumeAttachment:storage.k8s.io StatefulSet:apps ResourceSlice:resource.k8s.io Service ReplicationController ReplicaSet:apps ResourceClaim:resource.k8s.io PersistentVolumeClaim PodDisruptionBudget:policy';
@@ -56,14 +69,16 @@ export const kubeScheduler = controlPlaneImage('kube-scheduler', { megabytes: 17
     .join(' ')
     .split(' '),
   configKind: 'KubeSchedulerConfiguration',
-  files: [fileFlag('config', loadConfig), ...delegatedFiles],
-  ports: (flags) => [securePortOf(flags, 10259)],
-  log: (start, flags) => createElectionLog(logProfile, start, flags),
+  files: [fileFlag('config', loadConfig), kubeconfigFlag, ...delegatedFiles],
+  findClientError: (flags, start) => findClientConfigError(start, optionsOf(start, flags).kubeconfig),
+  listeners: (flags) => listSecureAddresses(flags, 10259),
+  component: (start, flags) => (optionsOf(start, flags).isAdditional ? additionalSchedulerName : undefined),
+  log: (start, flags) => createElectionLog(logProfile, start, optionsOf(start, flags).election?.lock),
   shutdownLog: [...shutdownLines, 'server.go:334 "Requested to terminate, exiting"'],
   // It is ready when it knows the cluster.
-  respond: (start, path, at) =>
-    path === '/readyz' && hasYetToSync(start, at)
+  respond: (start, request, at) =>
+    request.path === '/readyz' && hasYetToSync(start, at)
       ? { status: 500, body: '[-]sched-handler-sync failed: reason withheld\nreadyz check failed\n' }
-      : undefined,
+      : forbidAnonymous(request),
   startsIn: 700,
 });

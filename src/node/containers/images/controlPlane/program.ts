@@ -1,11 +1,19 @@
 // Shared behavior of control plane programs: they start if their flags and files are valid, and otherwise exit with an
 // error.
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
-import { type FileReader, tryLoad } from '#kubernetes/componentconfig/errors.ts';
+import { ConfigFileError, type FileReader, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ContainerResponse, ProgramLogLine, ContainerProgram, ContainerStartContext } from '../../program.ts';
+import type {
+  ContainerRequest,
+  ContainerResponse,
+  ProgramLogLine,
+  ContainerProgram,
+  ContainerStartContext,
+} from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
+import { withNotices } from '../declaredSettings.ts';
+import { bindPorts, findBindError, type ListenAddress } from './access.ts';
 import type { Image, ImageRepository, ProgramFactory } from '../image.ts';
 import { kubernetesTags, resolveKubernetesVersion } from '../kubernetesVersions.ts';
 import type { FileCheck } from './files.ts';
@@ -17,9 +25,17 @@ import {
 } from '#releases/commandLine.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
 import { type ConfigKind, decodeConfig } from '#kubernetes/componentconfig/decode.ts';
-import type { ConfigurableProgram, DeclaredFlag, DeclaredFlags, FlagReader } from '#lib/settings/index.ts';
+import type { ConfigurableProgram, DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
-import { findFlagValueError } from '#lib/settings/flagValues.ts';
+import { findFlagValueError, isBooleanFlag } from '#lib/settings/flagValues.ts';
+
+/** Why a program exits at startup. `message` is the flag's name in the stage `flag`, and an argument in `argument`. */
+export interface StartupError {
+  stage: 'flag' | 'argument' | 'value' | 'validation' | 'file' | 'write' | 'listen';
+  message: string;
+  /** The flag at fault, with its dashes, if the check knows it. */
+  setting?: string;
+}
 
 /** Describes a control plane program's flags, validation, ports and logs. */
 export interface ControlPlaneProgramSpec<Program extends ConfigurableProgram> {
@@ -35,7 +51,16 @@ export interface ControlPlaneProgramSpec<Program extends ConfigurableProgram> {
   featureGates?: Readonly<Record<string, boolean>>;
   /** Flag validations that run before any file is opened. */
   rules?: readonly ((flags: DeclaredFlags<Program>) => string | undefined)[];
-  ports(flags: DeclaredFlags<Program>): readonly number[];
+  /** Returns the error for the value of a flag, if the program does not use pflag. */
+  findValueError?(flag: string, value: string): string | undefined;
+  /** Returns the error if the program has no configuration for the API server. */
+  findClientError?(flags: DeclaredFlags<Program>, start: ContainerStartContext): string | undefined;
+  /** Returns the error if the program cannot write a file that it needs. */
+  findWriteError?(flags: DeclaredFlags<Program>, start: ContainerStartContext): string | undefined;
+  /** Returns the addresses that it listens on, in the order in which it opens them. */
+  listeners(flags: DeclaredFlags<Program>): readonly ListenAddress[];
+  /** Returns the name of the component that this instance implements, if it is not the cluster's own. */
+  component?(start: ContainerStartContext, flags: DeclaredFlags<Program>): string | undefined;
   /** Returns the ports that accept connections but do not respond to HTTP, because they use another protocol. */
   mute?(flags: DeclaredFlags<Program>): readonly number[];
   /**
@@ -46,12 +71,11 @@ export interface ControlPlaneProgramSpec<Program extends ConfigurableProgram> {
   /** The lines logged on graceful shutdown, each as a source location followed by a message. */
   shutdownLog?: readonly string[];
   startsIn: number;
-  /** Override how the program exits on an unknown flag (`unknownFlag`) and on other startup errors (`refuse`). */
-  unknownFlag?(start: ContainerStartContext, flag: string): ContainerProgram;
-  refuse?(start: ContainerStartContext, error: string): ContainerProgram;
+  /** Overrides how the program exits on a startup error. */
+  refuse?(start: ContainerStartContext, error: StartupError): ContainerProgram;
   version?(start: ContainerStartContext): string;
   /** Returns a response to use instead of the default `ok`. */
-  respond?(start: ContainerStartContext, path: string, at: Instant): ContainerResponse | undefined;
+  respond?(start: ContainerStartContext, request: ContainerRequest, at: Instant): ContainerResponse | undefined;
   /** Set if the program's work and responses are simulated outside its container. */
   answersElsewhere?: true;
 }
@@ -73,63 +97,132 @@ function commandFailed(start: ContainerStartContext, error: string): ContainerPr
   return createFailingProgram(start, 1, [`${head}<`, ...error.split('\n').map((line) => `\t${line}`), ' >']);
 }
 
-export const securePortOf = (flags: FlagReader<'secure-port'>, fallback: number): number =>
-  Number(flags.get('secure-port') ?? fallback);
+function refuseLikeKubernetes(program: string, start: ContainerStartContext, error: StartupError): ContainerProgram {
+  const { stage, message } = error;
+  const failUsage = (text: string): ContainerProgram => createFailingProgram(start, 1, [`Error: ${text}`]);
+  if (stage === 'flag') return failUsage(`unknown flag: --${message}`);
+  if (stage === 'argument')
+    return failUsage(`"${program}" does not take any arguments, got [${JSON.stringify(message)}]`);
+  if (stage === 'value') return failUsage(message);
+  const [, address] = /^listen tcp (\S+): bind/.exec(message) ?? [];
+  return commandFailed(
+    start,
+    address ? `failed to create listener: failed to listen on ${address}: ${message}` : message,
+  );
+}
 
 export const imageReleaseOf = ({ image }: ContainerStartContext): Release => releaseOf(image.replace(/^.*:/, ''));
 
-/** etcd does not use pflag, so its errors differ. */
-const findInvalidValue = (program: ConfigurableProgram, flags: ReadonlyMap<string, string>): string | undefined =>
-  program === 'etcd' ? undefined : [...flags].map((flag) => findFlagValueError(program, ...flag)).find(Boolean);
+/** Returns the first word that is neither a flag nor the value of one. */
+function findStrayArgument(program: ConfigurableProgram, argv: readonly string[]): string | undefined {
+  return argv.find((word, i) => {
+    if (i === 0 || word === '' || word.startsWith('-')) return false;
+    const [, flag] = /^--?([^=]+)$/.exec(argv[i - 1] ?? '') ?? [];
+    return flag === undefined || isBooleanFlag(program, flag);
+  });
+}
 
-function findStartupError<Program extends ConfigurableProgram>(
-  { flags: known, rules = [], files, featureGates }: ControlPlaneProgramSpec<Program>,
+function findCommandLineError<Program extends ConfigurableProgram>(
+  program: Program,
+  spec: ControlPlaneProgramSpec<Program>,
+  flags: ReadonlyMap<string, string>,
+  start: ContainerStartContext,
+): StartupError | undefined {
+  const release = imageReleaseOf(start);
+  const removed = spec.removedFlags?.(start.image) ?? [];
+  const stray = findStrayArgument(program, start.argv);
+  for (const [flag, value] of flags) {
+    const setting = `--${flag}`;
+    if (removed.includes(flag) || !acceptsFlag(release, program, flag, spec.flags.includes(flag)))
+      return { stage: 'flag', message: flag, setting };
+    const message = spec.findValueError ? spec.findValueError(flag, value) : findFlagValueError(program, flag, value);
+    if (message && value !== stray) return { stage: 'value', message, setting };
+  }
+  if (stray !== undefined) return { stage: 'argument', message: stray };
+  const gateError = spec.featureGates ? undefined : findFeatureGateError(release, flags.get('feature-gates'));
+  if (gateError) return { stage: 'validation', message: gateError, setting: '--feature-gates' };
+  for (const rule of spec.rules ?? []) {
+    const message = rule(flags);
+    if (message) return { stage: 'validation', message };
+  }
+  return undefined;
+}
+
+/** Checks what the program needs from its container and its host: files to read, files to write, and addresses. */
+function findAccessError<Program extends ConfigurableProgram>(
+  spec: ControlPlaneProgramSpec<Program>,
   flags: ReadonlyMap<string, string>,
   read: FileReader,
   start: ContainerStartContext,
-): { flag: string } | { error: string } | undefined {
-  const release = imageReleaseOf(start);
-  const program = start.argv[0]?.split('/').at(-1) ?? '';
-  for (const flag of flags.keys()) if (!acceptsFlag(release, program, flag, known.includes(flag))) return { flag };
-  const gateError = featureGates ? undefined : findFeatureGateError(release, flags.get('feature-gates'));
-  if (gateError) return { error: gateError };
-  for (const rule of rules) {
-    const error = rule(flags);
-    if (error) return { error };
-  }
+): StartupError | undefined {
   const { error } = tryLoad(() => {
-    for (const check of files) check(flags, read, release);
+    for (const check of spec.files) check(flags, read, imageReleaseOf(start));
   });
-  return error === undefined ? undefined : { error };
+  if (error !== undefined) return { stage: 'file', message: error };
+  const clientError = spec.findClientError?.(flags, start);
+  if (clientError) return { stage: 'validation', message: clientError, setting: '--kubeconfig' };
+  const writeError = spec.findWriteError?.(flags, start);
+  if (writeError) return { stage: 'write', message: writeError };
+  for (const listener of spec.listeners(flags)) {
+    const message = findBindError(start, listener);
+    if (message) return { stage: 'listen', message, setting: listener.setting };
+  }
+  return undefined;
 }
 
-/** The start is replayed for every probe and connection, so the notices are computed only on demand. */
-function createNoticeLister<Program extends ConfigurableProgram>(
+function listNoticesOf<Program extends ConfigurableProgram>(
   program: Program,
-  { configKind, featureGates }: ControlPlaneProgramSpec<Program>,
+  { configKind, featureGates, flags: known }: ControlPlaneProgramSpec<Program>,
   start: ContainerStartContext,
   flags: ReadonlyMap<string, string>,
-): () => readonly string[] {
-  const [path, gates] = [flags.get('config'), flags.get('feature-gates')];
-  const text = path && start.file(path);
-  let notices: readonly string[] | undefined;
-  return () => {
-    if (notices) return notices;
-    const config = configKind && text ? tryLoad(() => decodeConfig(text, configKind)).value : undefined;
-    const changedGates = featureGates
-      ? parseFeatureGates(gates).filter(([name, value]) => featureGates[name] !== value)
-      : listChangedFeatureGates(imageReleaseOf(start), config?.featureGates, gates);
-    notices = listSettingNotices(program, { flags, config, env: start.env, address: start.ip, changedGates });
-    return notices;
-  };
+  configText: string | undefined,
+): readonly string[] {
+  const gates = flags.get('feature-gates');
+  const config = configKind && configText ? tryLoad(() => decodeConfig(configText, configKind)).value : undefined;
+  const changedGates = featureGates
+    ? parseFeatureGates(gates).filter(([name, value]) => featureGates[name] !== value)
+    : listChangedFeatureGates(imageReleaseOf(start), config?.featureGates, gates);
+  // etcd has a variable for each flag, and ignores any other.
+  const env = Object.entries(start.env).filter(
+    ([name]) => !name.startsWith('ETCD_') || known.includes(name.slice(5).toLowerCase().replaceAll('_', '-')),
+  );
+  return listSettingNotices(program, { flags, config, env: Object.fromEntries(env), address: start.ip, changedGates });
 }
 
-const addNoticesToLog =
-  (logs: ContainerProgram['logs'], at: Instant, listNotices: () => readonly string[]): ContainerProgram['logs'] =>
-  (until) => {
-    const lines = until < at ? [] : listNotices().map((text): ProgramLogLine => ({ at, text, stream: 'stderr' }));
-    return lines.length === 0 ? logs(until) : [...logs(until), ...lines].sort((a, b) => a.at - b.at);
+function serve<Program extends ConfigurableProgram>(
+  spec: ControlPlaneProgramSpec<Program>,
+  start: ContainerStartContext,
+  flags: ReadonlyMap<string, string>,
+): ContainerProgram {
+  const log = spec.log(start, flags);
+  const listeners = spec.listeners(flags);
+  const component = spec.component?.(start, flags);
+  const program = createServingProgram(start, {
+    ports: [...new Set(listeners.map(({ port }) => port))],
+    mute: spec.mute?.(flags) ?? [],
+    startsIn: spec.startsIn,
+    log:
+      typeof log === 'string'
+        ? log.split('\n').map((text) => ({ after: spec.startsIn / 2, text, stream: 'stderr' }))
+        : [],
+    ...(spec.answersElsewhere
+      ? { answersElsewhere: true }
+      : {
+          respond: (_, path, at, request) =>
+            spec.respond?.(start, { ...request, path }, at) ?? { status: 200, body: 'ok' },
+        }),
+    ...(component ? { component } : {}),
+    stopsIn: 200,
+  });
+  return {
+    ...program,
+    ports: bindPorts(program.ports, listeners),
+    logs: typeof log === 'string' ? program.logs : log,
+    ...(spec.shutdownLog
+      ? { shutdownLog: (at) => spec.shutdownLog?.map((text) => buildKlogLine(at, 'I', text)) ?? [] }
+      : {}),
   };
+}
 
 const run =
   <Program extends ConfigurableProgram>(name: Program, spec: ControlPlaneProgramSpec<Program>): ProgramFactory =>
@@ -138,6 +231,7 @@ const run =
     const read: FileReader = (path) => {
       const text = start.file(path);
       loadedFiles[path] = text ?? null;
+      if (start.isReadDenied?.(path)) throw new ConfigFileError(`open ${path}: permission denied`);
       return text;
     };
     const flags = parseArgvFlags(start.argv.slice(1));
@@ -148,40 +242,15 @@ const run =
       );
     // The start is replayed whenever the log is read. A run that has got past its startup has passed the checks.
     const hasStarted = start.past !== undefined && start.past.until >= start.at + spec.startsIn;
-    const removed = spec.removedFlags?.(start.image).find((flag) => flags.has(flag));
-    const problem = hasStarted ? undefined : removed ? { flag: removed } : findStartupError(spec, flags, read, start);
-    if (problem && 'flag' in problem)
-      return (
-        spec.unknownFlag?.(start, problem.flag) ??
-        createFailingProgram(start, 1, [`Error: unknown flag: --${problem.flag}`])
-      );
-    const valueError = hasStarted ? undefined : findInvalidValue(name, flags);
-    if (valueError) return createFailingProgram(start, 1, [`Error: ${valueError}`]);
-    if (problem) return (spec.refuse ?? commandFailed)(start, problem.error);
-    const log = spec.log(start, flags);
-    const program = createServingProgram(start, {
-      ports: spec.ports(flags),
-      mute: spec.mute?.(flags) ?? [],
-      startsIn: spec.startsIn,
-      log:
-        typeof log === 'string'
-          ? log.split('\n').map((text) => ({ after: spec.startsIn / 2, text, stream: 'stderr' }))
-          : [],
-      ...(spec.answersElsewhere
-        ? { answersElsewhere: true }
-        : { respond: (_, path, at) => spec.respond?.(start, path, at) ?? { status: 200, body: 'ok' } }),
-      stopsIn: 200,
-    });
-    const listNotices = createNoticeLister(name, spec, start, flags);
-    return {
-      ...program,
-      loadedFiles,
-      listNotices,
-      logs: addNoticesToLog(typeof log === 'string' ? program.logs : log, start.at + spec.startsIn / 2, listNotices),
-      ...(spec.shutdownLog
-        ? { shutdownLog: (at) => spec.shutdownLog?.map((text) => buildKlogLine(at, 'I', text)) ?? [] }
-        : {}),
-    };
+    const error = hasStarted
+      ? undefined
+      : (findCommandLineError(name, spec, flags, start) ?? findAccessError(spec, flags, read, start));
+    if (error) return spec.refuse?.(start, error) ?? refuseLikeKubernetes(name, start, error);
+    const path = flags.get('config');
+    const configText = path && start.file(path);
+    return withNotices({ ...serve(spec, start, flags), loadedFiles }, start.at + spec.startsIn / 2, () =>
+      listNoticesOf(name, spec, start, flags, configText),
+    );
   };
 
 export const controlPlaneImage = <Program extends ConfigurableProgram>(

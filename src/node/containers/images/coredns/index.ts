@@ -1,4 +1,5 @@
 // The CoreDNS image, used for cluster DNS and for DNS servers that users deploy.
+import { defineAddonProgram } from '../declaredSettings.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerResponse, ProgramLogLine, ContainerProgram, ContainerStartContext } from '../../program.ts';
@@ -142,6 +143,8 @@ function run(start: ContainerStartContext): ContainerProgram {
   ]);
 }
 
+const program = defineAddonProgram('coredns', run);
+
 export const coredns: Image = {
   repositories: {
     'registry.k8s.io/coredns/coredns': { tags: releaseTags, megabytes: 23.5 },
@@ -151,6 +154,6 @@ export const coredns: Image = {
   system: 'scratch',
   entrypoint: ['/coredns'],
   user: 65532,
-  programs: { '/coredns': run, coredns: run },
+  programs: { '/coredns': program, coredns: program },
   idle: [2, 15],
 };
