@@ -120,7 +120,12 @@ function isUsable(host: HostState, path: string, now: Instant): boolean {
   const access = readHostKubeconfig(host, path);
   const isKnown =
     access?.token !== undefined || (hasValidCertificates(access?.certificate ?? '') && isPem(access?.key));
-  return isKnown && Boolean(access?.server) && decodeError(host, path) === undefined && expiredIn(host, path, now) === undefined;
+  return (
+    isKnown &&
+    Boolean(access?.server) &&
+    decodeError(host, path) === undefined &&
+    expiredIn(host, path, now) === undefined
+  );
 }
 
 /** The expiry time of a kubeconfig's client certificate if it has expired. Undefined if it is valid or unreadable. */

@@ -153,7 +153,9 @@ describe('the kubelet', () => {
 
   it('exits if its kubeconfig has no server', async () => {
     const { run } = await openRootSession();
-    const journal = await run('sed -i /server:/d /etc/kubernetes/kubelet.conf; systemctl restart kubelet; sleep 5; journalctl -u kubelet');
+    const journal = await run(
+      'sed -i /server:/d /etc/kubernetes/kubelet.conf; systemctl restart kubelet; sleep 5; journalctl -u kubelet',
+    );
     expect(journal).toContain('kubelet.conf: invalid configuration: no server found for cluster');
     expect(journal).toContain('failed to run Kubelet: unable to load bootstrap kubeconfig');
   });

@@ -137,9 +137,7 @@ const readyLog = [
 ] as const;
 
 const health = (path: string) =>
-  /^\/(healthz|readyz)$/.test(path)
-    ? { status: 200, body: 'OK' }
-    : { status: 404, body: '404 page not found\n' };
+  /^\/(healthz|readyz)$/.test(path) ? { status: 200, body: 'OK' } : { status: 404, body: '404 page not found\n' };
 
 function run(start: ContainerStartContext, flags: FlannelFlags): ContainerProgram {
   // A process that has already run past startup has its lease.

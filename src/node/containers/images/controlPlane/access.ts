@@ -8,8 +8,6 @@ export interface ListenAddress {
   scheme: string;
   address: string;
   port: number;
-  /** The flag that names the address. */
-  setting: string;
 }
 
 const anyAddress = '0.0.0.0';
@@ -21,7 +19,7 @@ export function listSecureAddresses(
 ): ListenAddress[] {
   const port = Number(flags.get('secure-port') ?? defaultPort);
   const address = (flags.get('bind-address') || anyAddress).replace(/^::$/, anyAddress);
-  return port === 0 ? [] : [{ scheme: 'https', address, port, setting: '--bind-address' }];
+  return port === 0 ? [] : [{ scheme: 'https', address, port }];
 }
 
 const isLocalAddress = ({ ip, links }: ContainerStartContext, address: string): boolean =>

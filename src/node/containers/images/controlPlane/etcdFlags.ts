@@ -50,7 +50,7 @@ export function listEtcdListeners(flags: DeclaredFlags<'etcd'>, flag: keyof type
   return (flags.get(flag) ?? listenDefaults[flag]).split(',').flatMap((url) => {
     const { scheme = '', host = '', port } = urlPattern.exec(url)?.groups ?? {};
     const address = host === 'localhost' ? '127.0.0.1' : host.replace(/^(\[::\])?$/, '0.0.0.0').replace(/[[\]]/g, '');
-    return scheme.startsWith('http') ? [{ url, scheme, address, port: Number(port), setting: `--${flag}` }] : [];
+    return scheme.startsWith('http') ? [{ url, scheme, address, port: Number(port) }] : [];
   });
 }
 

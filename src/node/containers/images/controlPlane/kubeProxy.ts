@@ -92,8 +92,8 @@ export const kubeProxy = controlPlaneImage('kube-proxy', { megabytes: 25.7 }, [1
   configKind: 'KubeProxyConfiguration',
   files: [fileFlag('config', loadConfig), fileFlag('kubeconfig', loadKubeconfig)],
   listeners: () => [
-    { scheme: 'http', address: '127.0.0.1', port: 10249, setting: 'metricsBindAddress' },
-    { scheme: 'http', address: '0.0.0.0', port: 10256, setting: 'healthzBindAddress' },
+    { scheme: 'http', address: '127.0.0.1', port: 10249 },
+    { scheme: 'http', address: '0.0.0.0', port: 10256 },
   ],
   log: (start, flags) => `${formatDecodingWarning(start, flags.get('config'))}${formatStartupLog(start)}`,
   respond: (start, { path }) => (path === '/proxyMode' ? { status: 200, body: proxyModeOf(start) } : undefined),

@@ -33,8 +33,6 @@ import { findFlagValueError, isBooleanFlag } from '#lib/settings/flagValues.ts';
 export interface StartupError {
   stage: 'flag' | 'argument' | 'value' | 'validation' | 'file' | 'write' | 'listen';
   message: string;
-  /** The flag at fault, with its dashes, if the check knows it. */
-  setting?: string;
 }
 
 /** Describes a control plane program's flags, validation, ports and logs. */
@@ -132,15 +130,14 @@ function findCommandLineError<Program extends ConfigurableProgram>(
   const removed = spec.removedFlags?.(start.image) ?? [];
   const stray = findStrayArgument(program, start.argv);
   for (const [flag, value] of flags) {
-    const setting = `--${flag}`;
     if (removed.includes(flag) || !acceptsFlag(release, program, flag, spec.flags.includes(flag)))
-      return { stage: 'flag', message: flag, setting };
+      return { stage: 'flag', message: flag };
     const message = spec.findValueError ? spec.findValueError(flag, value) : findFlagValueError(program, flag, value);
-    if (message && value !== stray) return { stage: 'value', message, setting };
+    if (message && value !== stray) return { stage: 'value', message };
   }
   if (stray !== undefined) return { stage: 'argument', message: stray };
   const gateError = spec.featureGates ? undefined : findFeatureGateError(release, flags.get('feature-gates'));
-  if (gateError) return { stage: 'validation', message: gateError, setting: '--feature-gates' };
+  if (gateError) return { stage: 'validation', message: gateError };
   for (const rule of spec.rules ?? []) {
     const message = rule(flags);
     if (message) return { stage: 'validation', message };
@@ -160,12 +157,12 @@ function findAccessError<Program extends ConfigurableProgram>(
   });
   if (error !== undefined) return { stage: 'file', message: error };
   const clientError = spec.findClientError?.(flags, start);
-  if (clientError) return { stage: 'validation', message: clientError, setting: '--kubeconfig' };
+  if (clientError) return { stage: 'validation', message: clientError };
   const writeError = spec.findWriteError?.(flags, start);
   if (writeError) return { stage: 'write', message: writeError };
   for (const listener of spec.listeners(flags)) {
     const message = findBindError(start, listener);
-    if (message) return { stage: 'listen', message, setting: listener.setting };
+    if (message) return { stage: 'listen', message };
   }
   return undefined;
 }
