@@ -38,8 +38,8 @@ function* listCandidates(model: StudyModel, { skill, family, seed, accepts }: Te
   const layers = [
     ...new Set(faults.filter(({ skills }) => skills.some((own) => own === skill)).map(({ layer }) => layer)),
   ];
-  // The seeds follow the day, so that today's list stays the same and a repeated shape has other names.
-  const first = seed ?? fnv32(`test/${model.today}`) % 1_000_000;
+  // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
+  const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
   for (let i = 0; i < searchLength.family; i++) {
     const next = (first + i) % (maxIncidentSeed + 1);
     const ids = [
@@ -61,7 +61,9 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
   for (const task of listCandidates(model, search)) {
     const position = Number(search.skill !== undefined && task.skills?.[0] !== search.skill);
     const ranks =
-      search.seed === undefined ? [Math.max(0, history.lastMet(task)), position, history.countGoal(task)] : [position];
+      search.seed === undefined
+        ? [Math.max(0, history.lastMet(task)), position, history.countGoal(task), Number(history.hasMet(task.id))]
+        : [position];
     const difference = best && ranks.map((rank, i) => rank - (best?.ranks[i] ?? 0)).find(Boolean);
     if (!best || (difference ?? 0) < 0) best = { task, ranks };
     if (ranks.every((rank) => rank === 0)) break;

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { Learner, otherLearners, planFollowers } from './learner.ts';
 
 const kinds = [
-  ...planFollowers.flatMap((kind) => Array(28).fill(kind)),
-  ...otherLearners.flatMap((kind) => Array(20).fill(kind)),
+  ...planFollowers.flatMap((kind) => Array(19).fill(kind)),
+  ...otherLearners.flatMap((kind) => Array(16).fill(kind)),
 ];
 
 const percentOf = <Item>(items: readonly Item[], holds: (item: Item) => boolean): number =>

@@ -61,18 +61,13 @@ function createFakeFamilies(skills: StudyCatalog['skills']): GeneratedTaskSource
   const covered = new Map(
     skills.filter(({ domain }) => domain !== 'troubleshooting').map((skill) => [skill.id, skill]),
   );
-  const shapeOf = (skill: string, seed: number): string => `${skill}/${seed % shapesPerSkill}`;
+  const shapeOf = (skill: string, seed: number): string => `gen-${skill}/goal/${seed % shapesPerSkill}`;
   return {
-    skills: new Set(covered.keys()),
+    families: [...covered.keys()].map((skill) => ({ id: `gen-${skill}`, skills: [skill] })),
     outline(id) {
       const [, name = '', seed] = /^gen-(.+)-2-(\d+)$/.exec(id) ?? [];
       const skill = covered.get(name);
-      return skill && { ...skill, id, skills: [name], difficulty: 2, minutes: 7, shape: shapeOf(name, Number(seed)) };
-    },
-    pick(skill, seed, seenShapes) {
-      const seeds = Array.from({ length: shapesPerSkill }, (_, i) => seed + i);
-      const found = seeds.find((one) => !seenShapes.has(shapeOf(skill, one))) ?? seed;
-      return covered.has(skill) ? `gen-${skill}-2-${found}` : undefined;
+      return skill && { ...skill, id, skills: [name], difficulty: 2, minutes: 5, shape: shapeOf(name, Number(seed)) };
     },
   };
 }

@@ -1,14 +1,8 @@
 // Tests which results the estimate rests on, and what the verdict `ready` needs.
 import { describe, expect, it } from 'vitest';
-import type { LabAttempt } from '#practice/labs/index.ts';
+import { domainWeights, type LabAttempt } from '#practice/labs/index.ts';
 import { fixedCatalog } from './catalog.ts';
 import { minute, Student } from './student.ts';
-
-const tasksOf = (exam: string): string[] =>
-  fixedCatalog.exams.find(({ id }) => id === exam)?.tasks.map(({ lab }) => lab) ?? [];
-
-const scoring = (exam: string, points: number): Record<string, number> =>
-  Object.fromEntries(tasksOf(exam).map((lab) => [lab, points]));
 
 function attemptAll(student: Student, result: Partial<LabAttempt> = {}): Student {
   for (const { id } of student.store.labs()) student.attempt(id, result);
@@ -16,6 +10,147 @@ function attemptAll(student: Student, result: Partial<LabAttempt> = {}): Student
 }
 
 const gapsOf = ({ progress }: Student): string[] => progress.readiness().missing.map(({ kind }) => kind);
+
+const domains = Object.keys(domainWeights);
+
+function testEachDomain(student: Student, result: Partial<LabAttempt> = {}): Student {
+  for (const domain of domains) student.test(domain, result);
+  return student;
+}
+
+function scoreOf({ progress }: Student) {
+  const { expected, low, high, pace, unseen, untested, skills } = progress.readiness();
+  return { expected, low, high, pace, unseen, untested, strengths: skills.map(({ strength }) => strength) };
+}
+
+describe('the first estimate', () => {
+  it('needs one test in each domain, and has a wide range', () => {
+    const student = new Student();
+    for (const [i, domain] of domains.entries()) {
+      expect(student.progress.readiness().missing[0]).toEqual({ kind: 'domains', domains: domains.slice(i) });
+      student.test(domain);
+    }
+    expect(student.progress.readiness()).toMatchObject({ expected: 80, low: 60, high: 100, verdict: 'borderline' });
+  });
+
+  it.each([0.8, 1.6, 2.5])('follows the placement test at a pace of %d, even if the time runs out', (pace) => {
+    const student = new Student({ pace });
+    student.takeExam('placement');
+    const { expected, low, high, reached } = student.progress.readiness();
+    expect(student.session.exam.report().estimate).toEqual({ expected, low, high });
+    expect(reached).toBe(Math.min(100, Math.round(12000 / (114 * pace))));
+  });
+});
+
+it('practice neither gives an estimate nor moves one', () => {
+  expect(scoreOf(attemptAll(new Student()))).toEqual(scoreOf(new Student()));
+  const student = testEachDomain(new Student(), { points: 70 });
+  const before = scoreOf(student);
+  for (const result of [{ points: 0, time: 20 * minute }, { helped: true as const }, {}]) attemptAll(student, result);
+  student.drill('rbac');
+  student.complete({ kind: 'tutorial', id: 'first' });
+  expect(scoreOf(student)).toEqual(before);
+});
+
+describe('a test', () => {
+  const countEvidence = ({ progress }: Student): number => progress.readiness().unseen.tasks;
+
+  it('of a known shape is evidence only after 14 days, but always proves its skill', () => {
+    const student = new Student();
+    student.attempt('gen-rbac-2-1');
+    student.sleep(13);
+    student.test('gen-rbac-2-9');
+    expect(student.progress.describeTest('gen-rbac-2-9')).toMatchObject({
+      isEvidence: false,
+      proven: [{ id: 'rbac' }],
+    });
+    student.sleep(15);
+    student.test('gen-rbac-2-17', { points: 50 });
+    expect(student.progress.describeTest('gen-rbac-2-17')).toEqual({ isEvidence: true, proven: [] });
+    expect(student.progress.readiness().unseen).toEqual({ tasks: 1, average: 50 });
+  });
+
+  it('is not evidence if its shape was opened as practice and left unchecked', () => {
+    const student = new Student();
+    const { id: _, ...outline } = student.progress.pickTest({ subject: 'gen-rbac-2-1' }).task;
+    const record = { best: 0, attempts: 1, checks: 0, hints: 0, solutionSeen: false, lastOpenedAt: student.now };
+    student.store.changeProgress((draft) => void Object.assign(draft.labs, { 'gen-rbac-2-1': { ...record, outline } }));
+    student.now += minute;
+    student.test('gen-rbac-2-9');
+    expect(countEvidence(student)).toBe(0);
+  });
+
+  it('of an incident is evidence only with a new fault', () => {
+    const student = new Student();
+    for (let seed = 0; seed < 40; seed++) student.test(`incident-1-dns-${seed}`);
+    expect(countEvidence(student)).toBe(fixedCatalog.incidents.faults.filter(({ layer }) => layer === 'dns').length);
+  });
+
+  it('counts with its saved outline, not with what its ID draws today', () => {
+    const student = new Student();
+    const outline = {
+      title: '',
+      domain: 'storage',
+      competency: '',
+      difficulty: 2,
+      minutes: 8,
+      skills: ['volumes'],
+    } as const;
+    student.test('gen-rbac-2-1', { outline, time: 4 * minute });
+    const { skills, pace } = student.progress.readiness();
+    expect([pace, ...skills.filter(({ tested }) => tested).map(({ id }) => id)]).toEqual([0.5, 'volumes']);
+  });
+});
+
+describe('the pace', () => {
+  it('is the measured one, however fast or slow', () => {
+    for (const pace of [0.1, 4]) expect(testEachDomain(new Student({ pace })).progress.readiness().pace).toBe(pace);
+  });
+
+  it('leaves out a resumed test, one that was given up early, and an implausible older time', () => {
+    const student = testEachDomain(new Student());
+    student.test('rbac', { untimed: true, time: 15 * minute });
+    student.test('helm', { points: 0, time: minute });
+    const night = { points: 100, time: 840 * minute };
+    student.attempt('wl-hpa-behavior', { ...night, legacy: { score: 1, at: student.now, ...night } });
+    expect(student.progress.readiness()).toMatchObject({ pace: 0.8, timed: 5, unseen: { tasks: 8 } });
+  });
+});
+
+describe('a withdrawn result', () => {
+  it('leaves the estimate, and neither proves a skill nor takes it back', () => {
+    const student = testEachDomain(new Student());
+    student.test('rbac');
+    const before = student.progress.readiness();
+    student.test('rbac', { points: 0, withdrawn: true });
+    student.test('helm', { withdrawn: true });
+    expect(student.progress.readiness()).toEqual(before);
+  });
+
+  it('still counts against the verdict `ready`', () => {
+    const student = new Student();
+    student.takeExam('mock-a');
+    const { expected, verdict } = student.progress.readiness();
+    expect(verdict).toBe('ready');
+    for (let i = 0; i < 4; i++) testEachDomain(student, { points: 0, withdrawn: true });
+    expect(student.progress.readiness()).toMatchObject({
+      expected,
+      verdict: 'borderline',
+      missing: [{ kind: 'withdrawn' }],
+    });
+  });
+});
+
+it('a task that was changed in an abandoned exam is evidence, and one that was only read is not', () => {
+  const student = new Student();
+  student.takeExam('mock-a', 0);
+  student.store.changeProgress(({ exams }) => {
+    for (const [i, task] of (exams[0]?.tasks ?? []).entries())
+      Object.assign(task, { opened: i < 2, time: i < 2 ? 5000 : 0 }, i === 0 && { changed: true });
+  });
+  expect(student.progress.readiness().unseen).toEqual({ tasks: 1, average: 0 });
+  expect(student.progress.plan().items.find(({ kind }) => kind === 'exam')?.reason).toBe('done');
+});
 
 describe('a learner who failed every lab at first sight, and then repeated each twice', () => {
   function memorize(): Student {
@@ -30,20 +165,24 @@ describe('a learner who failed every lab at first sight, and then repeated each 
   it('is not ready, even after full points in an exam of those labs', () => {
     const student = memorize();
     student.takeExam('mock-a');
-    expect(student.progress.readiness()).toMatchObject({ verdict: 'not-ready' });
-    expect(gapsOf(student)).toEqual(['score', 'exam-minutes']);
+    expect(student.progress.readiness()).toMatchObject({ verdict: 'unknown' });
+    expect(gapsOf(student)).toEqual(['domains', 'exam-minutes']);
     expect(student.session.exam.report().unseen).toEqual({ tasks: 0, score: null });
   });
 
   it.each([44, 90])('is estimated near %d after that score in the unseen exam', (score) => {
     const student = memorize();
-    student.takeExam('mock-e', scoring('mock-e', score));
+    student.takeExam('mock-e', score);
     expect(Math.abs((student.progress.readiness().expected ?? 0) - score)).toBeLessThanOrEqual(score === 44 ? 5 : 10);
   });
 });
 
 describe('the verdict `ready`', () => {
-  const solveAll = (): Student => attemptAll(new Student());
+  const solveAll = (): Student => {
+    const student = attemptAll(new Student());
+    for (const { id } of fixedCatalog.skills) student.test(id);
+    return student;
+  };
 
   it('needs a timed exam of mostly unseen tasks in the last three weeks', () => {
     const student = solveAll();
@@ -68,24 +207,35 @@ describe('the verdict `ready`', () => {
     }
   });
 
-  it('needs a pass, also after the built-in pages are deducted', () => {
+  it('is not given for an exam of one domain', () => {
     const student = solveAll();
-    student.takeExam('mock-e', scoring('mock-e', 70));
-    expect(gapsOf(student)).toEqual([]);
-    student.store.changeProgress((draft) => {
-      for (const task of draft.exams[0]?.tasks ?? []) task.pages = ['rbac'];
+    student.takeExam('mock-e');
+    student.store.changeProgress(({ exams }) => {
+      for (const task of exams[0]?.tasks ?? []) task.domain = 'storage';
     });
-    expect(student.progress.readiness().missing).toEqual([{ kind: 'exam-score', score: 56, needed: 66 }]);
-    expect(student.session.exam.report().score).toBeCloseTo(70);
+    expect(gapsOf(student)).toEqual(['exam-minutes']);
+  });
+
+  it('needs a pass, for which the built-in pages are free', () => {
+    const missingAfter = (points: number) => {
+      const student = solveAll();
+      student.takeExam('mock-e', points);
+      student.store.changeProgress((draft) => {
+        for (const task of draft.exams[0]?.tasks ?? []) task.pages = ['rbac'];
+      });
+      return student.progress.readiness().missing;
+    };
+    expect([70, 60].map(missingAfter)).toEqual([[], [{ kind: 'exam-score', score: 60, needed: 66 }]]);
   });
 });
 
-it('easy labs give no estimate, and say nothing about untested skills', () => {
+it('easy labs from an earlier release keep their value, but give no estimate', () => {
   const student = new Student();
-  for (const { id, difficulty } of student.store.labs()) if (difficulty === 1) student.attempt(id);
-  const { verdict, skills } = student.progress.readiness();
-  expect([verdict, ...gapsOf(student)]).toEqual(['unknown', 'exam-level-tasks', 'exam-minutes']);
-  expect(new Set(skills.filter(({ tested }) => !tested).map(({ strength }) => strength))).toEqual(new Set([0]));
+  for (const { id, difficulty } of student.store.labs())
+    if (difficulty === 1) student.attempt(id, { legacy: { score: 0.8, at: student.now, points: 100, time: minute } });
+  const { verdict, unseen } = student.progress.readiness();
+  expect([verdict, unseen.average, ...gapsOf(student)]).toEqual(['unknown', 80, 'exam-level-tasks', 'exam-minutes']);
+  expect(student.progress.plan().items[0]?.cause.kind).toBe('missing-domain');
 });
 
 it('tasks that are skipped with time to spare count as 0, unless the exam is abandoned at its start', () => {
@@ -103,50 +253,23 @@ it('tasks that are skipped with time to spare count as 0, unless the exam is aba
   expect(expectedAfterOpening(1)).toBeGreaterThan(85);
 });
 
-it('a generated task is unseen only in a new shape, and an incident only with new faults', () => {
+it('the chart has the estimate of each earlier day', () => {
   const student = new Student();
-  const countAfter = (id: string): number => {
-    student.attempt(id);
-    return student.progress.readiness().unseen.tasks;
-  };
-  expect(['gen-rbac-2-1', 'gen-rbac-2-2', 'gen-rbac-2-9'].map(countAfter)).toEqual([1, 2, 2]);
-  const faults = fixedCatalog.incidents.faults.filter(({ layer }) => layer === 'dns');
-  for (let seed = 0; seed < 40; seed++) student.attempt(`incident-1-dns-${seed}`);
-  expect(student.progress.readiness().unseen.tasks).toBe(2 + faults.length);
-});
-
-it.each<[string, Partial<LabAttempt>, { attempts: number; solutionSeen: boolean }, number | null]>([
-  ['a solve', {}, { attempts: 1, solutionSeen: true }, 100],
-  ['a pasted solution', { helped: true }, { attempts: 1, solutionSeen: true }, 0],
-  [
-    'a failed check and the solution in unknown order',
-    { firstPoints: 60, helped: true },
-    { attempts: 1, solutionSeen: true },
-    30,
-  ],
-  ['a solve after the solution and a reset', {}, { attempts: 2, solutionSeen: true }, null],
-])('counts %s from an earlier release', (_, result, record, average) => {
-  const { store, progress, now } = new Student();
-  const lab = 'wl-hpa-behavior';
-  store.changeProgress((draft) => {
-    draft.labs[lab] = { best: 100, checks: 1, hints: 0, ...record };
-    draft.attempts.push({ lab, startedAt: now, at: now, points: 100, time: minute, hints: 0, ...result });
-  });
-  expect(progress.readiness().unseen.average).toBe(average);
-});
-
-it('gives the estimate as of an earlier day, and the skills that have moved since', () => {
-  const student = new Student();
+  student.drill('rbac');
+  student.sleep();
   student.takeExam('mock-a');
-  const first = student.progress.readiness();
+  const first = student.progress.readiness().expected;
   student.sleep(2);
-  student.attempt('ca-etcd-snapshot-save', { points: 0 });
-  expect(student.progress.readiness(3)).toMatchObject({ expected: null, unseen: { tasks: 0 } });
-  expect(student.progress.readiness(1)).toMatchObject({
-    expected: first.expected,
-    unseen: first.unseen,
-    verdict: first.verdict,
-  });
-  const changes = student.progress.skillChanges();
-  expect(changes.map(({ skill, before, after }) => [skill, after < before])).toEqual([['etcd-backup', true]]);
+  student.test('rbac', { points: 0 });
+  const { history, readiness } = student.progress.overview();
+  expect(history.map(({ expected }) => expected)).toEqual([null, first, first, readiness.expected]);
+  expect(readiness.expected).toBeLessThan(first ?? 0);
+});
+
+it('names a weakest skill only if it has lost points, and puts it first among the gains', () => {
+  const student = testEachDomain(new Student());
+  expect(student.progress.readiness().weakest).toBeNull();
+  student.test('etcd-backup', { points: 90 });
+  const { weakest, gains } = student.progress.readiness();
+  expect([weakest, gains[0]?.skill]).toEqual(['etcd-backup', 'etcd-backup']);
 });

@@ -7,7 +7,6 @@ import {
   type ExamDomain,
   finishTutorial,
   type LabAttempt,
-  type LabOutline,
   listOfferedLabs,
   recordAttempt,
   type TaskRecord,
@@ -22,14 +21,26 @@ import {
   type Readiness,
   StudyModel,
 } from '#practice/study/index.ts';
-import { outlineDrawnTask, type StudySources } from '#practice/study/sources.ts';
-import { fixedCatalog as catalog } from './catalog.ts';
+import { outlineDrawnTask, type StudySources, type TaskOutline } from '#practice/study/sources.ts';
+import { findTest } from '#practice/study/tests.ts';
+import { readBuiltInCatalog } from './catalog.ts';
+
+const catalog = readBuiltInCatalog();
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
 const studyDays = 42;
 
-export const planFollowers = ['steady', 'improving', 'memorizing', 'slow', 'weak-domain'] as const;
+export const planFollowers = [
+  'steady',
+  'improving',
+  'memorizing',
+  'slow',
+  'weak-domain',
+  'checking',
+  'abandoning',
+  'remembering-goals',
+] as const;
 export const otherLearners = ['copying', 'easy-only', 'returning'] as const;
 type LearnerKind = (typeof planFollowers)[number] | (typeof otherLearners)[number];
 
@@ -44,7 +55,13 @@ function createRandom(seed: number): () => number {
   };
 }
 
-type Task = Pick<LabOutline, 'id' | 'skills' | 'difficulty' | 'minutes'>;
+type Task = Pick<TaskOutline, 'id' | 'skills' | 'difficulty' | 'minutes' | 'shape' | 'faults'>;
+
+/** Tasks with the same shape or the same faults have the same answer, apart from names. */
+const answerOf = ({ shape, faults }: Pick<Task, 'shape' | 'faults'>): string | undefined => shape ?? faults?.join();
+const goalOf = ({ shape }: Pick<Task, 'shape'>): string | undefined => shape?.split('/', 2).join('/');
+/** The memory of an answer halves in this time. */
+const answerHalfLife = 7 * day;
 
 const labsById = new Map(catalog.labs.map((lab) => [lab.id, lab]));
 const examDomains = Object.keys(domainWeights) as ExamDomain[];
@@ -60,6 +77,8 @@ export class Learner {
   /** In logits: 0 solves half of the tasks at exam level. */
   private readonly ability = new Map<string, number>();
   private readonly timesMet = new Map<string, number>();
+  /** When the learner last met each answer and each goal. */
+  private readonly lastMet = new Map<string | undefined, number>();
   private readonly learningRate: number;
   private readonly pace: number;
   private readonly sources: StudySources = {
@@ -71,7 +90,6 @@ export class Learner {
     tutorials: () => catalog.tutorials,
     exams: () => catalog.exams,
     incidents: () => catalog.incidents,
-    generatedTasks: catalog.generatedTasks,
     readProgress: () => this.progress,
     now: () => this.now,
     day: (at) => Math.floor(at / day),
@@ -108,11 +126,20 @@ export class Learner {
     return items[Math.floor(this.random() * items.length)] as Item;
   }
 
-  /** One try without help. A task that the learner has met is much easier and faster. */
-  private perform({ id, skills = [], difficulty, minutes }: Task): { points: number; time: number } {
+  /** In logits. A repeat is much easier, and a known answer until it fades. Some learners keep half of that for a goal. */
+  private recall(task: Task): number {
+    const age = this.now - (this.lastMet.get(answerOf(task)) ?? Number.NEGATIVE_INFINITY);
+    const knowsGoal = this.kind === 'remembering-goals' && this.lastMet.has(goalOf(task));
+    const repeats = Math.max(this.timesMet.get(task.id) ?? 0, 0.5 ** (age / answerHalfLife), knowsGoal ? 0.5 : 0);
+    return repeats * (this.kind === 'memorizing' ? 5 : 1.5);
+  }
+
+  /** One try without help. A task that the learner has met is also faster. */
+  private perform(task: Task): { points: number; time: number } {
+    const { id, skills = [], difficulty, minutes } = task;
     const abilities = [...skills.slice(0, 1), ...skills].map((skill) => this.ability.get(skill) ?? 0);
     const met = this.timesMet.get(id) ?? 0;
-    const memory = met * (this.kind === 'memorizing' ? 5 : 1.5);
+    const memory = this.recall(task);
     const logit =
       abilities.reduce((a, b) => a + b) / abilities.length - 0.8 * (difficulty - 2) + memory + this.between(-0.7, 0.7);
     const isSolved = this.random() < 1 / (1 + Math.exp(-logit));
@@ -120,7 +147,9 @@ export class Learner {
     return { points: isSolved ? 100 : this.pick([0, 0, 20, 35, 50, 70]), time: Math.round(time * minute) };
   }
 
-  private learn({ id, skills = [] }: Pick<Task, 'id' | 'skills'>, share = 1): void {
+  private learn(task: Pick<Task, 'id' | 'skills' | 'shape' | 'faults'>, share = 1): void {
+    const { id, skills = [] } = task;
+    for (const key of [answerOf(task), goalOf(task)]) if (key) this.lastMet.set(key, this.now);
     this.timesMet.set(id, (this.timesMet.get(id) ?? 0) + 1);
     for (const skill of skills) {
       const ability = this.ability.get(skill) ?? 0;
@@ -128,10 +157,25 @@ export class Learner {
     }
   }
 
-  private outline(id: string): LabOutline {
+  private outline(id: string): TaskOutline {
     const task = labsById.get(id) ?? outlineDrawnTask(this.sources, id);
     if (!task) throw new Error(`the plan names the unknown task ${id}`);
     return task;
+  }
+
+  /** A learner who abandons a test leaves it early, before the partial points that they would earn in the exam. */
+  private takeTest(id: string): void {
+    const task = this.outline(id);
+    const result = this.perform(task);
+    const isAbandoned = this.kind === 'abandoning' && result.points < 100;
+    const { points, time } = isAbandoned ? { points: 0, time: Math.round(result.time / 3) } : result;
+    const startedAt = this.now;
+    this.now += time;
+    ensureLabRecord(this.progress, id).attempts += 1;
+    recordAttempt(this.progress, { lab: id, mode: 'test', startedAt, at: this.now, points, time, hints: 0 });
+    this.learn(task, isAbandoned ? 0 : 1);
+    this.now += minute;
+    if (points < 100 && !isAbandoned && this.random() < 0.5) this.attempt(id);
   }
 
   /** A learner who is stuck checks and goes on, asks for a hint first, or reads the solution. */
@@ -147,6 +191,8 @@ export class Learner {
       record.checks += 1;
       recordAttempt(this.progress, { lab: id, startedAt, at: this.now, points, time, hints: 0, ...result });
     };
+    if (this.kind === 'checking')
+      for (const share of [0, 0.3, 0.6]) check({ points: Math.round(points * share), time: Math.round(time * share) });
     const reaction =
       this.kind === 'copying'
         ? 'copy'
@@ -179,12 +225,19 @@ export class Learner {
     const seed = (): number => Math.floor(this.random() * 500);
     const plan =
       exam === 'placement'
-        ? drawPlacementTest(new StudyModel(this.sources), this.sources.labs(), seed())
+        ? drawPlacementTest(new StudyModel(this.sources), seed())
         : catalog.exams.find(({ id }) => id === exam);
     if (plan) return plan.tasks.map(({ lab }) => lab);
-    const { met } = new StudyModel(this.sources).history;
+    const model = new StudyModel(this.sources);
+    const answers = new Set<string | undefined>();
+    const drawTask = (domain: ExamDomain): string => {
+      const accepts = (task: Task): boolean => !answers.has(answerOf(task));
+      const task = findTest(model, { skill: this.drawSkill(domain), accepts });
+      answers.add(task && answerOf(task));
+      return task?.id ?? drawTask(domain);
+    };
     return examLayout
-      .map((domain) => catalog.generatedTasks.pick(this.drawSkill(domain), seed(), met) ?? `incident-1-${seed()}`)
+      .map(drawTask)
       .map((id) => ({ id, order: this.random() }))
       .sort((a, b) => a.order - b.order)
       .map(({ id }) => id);
@@ -245,6 +298,7 @@ export class Learner {
         finishTutorial(this.progress, tutorial, this.now);
         this.learn(tutorial);
       } else if (item.kind === 'exam') this.takeExam(item);
+      else if (item.kind === 'test') this.takeTest(item.id);
       else if (item.kind === 'drill') this.drill(item.id);
       else if (item.kind !== 'page') this.attempt(item.id);
     }

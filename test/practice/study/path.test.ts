@@ -56,9 +56,10 @@ describe('a skill', () => {
         .map(({ id, cause }) => `${day} ${id.replace(/\d+$/, 'N')} ${cause.kind}`),
     );
 
-  it('is tested with a new task some days after its failed lab was repeated', () => {
+  it('is tested on the day after its lab was solved without the solution', () => {
     const student = new Student();
     student.progress.setGoal({ experience: 'some', minutes: 90 });
+    student.takeExam('placement');
     student.attempt('ca-rbac-subresources', { points: 100, helped: true });
     expect(student.progress.plan().items.find(({ reason }) => reason === 'failed')?.why).toBe(
       'Solved with the solution. It returns tomorrow.',
@@ -66,52 +67,34 @@ describe('a skill', () => {
     expect(student.progress.tomorrow().items.map(({ id }) => id)).toContain('ca-rbac-subresources');
     student.sleep();
     expect(listAbout(student.study(4), 'rbac')).toEqual([
-      '0 ca-rbac-subresources failed-lab',
-      '2 gen-rbac-2-N failed-skill',
+      '0 ca-rbac-subresources copied-lab',
+      '1 gen-rbac-2-N practiced-skill',
     ]);
   });
 
-  it.each([
-    ['ca-rbac-subresources', 'rbac', /^gen-rbac-2-\d+$/],
-    ['ts-coredns-corefile', 'dns-failures', /^incident-1-/],
-  ])('that is due after %s gets a new task instead of that lab', (lab, skill, pattern) => {
+  it('is practiced after lost points, and tested again after three days', () => {
     const student = new Student();
     student.progress.setGoal({ experience: 'some', minutes: 90 });
-    student.attempt(lab);
-    student.sleep(20);
-    const { items } = student.progress.plan();
-    expect(items.map(({ id }) => id)).not.toContain(lab);
-    expect(items.find(({ cause }) => cause.kind === 'due-skill' && cause.skill === skill)?.id).toMatch(pattern);
+    student.takeExam('placement');
+    const failed = student.test('rbac', { points: 40 });
+    student.sleep();
+    expect(student.study(4).days[0]?.find(({ id }) => id === failed)).toMatchObject({ kind: 'lab', reason: 'retry' });
+    expect(listAbout(student, 'rbac')).toEqual(['2 gen-rbac-2-N failed-skill']);
   });
 
-  it('has new tasks until its shapes and labs run out', () => {
+  it.each([
+    ['rbac', /^gen-rbac-2-\d+$/],
+    ['dns-failures', /^incident-1-/],
+  ])('such as %s gets a new test when it is due', (skill, pattern) => {
     const student = new Student();
-    const ids: string[] = [];
-    for (let task = student.progress.newTaskFor('helm'); task; task = student.progress.newTaskFor('helm')) {
-      student.attempt(task.id);
-      ids.push(task.id);
-    }
-    expect(ids.map((id) => id.slice(0, 3))).toEqual([...Array(8).fill('gen'), 'ca-', 'ca-']);
-    expect(student.progress.readiness().unseen.tasks).toBe(ids.length);
+    student.progress.setGoal({ experience: 'some', minutes: 240 });
+    student.takeExam('placement');
+    const first = student.test(skill);
+    student.sleep(14);
+    const item = student.progress.plan().items.find(({ cause }) => cause.kind === 'due-skill' && cause.skill === skill);
+    expect(item).toMatchObject({ kind: 'test', id: expect.stringMatching(pattern) });
+    expect(item?.id).not.toBe(first);
   });
-});
-
-it('the placement test takes 20 minutes, spans several domains, and leaves the mock exams unseen', () => {
-  const student = new Student();
-  student.progress.setGoal({ experience: 'exam-soon' });
-  expect(student.progress.plan().items[0]).toMatchObject({ kind: 'exam', id: 'placement', minutes: 20 });
-  const { tasks, remaining } = student.session.exam.start('placement');
-  expect(remaining).toBe(20 * 60_000);
-  expect(new Set(tasks.map(({ lab }) => lab.domain)).size).toBeGreaterThanOrEqual(4);
-  const inExams = fixedCatalog.exams.flatMap((exam) => exam.tasks.map(({ lab }) => lab));
-  expect(tasks.filter(({ lab }) => inExams.includes(lab.id))).toEqual([]);
-  student.session.exam.finish();
-  expect(
-    student.progress
-      .plan()
-      .items.filter(({ kind }) => kind === 'exam')
-      .map(({ cause }) => cause.kind),
-  ).toEqual(['abandoned']);
 });
 
 it.each([{}, { tasks: 5 }])('a random exam prefers unseen tasks, unless a seed is given (%j)', (size) => {

@@ -1,4 +1,4 @@
-// Tests the weight of each kind of evidence, today's list, and the text of `readiness` and `plan`.
+// Tests today's list, and the text of `readiness` and `plan`.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
@@ -25,30 +25,6 @@ function studentWith(goal: StudyGoal): Student {
 }
 
 describe('readiness', () => {
-  function strengthAfter(skill: string, practice: (student: Student) => void): number {
-    const student = new Student();
-    practice(student);
-    return student.progress.readiness().skills.find(({ id }) => id === skill)?.strength as number;
-  }
-
-  it('counts an exam more than a lab, a lab more than drills, and drills more than a tutorial', () => {
-    const strengths = [
-      strengthAfter('autoscaling', (student) => student.takeExam('mock-a')),
-      strengthAfter('autoscaling', (student) => student.attempt('wl-hpa-behavior')),
-      strengthAfter('deployments', (student) => student.drill('deployments')),
-      strengthAfter('deployments', (student) => student.complete({ kind: 'tutorial', id: 'first' })),
-      0,
-    ];
-    expect([...new Set(strengths)].sort((a, b) => b - a)).toEqual(strengths);
-  });
-
-  it('counts a later check, a hint and the solution less than a success', () => {
-    const strengths = [{}, { firstPoints: 90 }, { hints: 1 }, { helped: true as const }].map((result) =>
-      strengthAfter('autoscaling', (student) => student.attempt('wl-hpa-behavior', result)),
-    );
-    expect([...new Set(strengths)].sort((a, b) => b - a)).toEqual(strengths);
-  });
-
   it('gives no estimate from drills and a few labs', () => {
     const student = new Student();
     for (const group of ['pods', 'rbac', 'services', 'storage', 'queries']) student.drill(group);
@@ -56,6 +32,14 @@ describe('readiness', () => {
     const readiness = student.progress.readiness();
     expect(readiness).toMatchObject({ expected: null, low: null, high: null, verdict: 'unknown' });
     expect(formatReadiness(readiness, style)).toMatchSnapshot();
+  });
+
+  it('says so if speed is what loses the points', () => {
+    const student = new Student({ pace: 2 });
+    for (const { id } of fixedCatalog.skills.filter((_, i) => i % 4 === 2)) student.test(id);
+    expect(formatReadiness(student.progress.readiness(), style)).toMatchSnapshot();
+    student.takeExam('mock-a');
+    expect(student.session.exam.report().adviceCauses[0]).toMatchObject({ kind: 'out-of-time', other: 0 });
   });
 
   it('gives an estimate after a mock exam', () => {
@@ -86,6 +70,47 @@ describe("today's list", () => {
   it('gives a beginner only drills and labs that the tutorials have prepared for', () => {
     const { days } = studentWith({ experience: 'new' }).study(3);
     expect(days.map((items) => items.map(({ kind, id }) => `${kind} ${id}`))).toMatchSnapshot();
+  });
+
+  it("keeps a beginner's next lab to the tutorials so far, however many labs they do", () => {
+    const student = studentWith({ experience: 'new' });
+    const labs = Array.from({ length: 12 }, () => {
+      const { lab } = student.progress.next();
+      student.attempt(lab.id);
+      return lab;
+    });
+    const tutorials = fixedCatalog.tutorials.slice(0, 2);
+    const isTaught = ({ id, skills = [] }: (typeof labs)[number]): boolean =>
+      tutorials.some(({ lab }) => lab === id) ||
+      skills.every((skill) => tutorials.some((one) => one.skills.includes(skill)));
+    expect(labs.filter((lab) => !isTaught(lab))).toEqual([]);
+  });
+
+  it.each<StudyGoal>([{ experience: 'new' }, { experience: 'some', minutes: 10 }, { examDate: '2026-03-06' }])(
+    'has every lab that was solved with the solution on the next day, for %j',
+    (goal) => {
+      const student = studentWith(goal);
+      const labs = ['ts-error-lines-to-file', 'st-default-class', 'gen-helm-2-1'];
+      for (const lab of labs) student.attempt(lab, { helped: true });
+      student.attempt('wl-hpa-behavior');
+      expect([...labs, 'wl-hpa-behavior'].filter((lab) => student.progress.returnsTomorrow(lab))).toEqual(labs);
+      student.sleep();
+      for (const lab of labs) {
+        expect(student.progress.plan().items.find(({ id }) => id === lab)?.cause).toEqual({
+          kind: 'copied-lab',
+          daysAgo: 1,
+        });
+        student.attempt(lab);
+      }
+      expect(labs.filter((lab) => student.progress.returnsTomorrow(lab))).toEqual([]);
+    },
+  );
+
+  it("does not gain a mock exam from today's work", () => {
+    const student = studentWith({ examDate: '2026-03-12', minutes: 90 });
+    student.takeExam('placement');
+    for (const { id } of student.store.labs().slice(0, 10)) student.attempt(id);
+    expect(student.progress.plan().mockExams.map(({ date }) => date)).toEqual(['2026-03-09']);
   });
 
   it('ends when the user works through it, and its first lab is always the next lab', () => {

@@ -13,8 +13,9 @@ import {
 import { Session } from '#practice/session/labs/index.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
-import { findNewTask, isPending, type PlanItem, StudyModel } from '#practice/study/index.ts';
+import { isPending, type PlanItem, StudyModel } from '#practice/study/index.ts';
 import { outlineDrawnTask } from '#practice/study/sources.ts';
+import { findTest } from '#practice/study/tests.ts';
 import { fixedCatalog, type StudyCatalog } from './catalog.ts';
 
 export const minute = 60_000;
@@ -67,6 +68,7 @@ export class Student {
 
   complete({ kind, id }: Pick<PlanItem, 'kind' | 'id'>): void {
     if (kind === 'lab' || kind === 'incident') this.attempt(id);
+    else if (kind === 'test') this.test(id);
     else if (kind === 'drill') this.drill(id);
     else if (kind === 'exam') this.takeExam(id);
     else if (kind === 'page') this.progress.recordPageRead(id);
@@ -88,12 +90,12 @@ export class Student {
 
   /** Any other exam has the layout of the first mock exam, with new tasks as far as there are any. */
   private planExam(exam: string): Pick<ExamPlan, 'minutes' | 'tasks'> {
-    if (exam === 'placement') return drawPlacementTest(new StudyModel(this.store), this.store.labs(), 1);
+    if (exam === 'placement') return drawPlacementTest(new StudyModel(this.store), 1);
     const bundled = this.catalog.exams.find(({ id }) => id === exam);
     const model = new StudyModel(this.store);
     const tasks = (this.catalog.exams[0]?.tasks ?? []).map((task) => {
       const [skill = ''] = this.outline(task.lab).skills ?? [];
-      return bundled ? task : { ...task, lab: findNewTask(model, skill)?.id ?? task.lab };
+      return bundled ? task : { ...task, lab: findTest(model, { skill })?.id ?? task.lab };
     });
     return bundled ?? { minutes: 120, tasks };
   }
@@ -110,6 +112,13 @@ export class Student {
       });
       recordAttempt(draft, { ...attempt, at: this.now });
     });
+  }
+
+  /** `subject` is a skill, a family, a domain or the ID of a task. Returns the ID of the task. */
+  test(subject?: string, result: Partial<LabAttempt> = {}): string {
+    const id = outlineDrawnTask(this.store, subject ?? '')?.id ?? this.progress.pickTest({ subject }).task.id;
+    this.attempt(id, { mode: 'test', ...result });
+    return id;
   }
 
   /** Solves the first `solved` drills of the round, and skips the others. */
@@ -131,8 +140,8 @@ export class Student {
     }
   }
 
-  /** `points` overrides the scores by lab. */
-  takeExam(exam: string, points: Readonly<Record<string, number>> = {}): void {
+  /** `points` overrides the scores of all tasks, or by lab. */
+  takeExam(exam: string, points: number | Readonly<Record<string, number>> = {}): void {
     const plan = this.planExam(exam);
     const [startedAt, duration] = [this.now, plan.minutes * minute];
     const tasks = plan.tasks.map(({ n, lab: id, weight, minutes }): TaskRecord => {
@@ -152,7 +161,7 @@ export class Student {
         minutes,
         ...marks,
         ...result,
-        points: points[id] ?? result.points,
+        points: typeof points === 'number' ? points : (points[id] ?? result.points),
       };
     });
     const score = tasks.reduce((sum, task) => sum + (task.weight * task.points) / 100, 0);

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/study/index.ts';
-import { minute, Student, type Traits } from './student.ts';
+import { Student, type Traits } from './student.ts';
 import { readBuiltInCatalog, type StudyCatalog } from './catalog.ts';
 
 const sumMinutes = (items: readonly PlanItem[]): number => items.reduce((sum, { minutes }) => sum + minutes, 0);
@@ -59,7 +59,9 @@ describe.each([
 
   it('gets a mix of exercises that fits the day, apart from mock exams', () => {
     const { days } = getStudent();
-    expect(days.flat().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['drill', 'lab', 'incident', 'exam']));
+    expect(days.flat().map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(['drill', 'lab', 'incident', 'test', 'exam']),
+    );
     expect(days.filter((items) => items[0]?.kind !== 'exam' && sumMinutes(items) > 45)).toEqual([]);
   });
 });
@@ -96,20 +98,6 @@ it('a month of absence lowers readiness, and practice restores it', () => {
   expect(after).toBeLessThanOrEqual(before - 10);
   // The results from before the absence keep some weight, and stay faded.
   expect(expectedScore(student.study(15))).toBeGreaterThanOrEqual(before - 3);
-});
-
-it('repeating one lab within an hour barely raises readiness', () => {
-  const student = new Student().study(3);
-  const total = (): number => student.progress.readiness().skills.reduce((sum, { strength }) => sum + strength, 0);
-  const untried = total();
-  student.attempt('ca-etcd-member-replace');
-  const [once, score] = [total(), expectedScore(student)];
-  for (let i = 0; i < 5; i++) {
-    student.now += 2 * minute;
-    student.attempt('ca-etcd-member-replace');
-  }
-  expect(total() - once).toBeLessThan((once - untried) / 20);
-  expect(expectedScore(student) - score).toBeLessThanOrEqual(1);
 });
 
 it('a student who only follows `next` meets the domains in proportion to their weights', () => {
