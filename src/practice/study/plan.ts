@@ -129,7 +129,7 @@ class DayList {
 
   /**
    * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
-   * a day, and only on a skill that they have learned and practiced.
+   * a day, and only on skills that they have learned, the main one also in a lab. It is never an incident.
    */
   addLackingTests(isBeginner: boolean, kept: readonly PlanItem[] = []): void {
     const { model } = this;
@@ -137,15 +137,16 @@ class DayList {
     const planned = kept.filter(({ cause }) => cause.kind === 'missing-domain');
     this.items.push(...planned.filter((item) => domains.some((domain) => domain === item.domain) && !this.has(item)));
     if (planned.length > 0 || domains.length === 0) return;
+    const isLearned = (id: string): boolean =>
+      model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
+    const accepts = ({ skills = [], faults }: TaskOutline): boolean =>
+      !isBeginner || (!faults && skills.every(isLearned));
     const skills = rankSkillsForTest(model).filter(
-      (skill) =>
-        !isBeginner ||
-        (explainDueTest(model, skill) &&
-          skill.results.some(({ kind, at }) => kind === 'tutorial' && at < model.dayStart)),
+      (skill) => !isBeginner || (isLearned(skill.id) && explainDueTest(model, skill)),
     );
     let count = 0;
     for (const domain of domains) {
-      const task = findTestInDomain(model, domain, {}, skills);
+      const task = findTestInDomain(model, domain, { accepts }, skills);
       if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && (isBeginner || !this.fits(task))))
         continue;
       this.addTask(task, 'test', explain({ kind: 'missing-domain', domain }));
@@ -171,7 +172,7 @@ class DayList {
 
   addSmallerSteps(): void {
     const stuck = this.picker.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
-    if (stuck) this.items.push(...planSmallerSteps(this.model, stuck));
+    if (stuck) this.items.push(...planSmallerSteps(this.model, stuck).filter((item) => !this.has(item)));
   }
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */

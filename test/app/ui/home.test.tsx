@@ -43,7 +43,8 @@ it.each([
 
 it("opens each kind of item in today's list", { tags: 'long' }, async () => {
   const student = new Student();
-  student.progress.setGoal({ minutes: 60 });
+  student.progress.setGoal({ minutes: 90 });
+  for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
   for (const lab of ['ts-top-pod-to-file', 'ts-kubelet-stopped', 'ts-service-selector']) student.attempt(lab);
   for (let i = 0; i < 2; i++) student.attempt('ca-rbac-subresources', { points: 0 });
   student.sleep();
@@ -53,6 +54,7 @@ it("opens each kind of item in today's list", { tags: 'long' }, async () => {
     throw new Error(`opens ${id}`);
   };
   vi.spyOn(session, 'start').mockImplementation(report);
+  vi.spyOn(session, 'startTest').mockImplementation(report);
   vi.spyOn(session.drills, 'start').mockImplementation(report);
   vi.spyOn(session.tutorial, 'enter').mockImplementation(report);
   vi.spyOn(session.tutorial, 'isPossible', 'get').mockReturnValue(true);
@@ -60,7 +62,7 @@ it("opens each kind of item in today's list", { tags: 'long' }, async () => {
   const { items } = student.progress.plan();
   await type('\r');
   expect(frame().split('\n')[1]).toBe(' RBAC: Roles and bindings');
-  for (const kind of ['drill', 'tutorial', 'lab', 'incident']) {
+  for (const kind of ['drill', 'tutorial', 'test', 'lab', 'incident']) {
     const index = items.findIndex((item) => item.kind === kind);
     await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index)}\r`);
     expect(/\n opens (\S+).*$/.exec(frame())?.[1]).toBe(items[index]?.id ?? kind);
@@ -130,6 +132,7 @@ it.each([
       throw new Error('the student has no cluster');
     };
     vi.spyOn(student.session, 'start').mockImplementation(recordStart);
+    vi.spyOn(student.session, 'startTest').mockImplementation(recordStart);
     vi.spyOn(student.session.drills, 'start').mockImplementation(recordStart);
     expect(listPending().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['page', 'drill', 'lab']));
     await type('\r', keys.escape);
@@ -154,20 +157,21 @@ it.each([
 it('names the item that follows an exam, and gives the placement test no verdict', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some', minutes: 90 });
-  student.takeExam('placement', Object.fromEntries(student.store.labs().map(({ id }) => [id, 10])));
+  student.takeExam('placement', 10);
   const next = student.progress.plan().items.find(isPending);
-  expect(next).toMatchObject({ kind: 'lab', id: student.session.exam.report().next[0]?.id });
+  expect(next).toMatchObject({ reason: 'exam', id: student.session.exam.report().next[0]?.id });
   const start = vi.spyOn(student.session, 'start').mockImplementation(() => expect.unreachable());
   const { frame, type } = await openHome(student, 80, 24);
   await type('e', '\x1b[F');
   expect(frame()).toMatch(/placement +starting level [\d.]+ of 100 +\d+:\d+/);
   await type('\r');
-  expect(frame()).toContain(`Next (c): Lab "${next?.title}", ${next?.minutes} min`);
+  expect(frame()).toMatch(/Your expected exam score is now \d+ \(range \d+ to \d+\)/);
+  expect(frame()).toContain(`Next (c): Incident "Level 1 incident", ${next?.minutes} min`);
   await type('c');
   expect(start.mock.calls).toEqual([[next?.id]]);
 });
 
-it('tells a beginner why a lab is planned with more time, and that the weakest skill is not known yet', async () => {
+it('tells a beginner why a lab is planned with more time, and shows the states that it reaches', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'new', minutes: 90 });
   const { items } = student.progress.plan();
@@ -177,13 +181,13 @@ it('tells a beginner why a lab is planned with more time, and that the weakest s
   expect(frame().replace(/\s+/g, ' ')).toContain(
     `more than the target time of ${(items[position]?.minutes ?? 0) / 2} min.`,
   );
-  app.navigate('summary');
-  await type('\x1b[F');
-  expect(frame()).toContain('Weakest skill: not known until you have done a lab that is new to you.');
   student.attempt(items[position]?.id ?? '', { time: 17_000 });
   app.navigate('home');
   await waitForStableFrame();
   expect(frame()).toMatch(/✓ {2}Lab .* 1 min/);
+  app.navigate('summary');
+  await waitForStableFrame();
+  expect(frame()).toMatch(/ not started → practiced$/m);
 });
 
 it('starts an exam with Enter, unless that would discard a lab', async () => {

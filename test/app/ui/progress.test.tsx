@@ -22,9 +22,9 @@ it.each([
   expect(frame()).toMatchSnapshot();
 });
 
-it('offers the tutorial, the drills, a new task and the labs of a skill', async () => {
+it('offers the tutorial, the drills, the labs and a test of a skill, with its next step first', async () => {
   const student = new Student();
-  student.attempt('ca-rbac-subresources', { points: 40 });
+  student.test('rbac', { points: 40 });
   const start = vi.spyOn(student.session.drills, 'start');
   const { frame, type } = await openHome(student, 80, 24);
   await type('p');
@@ -42,7 +42,7 @@ it.each([
   [true, 'solved'],
 ])('shows the open lab with solved=%s as %s', async (solved, state) => {
   const student = new Student();
-  student.attempt('ca-rbac-subresources', { points: 40 });
+  student.test('rbac', { points: 40 });
   const labs = student.session.labs().filter(({ lab }) => lab.id === 'ca-rbac-subresources');
   const { frame, type } = await openHome(student, 80, 24);
   vi.spyOn(student.session, 'labs').mockReturnValue(labs.map((one) => ({ ...one, state: 'open' })));

@@ -56,10 +56,12 @@ function selectFixedCatalog({ labs, drills, exams, incidents, pages, skills, tut
 
 const shapesPerSkill = 8;
 
-/** One family for each skill outside troubleshooting, with IDs such as `gen-rbac-2-7`. The seed decides the shape. */
+/** One family for each skill that no incident tests, with IDs such as `gen-rbac-2-7`. The seed decides the shape. */
 function createFakeFamilies(skills: StudyCatalog['skills']): GeneratedTaskSource {
   const covered = new Map(
-    skills.filter(({ domain }) => domain !== 'troubleshooting').map((skill) => [skill.id, skill]),
+    skills
+      .filter(({ id, domain }) => domain !== 'troubleshooting' || id === 'output-formats')
+      .map((skill) => [skill.id, skill]),
   );
   const shapeOf = (skill: string, seed: number): string => `gen-${skill}/goal/${seed % shapesPerSkill}`;
   return {

@@ -83,7 +83,7 @@ it('a user whose exam is soon starts each day with a lab, first with those that 
   student.takeExam('placement', 0);
   const recommended = student.session.exam.report().next.flatMap(({ kind, id }) => (kind === 'lab' ? [id] : []));
   const { days } = student.study(8);
-  expect(days.map(([first]) => first?.kind)).toEqual(Array(8).fill('lab'));
+  expect(days.map(([first]) => first?.kind)).toEqual(Array(8).fill(expect.stringMatching(/^(lab|incident)$/)));
   expect(days.flat().filter(({ kind }) => kind === 'tutorial')).toEqual([]);
   expect(days[0]?.[0]?.id).toBe(recommended[0]);
   const lost = days.flat().filter(({ reason }) => reason === 'exam');

@@ -235,7 +235,7 @@ it('easy labs from an earlier release keep their value, but give no estimate', (
     if (difficulty === 1) student.attempt(id, { legacy: { score: 0.8, at: student.now, points: 100, time: minute } });
   const { verdict, unseen } = student.progress.readiness();
   expect([verdict, unseen.average, ...gapsOf(student)]).toEqual(['unknown', 80, 'exam-level-tasks', 'exam-minutes']);
-  expect(student.progress.plan().items[0]?.cause.kind).toBe('missing-domain');
+  expect(student.progress.tomorrow().items[0]?.cause.kind).toBe('missing-domain');
 });
 
 it('tasks that are skipped with time to spare count as 0, unless the exam is abandoned at its start', () => {

@@ -46,6 +46,10 @@ it('budgets twice the target time for a beginner, and otherwise the time that th
 });
 
 describe('a skill', () => {
+  function takeFirstTests(student: Student): void {
+    for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
+  }
+
   const listAbout = (student: Student, skill: string): string[] =>
     student.days.flatMap((items, day) =>
       items
@@ -59,7 +63,7 @@ describe('a skill', () => {
   it('is tested on the day after its lab was solved without the solution', () => {
     const student = new Student();
     student.progress.setGoal({ experience: 'some', minutes: 90 });
-    student.takeExam('placement');
+    takeFirstTests(student);
     student.attempt('ca-rbac-subresources', { points: 100, helped: true });
     expect(student.progress.plan().items.find(({ reason }) => reason === 'failed')?.why).toBe(
       'Solved with the solution. It returns tomorrow.',
@@ -75,7 +79,7 @@ describe('a skill', () => {
   it('is practiced after lost points, and tested again after three days', () => {
     const student = new Student();
     student.progress.setGoal({ experience: 'some', minutes: 90 });
-    student.takeExam('placement');
+    takeFirstTests(student);
     const failed = student.test('rbac', { points: 40 });
     student.sleep();
     expect(student.study(4).days[0]?.find(({ id }) => id === failed)).toMatchObject({ kind: 'lab', reason: 'retry' });
@@ -88,7 +92,7 @@ describe('a skill', () => {
   ])('such as %s gets a new test when it is due', (skill, pattern) => {
     const student = new Student();
     student.progress.setGoal({ experience: 'some', minutes: 240 });
-    student.takeExam('placement');
+    takeFirstTests(student);
     const first = student.test(skill);
     student.sleep(14);
     const item = student.progress.plan().items.find(({ cause }) => cause.kind === 'due-skill' && cause.skill === skill);

@@ -51,7 +51,7 @@ it('reports a duplicate skill', () => {
 
 it('an incident trains the skills of its faults', () => {
   const student = new Student();
-  student.attempt('incident-1-dns-1');
+  student.test('incident-1-dns-1');
   const tested = student.progress.readiness().skills.filter((skill) => skill.tested);
   const { incident } = requireLabById(student.store, 'incident-1-dns-1');
   const fault = student.store.incidents().faults.find(({ id }) => id === incident?.faults[0]?.id);

@@ -95,7 +95,8 @@ export class Student {
     const model = new StudyModel(this.store);
     const tasks = (this.catalog.exams[0]?.tasks ?? []).map((task) => {
       const [skill = ''] = this.outline(task.lab).skills ?? [];
-      return bundled ? task : { ...task, lab: findTest(model, { skill })?.id ?? task.lab };
+      const drawn = bundled ? undefined : findTest(model, { skill });
+      return drawn ? { ...task, lab: drawn.id, minutes: drawn.minutes } : task;
     });
     return bundled ?? { minutes: 120, tasks };
   }

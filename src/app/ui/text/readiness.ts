@@ -4,7 +4,7 @@ import type { DomainReadiness, Readiness, ReadinessGap, SkillState } from '#prac
 import { renderBar } from './rule.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
-import { alignRight, fitToWidth } from './width.ts';
+import { alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
 export type SkillReadiness = Readiness['skills'][number];
@@ -44,13 +44,13 @@ export const renderGaps = ({ missing }: Readiness, style: TextStyle): string[] =
     style,
   );
 
-const scoreWidth = 16;
+const scoreWidth = 13;
 const barWidth = 10;
 
-/** A score and its bar, in columns of a fixed width. */
+/** A score and its bar, which line up if they are aligned at the right. */
 const renderScore = (text: string, fraction: number | undefined, { theme }: TextStyle): string =>
   fraction === undefined
-    ? fitToWidth(theme.quiet(alignRight(text, scoreWidth)), scoreWidth + 2 + barWidth)
+    ? theme.quiet(alignRight(text, scoreWidth)) + ' '.repeat(2 + barWidth)
     : `${alignRight(text, scoreWidth)}  ${renderBar(fraction, barWidth, theme)}`;
 
 export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: TextStyle): string =>

@@ -1,6 +1,14 @@
 // Chooses the tasks for exams that should be new to the user: the placement test, and random exams without a seed.
 import { fnv32 } from '#lib/sim/index.ts';
-import { domainWeights, examMinutes, type ExamPlan, type Lab, type LabOutline, shuffleLabs } from '../../labs/index.ts';
+import {
+  domainWeights,
+  examMinutes,
+  type ExamPlan,
+  incidentMinutes,
+  type Lab,
+  type LabOutline,
+  shuffleLabs,
+} from '../../labs/index.ts';
 import { toPercentages } from '../../labs/exams/random.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { findTestInDomain, listHeldLabs, placementTest, shuffleSkills, type StudyModel } from '../../study/index.ts';
@@ -41,7 +49,8 @@ export function drawPlacementTest(model: StudyModel, seed: number): ExamPlan {
   const skills = shuffleSkills(model, seed);
   const chosen: LabOutline[] = [];
   for (const [i, domain] of examDomains.toSorted((a, b) => domainWeights[b] - domainWeights[a]).entries()) {
-    const limit = Math.floor((placementTest.minutes - sumMinutes(chosen)) / (examDomains.length - i));
+    const share = Math.floor((placementTest.minutes - sumMinutes(chosen)) / (examDomains.length - i));
+    const limit = domain === 'troubleshooting' ? Math.max(share, incidentMinutes[1]) : share;
     const task =
       findTestInDomain(model, domain, { accepts: ({ minutes }) => minutes <= limit }, skills) ??
       findTestInDomain(model, domain, {}, skills);
