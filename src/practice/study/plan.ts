@@ -213,13 +213,16 @@ class DayList {
     if (round.reason === 'due') this.picker.countMinutes(round.minutes, true);
   }
 
-  /** Adds an easier lab for a user who is stuck, and the remaining tasks of the earlier list that still fit. */
+  addEasierLab(): void {
+    const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
+    const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
+    if (easier?.reason === 'smaller' && this.fits(easier.lab)) this.addTask(easier.lab, easier.reason, easier);
+  }
+
+  /** Adds the remaining tasks of the earlier list, unless other work has taken their time. */
   keepTasks(earlier: readonly PlanItem[]): void {
     const plannedMinutes = (item: PlanItem): number => (earlier.find((one) => isSameItem(one, item)) ?? item).minutes;
     const total = Math.max(this.minutes, sumOf(earlier, plannedMinutes));
-    const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
-    const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
-    if (easier?.reason === 'smaller' && this.minutesLeft > 0) this.addTask(easier.lab, easier.reason, easier);
     // Another test may have proven the skill since.
     const isDue = ({ kind, cause }: PlanItem): boolean =>
       kind === 'test' && 'skill' in cause && this.model.progressOf(cause.skill).state !== 'proven';
@@ -310,6 +313,7 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   list.addSmallerSteps();
   list.addTutorials(tutorials, kept);
   if (!kept || earlierRound) list.addDrillRound();
+  list.addEasierLab();
   if (kept) list.keepTasks(kept);
   else {
     list.addDueTests();

@@ -134,9 +134,10 @@ it.each([
     vi.spyOn(student.session, 'start').mockImplementation(recordStart);
     vi.spyOn(student.session, 'startTest').mockImplementation(recordStart);
     vi.spyOn(student.session.drills, 'start').mockImplementation(recordStart);
-    expect(listPending().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['page', 'drill', 'lab']));
+    expect(listPending().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['page', 'drill', 'test', 'lab']));
     await type('\r', keys.escape);
-    expect(frame()).toMatch(/^ {3}✓ .* (Ingress|인그레스) .*\n > · .* create ingress /m);
+    expect(readToday(app).items.find(({ kind }) => kind === 'page')?.reason).toBe('done');
+    expect(frame()).toMatch(/^ > · .* run --rm /m);
     const findNext = () => readToday(app).items.find(isToDo);
     for (let next = findNext(); next; next = findNext()) {
       continueDay(app, next);

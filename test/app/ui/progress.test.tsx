@@ -64,6 +64,6 @@ it('draws each estimate against the pass mark, and nothing for a day without one
     ' 66 │┄┄┄┄▄▄██┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄',
     '    │  ▁▁████',
     '    │  ██████',
-    '  0 └──────────────────────────▲─',
+    '  0 └───────────────────────────▲',
   ]);
 });

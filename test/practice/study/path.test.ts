@@ -1,7 +1,7 @@
 // Tests the core path, the tests of due skills, and the exams that the plan keeps unseen.
 import { describe, expect, it } from 'vitest';
 import { listCoreLabs } from '#practice/study/corePath.ts';
-import { StudyModel } from '#practice/study/index.ts';
+import { StudyModel, type StudyPlan } from '#practice/study/index.ts';
 import { fixedCatalog, readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
@@ -53,10 +53,7 @@ describe('a skill', () => {
   const listAbout = (student: Student, skill: string): string[] =>
     student.days.flatMap((items, day) =>
       items
-        .filter(
-          ({ id, cause }) =>
-            id === 'ca-rbac-subresources' || ('skill' in cause && cause.skill === skill && 'daysAgo' in cause),
-        )
+        .filter(({ cause }) => 'skill' in cause && cause.skill === skill && 'daysAgo' in cause)
         .map(({ id, cause }) => `${day} ${id.replace(/\d+$/, 'N')} ${cause.kind}`),
     );
 
@@ -70,9 +67,12 @@ describe('a skill', () => {
     );
     expect(student.progress.tomorrow().items.map(({ id }) => id)).toContain('ca-rbac-subresources');
     student.sleep();
-    expect(listAbout(student.study(4), 'rbac')).toEqual([
-      '0 ca-rbac-subresources copied-lab',
-      '1 gen-rbac-2-N practiced-skill',
+    student.attempt('ca-rbac-subresources');
+    const listTests = ({ items }: StudyPlan): string[] =>
+      items.flatMap(({ kind, why }) => (kind === 'test' ? why : []));
+    expect([student.progress.plan(), student.progress.tomorrow()].map(listTests)).toEqual([
+      [],
+      ['You practiced "Roles and bindings" yesterday. Full points in a test prove the skill.'],
     ]);
   });
 

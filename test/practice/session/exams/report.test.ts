@@ -15,6 +15,7 @@ import {
   type UserProgress,
   type TaskRecord,
 } from '#practice/labs/index.ts';
+import { excuseStartingState } from '#practice/session/exams/mistakes.ts';
 import { buildExamReport } from '#practice/session/exams/report.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { StudyModel } from '#practice/study/index.ts';
@@ -113,9 +114,11 @@ const pages = [
     text: '',
   },
 ] as const;
+const skills = [{ id: 'roles', title: 'Roles and bindings', domain: 'troubleshooting', competency: '' }] as const;
+
 function reportAfter(record: ExamRecord, before: Partial<UserProgress> = {}) {
   const progress = { ...createEmptyProgress(), ...before, exams: [...(before.exams ?? []), record] };
-  const store = createMemorySessionStore(labs, initialClusterState, () => record.at, { drills, pages });
+  const store = createMemorySessionStore(labs, initialClusterState, () => record.at, { drills, pages, skills });
   store.changeProgress((draft) => void Object.assign(draft, progress));
   return buildExamReport(record, progress, {
     labs,
@@ -229,6 +232,34 @@ it.each<[string, ExamRecord, string[], string[]]>([
 });
 
 describe('mistakes', () => {
+  const excess: Finding = { expected: 'only the permissions that the task names', found: 'more', slip: 'allowed' };
+
+  it('do not include what the task started with, although its finding stays', () => {
+    const scoreOf = (...findings: Finding[]) => ({
+      points: 0,
+      passed: false,
+      results: [result('authz', 'Access', 100, ...findings)],
+    });
+    const { slip: _, ...inherited } = excess;
+    expect(excuseStartingState(scoreOf(excess, elsewhere), () => scoreOf(excess))).toEqual(
+      scoreOf(inherited, elsewhere),
+    );
+    expect(excuseStartingState(scoreOf(excess), () => scoreOf(closed))).toEqual(scoreOf(excess));
+    expect(excuseStartingState(scoreOf(closed), () => expect.unreachable())).toEqual(scoreOf(closed));
+  });
+
+  it('name the skill of the tasks that lost points, not the kind of their checks, and none of a task that was only read', () => {
+    const listMistakes = (time: number): string[] => {
+      const results = [result('host', 'It runs', 50, closed), result('authz', 'Access', 50, excess)];
+      return reportAfter(exam(began, [{ lab: 'roles', results, time }]), before).faults.map(({ text }) => text);
+    };
+    expect(listMistakes(6 * minute)).toEqual([
+      'You repeatedly lost points on "Roles and bindings" (task 1, and once in earlier attempts).',
+      'More permissions were granted than required (task 1). Use `kubectl auth can-i --as` to verify that other actions are denied.',
+    ]);
+    expect(listMistakes(5000)).toEqual([]);
+  });
+
   it('a missing file counts as a careless mistake only if the task was started', () => {
     const missing = result('file', 'The answer', 50, {
       expected: 'file a.txt',
