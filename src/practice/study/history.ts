@@ -51,6 +51,12 @@ const listUndatedAttempts = ({ labs }: UserProgress, at: Instant): LabAttempt[] 
     return [{ lab, startedAt: at, at, points, time, hints: 0, ...(outline && { outline }), ...(!seen && { legacy }) }];
   });
 
+/** Opening another task grades a test, and practice can continue an old attempt. Neither makes the task seen. */
+function timeOf(record: LabAttempt | ExamRecord | Opening): Instant {
+  if (!('lab' in record)) return record.at;
+  return record.mode === 'test' ? record.startedAt : (record.legacy?.at ?? record.at);
+}
+
 export class TaskHistory {
   /** Every attempt and every exam task that the user worked on, oldest first. Includes the withdrawn ones. */
   readonly results: readonly ScoredTask[];
@@ -74,9 +80,6 @@ export class TaskHistory {
   ) {
     const { attempts, exams } = progress;
     const records = [...listUndatedAttempts(progress, undatedAt), ...attempts, ...exams, ...listOpenings(progress)];
-    // Opening another task grades a test, but does not make it seen.
-    const timeOf = (record: LabAttempt | ExamRecord | Opening): Instant =>
-      'mode' in record ? record.startedAt : record.at;
     for (const record of records.sort((a, b) => timeOf(a) - timeOf(b)))
       if ('tasks' in record) this.addExam(record);
       else if ('task' in record) this.meet(record.task, record.at);
@@ -91,9 +94,9 @@ export class TaskHistory {
 
   /** `never` for a new task. An incident is new if most of its faults are. */
   lastMet(task: TaskOutline): Instant {
-    const timeOf = (feature: string): Instant => this.met.get(feature) ?? never;
-    const times = featuresOf(task).map(timeOf);
-    return Math.max(timeOf(task.id), times.sort((a, b) => Number(a > b) - Number(a < b))[times.length >> 1] ?? never);
+    const metAt = (feature: string): Instant => this.met.get(feature) ?? never;
+    const times = featuresOf(task).map(metAt);
+    return Math.max(metAt(task.id), times.sort((a, b) => Number(a > b) - Number(a < b))[times.length >> 1] ?? never);
   }
 
   /** Whether a test of the task that starts at this time would be no evidence. */

@@ -1,6 +1,6 @@
 // Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
 import type { Instant } from '#lib/sim/index.ts';
-import type { ExamRecord, LabAttempt, TaskRecord } from '../labs/index.ts';
+import { type ExamRecord, isPlausibleTime, type LabAttempt, type TaskRecord } from '../labs/index.ts';
 import { grades } from './memory.ts';
 import { sumOf } from './practiceLevel.ts';
 import { type PracticeResult, weights } from './results.ts';
@@ -16,16 +16,14 @@ export interface ScoredTask extends PracticeResult {
   withdrawn: boolean;
 }
 
-/** A longer time than this multiple of the target includes time away. Only tests have always left that out. */
-const maxPlausiblePace = 5;
-
 /** Help costs nothing, but a task that needed it is repeated sooner. */
 const masteryAfter = { hints: 0.7, solution: 0.2 };
 
 export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask {
   const { startedAt, at, points, time, hints, mode } = attempt;
   const [helped, target] = [attempt.helped === true, Math.max(1, lab.minutes)];
-  const isTimed = !attempt.untimed && (mode === 'test' || time / 60_000 <= target * maxPlausiblePace);
+  // Only tests have always left out the time away.
+  const isTimed = !attempt.untimed && (mode === 'test' || isPlausibleTime(time, target));
   const minutes = isTimed ? time / 60_000 : 0;
   return {
     kind: mode ?? 'lab',

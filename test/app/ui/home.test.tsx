@@ -137,7 +137,7 @@ it.each([
     expect(listPending().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['page', 'drill', 'test', 'lab']));
     await type('\r', keys.escape);
     expect(readToday(app).items.find(({ kind }) => kind === 'page')?.reason).toBe('done');
-    expect(frame()).toMatch(/^ > · .* run --rm /m);
+    expect(frame()).toMatch(/^ > · {2}(Drills|드릴) /m);
     const findNext = () => readToday(app).items.find(isToDo);
     for (let next = findNext(); next; next = findNext()) {
       continueDay(app, next);

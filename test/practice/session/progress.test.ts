@@ -8,6 +8,7 @@ import {
   type Lab,
   mergeProgress,
   createEmptyProgress,
+  upgradeLegacyProgress,
   type UserProgress,
 } from '#practice/labs/index.ts';
 import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -111,7 +112,7 @@ describe('next', () => {
     [
       'repeats a lab on the day after its solution was viewed',
       [attempt('ts-1', 1), attempt('ts-2', 1, 100, { helped: true }), attempt('st-1', 1)],
-      'ts-2: You tried this lab yesterday but did not solve it without help.',
+      'ts-2: You solved this lab with the solution yesterday. Now try it on your own.',
     ],
     [
       'repeats a success after weeks',
@@ -121,7 +122,7 @@ describe('next', () => {
     [
       'falls back to the lab that is due next',
       [attempt('ts-2', 14), attempt('ts-1', 0), attempt('st-1', 0)],
-      'ts-2: You have tried every lab, and none is due. This one is due next.',
+      'ts-2: No lab on your topics so far is new or due. This one is due next.',
     ],
   ])('%s', (_, attempts, line) => {
     recordAttempts(...attempts);
@@ -130,12 +131,16 @@ describe('next', () => {
 });
 
 it.each<[string, Partial<LabAttempt>]>([
-  ['over the target time', { time: 55 * 60_000 }],
+  ['over the target time', { time: 15 * 60_000 }],
   ['with a hint', { hints: 1 }],
-  ['at the second check', { firstPoints: 60 }],
 ])('a lab that was solved %s is due within days', (_, more) => {
   recordAttempts(attempt('ts-1', 3, 100, more), attempt('ts-2', 3));
   expect(session.progress.view().due).toEqual(['ts-1']);
+});
+
+it('neither a failed check nor a night away makes a solved lab due sooner, or counts as time', () => {
+  recordAttempts(attempt('ts-1', 3, 100, { firstPoints: 60 }), attempt('ts-2', 3, 100, { time: 840 * 60_000 }));
+  expect(session.progress.view()).toMatchObject({ due: [], total: { time: 60_000 } });
 });
 
 it('solving a lab five times in an hour postpones it by only a day or two', () => {
@@ -183,7 +188,7 @@ it('records an attempt once, with its score, time, hints and values', () => {
   expect(
     session.progress.view().domains.map(({ domain, solved, labs: all, mastery }) => [domain, solved, all, mastery]),
   ).toEqual([
-    ['troubleshooting', 1, 2, 20],
+    ['troubleshooting', 1, 2, 35],
     ['cluster-architecture', 0, 0, 0],
     ['services-networking', 0, 0, 0],
     ['workloads-scheduling', 0, 0, 0],
@@ -341,7 +346,9 @@ it('loads records from older versions that have no attempts', () => {
     labs: { 'ts-1': { best: 100, attempts: 2, checks: 2, hints: 0, solutionSeen: false, fastest: 60_000 } },
     opened: { lab: 'st-1', hints: 1, before: { objects: {}, files: {} } },
   };
-  store.changeProgress((draft) => void Object.assign(draft, normalizeProgress(structuredClone(old))));
+  store.changeProgress(
+    (draft) => void Object.assign(draft, upgradeLegacyProgress(normalizeProgress(structuredClone(old)))),
+  );
   expect(session.current()).toMatchObject({ lab: { id: 'st-1' }, hintsLeft: 0 });
   expect(session.progress.view().total).toMatchObject({ solved: 1, tried: 1 });
   expect(session.progress.readiness().tasks).toBe(1);
