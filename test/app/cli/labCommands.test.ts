@@ -81,7 +81,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     const forbidden = (resource: string): string =>
       `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
     const noBinding =
-      'Cause: No binding grants ServiceAccount shipyard/crane-bot a role that allows it to create deployments. Where: a new RoleBinding';
+      'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       10/10 ✓ passed ${account?.title}
@@ -101,7 +101,11 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     );
 
     // Shows a hint and awards full points for the complete solution.
-    expect(type('cka-lab hint')).toBe(`Hint 1 of ${lab.hints.length}\n${renderPlainMarkdown(lab.hints[0] ?? '')}\n`);
+    expect(collapseWhitespace(type('cka-lab hint'))).toBe(
+      collapseWhitespace(`Hint 1 of ${lab.hints.length}
+      ServiceAccount shipyard/crane-bot is not allowed to create deployments in namespace shipyard. See for yourself:
+      kubectl auth can-i create deployments.apps -n shipyard --as=system:serviceaccount:shipyard:crane-bot`),
+    );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',
     );

@@ -1,0 +1,42 @@
+// Tests `cka-lab why` at the app's prompt, and its key.
+import { expect, it } from 'vitest';
+import { createLabCommandHandler, sandboxCommands } from '#app/ui/screens/lab/commands.ts';
+import type { WhyFunction } from '#app/ui/text/why.ts';
+import { sentence, step } from '#practice/why/steps.ts';
+import { openTestApp } from './window.tsx';
+
+const text = sentence('scheduling.cordoned', { node: 'node01' });
+const answer =
+  '1. Node node01 is cordoned.\n     base$ kubectl get nodes\nCause: Node node01 is cordoned.\nWhere: node/node01\n';
+
+function openApp() {
+  const calls: unknown[] = [];
+  const openWhy =
+    (shell: unknown): WhyFunction =>
+    (target, showsAll) => {
+      calls.push({ shell, target, showsAll });
+      const cause = { text, where: [{ kind: 'Node', name: 'node01' }] };
+      return { steps: [step(text, 'kubectl get nodes', '')], cause, state: 'failing', base: 'base' };
+    };
+  return { calls, ...openTestApp(80, 24, { openWhy }) };
+}
+
+it("passes the arguments and the caller's shell from the prompt", () => {
+  const { app, calls } = openApp();
+  const shell = { host: 'node01', user: 'root', cwd: '/tmp' };
+  const handle = createLabCommandHandler(app, sandboxCommands(app));
+  expect(handle(['why', '--all', '--', 'curl', '-h'], false, shell)).toEqual({ status: 0, stdout: answer });
+  expect(calls).toEqual([{ shell, target: { argv: ['curl', '-h'] }, showsAll: true }]);
+  expect(handle(['why', 'pod'], false, shell)).toEqual({
+    status: 1,
+    stderr: 'cka-lab: Usage: cka-lab why [--all] [--json] [KIND/NAME [-n NAMESPACE] | -- COMMAND]\n',
+  });
+});
+
+it('shows the answer as a page after Ctrl-G y', async () => {
+  const { app, deps, frame, type } = openApp();
+  deps.session.start('web');
+  app.work('lab', 'web');
+  await type('', '\x07', 'y');
+  expect(frame().replace(/^ | +$/gm, '')).toContain(answer);
+});
