@@ -9,3 +9,4 @@ noPort: The {probe} connects to port {port}, but container {container} does not 
 tooEarly: Container {container} needs {seconds} seconds to open its port, and the {probe} gives up before that.
 status: The {probe} requests {path}, but container {container} responds to that path with the status {status}.
 protocol: 'Container {container} listens on port {port}, but does not speak the protocol of the {probe}: {message}'
+host: The {probe} sets a host, so the kubelet does not connect to the IP address of container {container}.

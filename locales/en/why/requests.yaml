@@ -12,3 +12,4 @@ budget: Pod {name} cannot be evicted because {budget} allows no disruption.
 noDisruptions: '{budget} requires {desired} healthy Pods and has {healthy}, so none can be evicted.'
 noKind: The API server does not serve the kind {kind} in {version}. Either the apiVersion or the kind is wrong, or its CustomResourceDefinition is not installed.
 noType: The API server has no resource type {type}.
+rejected: 'kubectl itself rejects the command: {line}'

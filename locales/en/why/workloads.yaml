@@ -14,5 +14,5 @@ latestJob: The latest Job of {object}, {job}, has not completed.
 jobFailed: '{object} has failed with the reason {reason}.'
 jobIncomplete: '{object} has not completed.'
 deadline: '{object} was stopped because its Pods did not complete within its activeDeadlineSeconds of {seconds}.'
-lingering: Container {container} of Pod {name} keeps running after the others have finished. A sidecar in a Job must be an init container with restartPolicy Always.
+lingering: Container {container} keeps running after the others have finished. A sidecar in a Job must be an init container with restartPolicy Always.
 changedTemplate: The template of {object} has changed since its Job {job} was created, so only the next run will show whether it works.

@@ -8,3 +8,4 @@ noPort: '{probe}는 {port} 포트에 연결하지만 {container} 컨테이너는
 tooEarly: '{container} 컨테이너는 포트를 여는 데 {seconds}초가 필요한데 {probe}가 그 전에 포기합니다.'
 status: '{probe}가 {path} 경로를 요청하지만 {container} 컨테이너는 상태 코드 {status}(으)로 응답합니다.'
 protocol: '{container} 컨테이너는 {port} 포트에서 수신하지만 {probe}의 프로토콜을 지원하지 않습니다: {message}'
+host: '{probe}에 host가 지정되어 kubelet이 {container} 컨테이너의 IP 주소로 연결하지 않습니다.'

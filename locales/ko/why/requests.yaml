@@ -11,3 +11,4 @@ budget: '{budget}이(가) 중단을 허용하지 않아 {name} 파드를 축출�
 noDisruptions: '{budget}은(는) 정상 파드 {desired}개를 요구하는데 현재 {healthy}개여서 축출할 수 없습니다.'
 noKind: API 서버가 {version}의 {kind} 종류를 제공하지 않습니다. apiVersion이나 kind가 잘못되었거나 CustomResourceDefinition이 설치되지 않았습니다.
 noType: API 서버에 {type} 리소스 타입이 없습니다.
+rejected: 'kubectl 자체가 명령을 거부합니다: {line}'

@@ -13,5 +13,5 @@ latestJob: '{object}의 최근 잡 {job}이(가) 완료되지 않았습니다.'
 jobFailed: '{object}이(가) {reason} 사유로 실패했습니다.'
 jobIncomplete: '{object}이(가) 완료되지 않았습니다.'
 deadline: 파드가 activeDeadlineSeconds({seconds}초) 안에 완료되지 않아 {object}이(가) 중지되었습니다.
-lingering: '{name} 파드의 {container} 컨테이너가 다른 컨테이너가 끝난 뒤에도 계속 실행됩니다. 잡의 사이드카는 restartPolicy가 Always인 초기화 컨테이너여야 합니다.'
+lingering: '{container} 컨테이너가 다른 컨테이너가 끝난 뒤에도 계속 실행됩니다. 잡의 사이드카는 restartPolicy가 Always인 초기화 컨테이너여야 합니다.'
 changedTemplate: '{job} 잡이 생성된 뒤 {object}의 템플릿이 변경되었으므로 다음 실행에서야 동작 여부를 알 수 있습니다.'

@@ -180,6 +180,10 @@ const clientErrors = [
   [/doesn't have a resource type "(?<type>.+?)"/, 'noType', 'kubectl api-resources'],
 ] as const;
 
+/** Errors in the arguments or the files, which no change to the cluster would remove. */
+const usageErrors =
+  /^error: (unknown (shorthand )?(flag|command)|required flag|invalid argument|error parsing|the path ".*" does not exist|unable to drain .*\(use --|.*already has .*--overwrite is false)/i;
+
 /** Explains a failure that neither a response nor a connection accounts for. */
 export function explainOutput({ output, command, host, status }: CommandTrace): Answer {
   for (const [pattern, key, list] of clientErrors) {
@@ -191,5 +195,9 @@ export function explainOutput({ output, command, host, status }: CommandTrace): 
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
   const line = lines.find((each) => /^error\b/i.test(each)) ?? lines.at(-1);
   if (!command || line === undefined || status === undefined) return { steps: [] };
-  return { steps: [step(sentence('requests.prints', { line: quoteMessage(line) }), command, line.slice(0, 40), host)] };
+  const params = { line: quoteMessage(line) };
+  const steps = [step(sentence('requests.prints', params), command, line.slice(0, 40), host)];
+  return usageErrors.test(line)
+    ? { steps, cause: { text: sentence('requests.rejected', params), where: [theCommand] } }
+    : { steps };
 }

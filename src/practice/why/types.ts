@@ -120,6 +120,8 @@ export interface WhyContext {
   readonly client: Client;
   /** Runs a command line on a further copy, as the user would. It is slow, so prefer the function that decides. */
   run(host: string, command: string): CommandTrace;
+  /** Returns the context of a further copy, which the caller may change. */
+  fork(): WhyContext;
 }
 
 export type Explainer<Kind extends QuestionKind> = (question: Question<Kind>, context: WhyContext) => Answer;

@@ -58,6 +58,14 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
     `kubectl create configmap a --from-literal=site.conf=x\n${pod('volumeMounts: [{name: a, mountPath: /etc/nginx}]', 'volumes: [{name: a, configMap: {name: a}}]')}`,
     '',
   ],
+  'a Job that has deleted its Pod': [
+    apply(
+      '{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {backoffLimit: 1, template: {spec: {restartPolicy: OnFailure, containers: [{name: app, image: "busybox:1.37", command: [sh, -c, "ecko hi"]}]}}}}',
+    ),
+    '',
+  ],
+  'a probe of another host': [pod('readinessProbe: {httpGet: {host: 10.244.9.9, port: 80}}'), ''],
+  'a flag of drain': ['true', '-- kubectl drain node01'],
   'a CronJob': [
     `kubectl create cronjob report --image=busybox:1.37 --schedule='* * * * *' -- sh -c 'exit 2'\nsleep 20`,
     '',

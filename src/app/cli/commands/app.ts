@@ -64,6 +64,18 @@ const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
   };
 };
 
+/** The drill cluster is created on first use, and removed on exit. */
+function createDrillLeaseOpener(): () => LabLease {
+  let drills: LabLease | undefined;
+  return () => {
+    if (drills) return drills;
+    const opened = openDrillLab();
+    process.once('exit', () => removeTree(opened.directory));
+    drills = opened;
+    return opened;
+  };
+}
+
 /**
  * Builds the app's interface to the user's computer. The session and the terminals share leases, so each cluster is
  * loaded only once.
@@ -71,16 +83,9 @@ const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
 export function createAppEnvironment(language?: string): AppDeps {
   const release = getChosenRelease();
   const lease = openUserLab(reconcilesPerWrite);
-  let drills: LabLease | undefined;
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
   let translations: Translations | undefined = language === undefined ? undefined : loadTranslations(language);
-  const drillLease = (): LabLease => {
-    if (drills) return drills;
-    const opened = openDrillLab();
-    process.once('exit', () => removeTree(opened.directory));
-    drills = opened;
-    return opened;
-  };
+  const drillLease = createDrillLeaseOpener();
   closeOrphanedCluster(undefined, () => lease);
   const getTranslations = (): Translations => {
     translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));

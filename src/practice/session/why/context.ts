@@ -140,5 +140,6 @@ export function createWhyContext(state: ClusterState): WhyContext {
     cluster,
     client: createLabWorld(cluster).client,
     run: (host, line) => traceCommand(copyCluster(cluster.state), commandOnHost(host, line)),
+    fork: () => createWhyContext(cluster.state),
   };
 }

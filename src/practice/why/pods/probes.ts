@@ -104,6 +104,8 @@ function explainProbe(
   const path = toRequestPath(probe.httpGet?.path);
   const status = Number(/statuscode: (\d+)/.exec(problem)?.[1]);
   if (status < 500) return blame('status', 'httpGet.path', { path, status });
+  if (!status && /refused|unreachable|no route|i\/o timeout/.test(problem))
+    return (probe.httpGet ?? probe.tcpSocket)?.host ? blame('host', `${action}.host`) : { steps: [] };
   if (!status) return blame('protocol', action, { port, message: quoteMessage(problem) });
   // The server reports an error, which may come from a connection of its own.
   const request = `curl -fsS -m 70 ${quoteArgument(`http://${sync.record.sandbox?.ip}:${port}${path}`)}`;

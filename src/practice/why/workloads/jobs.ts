@@ -14,7 +14,7 @@ import {
   withSteps,
   yamlStep,
 } from '../objects.ts';
-import { isPodHealthy } from '../pods/index.ts';
+import { explainPod, isPodHealthy } from '../pods/index.ts';
 import { locate, namespaceFlag, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { explainMissingPods, listOwnedPods } from './replicas.ts';
@@ -79,6 +79,8 @@ export function explainJob(job: KubeObject, context: WhyContext): Answer {
   if (pod) return withSteps([first], lingering ?? { steps: [], next: { about: 'pod', pod } });
   const refusal = explainMissingPods(job, context);
   if (refusal) return withSteps([first], refusal);
+  const repeated = reason === undefined ? undefined : explainDeletedPods(job, context);
+  if (repeated) return withSteps([first], repeated);
   if (reason !== 'DeadlineExceeded')
     return {
       steps: [first],
@@ -91,6 +93,37 @@ export function explainJob(job: KubeObject, context: WhyContext): Answer {
   return { steps: [first], cause: { text, where: [locate(owner, field), locatePodField(job, '*', context)] } };
 }
 
+/** How long a Pod may take to start and to fail, in milliseconds. */
+const podFailureTime = 60_000;
+
+/** A failed Job has deleted the Pods that were still active, so one runs again on a copy. Its steps cannot be shown. */
+function explainDeletedPods(job: KubeObject, context: WhyContext): Answer | undefined {
+  const copy = context.fork();
+  const { namespace } = job.metadata;
+  const { metadata, spec } = job.spec.template;
+  const labels = Object.fromEntries(
+    Object.entries<string>(metadata.labels ?? {}).filter(([key]) => !key.endsWith('controller-uid')),
+  );
+  const { name } = copy.client.create('pods', {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { generateName: `${job.metadata.name}-`, namespace, labels },
+    spec,
+  }).metadata;
+  copy.cluster.advance(copy.cluster.now + podFailureTime);
+  const pod = copy.client.find('pods', name, namespace);
+  const { cause, next } = pod
+    ? (explainLingeringContainer(pod, copy) ?? explainPod({ about: 'pod', pod }, copy))
+    : { cause: undefined, next: undefined };
+  if (next?.about === 'access') return { steps: [], next: { about: 'access', attributes: next.attributes } };
+  const where = cause?.where.map((location) =>
+    'kind' in location && location.name === name
+      ? locatePodField(job, location.field?.replace(/^spec\./, '') ?? '*', context)
+      : location,
+  );
+  return cause && where && { steps: [], cause: { ...cause, where } };
+}
+
 /** One container has finished the work, and another one never exits. */
 function explainLingeringContainer(pod: Pod, context: WhyContext): Answer | undefined {
   const statuses = pod.status?.containerStatuses ?? [];
@@ -98,7 +131,7 @@ function explainLingeringContainer(pod: Pod, context: WhyContext): Answer | unde
   const container = pod.spec.containers?.find(({ name }) => name === running[0]?.name);
   if (!container || running.length === statuses.length || !running.every(({ state }) => state?.running))
     return undefined;
-  const text = sentence('workloads.lingering', { container: container.name, name: pod.metadata.name });
+  const text = sentence('workloads.lingering', { container: container.name });
   return {
     steps: [describeStep(text, pod, /State: +Running/)],
     cause: { text, where: [locatePodField(pod, containerField(pod, container), context)] },

@@ -3,8 +3,8 @@ import type { SavedShell } from '#practice/session/terminal/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import { createTheme } from '../../text/theme.ts';
 import { runWhy } from '../../text/why.ts';
+import { stripStyles } from '../../text/width.ts';
 
 /** The terminal wraps the lines at its own width, which is narrower next to the task. */
 const maxLineWidth = 1000;
@@ -16,8 +16,8 @@ export function whyCommand(
   shell: SavedShell | undefined,
 ): LabCommandResult {
   const render = runWhy(args, app.deps.openWhy(shell), app.deps.translations);
-  const lines = render(app.textStyle(maxLineWidth, isTerminal ? app.theme : createTheme(0)));
-  return { status: 0, stdout: `${lines.join('\n')}\n` };
+  const text = `${render(app.textStyle(maxLineWidth)).join('\n')}\n`;
+  return { status: 0, stdout: isTerminal ? text : stripStyles(text) };
 }
 
 /** The answer is a page, because a command may be running at the prompt. There, the key asks again. */
