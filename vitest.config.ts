@@ -9,7 +9,12 @@ import { allShares, longTag, shareTag } from './build/tiers.mjs';
  * The files that use node-pty. Its native code calls fork(), which is unsafe while other test threads in the same
  * process hold locks, so these files run in child processes.
  */
-const ptyTests = ['test/app/cli/terminal.test.ts', 'test/app/ui/pty.test.ts', 'test/app/ui/animation.test.ts'];
+const ptyTests = [
+  'test/app/cli/terminal.test.ts',
+  'test/app/editor/realEditors.test.ts',
+  'test/app/ui/pty.test.ts',
+  'test/app/ui/animation.test.ts',
+];
 
 const isProof = ({ moduleId }: TestSpecification): boolean => /\/labs\/(proofs|incidents)\//.test(moduleId);
 

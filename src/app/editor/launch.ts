@@ -1,6 +1,6 @@
 // Builds the command line and environment with which a real editor runs on a mirror.
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import spawn from 'cross-spawn';
 import { type ShellEditorWait, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { type ProcessEnvironment, findOnPath, splitCommand } from './userEditor.ts';
@@ -8,7 +8,7 @@ import { writeShellScript, buildWrapperLines } from '../run/wrappers.ts';
 import { type EditorArguments, type EditorFamily, editorFamily } from './arguments.ts';
 import type { FileMirror } from './mirror.ts';
 import type { FullScreenLaunch } from './fullScreenProgram.ts';
-import { prepareVimStartup } from './vim.ts';
+import { prepareVimStartup, sourceCommand } from './vim.ts';
 import { filterNanorc, filterVimrc } from './vimrc.ts';
 
 export interface EditorRequest extends EditorArguments {
@@ -21,9 +21,9 @@ export interface EditorRequest extends EditorArguments {
 /** Options that make vim behave like the command that was typed. */
 const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R'], vimdiff: ['-d'] };
 
-/** `vi` may be another editor, or a small build of vim without scripting. */
-const supportsVimScript = (program: string, env: ProcessEnvironment): boolean =>
-  /\+eval|^NVIM/m.test(String(spawn.sync(program, ['--version'], { env }).stdout));
+/** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
+const readVersion = (program: string, env: ProcessEnvironment): string =>
+  String(spawn.sync(program, ['--version'], { env }).stdout);
 
 export const programName = (command: string): string =>
   basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');
@@ -74,10 +74,14 @@ function settingsEnvironment(
     ...common,
     HOME,
     CKA_LAB_EDITOR_HOME: mirror.path(home),
-    VIMINIT: `source ${join(settings, name).replaceAll(' ', '\\ ')}`,
+    VIMINIT: sourceCommand(join(settings, name)),
     EXINIT: 'set tabstop=8',
   };
 }
+
+/** A relative path that an editor cannot mistake for an option or a home directory. */
+const relativeArgument = (directory: string, path: string): string =>
+  relative(directory, path).replace(/^(?=[-+~]|$)/, './');
 
 /** Keeps the name as it was typed where that is safe, because the editor displays it. */
 function fileArgument(word: string, mirror: FileMirror, cwd: string, isScriptedVim: boolean): string {
@@ -85,7 +89,26 @@ function fileArgument(word: string, mirror: FileMirror, cwd: string, isScriptedV
   const isRenamed = mirror.path(path) !== mirror.root + path;
   if (isRenamed) return mirror.path(path);
   if (/^[^-+/~]/.test(word) && !word.includes(':/') && !word.split('/').includes('..')) return word;
-  return isScriptedVim ? path : mirror.path(path);
+  // The mirror's own path is so long that a small vim would ask for Enter before it shows the file.
+  return isScriptedVim ? path : relativeArgument(mirror.path(cwd), mirror.path(path));
+}
+
+/**
+ * `-o` confines nano and Pico to a directory, in which they also look for relative names. It is the working directory,
+ * or the closest parent that contains all files. Pico then opens only absolute paths, and splits long lines without `-w`.
+ */
+function buildNanoArguments(
+  { options, files }: EditorArguments,
+  mirror: FileMirror,
+  cwd: string,
+  isGnu: boolean,
+): string[] {
+  const paths = files.map((word) => mirror.path(resolveShellPath(cwd, word)));
+  let directory = mirror.path(cwd);
+  while (directory !== mirror.root && paths.some((path) => relative(directory, path).split(sep)[0] === '..'))
+    directory = dirname(directory);
+  const names = isGnu ? paths.map((path) => relativeArgument(directory, path)) : paths;
+  return ['-w', '-o', directory, ...options, ...names];
 }
 
 /** Writes the shell script that the editor uses for `:!`. It runs commands on the simulated host (editorShell.ts). */
@@ -106,19 +129,22 @@ export function prepareLaunch(
   const program = findOnPath(typed, env) ?? typed;
   const name = programName(request.command);
   const family = editorFamily(name);
-  const isScriptedVim = family === 'vim' && supportsVimScript(program, env);
+  const version = family === 'other' ? '' : readVersion(program, env);
+  const isScriptedVim = family === 'vim' && /\+eval|^NVIM/m.test(version);
   if (family === 'other')
     warn(`in ${name}, absolute paths and commands that run without a shell refer to your own computer`);
+  const words =
+    family === 'nano'
+      ? buildNanoArguments(request, mirror, wait.cwd, version.includes('GNU nano'))
+      : [
+          ...(isScriptedVim ? prepareVimStartup(mirror.directory) : []),
+          ...(family === 'vim' && request.requested !== name ? (impliedOptions[request.requested] ?? []) : []),
+          ...request.options,
+          ...request.files.map((word) => fileArgument(word, mirror, wait.cwd, isScriptedVim)),
+        ];
   return {
     program,
-    words: [
-      ...ownOptions,
-      ...(isScriptedVim ? prepareVimStartup(mirror.directory) : []),
-      ...(family === 'nano' ? ['-o', mirror.root] : []),
-      ...(family === 'vim' && request.requested !== name ? (impliedOptions[request.requested] ?? []) : []),
-      ...request.options,
-      ...request.files.map((word) => fileArgument(word, mirror, wait.cwd, isScriptedVim)),
-    ],
+    words: [...ownOptions, ...words],
     env: {
       ...env,
       ...settingsEnvironment(family, isScriptedVim, mirror, wait, warn),

@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   type Stats,
   writeFileSync,
@@ -66,7 +67,8 @@ export class FileMirror {
 
   /** `opened` are the absolute paths of the files that the editor starts with. */
   static create(files: ShellFileSystem, cwd: string, opened: readonly string[], rules?: NamingRules): FileMirror {
-    const mirror = new FileMirror(mkdtempSync(join(tmpdir(), mirrorPrefix)));
+    // Editors resolve links in the paths that they report, and the temporary directory of macOS is behind one.
+    const mirror = new FileMirror(mkdtempSync(join(realpathSync.native(tmpdir()), mirrorPrefix)));
     try {
       mkdirSync(mirror.root);
       const detected = {

@@ -6,6 +6,8 @@ import { referenceScript } from './referenceScript.ts';
 /** Quotes text as a Vim script string literal. */
 const quoteVimString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
+export const sourceCommand = (path: string): string => `source ${path.replace(/[ %#|"]/g, '\\$&')}`;
+
 /** `\(...\)\@!` is a negative lookahead in a vim pattern. */
 const buildStartupScript = (directory: string): string => `
 set noshelltemp nomodeline backupcopy=yes nowritebackup
@@ -14,6 +16,8 @@ set directory=${directory.replace(/[ ,\\]/g, '\\$&')}//
 if has('eval')
 let s:folder = ${quoteVimString(directory)}
 let s:root = s:folder . '/root'
+" A space or a comma would end the pattern of an autocommand, and other punctuation has a meaning in it.
+let s:rootPattern = substitute(s:root, '/\\@![[:punct:] ]', '?', 'g')
 
 " Vim starts with a home outside the mirror, so that 'runtimepath' has no directory of the simulated host.
 autocmd VimEnter * let $HOME = $CKA_LAB_EDITOR_HOME
@@ -132,13 +136,13 @@ function! s:Mark(name)
   endif
 endfunction
 
-execute 'autocmd BufReadCmd /\\(' . s:root[1:] . '/\\)\\@!* call s:Read(expand("<amatch>"))'
-execute 'autocmd FileReadCmd /\\(' . s:root[1:] . '/\\)\\@!* execute "read " . fnameescape(s:root . expand("<amatch>"))'
-execute 'autocmd BufWriteCmd /\\(' . s:root[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "")'
-execute 'autocmd FileWriteCmd /\\(' . s:root[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']")'
-execute 'autocmd FileAppendCmd /\\(' . s:root[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']", "append")'
+execute 'autocmd BufReadCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Read(expand("<amatch>"))'
+execute 'autocmd FileReadCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* execute "read " . fnameescape(s:root . expand("<amatch>"))'
+execute 'autocmd BufWriteCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "")'
+execute 'autocmd FileWriteCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']")'
+execute 'autocmd FileAppendCmd /\\(' . s:rootPattern[1:] . '/\\)\\@!* call s:Write(expand("<amatch>"), "''[,'']", "append")'
 autocmd BufWritePost,FileWritePost,FileAppendPost * call s:ReportWrite()
-execute 'autocmd BufReadPost,BufNewFile ' . s:root . '/* call s:Mark(expand("<amatch>"))'
+execute 'autocmd BufReadPost,BufNewFile ' . s:rootPattern . '/* call s:Mark(expand("<amatch>"))'
 if exists('##VimSuspend')
   autocmd VimSuspend * call writefile([], s:folder . '/stopped') | sleep 500m
 endif
@@ -150,5 +154,5 @@ endif
 export function prepareVimStartup(directory: string): string[] {
   const path = join(directory, 'lab.vim');
   writeFileSync(path, buildStartupScript(directory));
-  return ['-i', 'NONE', '--cmd', `source ${path.replaceAll(' ', '\\ ')}`];
+  return ['-i', 'NONE', '--cmd', sourceCommand(path)];
 }
