@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { recordCommit } from './commit.mjs';
 import { restoreGlobalDirectory } from './globalGitInstall.mjs';
 import { readBuildRecord } from './prebuilt.mjs';
 import { reportProgress } from './progress.mjs';
@@ -66,5 +67,6 @@ if (mode === 'clean' || (mode !== 'packages' && isOutdated())) {
   const { buildDistribution } = await import('./build.mjs');
   await buildDistribution({ clean: 'none', fast: 'stale' }[mode] ?? 'current');
 }
+if (mode !== 'packages') recordCommit(root);
 
 restoreGlobalDirectory(root);

@@ -8,14 +8,14 @@ import { createLoopbackClient } from './apiServers.ts';
 import { adoptLeaders } from './election/candidates.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type InitialObject, controlPlaneInitialObjects, apiServerInitialObjects } from './profiles/index.ts';
-import { reconcileDefaultObject } from './postStartHook.ts';
+import { postStartHookName, reconcileDefaultObject } from './postStartHook.ts';
 
 /** The parts of a cluster that bootstrapping uses. */
 interface BootstrapTarget {
   readonly server: ApiServer;
   readonly state: ClusterState;
   readonly now: Instant;
-  relist(): void;
+  relist(except?: string): void;
   settle(): void;
 }
 
@@ -40,22 +40,28 @@ export const seedEmptyEtcd = ({ server, state }: Pick<BootstrapTarget, 'server' 
     state.sim.now,
   );
 
-/** Brings a cluster that another cka-lab version saved up to date with the default objects. */
+/**
+ * Brings a cluster that another build of cka-lab saved up to date with the default objects. An object that was edited
+ * stays as it is, because the edit may be a task's fault or the user's answer.
+ */
 export function reconcileBootstrapObjects(cluster: BootstrapTarget): void {
   adoptLeaders(
     cluster.state.hosts,
     (program) => createLoopbackClient(cluster.server).find(leasesResource, program, 'kube-system'),
     cluster.now,
   );
-  // Restart all components too, since their names or watches may have changed between versions.
-  cluster.relist();
+  // Restart all components too, since their names or watches may have changed between versions. The API server's
+  // hook would undo edits.
+  cluster.relist(postStartHookName);
   for (const { resource, object, manager } of apiServerInitialObjects(cluster.now, cluster.server.release())) {
     const client = new ApiClient(
       cluster.server,
       { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] },
       manager,
     );
-    reconcileDefaultObject(client, resource, object);
+    const existing = client.find(resource, object.metadata.name, object.metadata.namespace);
+    const isEdited = existing?.metadata.managedFields?.some((entry) => entry.manager !== manager);
+    if (!isEdited) reconcileDefaultObject(client, resource, object);
   }
   cluster.settle();
 }

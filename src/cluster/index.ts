@@ -317,9 +317,9 @@ export class Cluster {
     return next !== undefined && next.at <= until;
   }
 
-  /** Makes every component relist and reconcile everything, as if all had restarted. */
-  relist(): void {
-    this.state.running = [];
+  /** Makes every component relist and reconcile everything, as if it had restarted. */
+  relist(except?: string): void {
+    this.state.running = this.state.running.filter((name) => name === except);
     this.state.programs = '';
     this.dispatch();
   }

@@ -40,12 +40,14 @@ function createControllerAccounts(client: Client, { subjects = [] }: KubeObject)
       reconcileDefaultObject(client, 'serviceaccounts', { apiVersion: 'v1', kind, metadata: { name, namespace } });
 }
 
+export const postStartHookName = 'post-start-hook';
+
 const key = 'defaults';
 
 export function createPostStartHook(serverRelease: () => Release): Component {
   const keys = (): string[] => (serverRelease().apiChanges.length > 0 ? [key] : []);
   return {
-    name: 'post-start-hook',
+    name: postStartHookName,
     credential: { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] },
     // With several API servers, one of them is always serving, so only its mirror Pod shows that another has restarted.
     watches: [

@@ -5,7 +5,7 @@ import { relative, resolve, sep } from 'node:path';
 import { withChanges } from '#lib/deferred.ts';
 import { ClusterClock, type ClockRecord, withRelativeDirectory } from './clock.ts';
 import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
-import { isCurrentVersion } from '../store/format.ts';
+import { isCurrentBuild } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
 import type { OnAdvanceProgress } from '../system/report.ts';
 import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
@@ -333,7 +333,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     });
     const state = this.life.unpack(packed);
     state.sim.now = clock.now;
-    const isFromOthers = !isCurrentVersion(saved.by);
+    const isFromOthers = !isCurrentBuild(saved.by);
     this.instance = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
     if (isFromOthers) this.clock.isMoved = true;
   }

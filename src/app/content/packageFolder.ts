@@ -15,6 +15,12 @@ export function packageDirectory(): string {
   }
 }
 
+/** The Git commit from which the program was built, or null if it is unknown. build/commit.mjs records it. */
+export function readBuiltCommit(): string | null {
+  const file = new URL('./commit', import.meta.url);
+  return existsSync(file) ? readFileSync(file, 'utf8') : null;
+}
+
 /** Whether a file or directory is missing, or it or anything in it was modified after `instant`. */
 function changedSince(path: string, instant: number): boolean {
   const status = statSync(path, { throwIfNoEntry: false });

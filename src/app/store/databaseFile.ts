@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { LowSync, type SyncAdapter } from 'lowdb';
 import { deepFreeze } from '#lib/json.ts';
 import { ensureDirectory } from '../system/disk.ts';
-import { isCurrentVersion } from './format.ts';
+import { isCurrentBuild } from './format.ts';
 import { FileLock } from './lock.ts';
 import { type SavedKinds, migrateSaved } from './migrations.ts';
 import { SaveFile } from './saveFile.ts';
@@ -32,9 +32,9 @@ class SaveFileAdapter<Kind extends keyof SavedKinds> implements SyncAdapter<Data
     if (!saved) return null;
     const text = saved.lines[0] as string;
     const value = JSON.parse(text) as SavedKinds[Kind] | null;
-    if (isCurrentVersion(saved.by)) this.savedText = text;
+    if (isCurrentBuild(saved.by)) this.savedText = text;
     return {
-      value: value && !isCurrentVersion(saved.by) ? migrateSaved(this.kind, value, saved.by) : (value ?? undefined),
+      value: value && !isCurrentBuild(saved.by) ? migrateSaved(this.kind, value, saved.by) : (value ?? undefined),
     };
   }
 

@@ -4,19 +4,24 @@
 export const currentSaveFormat = 6;
 export const oldestSaveFormat = 1;
 
-/** The program version, or undefined when running from source. */
-export const version: string | undefined = typeof __VERSION__ === 'undefined' ? undefined : __VERSION__;
-
-/** The format and program version that wrote a file. Files before format 3 have no program version. */
+/**
+ * The format and the program that wrote a file. The format decides whether the file can be loaded, and the build
+ * whether its clusters must be upgraded.
+ */
 export interface SaveOrigin {
   format: number;
-  version?: string;
+  version?: string | undefined;
+  /** Undefined if the program ran from source. Earlier releases saved only a version. */
+  build?: string | undefined;
 }
 
-export const currentOrigin: SaveOrigin = { format: currentSaveFormat, ...(version === undefined ? {} : { version }) };
+export const currentOrigin: SaveOrigin = {
+  format: currentSaveFormat,
+  version: typeof __VERSION__ === 'undefined' ? undefined : __VERSION__,
+  build: typeof __BUILD_ID__ === 'undefined' ? undefined : __BUILD_ID__,
+};
 
-export const isCurrentVersion = (by: SaveOrigin): boolean => by.format === currentSaveFormat && by.version === version;
+export const isSupportedFormat = (format: number): boolean => format >= oldestSaveFormat && format <= currentSaveFormat;
 
-/** Whether a saved cluster can run without an upgrade. Formats 5 and 6 did not change its state. */
-export const isSameSimulator = (by: SaveOrigin): boolean =>
-  by.format >= 4 && by.format <= currentSaveFormat && by.version === version;
+export const isCurrentBuild = ({ format, version, build }: SaveOrigin): boolean =>
+  format === currentSaveFormat && version === currentOrigin.version && build === currentOrigin.build;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { checksum } from './checksum.ts';
 import { withDiskErrors } from '../system/disk.ts';
-import { currentSaveFormat, oldestSaveFormat, type SaveOrigin, version } from './format.ts';
+import { currentOrigin, currentSaveFormat, isSupportedFormat, type SaveOrigin } from './format.ts';
 import { replaceFile, fsyncDirectory, writeDurably } from './atomicWrite.ts';
 import { warn } from '../system/report.ts';
 import { removeFile } from '../system/remove.ts';
@@ -46,11 +46,9 @@ class SaveVersionError extends Error {
   }
 }
 
-interface Header {
+interface Header extends Omit<SaveOrigin, 'format'> {
   /** The save format version. */
   'cka-lab': number;
-  /** The version of the program that wrote the file. */
-  version?: string;
   checksum: number;
   /** The write time. It equals the file's mtime until the file is modified or replaced by a copy. */
   at?: number;
@@ -92,23 +90,19 @@ function decode(path: string): SaveFileContent {
   const bytes = withoutByteOrderMark(readFileSync(path));
   const end = bytes.indexOf(10);
   if (end < 0) throw new UnreadableSaveError('truncated file');
-  const { 'cka-lab': found, checksum: sum, version, at } = parseHeader(bytes.toString('utf8', 0, end));
-  if (found < oldestSaveFormat || found > currentSaveFormat) throw new SaveVersionError(path, found, version);
+  const { 'cka-lab': found, checksum: sum, version, build, at } = parseHeader(bytes.toString('utf8', 0, end));
+  if (!isSupportedFormat(found)) throw new SaveVersionError(path, found, version);
   const rest = bytes.subarray(end + 1);
   if (!(at !== undefined && isRecentAndUnmodified(path, at)) && sum !== checksum(rest))
     throw new UnreadableSaveError('checksum mismatch');
-  return { lines: textOf(rest).split('\n'), by: { format: found, ...(version === undefined ? {} : { version }) } };
+  return { lines: textOf(rest).split('\n'), by: { format: found, version, build } };
 }
 
 /** Returns the encoded header and body. */
 export function encodeSaveFile(lines: JsonLines, at: number): Uint8Array[] {
   const rest = bytesOf(lines.join('\n'));
-  const header: Header = {
-    'cka-lab': currentSaveFormat,
-    ...(version === undefined ? {} : { version }),
-    checksum: checksum(rest),
-    at,
-  };
+  const { format, version, build } = currentOrigin;
+  const header: Header = { 'cka-lab': format, version, build, checksum: checksum(rest), at };
   return [Buffer.from(`${JSON.stringify(header)}\n`), rest];
 }
 

@@ -1,12 +1,12 @@
-// Decodes a saved cluster and upgrades it if needed. Most files were written by this version, in which case the
+// Decodes a saved cluster and upgrades it if needed. Most files were written by this build, in which case the
 // migrations are not even loaded.
 import type { ClusterState } from '#cluster/index.ts';
-import { isCurrentVersion } from './format.ts';
+import { isCurrentBuild } from './format.ts';
 import { upgradeCluster } from './migrations.ts';
 import { unpackCluster } from './pack.ts';
 import type { SaveFileContent } from './saveFile.ts';
 
 export function decodeSavedCluster({ lines, by }: SaveFileContent): ClusterState {
   const state = unpackCluster(lines);
-  return isCurrentVersion(by) ? state : upgradeCluster(state, by);
+  return isCurrentBuild(by) ? state : upgradeCluster(state, by);
 }

@@ -1,8 +1,10 @@
 // cka-lab help [COMMAND] and cka-lab version, and the help conventions that all commands share.
 import type { Command } from 'commander';
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { readBuiltCommit } from '../../content/packageFolder.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { fullHelp } from '../text/helpText.ts';
+import { toJson } from '../text/json.ts';
 import type { AddCommand } from './types.ts';
 
 export const findSubcommand = (parent: Command, name: string): Command | undefined =>
@@ -50,5 +52,8 @@ export const version: AddCommand = (program) => {
   program
     .command('version')
     .description('show the version of cka-lab')
-    .action(() => writeOut(`${program.version()}\n`));
+    .option('--json', 'print the version and the commit as JSON')
+    .action(({ json }: { json?: boolean }) =>
+      writeOut(json ? toJson({ version: program.version(), commit: readBuiltCommit() }) : `${program.version()}\n`),
+    );
 };

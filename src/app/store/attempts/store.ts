@@ -18,8 +18,9 @@ import type {
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { replaceFile, writeDurably, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
-import { currentOrigin, isSameSimulator, type SaveOrigin } from '../format.ts';
-import { packCluster, unpackCluster } from '../pack.ts';
+import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts';
+import { packCluster } from '../pack.ts';
+import { decodeSavedCluster } from '../savedCluster.ts';
 import {
   appendEvent,
   attemptDirectory,
@@ -45,10 +46,13 @@ const maxTotalSize = 200 * 1024 * 1024;
 
 interface SavedHeader {
   format: number;
-  /** The program that packed the states. */
+  /** The program that created the record. A later one may have added states to it. */
   by: SaveOrigin;
   header: AttemptHeader;
 }
+
+/** A grade is valid only for the build that computed it, because an update may change the grader or the simulator. */
+type SavedGrade = StateGrade & Pick<SaveOrigin, 'build'>;
 
 const damagedError = (id: number, part: string): SessionError =>
   new SessionError(
@@ -208,7 +212,7 @@ export class DiskAttemptStore implements AttemptStore {
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
     const isTruncated = journal.length >= maxJournalSize;
-    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSameSimulator(by) };
+    return { header, setup, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
   }
 
   readEvents(id: number): readonly AttemptEvent[] | undefined {
@@ -217,7 +221,9 @@ export class DiskAttemptStore implements AttemptStore {
   }
 
   readState(id: number, key: StateKey): ClusterState | undefined {
-    return ignoreErrors(() => unpackCluster(readStateLines(this.pathOf(id), key)));
+    return ignoreErrors(() =>
+      decodeSavedCluster({ lines: readStateLines(this.pathOf(id), key), by: this.readSavedHeader(id).by }),
+    );
   }
 
   readFile(id: number, name: string, version: FileVersion): string | undefined {
@@ -226,11 +232,19 @@ export class DiskAttemptStore implements AttemptStore {
   }
 
   readGrades(id: number): Record<string, StateGrade> {
-    return this.readValue(this.pathOf(id, 'grades')) ?? {};
+    const saved = this.readValue<Record<string, SavedGrade>>(this.pathOf(id, 'grades')) ?? {};
+    const canRecompute = ignoreErrors(() => isSupportedFormat(this.readSavedHeader(id).by.format));
+    return Object.fromEntries(
+      Object.entries(saved).flatMap(([key, { build, ...grade }]) =>
+        canRecompute && build !== currentOrigin.build ? [] : [[key, grade]],
+      ),
+    );
   }
 
   saveGrades(id: number, grades: Readonly<Record<string, StateGrade>>): void {
-    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(grades)));
+    const { build } = currentOrigin;
+    const saved = Object.entries(grades).map(([key, grade]): [string, SavedGrade] => [key, { ...grade, build }]);
+    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(Object.fromEntries(saved))));
   }
 
   remove(id: number): void {

@@ -95,7 +95,7 @@ export interface AttemptRecord {
   hasGaps: boolean;
   /** The record reached its size limit, so later events are missing. */
   isTruncated: boolean;
-  /** False if another release wrote the record. Its states are then not loaded. */
+  /** False if the states are in a newer save format. They are then not loaded. */
   isRestorable: boolean;
 }
 

@@ -3,6 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utime
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
+import { currentSaveFormat } from '#app/store/format.ts';
 import { kubectl } from '#app/run/kubectl.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -229,7 +230,7 @@ it('reports damaged, foreign and full records, and never fails a command', async
     expect(user.review('1')).toMatchObject({ points: null, notices: [expect.stringMatching(/^Some states/)] }),
   );
   withHeader({ format: 2 }, () => expect(() => user.review('1')).toThrow('recorded by a newer version of cka-lab'));
-  const otherRelease = { by: { format: 3, version: '0.0.1' } };
+  const otherRelease = { by: { format: currentSaveFormat + 1, version: '9.0.0' } };
   withHeader(otherRelease, () => {
     expect(user.summarize('1')).toEqual([`${solve}: 0, null`]);
     expect(user.review('1').notices).toEqual([expect.stringMatching(/^Another version/)]);
