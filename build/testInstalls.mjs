@@ -1,17 +1,30 @@
-// npm run test-installs [-- NODE...]: tests the lab in minimal environments, each with a fresh clone of the committed code.
-// NODE is a binary or an installation directory and defaults to the running Node. The first NODE is tested under every
-// condition and also installs from git; the others (all, with --bare) only in the most minimal environment.
+// npm run test-installs [-- [--readme] NODE...]: tests fresh clones of the committed code in minimal environments.
+// NODE is a binary or an installation directory and defaults to the running Node. The first NODE runs the README's
+// install commands with several versions of npm (with --readme, nothing else), and is tested under every condition. The
+// others (all, with --bare) are tested only in the most minimal environment.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { basename, delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const work = mkdtempSync(join(tmpdir(), 'cka-lab machines '));
 
 /** The only programs on the PATH other than Node and npm: git, and the tools that npm and git require. */
-const tools = ['git', 'sh', 'env', 'basename', 'sed', 'uname'];
+const tools = ['git', 'sh', 'env', 'basename', 'sed', 'uname', 'dirname'];
+
+const npmVersions = ['latest', '10', '11'];
 
 /** Every environment has no compiler, no Python, no headers, and an empty HOME. */
 const conditions = {
@@ -50,7 +63,7 @@ const inherited = Object.fromEntries(Object.entries(process.env).filter(([name])
 
 let failures = 0;
 
-/** Runs a command line in a shell and prints whether it succeeded. `shows` must match its output. */
+/** Runs a command line in a shell and prints whether it succeeded. Returns its output, which `shows` must match. */
 function type(line, { cwd, env, shows, fails = false }) {
   const began = Date.now();
   const done = spawnSync(line, { cwd, env, shell: true, encoding: 'utf8', timeout: 3600_000, maxBuffer: 1 << 28 });
@@ -59,6 +72,7 @@ function type(line, { cwd, env, shows, fails = false }) {
   console.log(`  ${isGood ? 'ok    ' : 'FAILED'} ${line}  (${Math.round((Date.now() - began) / 1000)} s)`);
   if (!isGood) console.log(`${output.split('\n').slice(-30).join('\n')}\nended with ${done.status ?? done.signal}`);
   if (!isGood) failures += 1;
+  return output;
 }
 
 function clone(name, words = []) {
@@ -80,18 +94,74 @@ function tryClone(folder, env) {
   type('npm test -- test/tidy.test.ts test/clients/kubectl/windows.test.ts', { cwd: folder, env, shows: / 0 failed/ });
 }
 
-/** Runs `npm install -g` into a separate prefix, then runs the installed command. */
-function tryGlobalInstall(name, source, { cwd, env }) {
-  const prefix = join(work, name);
-  const withPrefix = { ...env, npm_config_prefix: prefix, PATH: `${join(prefix, 'bin')}${delimiter}${env.PATH}` };
-  type(`npm install -g ${source}`, { cwd, env: withPrefix, shows: /(added|changed) 1 package/ });
-  type('cka-lab demo', { cwd: work, env: withPrefix, shows: played });
+/** The commands in the README's section Install, without their comments. */
+function readInstallCommands(folder) {
+  const [section] = /^## Install$.*?^## /ms.exec(readFileSync(join(folder, 'README.md'), 'utf8'));
+  return [...section.matchAll(/^ {4}(\S.*?)(?: +#.*)?$/gm)].map(([, command]) => command);
 }
 
-/** Tests installation as users do it: from a tarball and from the repository URL. */
-function tryPackage(folder, env, fromGit) {
+/** Starts a generated task with `command`, and solves it with the command that the program suggests. */
+function solveTask(command, place) {
+  const output = type(`${command} start gen-rbac-1-1`, { ...place, shows: /`.+ check`/ });
+  const suggested = /`([^`]+) check`/.exec(output)?.[1] ?? command;
+  type(
+    `${suggested} solution --script >solution.sh && ${suggested} ssh base bash -s <solution.sh && ${suggested} check`,
+    {
+      ...place,
+      shows: played,
+    },
+  );
+}
+
+/** Installs a package manager, and returns the environment that has it first on the PATH. */
+function withPackageManager(spec, env) {
+  const prefix = join(work, spec);
+  type(`npm install -g ${spec}`, { cwd: work, env: { ...env, npm_config_prefix: prefix }, shows: /added \d+ package/ });
+  return { ...env, PATH: `${join(prefix, 'bin')}${delimiter}${env.PATH}` };
+}
+
+/** Returns a directory outside the clone that has only the tarball, and an environment with a new home and prefix. */
+function createUser(tarball, env) {
+  const cwd = mkdtempSync(join(work, 'user '));
+  copyFileSync(tarball, join(cwd, basename(tarball)));
+  const PATH = `${join(cwd, 'bin')}${delimiter}${env.PATH}`;
+  return { cwd, env: { ...env, HOME: cwd, PATH, npm_config_prefix: cwd } };
+}
+
+function pack(folder, env) {
   type('npm pack', { cwd: folder, env, shows: /\.tgz/ });
-  const tarball = readdirSync(folder).find((name) => name.endsWith('.tgz'));
+  type('git status --porcelain', { cwd: folder, env, shows: /^$/ });
+  return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? 'package.json');
+}
+
+/** Runs the install commands as the README prints them. */
+function tryReadme(base) {
+  const folder = clone('readme');
+  const commit = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' }).stdout.trim();
+  for (const version of npmVersions) {
+    const env = withPackageManager(`npm@${version}`, base);
+    console.log(` the README with npm ${type('npm --version', { cwd: work, env, shows: /^\d/ }).trim()}`);
+    const tarball = pack(folder, env);
+    if (version === 'latest')
+      solveTask(`pnpm dlx ./${basename(tarball)}`, createUser(tarball, withPackageManager('pnpm@latest', env)));
+    for (const command of readInstallCommands(folder)) {
+      const user = createUser(tarball, env);
+      const isInstall = !command.startsWith('npx ');
+      if (isInstall) {
+        // Only a build from Git may mention an install script.
+        const shows = command.includes('URL') ? /(added|changed) 1 package/ : /^(?!.*prepare).*added 1 package/s;
+        type(command.replace('URL', `file://${encodeURI(folder)}`), { ...user, shows });
+        type('cka-lab version --json', { ...user, shows: new RegExp(commit) });
+      }
+      solveTask(isInstall ? 'cka-lab' : command, user);
+      rmSync(user.cwd, { recursive: true, force: true });
+    }
+  }
+}
+
+/** Tests installation into a project: from a tarball and from the repository URL. */
+function tryPackage(folder, env, fromGit) {
+  const tarball = pack(folder, env);
   const address = `git+file://${encodeURI(folder)}`;
   const install = (name, words) => {
     const cwd = join(folder, '..', name);
@@ -100,14 +170,8 @@ function tryPackage(folder, env, fromGit) {
     return { cwd, env };
   };
   const run = 'node_modules/.bin/cka-lab demo';
-  type(run, { ...install('from the tarball', JSON.stringify(join(folder, tarball ?? 'no tarball'))), shows: played });
+  type(run, { ...install('from the tarball', JSON.stringify(tarball)), shows: played });
   if (!fromGit) return;
-  tryGlobalInstall('global from the tarball', JSON.stringify(join(folder, tarball ?? 'no tarball')), {
-    cwd: dirname(folder),
-    env,
-  });
-  tryGlobalInstall('global from git', `--allow-git=root ${address}`, { cwd: dirname(folder), env });
-  tryGlobalInstall('global from a clone', '.', { cwd: clone('fresh clone'), env });
   type(run, { ...install('from git', `--allow-git=root ${address}`), shows: played });
   type(run, {
     ...install('from git without scripts', `--allow-git=root --ignore-scripts ${address}`),
@@ -117,12 +181,16 @@ function tryPackage(folder, env, fromGit) {
 }
 
 const words = process.argv.slice(2);
-const named = words.filter((word) => word !== '--bare');
+const named = words.filter((word) => !['--bare', '--readme'].includes(word));
 for (const [i, name] of (named.length > 0 ? named : [process.execPath]).entries()) {
   const node = statSync(name).isDirectory() ? join(name, 'bin', 'node') : name;
   const isWhole = i === 0 && !words.includes('--bare');
   const path = pathFor(node, join(work, `bin ${i}`));
   console.log(`\nNode ${spawnSync(node, ['-p', 'process.versions.node'], { encoding: 'utf8' }).stdout.trim()}`);
+  // Share the npm cache between environments, because downloading is not under test.
+  const shared = { ...inherited, PATH: path, HOME: work, npm_config_cache: join(work, 'cache') };
+  if (isWhole) tryReadme(shared);
+  if (words.includes('--readme')) break;
   for (const [condition, { env: more, clone: how, linkTo }] of Object.entries(conditions).slice(
     0,
     isWhole ? undefined : 1,
@@ -135,8 +203,7 @@ for (const [i, name] of (named.length > 0 ? named : [process.execPath]).entries(
       symlinkSync(join(work, linkTo), place, 'junction');
     }
     mkdirSync(join(place, 'home'), { recursive: true });
-    // Share the npm cache between environments, because downloading is not under test.
-    const env = { ...inherited, PATH: path, HOME: join(place, 'home'), npm_config_cache: join(work, 'cache'), ...more };
+    const env = { ...shared, HOME: join(place, 'home'), ...more };
     const folder = clone(join(name, 'clone'), how);
     tryClone(folder, env);
     if (!more && !how) tryPackage(folder, env, isWhole);

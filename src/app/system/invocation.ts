@@ -1,6 +1,6 @@
 // Determines how the user invokes `cka-lab`, so that the commands suggested in messages work when typed.
-import { readFileSync } from 'node:fs';
-import { basename, isAbsolute, join, relative, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 
 interface InvocationContext {
@@ -38,6 +38,12 @@ function npxCommand(cache: string): string | undefined {
   }
 }
 
+/** A package manager adds `node_modules/.bin` to the PATH only for the command that it runs, as in `pnpm dlx`. */
+const isOnUserPath = (path: string): boolean =>
+  path
+    .split(delimiter)
+    .some((directory) => !/node_modules[/\\]\.bin$/.test(directory) && existsSync(join(directory, 'cka-lab')));
+
 export function detectInvocation(
   { env, script, cwd }: InvocationContext = { env: process.env, script: process.argv[1] ?? '', cwd: process.cwd() },
 ): string {
@@ -50,8 +56,9 @@ export function detectInvocation(
   const project = /^(.*)\/node_modules\/\.bin$/.exec(directory)?.[1];
   if (project !== undefined)
     return relative(project, cwd).startsWith('..') ? `node ${quoteShellArgument(script)}` : 'npx cka-lab';
-  // An installed package is invoked by name, and a checkout by its script path.
-  if (!basename(script).endsWith('.js') || directory.endsWith('/node_modules/cka-lab/bin')) return 'cka-lab';
+  // An installed package is invoked by name if the shell can find it, and a checkout by its script path.
+  const isInstalled = !basename(script).endsWith('.js') || directory.endsWith('/node_modules/cka-lab/bin');
+  if (isInstalled && (env.PATH === undefined || isOnUserPath(env.PATH))) return 'cka-lab';
   const near = relative(cwd, script);
   return `node ${quoteShellArgument(near.startsWith('..') || isAbsolute(near) ? script : near)}`;
 }

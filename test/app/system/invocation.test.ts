@@ -1,7 +1,7 @@
 // Tests that the commands suggested to the user work for their installation.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatUserMessage, formatEnvAssignment, detectInvocation } from '#app/system/invocation.ts';
 
@@ -44,6 +44,20 @@ it.skipIf(process.platform === 'win32').each([
   expect(
     detectInvocation({ env: {}, cwd: '/', script: `${cache}/node_modules/.bin/cka-lab` }).replace(home, 'HOME'),
   ).toBe(command);
+});
+
+it('suggests the name only if it stays on the PATH, unlike with pnpm dlx', () => {
+  const home = mkdtempSync(join(tmpdir(), 'path-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const [global, temporary] = [join(home, 'bin'), join(home, 'dlx', 'node_modules', '.bin')];
+  for (const directory of [global, temporary]) {
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, 'cka-lab'), '');
+  }
+  const script = '/cache/pnpm/dlx/1f/node_modules/cka-lab/bin/cka-lab.js';
+  const detect = (...path: string[]) => detectInvocation({ env: { PATH: path.join(delimiter) }, cwd: home, script });
+  expect(detect(temporary, global)).toBe('cka-lab');
+  expect(detect(temporary, home)).toBe(`node ${script}`);
 });
 
 it("formats a variable assignment for each platform's shells", () => {
