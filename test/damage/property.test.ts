@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { copyClusterState } from '#practice/session/world.ts';
-import { fullTier, quickTier } from '../sampling.ts';
+import { ciTier, fullTier } from '../sampling.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
 import { User } from './user.ts';
@@ -69,7 +69,7 @@ function damageAndRestore(user: User, target: Target, damage: DamageName): void 
 }
 
 let caseCount = 0;
-const nextTier = () => (caseCount++ % 23 === 0 ? quickTier : fullTier(caseCount));
+const nextTier = () => (caseCount++ % 23 === 0 ? ciTier : fullTier(caseCount));
 
 for (const target of targets)
   describe(titleOf(target), () => {

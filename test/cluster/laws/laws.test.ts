@@ -65,7 +65,7 @@ function outcome(state: ClusterState): string[] {
     .sort();
 }
 
-for (const [profile, tier] of sampleCases(2, profiles))
+for (const [profile, tier] of sampleCases(profiles.length, profiles))
   describe(`invariants, profile ${profile}`, tier, () => {
     let baseline: ReturnType<typeof runScenario>;
     beforeAll(() => {

@@ -72,7 +72,7 @@ const readExitCodes = (cluster: Cluster): string[] =>
 for (let seed = 0; seed < 30; seed++)
   it(
     `logs do not depend on when they are read, seed ${seed}`,
-    seed < 2 ? quickTier : seed < 8 ? ciTier : fullTier(seed),
+    seed < 1 ? quickTier : seed < 8 ? ciTier : fullTier(seed),
     () => {
       const [lazy, eager] = [runSchedule(seed, reloadAfterChanges), runSchedule(seed, readEverySecond)];
       const logs = readLogs(lazy);

@@ -160,7 +160,7 @@ function proveDrill(lab: Lab): void {
   }
 }
 
-for (const [drill, firstTier] of sampleCases(20, readDrills()))
+for (const [drill, firstTier] of sampleCases(60, readDrills()))
   for (const [name, lab, first, tier] of labVariants(drillToLab(drill)))
     describe(name, first ? firstTier : tier, () => {
       proveDrill(lab);

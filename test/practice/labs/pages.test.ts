@@ -49,7 +49,7 @@ const partsWithPrerequisites = (page: DocsPage): PagePart[] => [
   ...splitPageParts(page),
 ];
 
-for (const [page, tier] of sampleCases(15, pages))
+for (const [page, tier] of sampleCases(30, pages))
   describe(`'${page.id}'`, tier, () => {
     it('works as written', async () => {
       const cluster = new Cluster(initialClusterState(page.profile, getChosenRelease()), false);

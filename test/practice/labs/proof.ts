@@ -6,7 +6,7 @@ import { type LabProof, listProofs } from '#app/proofs/lab.ts';
 import { type LabProofResult, type ProofOptions, quickChecksOf } from '#app/proofs/scriptProof.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { ExamDomain, Lab } from '#practice/labs/index.ts';
-import { ciTier, quickTier, sampledTier } from '../../sampling.ts';
+import { ciTier, sampledTier } from '../../sampling.ts';
 import { defineGeneratedProofs } from './generatedProofs.ts';
 import { createLearner, prepareLabCached, sharedRunsOf } from './learner.ts';
 import { type RecordedRun, runRecorded } from './recordedRun.ts';
@@ -60,17 +60,18 @@ async function expectSolvedInBash(lab: Lab): Promise<void> {
 /** Labs that use a host cannot run in real bash, where ssh would try to reach the host over the real network. */
 const needsHost = ({ host, solution }: Lab): boolean => host !== undefined || /\bssh\b/.test(solution);
 
-/** Defines the tests for every lab in a domain. `npm test` runs each lab's solution and a sample of the rest. */
+/** Defines the tests for every lab in a domain. `npm test` runs a sample of them, mostly solutions. */
 export function proveDomain(domain: ExamDomain): void {
   const variants = readLabs()
     .filter((lab) => lab.domain === domain)
     .flatMap(labVariants);
-  let sampled = 0;
+  let [sampled, solutions] = [0, 0];
   for (const [name, lab, isFirst, tier] of variants)
     describe(name, tier, () => {
-      const nextTier = () => (isFirst ? sampledTier(90, sampled++) : tier);
+      const nextTier = () => (isFirst ? sampledTier(200, sampled++) : tier);
+      const solutionTier = isFirst ? sampledTier(20, solutions++) : tier;
       for (const proof of listProofs(lab, isFirst && lab.steps !== undefined))
-        it(proof.name, proof.kind === 'solution' || proof.kind === 'steps' ? quickTier : nextTier(), () => {
+        it(proof.name, proof.kind === 'solution' || proof.kind === 'steps' ? solutionTier : nextTier(), () => {
           if (isFirst && proof.kind === 'wrong') expectProvedAndExplained(lab, proof);
           else expectProved(lab, proof);
         });

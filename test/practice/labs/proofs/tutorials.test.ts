@@ -14,7 +14,7 @@ import { initialClusterState } from '../learner.ts';
 const paneRows = 8;
 
 /** The `order` of the last tutorial whose proof runs in the quick tier. */
-const lastBasicTutorial = 11;
+const lastQuickTutorial = 2;
 
 const tutorials = readTutorials();
 
@@ -26,7 +26,7 @@ function listFailures(lab: Lab): string[][] {
 }
 
 describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s', (id, tutorial) => {
-  const tier = tutorial.order <= lastBasicTutorial ? quickTier : ciTier;
+  const tier = tutorial.order <= lastQuickTutorial ? quickTier : ciTier;
   it('can be completed step by step', tier, () => expect(listFailures(tutorial)).toEqual([]));
 
   it('leads to drills and a lab that exist', () => {
