@@ -15,7 +15,8 @@ app:
   quitUnsaved: 편집기의 저장하지 않은 변경 사항을 버리고 종료할까요?
   canceled: 취소했습니다.
   copied: 터미널이 지원하면 클립보드에 복사됩니다.
-  selectionCopied: 복사했습니다. 안 되면 Shift 키를 누르고 선택하거나 마우스를 끄세요(Ctrl-G m).
+  selectionCopied: 복사했습니다. 안 되면 마우스를 끄고(Ctrl-G m) 다시 선택하세요.
+  waitingForLock: '실습 데이터를 사용 중인 {host}의 프로세스 {pid}을(를) 기다리는 중...'
   mouseOn: 마우스를 켰습니다. 클릭, 스크롤, 드래그하여 복사할 수 있습니다.
   mouseOff: 마우스를 껐습니다. 이제 터미널이 선택과 붙여넣기를 처리합니다.
 

@@ -3,7 +3,7 @@ import { accessSync, constants, lstatSync, readdirSync, readFileSync, statSync }
 import { dirname, join, relative, sep } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
-import { writeDurably } from '../store/atomicWrite.ts';
+import { writeWholeFile } from '../store/atomicWrite.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { ensureDirectory, withDiskErrors } from '../system/disk.ts';
 
@@ -37,7 +37,7 @@ export function replaceWorkDirectory(
     for (const [name, text] of Object.entries(files)) {
       const path = join(staged, relative(directory, resolveWithin(directory, name)));
       ensureDirectory(dirname(path));
-      writeDurably(path, [Buffer.from(text)], { mode: 0o666 });
+      writeWholeFile(path, [Buffer.from(text)], { mode: 0o666 });
     }
   });
 }

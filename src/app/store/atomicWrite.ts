@@ -16,28 +16,35 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { writeWithFreedSpace } from './freeSpace.ts';
 import { processExists } from './lockOwner.ts';
 import { removeFile, retryWhileBusy } from '../system/remove.ts';
 
 export const replaceFile = (from: string, to: string): void => retryWhileBusy(() => renameSync(from, to));
 
-/** Writes and fsyncs a file. */
-export function writeDurably(
-  path: string,
-  parts: readonly Uint8Array[],
-  { modifiedAt, mode = 0o600 }: { modifiedAt?: number; mode?: number } = {},
-): void {
-  const file = openSync(path, 'w', mode);
-  try {
-    // Under sudo, the file would otherwise be owned by root and inaccessible to the user.
-    const { uid, gid } = statSync(dirname(path));
-    if (process.getuid?.() === 0 && uid !== 0) fchownSync(file, uid, gid);
-    for (const bytes of parts) for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
-    if (modifiedAt !== undefined) futimesSync(file, modifiedAt / 1000, modifiedAt / 1000);
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
+interface WriteOptions {
+  modifiedAt?: number;
+  mode?: number | undefined;
+  /** False for a file whose loss in a power failure does little harm. On macOS, an fsync flushes the whole drive. */
+  isDurable?: boolean;
+}
+
+/** Writes a file in place, and by default fsyncs it. */
+export function writeWholeFile(path: string, parts: readonly Uint8Array[], options: WriteOptions = {}): void {
+  const { modifiedAt, mode = 0o600, isDurable = true } = options;
+  writeWithFreedSpace(path, () => {
+    const file = openSync(path, 'w', mode);
+    try {
+      // Under sudo, the file would otherwise be owned by root and inaccessible to the user.
+      const { uid, gid } = statSync(dirname(path));
+      if (process.getuid?.() === 0 && uid !== 0) fchownSync(file, uid, gid);
+      for (const bytes of parts) for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
+      if (modifiedAt !== undefined) futimesSync(file, modifiedAt / 1000, modifiedAt / 1000);
+      if (isDurable) fsyncSync(file);
+    } finally {
+      closeSync(file);
+    }
+  });
 }
 
 /** Removes temporary files left by processes that died before renaming them. */
@@ -50,10 +57,14 @@ function removeDrafts(path: string): void {
 }
 
 /** Replaces a file atomically, so that readers never see partial content. */
-export function writeFileAtomically(path: string, content: string | Uint8Array, mode?: number): void {
+export function writeFileAtomically(
+  path: string,
+  content: string | Uint8Array,
+  { mode, isDurable = true }: Omit<WriteOptions, 'modifiedAt'> = {},
+): void {
   const draft = `${path}.${process.pid}.draft`;
   try {
-    writeDurably(draft, [typeof content === 'string' ? Buffer.from(content) : content]);
+    writeWholeFile(draft, [typeof content === 'string' ? Buffer.from(content) : content], { isDurable });
     if (mode !== undefined) chmodSync(draft, mode);
     replaceFile(draft, path);
   } catch (error) {
@@ -82,7 +93,7 @@ function findReplaceable(path: string): { path: string; mode: number } | undefin
  */
 export function overwriteFile(path: string, content: string | Uint8Array, mode = 0o666): void {
   const existing = findReplaceable(path);
-  if (existing) writeFileAtomically(existing.path, content, existing.mode);
+  if (existing) writeFileAtomically(existing.path, content, { mode: existing.mode });
   else writeFileSync(path, content, { mode });
 }
 

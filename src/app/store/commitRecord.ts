@@ -75,7 +75,8 @@ function applyOperations(home: string, operations: readonly StagedOperation[]): 
         removeFile(staged);
       });
   }
-  const changed = operations.map(({ type, path }) => join(home, type === 'directory' ? path : dirname(path)));
+  const durable = operations.filter(({ type, isOptional }) => type !== 'file' || !isOptional);
+  const changed = durable.map(({ type, path }) => join(home, type === 'directory' ? path : dirname(path)));
   for (const directory of new Set(changed)) fsyncDirectory(directory);
   removeFile(recordFile(home).path);
   fsyncDirectory(transactionDirectory(home));

@@ -3,10 +3,13 @@
 // holder T dead claims the takeover by exclusively creating `lock.T`, verifies that `lock` still names T (otherwise the
 // claim is stale), and then replaces `lock`. A dead claimant is taken over in the same way.
 import { existsSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
 import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
 import { replaceFile } from './atomicWrite.ts';
+import { writeWithFreedSpace } from './freeSpace.ts';
+import { reportLockWait } from '../system/report.ts';
 import { monotonicNow, sleep } from '../system/sleep.ts';
 import { errorCode } from '../system/errors.ts';
 import { removeFile } from '../system/remove.ts';
@@ -17,6 +20,12 @@ const lockTimeout = 120_000;
  * The polling delay grows to this fraction of the time already waited, since constant polling slows down the holder.
  */
 const backoffFraction = 0.02;
+/** After waiting this many milliseconds for one holder, the user is told who it is. */
+const noticeDelay = 2_000;
+/** A process on another host cannot be checked, so its claim expires after this many milliseconds. */
+const maxForeignAge = 600_000;
+
+const isExpired = ({ host, at }: LockOwner): boolean => host !== hostname() && Date.now() - at > maxForeignAge;
 
 class LockError extends Error {
   constructor(path: string, holder: LockOwner) {
@@ -35,7 +44,7 @@ const noHardLinkCodes = ['EPERM', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP', 'EISDIR'];
 function createAtomically(path: string, text: string, token: string): boolean {
   const draft = `${path}.${token}.draft`;
   try {
-    writeFileSync(draft, text);
+    writeWithFreedSpace(draft, () => writeFileSync(draft, text));
     linkSync(draft, path);
     return true;
   } catch (error) {
@@ -110,15 +119,21 @@ export class FileLock {
     const self = currentOwner();
     const text = JSON.stringify(self);
     const startedAt = this.time.monotonic();
-    for (let tries = 0; ; tries++) {
-      const holder = withDiskErrors(this.path, () => readLockOwner(this.path));
-      if (withDiskErrors(this.path, () => this.attempt(holder, self, text))) break;
-      if (holder && this.blockedFor(holder) > lockTimeout) throw new LockError(this.path, holder);
-      // Add jitter so that waiting processes do not all wake at once.
-      this.time.sleep(
-        Math.max(Math.min(2 + tries, 20), (this.time.monotonic() - startedAt) * backoffFraction) *
-          (0.5 + Math.random()),
-      );
+    let endNotice: (() => void) | undefined;
+    try {
+      for (let tries = 0; ; tries++) {
+        const holder = withDiskErrors(this.path, () => readLockOwner(this.path));
+        if (withDiskErrors(this.path, () => this.attempt(holder, self, text))) break;
+        if (holder && this.blockedFor(holder) > lockTimeout) throw new LockError(this.path, holder);
+        if (holder && !holder.isTorn && this.blockedFor(holder) > noticeDelay) endNotice ??= reportLockWait(holder);
+        // Add jitter so that waiting processes do not all wake at once.
+        this.time.sleep(
+          Math.max(Math.min(2 + tries, 20), (this.time.monotonic() - startedAt) * backoffFraction) *
+            (0.5 + Math.random()),
+        );
+      }
+    } finally {
+      endNotice?.();
     }
     this.held = self;
     this.firstSeenAt.clear();
@@ -152,7 +167,8 @@ export class FileLock {
   }
 
   private isAlive(owner: LockOwner): boolean {
-    return ownerIsAlive(owner, this.blockedFor(owner));
+    // A torn file has no time, and may still be being written.
+    return (owner.isTorn || !isExpired(owner)) && ownerIsAlive(owner, this.blockedFor(owner));
   }
 
   /** Tries once to take the lock. `holder` is the owner that was just read from the lock file. */
@@ -192,8 +208,7 @@ export class FileLock {
       const token = /^lock\.([^.]+)/.exec(name)?.[1];
       if (!token) continue;
       const owner = readLockOwner(join(this.directory, name));
-      // A process on another host cannot be checked, so it is presumed dead after ten minutes.
-      const isOld = owner?.isTorn || (owner && Date.now() - owner.at > 600_000);
+      const isOld = owner?.isTorn || (owner && Date.now() - owner.at > maxForeignAge);
       if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) removeFile(join(this.directory, name));
     }
   }

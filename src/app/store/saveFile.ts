@@ -8,7 +8,7 @@ import { decodeText } from '#lib/formats/encoding.ts';
 import { checksum } from './checksum.ts';
 import { withDiskErrors } from '../system/disk.ts';
 import { currentOrigin, currentSaveFormat, isSupportedFormat, type SaveOrigin } from './format.ts';
-import { replaceFile, fsyncDirectory, writeDurably } from './atomicWrite.ts';
+import { replaceFile, fsyncDirectory, writeWholeFile } from './atomicWrite.ts';
 import { warn } from '../system/report.ts';
 import { removeFile } from '../system/remove.ts';
 
@@ -148,7 +148,7 @@ export class SaveFile {
     withDiskErrors(this.path, () => {
       this.removeLeftovers();
       try {
-        writeDurably(draft, parts, { modifiedAt: at });
+        writeWholeFile(draft, parts, { modifiedAt: at });
         this.backUpPrevious();
         replaceFile(draft, this.path);
       } catch (error) {

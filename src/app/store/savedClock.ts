@@ -27,7 +27,7 @@ export function readSavedClock(home: string, wall: () => number = Date.now, save
   const reading = nextReading(saved, wall(), precision);
   if (saved && reading.now >= saved.now && reading.now < saved.now + saveInterval) return reading;
   try {
-    writeFileAtomically(path, `${JSON.stringify(reading)}\n`);
+    writeFileAtomically(path, `${JSON.stringify(reading)}\n`, { isDurable: false });
   } catch {
     // A timer must stay readable on a full or read-only disk.
   }

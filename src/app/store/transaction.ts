@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { ensureDirectory, withDiskErrors } from '../system/disk.ts';
 import { removeTree } from '../system/remove.ts';
-import { fsyncDirectory, writeDurably } from './atomicWrite.ts';
+import { fsyncDirectory, writeWholeFile } from './atomicWrite.ts';
 import {
   commitOperations,
   completeTransaction,
@@ -57,10 +57,12 @@ export class Transaction {
     this.saves.set(resolve(file.path), { file, lines, hasBackup });
   }
 
+  /** An optional file is not fsynced. */
   writeFile(path: string, content: Uint8Array, { isOptional = false } = {}): void {
+    const write = (at: string): void => writeWholeFile(at, [content], { isDurable: !isOptional });
     const located = this.locate(path);
-    if (located === path) this.stage('file', path, isOptional, (staged) => writeDurably(staged, [content]));
-    else withDiskErrors(path, () => writeDurably(located, [content]));
+    if (located === path) this.stage('file', path, isOptional, write);
+    else withDiskErrors(path, () => write(located));
   }
 
   /** Replaces the contents of a directory with what `fill` writes to the empty directory that it is given. */
@@ -97,7 +99,9 @@ export class Transaction {
       const parts = encodeSaveFile(lines, at);
       if (!hasBackup) this.remove(file.previous);
       for (const path of hasBackup ? [file.path, file.previous] : [file.path])
-        this.stage('file', path, false, (staged) => writeDurably(staged, parts, { modifiedAt: at }));
+        this.stage('file', path, false, (staged) =>
+          writeWholeFile(staged, parts, { modifiedAt: at, isDurable: path === file.path }),
+        );
     }
     if (this.operations.length > 0) commitOperations(this.home, this.operations);
   }

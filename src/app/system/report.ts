@@ -1,5 +1,6 @@
 // Reports warnings, progress and failures of the store and the simulation to the user.
 import { toError } from '#lib/errors.ts';
+import { printable } from '#lib/formats/printable.ts';
 import { formatUserMessage } from './invocation.ts';
 import { toDiskError } from './disk.ts';
 import { isStderrTerminal, writeError } from './stdio.ts';
@@ -29,6 +30,23 @@ export function deferWarningsUntilExit(): void {
     for (const text of deferredWarnings ?? []) writeError(`warning: ${text}\n`);
   });
 }
+
+/** Tells the user which process holds a lock. Returns a function to call when the wait is over. */
+type LockWaitReporter = (holder: { pid: string; host: string }) => () => void;
+
+let lockWaitReporter: LockWaitReporter = ({ pid, host }) => {
+  writeError(`cka-lab: waiting for process ${pid} on ${host}, which is using the lab's data...\n`);
+  return () => {};
+};
+
+/** For full-screen programs. */
+export function setLockWaitReporter(reporter: LockWaitReporter): void {
+  lockWaitReporter = reporter;
+}
+
+/** The holder comes from a file, which may have been synced from another computer. */
+export const reportLockWait = ({ pid, host }: { pid: number; host: string }): (() => void) =>
+  lockWaitReporter({ pid: printable(String(pid)), host: printable(String(host)) });
 
 /** Prints the internal errors that the simulation recovered from. */
 export function reportInternalErrors({ internalErrors }: { internalErrors: string[] }): void {

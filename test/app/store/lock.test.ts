@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FileLock } from '#app/store/lock.ts';
-import { currentOwner } from '#app/store/lockOwner.ts';
+import { currentOwner, ownerIsAlive } from '#app/store/lockOwner.ts';
+import { interceptFileOperations } from './transactions/faultyDisk.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lock-'));
 const path = join(home, 'lock');
@@ -33,6 +34,27 @@ it('restarts the timeout for each new lock holder', () => {
   });
   expect(others).toBe(10);
 });
+
+it.each([
+  ['a minute', 1, 60, "cka-lab: waiting for process 4321 on old\\x1b.local, which is using the lab's data...\n"],
+  ['eleven minutes', 11, 0, ''],
+])('takes over the lock that another host took %s ago', (_, minutes, waited, notice) => {
+  const at = Date.now() - minutes * 60_000;
+  writeFileSync(path, JSON.stringify({ ...currentOwner(), pid: 4321, host: 'old\x1b.local', at }));
+  let seconds = 0;
+  const lock = new FileLock(home, { monotonic: () => seconds * 1001, sleep: () => void seconds++ });
+  expect(interceptFileOperations(() => lock.acquire())).toBe(notice);
+  expect(seconds).toBe(waited);
+});
+
+it.skipIf(process.platform === 'win32')(
+  'asks the real ps whether a process ID was reused, as it must without /proc',
+  () => {
+    const second = Math.round(Date.now() / 1000 - process.uptime());
+    const isAlive = (started: number) => ownerIsAlive({ ...currentOwner(), started: `second ${started}` }, 2000);
+    expect([isAlive(second), isAlive(second + 30)]).toEqual([true, false]);
+  },
+);
 
 it.each([
   ['without hard links', 'linkSync', 'EISDIR'],

@@ -2,7 +2,7 @@
 import { printable } from '#lib/formats/printable.ts';
 import { parseGeneratedId, parseIncidentId } from '#practice/session/labs/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
-import { version } from '../../store/format.ts';
+import { currentOrigin } from '../../store/format.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
 
 /** Unlike a fenced block, an indented one cannot be ended by its text. */

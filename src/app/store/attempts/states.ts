@@ -5,6 +5,7 @@ import { appendFileSync, closeSync, openSync, readSync, truncateSync } from 'nod
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { StateKey } from '#practice/session/review/record.ts';
+import { writeWithFreedSpace } from '../freeSpace.ts';
 import { ignoreErrors, sizeOfFile } from './journal.ts';
 
 /** A file of this size accepts only the final state. It holds several hundred states. */
@@ -39,12 +40,14 @@ export function appendState(directory: string, lines: readonly string[], isFinal
   const block = gzipSync(lines.map((line) => known.get(line) ?? line).join('\n'), { level: 1 });
   const length = Buffer.alloc(lengthSize);
   length.writeUInt32BE(block.length);
-  try {
-    appendFileSync(path, Buffer.concat([length, block]), { mode: 0o600 });
-  } catch (error) {
-    ignoreErrors(() => truncateSync(path, offset));
-    throw error;
-  }
+  writeWithFreedSpace(path, () => {
+    try {
+      appendFileSync(path, Buffer.concat([length, block]), { mode: 0o600 });
+    } catch (error) {
+      ignoreErrors(() => truncateSync(path, offset));
+      throw error;
+    }
+  });
   return offset;
 }
 

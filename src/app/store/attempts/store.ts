@@ -16,7 +16,7 @@ import type {
   StateKey,
 } from '#practice/session/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
-import { replaceFile, writeDurably, writeFileAtomically } from '../atomicWrite.ts';
+import { replaceFile, writeWholeFile, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
 import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts';
 import { packCluster } from '../pack.ts';
@@ -58,6 +58,9 @@ const damagedError = (id: number, part: string): SessionError =>
   new SessionError(
     `The record of attempt ${id} is damaged (cannot read its ${part}). Run \`cka-lab review delete ${id}\` to delete it.`,
   );
+
+/** Every line of a record has a checksum, so a power failure can damage only that record. */
+const unflushed = { isDurable: false };
 
 const encodeValue = (value: unknown): Buffer => Buffer.from(encodeLine(value));
 
@@ -114,10 +117,10 @@ export class DiskAttemptStore implements AttemptStore {
       transaction.replaceDirectory(this.pathOf(id), (staged) => {
         chmodSync(staged, 0o700);
         mkdirSync(fileVersionsDirectory(staged));
-        writeDurably(join(staged, 'header'), [encodeValue(saved)]);
-        writeDurably(join(staged, 'setup'), [encodeValue(setup)]);
+        writeWholeFile(join(staged, 'header'), [encodeValue(saved)], unflushed);
+        writeWholeFile(join(staged, 'setup'), [encodeValue(setup)], unflushed);
         const events = captureFiles(staged, transaction.locate(this.workDirectoryOf(place)));
-        writeDurably(journalPath(staged), events.map(encodeValue));
+        writeWholeFile(journalPath(staged), events.map(encodeValue), unflushed);
       });
       for (const old of this.listExpired(ids, about)) transaction.remove(this.pathOf(old));
     });
@@ -244,7 +247,9 @@ export class DiskAttemptStore implements AttemptStore {
   saveGrades(id: number, grades: Readonly<Record<string, StateGrade>>): void {
     const { build } = currentOrigin;
     const saved = Object.entries(grades).map(([key, grade]): [string, SavedGrade] => [key, { ...grade, build }]);
-    ignoreErrors(() => writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(Object.fromEntries(saved))));
+    ignoreErrors(() =>
+      writeFileAtomically(this.pathOf(id, 'grades'), encodeValue(Object.fromEntries(saved)), unflushed),
+    );
   }
 
   remove(id: number): void {
