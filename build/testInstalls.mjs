@@ -115,7 +115,7 @@ function solveTask(command, place) {
 
 /** Installs a package manager, and returns the environment that has it first on the PATH. */
 function withPackageManager(spec, env) {
-  const prefix = join(work, spec);
+  const prefix = join(work, `prefix of ${spec}`);
   type(`npm install -g ${spec}`, { cwd: work, env: { ...env, npm_config_prefix: prefix }, shows: /added \d+ package/ });
   return { ...env, PATH: `${join(prefix, 'bin')}${delimiter}${env.PATH}` };
 }

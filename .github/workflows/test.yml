@@ -8,7 +8,7 @@ on:
 permissions:
   contents: read
 
-# The Linux jobs are the steps of .ci/run. Each installs the dependencies itself.
+# The Linux jobs are the steps of .ci/run. Each installs the dependencies, the editors and the shells itself.
 jobs:
   oldest:
     runs-on: ubuntu-latest

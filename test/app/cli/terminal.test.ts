@@ -1,4 +1,4 @@
-// Presses Tab in real shells, and opens the app from the command line, in a pseudo-terminal.
+// Presses Tab in real shells, runs the real less and diff, and opens the app from the command line, in a pseudo-terminal.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { cleanProcessEnv } from '../../environment.ts';
+import { findRealProgram } from '../../realPrograms.ts';
 import { node, programs } from '../../shipped/package.ts';
 
 const require = createRequire(import.meta.url);
@@ -121,6 +122,32 @@ describe.each(shells)('$shell', ({ shell, file, prompt, setup }) => {
       'helm versi': 'on',
       'cka-lab exam fin': 'ish',
     });
+  });
+});
+
+describe.runIf(pty)('real programs', { tags: 'long' }, () => {
+  it.runIf(findRealProgram(['less'], /^less/))('less pages the output of a host, and starts no shell', async () => {
+    const { type, text, currentLine } = openTerminal(createHome(), [node, programs['cka-lab'], 'sandbox']);
+    await expect.poll(currentLine, waitOptions).toMatch(/base:~\$$/);
+    type('seq 101 200 | less -N\r');
+    await expect.poll(text, waitOptions).toMatch(/^ +1 101\n.* 29 129\n:$/s);
+    type('/150\r');
+    await expect.poll(text, waitOptions).toMatch(/^ +50 150\n/);
+    type('!');
+    await expect.poll(currentLine, waitOptions).toMatch(/^Command not available/);
+    type('\rq');
+    await expect.poll(text, waitOptions).toMatch(/base:~\$ seq 101 200 \| less -N\n.*base:~\$\n/);
+  });
+
+  const hasDash = spawnSync('dash', ['-c', '']).status === 0;
+
+  it.runIf(hasDash && findRealProgram(['diff']))("dash gets the lab's kubectl, which runs diff", async () => {
+    const manifest = '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {key: new}}';
+    const home = createHome({ 'web.yaml': manifest });
+    const { type, text, currentLine } = openTerminal(home, [node, programs['cka-lab'], 'shell'], { SHELL: 'dash' });
+    await expect.poll(currentLine, waitOptions).toMatch(/^\(cka-lab\)/);
+    type('k create cm web --from-literal=key=old; KUBECTL_EXTERNAL_DIFF=diff k diff -f web.yaml; echo "exit $?"\r');
+    await expect.poll(text, waitOptions).toMatch(/\n3c3\n< {3}key: old\n---\n> {3}key: new\nexit 1\n/);
   });
 });
 

@@ -46,13 +46,13 @@ const editors: RealEditor[] = [
 /** Wider than the window, so that an editor that wraps would split it. */
 const longLine = '    - --kubelet-client-certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt --and=more';
 
-async function openSandbox({ path = '', installedAs, insert, saveAndExit }: RealEditor) {
+async function openSandbox({ path = '', installedAs, insert, saveAndExit }: RealEditor, EDITOR = '') {
   const home = mkdtempSync(join(tmpdir(), '홍 길동-'));
   for (const name of ['bin', 'private/var']) mkdirSync(join(home, name), { recursive: true });
   symlinkSync('private/var', join(home, 'var'));
   symlinkSync(path, join(home, 'bin', installedAs));
   const variables = { HOME: home, TMPDIR: `${home}/var/`, PATH: join(home, 'bin') };
-  const app = start(80, 30, home, ['sandbox'], { ...variables, EDITOR: '', VISUAL: '', KUBE_EDITOR: '' });
+  const app = start(80, 30, home, ['sandbox'], { ...variables, EDITOR, VISUAL: '', KUBE_EDITOR: '' });
   const prompt = /^\w+@\w+:\S+[$#] *$/m;
   let marks = 0;
   const press = async (steps: readonly KeyStep[]): Promise<void> => {
@@ -142,3 +142,20 @@ for (const editor of editors)
       expect(await run('cat ~/work/new.txt')).toEqual(['', 'base']);
     });
   });
+
+const joe = findRealProgram(['joe'], /Joe/, '--help');
+
+it.skipIf(!pty || !joe)('edits with another real editor, which the user has configured', ciTier, async () => {
+  const { run, edit } = await openSandbox(
+    {
+      ...{ name: 'joe', path: joe, installedAs: 'joe', command: 'vim' },
+      insert: (_, text) => [[text]],
+      saveAndExit: [['\x0bx']],
+    },
+    'joe',
+  );
+  await run('echo first > a.txt; echo second > /tmp/b.txt');
+  await edit('vim a.txt', 'first');
+  await edit('vim /tmp/b.txt', 'second');
+  expect(await run('cat a.txt /tmp/b.txt')).toEqual(['new-first', 'new-second']);
+});
